@@ -27,9 +27,9 @@ struct entry {
 
 struct member {
     char name[MEMBER_NAME_BYTES];
-    bool has_log;      /* else others speak of it */
-    bool only_watches; /* a watcher, beside which no member is known: it never leads */
-    struct span logs;  /* from the first line to the last, a watcher's too */
+    bool has_log;       /* else others speak of it */
+    bool only_watches;  /* a watcher, beside which no member is known: it never leads */
+    struct span logs;   /* from the first line to the last, a watcher's too */
     struct span *wrote; /* when the member itself has lines, oldest first */
     size_t wrote_count;
     /* How far its clock is ahead of the reference's, at the end: the best guess, and the bounds
@@ -42,16 +42,16 @@ struct member {
 
 /* Why somebody could act no longer: symbol, name in JSON, is it inferred? */
 #define ENDINGS(X)                                                                                 \
-    X(NONE, "open", false)        /* it leads when the logs end */                                 \
-    X(UNKNOWN, "unknown", true)   /* no log tells what became of it */                             \
+    X(NONE, "open", false)         /* it leads when the logs end */                                \
+    X(UNKNOWN, "unknown", true)    /* no log tells what became of it */                            \
     X(GAVE_WAY, "gave way", false) /* to a higher term, or to another leader */                    \
     X(RESIGNED, "resigned", false)                                                                 \
     X(STOPPED, "stopped", false)                                                                   \
-    X(PAUSED, "paused", false)   /* it says itself that it did not run */                          \
-    X(DIED, "died", true)        /* its log stops, and goes on with a start or not at all */       \
-    X(FROZEN, "frozen", true)    /* its log stops, and goes on later */                            \
-    X(CUT_OFF, "cut off", true)  /* it lives, but has lost the others or they have lost it */      \
-    X(SILENT, "silent", true)    /* the others hear it no more: dead, frozen or cut off */         \
+    X(PAUSED, "paused", false)    /* it says itself that it did not run */                         \
+    X(DIED, "died", true)         /* its log stops, and goes on with a start or not at all */      \
+    X(FROZEN, "frozen", true)     /* its log stops, and goes on later */                           \
+    X(CUT_OFF, "cut off", true)   /* it lives, but has lost the others or they have lost it */     \
+    X(SILENT, "silent", true)     /* the others hear it no more: dead, frozen or cut off */        \
     X(REPLACED, "replaced", true) /* another leads, and nothing tells why */
 
 enum ending {
@@ -119,9 +119,9 @@ struct absence {
 struct account {
     const struct facts *facts; /* borrowed */
     const struct log_system *system;
-    const char *group;    /* which election of the logs this is; "": there is only one */
-    const char *groups[4]; /* others, "" behind them … */
-    int group_count;       /* … of so many others */
+    const char *group;             /* which election of the logs this is; "": there is only one */
+    const char *groups[4];         /* others, "" behind them … */
+    int group_count;               /* … of so many others */
     const struct log_system *also; /* another system with leaders in these logs; NULL */
     struct member member[NODES_MAX];
     uint8_t members;   /* 1 or more; those with logs come first */
@@ -131,7 +131,7 @@ struct account {
     struct span logs;    /* from the first line to the last */
     struct span timeout; /* T, in microseconds */
     enum { TIMEOUT_ASSUMED, TIMEOUT_MEASURED, TIMEOUT_LOGGED, TIMEOUT_GIVEN } timeout_from;
-    bool timeout_matters; /* some length rests on it */
+    bool timeout_matters;  /* some length rests on it */
     struct entry *entries; /* of this system and group */
     size_t entry_count;
     struct reign *reigns;

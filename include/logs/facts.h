@@ -56,9 +56,9 @@ struct log {
 struct facts {
     struct log *logs; /* in the order of the operands */
     size_t log_count;
-    uint64_t lines;     /* all that are not empty */
-    uint64_t unstamped; /* of these, without a time */
-    uint64_t damaged;   /* of these, cut in half, too long or no text */
+    uint64_t lines;             /* all that are not empty */
+    uint64_t unstamped;         /* of these, without a time */
+    uint64_t damaged;           /* of these, cut in half, too long or no text */
     const char *const *skipped; /* files of a folder that are no logs */
     size_t skipped_count;
 };
