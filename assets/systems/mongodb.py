@@ -59,7 +59,7 @@ def initiate(mongod, settings):
 
 def start():
     command = ["mongod", "--replSet=ring", "--bind_ip_all", "--dbpath", ENV["NODE_DIR"], *FLAGS]
-    for ours in ("--quiet", "--nounixsocket", "--wiredTigerCacheSizeGB=0.25",
+    for ours in ("--nounixsocket", "--wiredTigerCacheSizeGB=0.25",
                  "--networkMessageCompressors=disabled"):  # so that packets can be named
         if not any(flag.startswith(ours.split("=")[0]) for flag in FLAGS):
             command.append(ours)

@@ -82,7 +82,7 @@ def start():
     Path("data/postmaster.pid").unlink(missing_ok=True)  # its pid may be another process by now
     Path("patroni.yml").write_text(yaml.dump({
         "scope": "ring", "name": node, "etcd3": {"host": f"{ip}:2379"},
-        "log": {"format": "%(levelname)s: %(message)s", "traceback_level": "DEBUG"},
+        "log": {"traceback_level": "DEBUG"},
         "watchdog": {"mode": "off", "safety_margin": -1},  # it would reset the real machine
         "restapi": {"listen": "0.0.0.0:8008", "connect_address": f"{ip}:8008"},
         "bootstrap": {"dcs": settings(), "initdb": ["no-sync", "no-locale", {"wal-segsize": "1"}],
@@ -94,7 +94,7 @@ def start():
             "pg_hba": ["host all,replication all all trust"],
             "authentication": {"superuser": {"username": "postgres"},
                                "replication": {"username": "postgres"}},
-            "parameters": {"unix_socket_directories": "/run", "log_line_prefix": ""}}}))
+            "parameters": {"unix_socket_directories": "/run"}}}))
     etcd = subprocess.Popen([
         "etcd", "--name", node, "--data-dir=etcd", "--logger=zap", "--log-level=error",
         "--initial-cluster", ",".join(f"{host}=http://{host}:2380" for host in HOSTS),

@@ -56,7 +56,7 @@ def start():
     folder = ENV["NODE_DIR"]
     os.chdir(folder)
     lines = ["cluster_formation.peer_discovery_backend=classic_config", "loopback_users=none",
-             "log.console.use_colors=off", "log.connection.level=error"]
+             "log.console.use_colors=off"]
     for i, host in enumerate(sorted(HOSTS), 1):
         lines.append(f"cluster_formation.classic_config.nodes.{i}=rabbit@{host}")
     if ENV["TIMEOUTS"] == "short":

@@ -112,7 +112,10 @@ def start():
         if NODE != NODES[0]:
             limit_s = time.monotonic() + 3  # a replica that comes too early loses a second
             wait_for(NODES[0], REDIS, lambda: time.monotonic() > limit_s)
-    for port, *arguments in (REDIS, "redis.conf"), (SENTINEL, "sentinel.conf", "--sentinel"):
+    sentinel = ["sentinel.conf", "--sentinel"]
+    if "RINGLEADER_LOGS" in os.environ:  # a silent Redis beside a Sentinel that talks is a sign
+        sentinel += ["--logfile", f"{os.environ['RINGLEADER_LOGS']}/{NODE}.sentinel.log"]
+    for port, *arguments in (REDIS, "redis.conf"), (SENTINEL, *sentinel):
         server = subprocess.Popen(["redis-server", *arguments])
         wait_for(NODE, port, server.poll)
         if server.poll():

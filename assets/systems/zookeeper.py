@@ -55,8 +55,10 @@ def start():
     Path("myid").write_text(ENV["NUMBER"])
     os.execvp("java", [
         "java", "-Xms32m", "-XX:-UsePerfData", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-        "-Djava.net.preferIPv4Stack=true", "-Dorg.slf4j.simpleLogger.showThreadName=false",
+        "-Djava.net.preferIPv4Stack=true",
         "-Dorg.slf4j.simpleLogger.showShortLogName=true",
+        "-Dorg.slf4j.simpleLogger.showDateTime=true",
+        "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS",
         "-cp", f"{JARS}/zookeeper.jar:{JARS}/slf4j-simple.jar",
         "org.apache.zookeeper.server.quorum.QuorumPeerMain", "./zoo.cfg"])
 

@@ -152,6 +152,8 @@ enum theme {
       "speed of the cluster's clock, 0.01 to 10")                                                  \
     X(TRACE, "trace", 0, "FILE", ON_LIVE | ON_SURVEY, TEXT,                                        \
       "write the trace (JSON Lines; - = stdout, % = scenario)")                                    \
+    X(LOGS, "logs", 0, "DIR", ON_LIVE | ON_SURVEY, TEXT,                                           \
+      "keep the logs of a real system's members there: A.log, B.log, ...")                         \
     X(COUNTEREXAMPLE, "trace", 0, "FILE", ON_CHECK, TEXT,                                          \
       "write the counterexample (JSON Lines; - = stdout)")                                         \
     X(FORMAT, "format", 0, "FORMAT", ON_ALL & ~(ON_DASHBOARD | ON_NEW | ON_HELP | ON_EXEC),        \

@@ -34,6 +34,16 @@ FILE *output_new(const char *path, bool below, struct err_info *info);
 /* Flush it, and close it unless it is stdout.  ERR_NONE or ERR_WRITE. */
 enum err output_close(FILE *file, const char *path, struct err_info *info);
 
+/* May a run keep its logs as --logs says?  Nothing is made for it yet.  ERR_USAGE: it is no real
+ * system, or logs are there and --force was not given.
+ *   run  the name of a folder of its own in there, where a command has several; else NULL */
+enum err output_check_logs(const struct options *line, const char *run,
+                           const struct trace_header *header, struct err_info *info);
+/* If it may: makes the folder, removes earlier logs from it, and tells the header.  ERR_WRITE.
+ * Both do nothing without --logs. */
+enum err output_open_logs(const struct options *line, const char *run, struct trace_header *header,
+                          struct err_info *info);
+
 /* Call after writing to `out`: remembers why the first write to it failed. */
 void output_note(FILE *out);
 /* Flush stdout and hold what became of it against the exit code: a reader that went away

@@ -37,6 +37,7 @@ struct process {
     uint64_t written;          /* bytes, into its stdin */
     char *variables;           /* for process_start(): "NAME=value\0...\0", borrowed; NULL */
     bool in_is_socket;         /* the same: not a pipe */
+    bool keeps_log;            /* see process_keep_log() */
     bool frozen;
     bool no_memory; /* there was none for what it says, or for what it is told */
     int status;     /* of the last one, as waitpid() tells it */
@@ -105,6 +106,11 @@ bool process_has_files(const struct process *self);
  *   taken  bytes that do not */
 bool process_leaves_unread(const struct process *self, uint64_t *taken);
 
+/* Before its first life: its stderr is appended to this file, which is never trimmed and outlasts
+ * the launcher.
+ *   path  absolute
+ * False: errno. */
+bool process_keep_log(struct process *self, struct launcher *launcher, const char *path);
 /* Now and then: of what floods its stderr only the end is kept. */
 void process_trim_log(struct process *self);
 /* Where its stderr is kept. */

@@ -18,8 +18,9 @@ enum { SANDBOX_MTU_BYTES = 9000 }; /* most messages are one packet */
  * packet socket (non-blocking); -1: *info says what the kernel refused, and what to do. */
 int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info);
 /* For that first process: /proc, /etc/hosts, an empty /run and /dev/shm.  False: *info.
- *   folder  of the run: it stays where it is, also below those two */
-bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, struct err_info *info);
+ *   folder, logs  of the run: they stay where they are, also below those two; logs may be NULL */
+bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
+                   struct err_info *info);
 /* Joins the sandbox that this process has opened; children are processes there.  False: errno. */
 bool sandbox_enter(pid_t opener);
 

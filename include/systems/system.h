@@ -20,7 +20,8 @@ struct system_config {
 };
 
 /* Starts all members.  Copies header and config, borrows the launcher.  On failure nothing is left
- * open and *out is NULL: ERR_NO_SANDBOX, ERR_USAGE (ports), and the errors of process_start(). */
+ * open and *out is NULL: ERR_NO_SANDBOX, ERR_USAGE (ports), ERR_WRITE (logs), and the errors of
+ * process_start(). */
 enum err system_open(const struct trace_header *header, const struct system_config *config,
                      struct launcher *launcher, struct cluster **out, struct err_info *info);
 

@@ -48,6 +48,9 @@ struct trace_header {
     struct elect_config elect;
     struct programs programs;
     int64_t max_outage_us; /* O1; 0: not judged */
+    /* Where a real system's members write their logs, absolute; "": they go with the run.  In no
+     * trace. */
+    char log_folder[PROGRAM_BYTES];
 };
 
 /* What its program is called by the others: "A", or "n0" where they have names of their own. */

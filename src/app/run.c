@@ -254,21 +254,36 @@ static int check_usage(const struct options *options) {
     return EXIT_USAGE;
 }
 
+/* Of several scenarios each has a folder of its own. */
+static int open_logs(const struct options *options, struct job *jobs, int count) {
+    struct err_info info;
+    enum err err = ERR_NONE;
+    for (int i = 0; err == ERR_NONE && i < count; i++)
+        err = output_check_logs(options, count > 1 ? jobs[i].header.scenario : NULL,
+                                &jobs[i].header, &info);
+    for (int i = 0; err == ERR_NONE && i < count; i++)
+        err = output_open_logs(options, count > 1 ? jobs[i].header.scenario : NULL, &jobs[i].header,
+                               &info);
+    return setup_fail(err, &info);
+}
+
 /* No trace may replace what is no trace, nor another one of this run. */
 static int check_traces(const struct options *options, const struct job *jobs, int count) {
-    if (!options_has(options, OPTION_TRACE)) return EXIT_HOLDS;
+    const bool traces = options_has(options, OPTION_TRACE);
+    if (!traces && !options_has(options, OPTION_LOGS)) return EXIT_HOLDS;
     for (int i = 0; i < count; i++) {
         char path[PATH_BYTES];
         struct err_info info;
-        name_trace(options, &jobs[i], path);
-        const enum err err = output_check(options, path, OUTPUT_TRACE, &info);
+        if (traces) name_trace(options, &jobs[i], path);
+        const enum err err = traces ? output_check(options, path, OUTPUT_TRACE, &info) : ERR_NONE;
         if (err != ERR_NONE) return setup_fail(err, &info);
         for (int j = 0; j < i; j++) {
             if (strcmp(jobs[i].header.scenario, jobs[j].header.scenario) != 0) continue;
             print(stderr,
-                  "ringleader: --trace: %s and %s are both named `%s`: one trace would replace "
+                  "ringleader: --%s: %s and %s are both named `%s`: one %s would replace "
                   "the other; give one a `name`\n",
-                  jobs[j].shown, jobs[i].shown, jobs[i].header.scenario);
+                  traces ? "trace" : "logs", jobs[j].shown, jobs[i].shown, jobs[i].header.scenario,
+                  traces ? "trace" : "folder");
             return EXIT_USAGE;
         }
     }
@@ -294,6 +309,7 @@ int run_main(const struct options *options) {
         exit_code = outcome_worse(exit_code, setup_say(&wrong));
     }
     if (exit_code == EXIT_HOLDS) exit_code = check_traces(options, jobs, count);
+    if (exit_code == EXIT_HOLDS) exit_code = open_logs(options, jobs, count);
     if (exit_code == EXIT_HOLDS) exit_code = play_all(options, jobs, count);
     for (int i = 0; i < count; i++) free(jobs[i].scenario);
     free(jobs);

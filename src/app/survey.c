@@ -130,6 +130,8 @@ static int play(const struct options *options, struct trace_header *header,
     ENSURE(scenario_parse(text.at, text.length, fault->name, &scenario, &error, 1) == 0);
     text_copy(header->scenario, sizeof header->scenario, fault->name);
     *row = (struct row){ .next = NODE_NONE, .next_us = TIME_NEVER };
+    const enum err err = output_open_logs(options, fault->name, header, &session.info);
+    if (err != ERR_NONE) return setup_fail(err, &session.info);
     const struct session_options opening = { .header = header, .scenario = &scenario };
     if (session_open(&session, &opening) == ERR_NONE && trace != NULL) {
         output_trace_name(trace, fault->name, &path);
@@ -259,8 +261,13 @@ int survey_main(const struct options *options) {
     struct json *json =
         options_format(options) == REPORT_JSON ? &(struct json){ .out = stdout } : NULL;
     struct trace_header header = { .seed = 0 };
+    struct err_info info;
     struct row row;
     int code = prepare(options, &header);
+    for (int i = 0; i < FAULT_COUNT && code == EXIT_HOLDS; i++) { /* not only after ten minutes */
+        if ((chosen >> i & 1) != 0)
+            code = setup_fail(output_check_logs(options, faults[i].name, &header, &info), &info);
+    }
     if (code != EXIT_HOLDS) return code;
     const int64_t lasts_us =
         options_us(options, OPTION_FAULT_FOR, header.programs.failover_us + 15 * US_PER_S);

@@ -115,11 +115,25 @@ static int64_t log_size(const struct process *self) {
     return stat(path, &log) == 0 ? log.st_size : 0;
 }
 
+static void find_folder(struct process *self, struct launcher *launcher) {
+    self->launcher = launcher;
+    if (self->folder == 0) self->folder = atomic_fetch_add(&launcher->started, 1) + 1;
+}
+
+bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
+    struct text link = text_local(300);
+    REQUIRE(self->launcher == NULL);
+    *self = (struct process){ .in = -1, .out = -1, .keeps_log = true };
+    find_folder(self, launcher);
+    process_log(self, &link);
+    return symlink(path, link.at) == 0;
+}
+
 /* It appends: what comes next stands at the beginning. */
 void process_trim_log(struct process *self) {
     char path[300];
     struct text name = text_in(path, sizeof path);
-    if (self->launcher == NULL || log_size(self) <= LOG_BYTES_MAX) return;
+    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX) return;
     process_log(self, &name);
     if (truncate(path, 0) == 0) self->log_begin = self->log_ended = 0;
 }
@@ -144,9 +158,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
                        struct err_info *info) {
     int in[2], out[2];
     REQUIRE(self->pid == 0);
-    self->launcher = launcher;
+    find_folder(self, launcher);
     forget_life(self);
-    if (self->folder == 0) self->folder = atomic_fetch_add(&launcher->started, 1) + 1;
     const bool piped = self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in);
     if (!piped || !sys_pipe(out)) {
         const int error = errno;

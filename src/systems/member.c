@@ -318,7 +318,7 @@ void member_main(void) {
     if (first > 0) _exit(wait_for(first));
     if (getpid() != 1) fail("", "no sandbox"); /* kill(-1) must reach nobody else */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (!sandbox_mount(node, nodes, folder, &info)) fail("", info.text);
+    if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info)) fail("", info.text);
     (void)sys_send_fd(STDIN_FILENO, packets);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
     serve(&self);

@@ -242,9 +242,11 @@ static bool bring_back(const char *folder, int fd) {
     return mount(path, folder, NULL, MS_BIND, NULL) == 0;
 }
 
-bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, struct err_info *info) {
+bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
+                   struct err_info *info) {
     const unsigned long flags = MS_NOSUID | MS_NODEV;
     const int fd = open(folder, O_PATH | O_CLOEXEC);
+    const int logs_fd = logs != NULL ? open(logs, O_PATH | O_CLOEXEC) : -1;
     struct text hosts = text_local(400);
     text_add(&hosts, "127.0.0.1 localhost\n");
     for (uint8_t i = 0; i < nodes; i++)
@@ -255,6 +257,7 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, struct err_i
     (void)mount("tmpfs", "/dev/shm", "tmpfs", flags, NULL);
     /* This also hides the machine's resolver, which would ask the world for names. */
     const bool good = mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 && bring_back(folder, fd) &&
+                      (logs_fd < 0 || bring_back(logs, logs_fd)) &&
                       write_file("/run/hosts", hosts.at) &&
                       mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
                       sethostname(node_name(node), 1) == 0;
@@ -263,6 +266,7 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, struct err_i
                      strerror(errno), remedy());
     }
     close(fd);
+    if (logs_fd >= 0) close(logs_fd);
     return good;
 }
 #endif

@@ -12,6 +12,7 @@
 #include "program/host.h"
 #include "systems/clients.h"
 #include "systems/disk.h"
+#include "systems/outside.h"
 #include "systems/sandbox.h"
 #include "systems/traffic.h"
 #include "threads/sys.h"
@@ -49,6 +50,7 @@ struct system {
     int64_t start_us;   /* ready by then, or it is an error; TIME_NEVER */
     int64_t tick_us;    /* the next */
     int64_t paused_ns;  /* since; 0: time passes */
+    int64_t zero_us;    /* of outside_note_time() */
     struct system_node node[NODES_MAX];
 };
 
@@ -295,6 +297,7 @@ static void tick(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct clients *clients = clients_of(self);
     self->tick_us = (ring->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
+    outside_note_time(&self->host, &self->zero_us);
     const struct node_set failed = clients_report(clients);
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
@@ -382,41 +385,12 @@ static void *run(void *argument) {
 
 /* ---- lives ------------------------------------------------------------------------------ */
 
-static void add_variable(struct text *out, const char *name, const char *value) {
-    if (value[0] == '\0') return;
-    text_addf(out, "%s=", name);
-    text_add(out, value);
-    text_add_char(out, '\0');
-}
-
-static void add_variables(const struct system *self, uint8_t id, struct text *out) {
-    const struct node_set all = set_all(nodes_of(self));
-    char address[24];
-    snprintf(address, sizeof address, SANDBOX_NETWORK "%d", id + 1);
-    add_variable(out, "NODE", node_name(id));
-    add_variable(out, "NODES", short_set(all).at);
-    add_variable(out, "PEERS", short_set(set_without(all, id)).at);
-    add_variable(out, "IP", address);
-    add_variable(out, "NUMBER", address + strlen(SANDBOX_NETWORK));
-    add_variable(out, "SHARED_DIR", self->shared);
-    add_variable(out, "TIMEOUTS", self->host.header.programs.timeouts);
-    add_variable(out, "PATH", self->config.path);
-    add_variable(out, "TMPDIR", "/run");
-    add_variable(out, "PYTHONUNBUFFERED", "1");
-    add_variable(out, "no_proxy", "*");
-    add_variable(out, "NO_PROXY", "*");
-    add_variable(out, "RINGLEADER_DIR", self->host.launcher->folder);
-#define X(job) add_variable(out, MEMBER_VARIABLE(job), self->config.command[JOB_##job]);
-    MEMBER_JOBS(X)
-#undef X
-}
-
 /* Without the lock: the thread touches nothing of a node that is dead. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
     struct process *process = &self->host.node[id].process;
-    struct text variables = text_local(sizeof self->config + 1024);
+    struct text variables = text_local(sizeof self->config + 2048);
     struct text why = text_in(info->text, sizeof info->text);
-    add_variables(self, id, &variables);
+    outside_variables(&self->host, &self->config, self->shared, id, &variables);
     process->variables = variables.at;
     process->in_is_socket = true;
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
@@ -553,6 +527,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
              atomic_load(&launcher->started));
     if (mkdir(self->shared, 0700) != 0)
         return err_say(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+    if (outside_keep_logs(&self->host, info) != ERR_NONE) return ERR_WRITE;
     for (uint8_t id = 0; id < nodes_of(self); id++) {
         const enum err err = start_member(self, id, info);
         if (err != ERR_NONE) return err;

@@ -56,15 +56,32 @@ const char *next_trace(const struct next_run *self) {
     return path;
 }
 
+/* As with traces: DIR, of the second run DIR-2 and so on.  A later one may be no real system. */
+static enum err open_logs(struct next_run *self, struct err_info *info) {
+    struct options options = self->options;
+    struct text path = text_local(4096);
+    if (self->number > 1 && options_has(&options, OPTION_LOGS)) {
+        if (!self->header.elect.system) return ERR_NONE;
+        const char *name = options_text(&options, OPTION_LOGS);
+        size_t length = strlen(name);
+        while (length > 1 && name[length - 1] == '/') length--;
+        text_add_n(&path, name, length);
+        text_addf(&path, "-%d", self->number);
+        options.value[OPTION_LOGS].text = path.at;
+    }
+    return output_open_logs(&options, NULL, &self->header, info);
+}
+
 int next_first(struct next_run *self, const struct options *given) {
     struct statement_error error;
+    struct err_info info;
     const char *beside = options_text(given, OPTION_BESIDE);
     *self = (struct next_run){ .given = given, .options = *given, .number = 1 };
     self->two_worlds = beside != NULL;
     if (beside != NULL && !settings_parse(&self->beside, beside, &error))
         return setup_refuse("--beside `%.100s`: %s", beside, error.message);
-    if (given->command != APP_REPLAY) (void)prepare(self);
-    return EXIT_HOLDS;
+    if (given->command == APP_REPLAY || !prepare(self)) return EXIT_HOLDS;
+    return setup_fail(open_logs(self, &info), &info);
 }
 
 /* ---- beginning it --------------------------------------------------------------------------- */
@@ -91,6 +108,10 @@ static bool can_begin(struct next_run *next, char why[ANSWER_BYTES]) {
     const char *trace = next_trace(next);
     if (!prepare(next)) {
         setup_why_not(&next->wrong, &text);
+        return false;
+    }
+    if (open_logs(next, &info) != ERR_NONE) {
+        text_add(&text, info.text);
         return false;
     }
     if (trace == NULL) return true;
