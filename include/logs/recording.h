@@ -18,6 +18,8 @@ struct log_recording {
 
 /* account: borrowed until the recording is closed.  ERR_NO_MEMORY; then nothing is left open. */
 enum err log_recording_open(struct log_recording *self, const struct account *account);
+/* The same of logs that are still written: a member whose log has no later line stays as it is. */
+enum err log_recording_open_live(struct log_recording *self, const struct account *account);
 /* False: there are no more.  Never fails. */
 bool log_recording_next(struct log_recording *self, struct event *out);
 /* Also of one that is all zero, or closed. */

@@ -42,7 +42,8 @@
     X(READY, "ready", "a real system has started: scenarios and measurements begin")               \
     X(CONFIRM, "confirm", "a real system confirmed writes to its clients")                         \
     X(LOST, "lost", "confirmed writes are gone")                                                   \
-    X(READ, "read", "clients have read back what was confirmed")
+    X(READ, "read", "clients have read back what was confirmed")                                   \
+    X(LOG, "log", "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
 #define X(symbol, name, help) EVENT_##symbol,
@@ -79,6 +80,21 @@ static inline uint8_t term_name(uint32_t term) {
     return nobody ? NODE_NONE : (uint8_t)(term % TERM_NAMES - 1);
 }
 struct short_text short_term(uint32_t term); /* "3", "3/B" */
+
+/* What only an EVENT_LOG has (trace/logged.h). */
+struct logged {
+    char text[200]; /* of the line that it comes from; "": there is none */
+    char file[31];  /* the end of its path */
+    uint8_t what;   /* enum happening */
+    uint8_t stands; /* enum standing_of_member: `node` after it … */
+    bool cut_off;   /* … and probably cut off */
+    bool inferred;  /* no line says so: it follows from this one */
+    bool watcher;   /* the line is that of a watcher beside `node` */
+    bool own_term;  /* the line itself says that `node` has become the leader of `term` */
+    bool caused;    /* the message `word` has come from `from`, which has logged that it left */
+    bool shifted;   /* the line's own stamp is another: the clock of its writer differs */
+    bool assumed;   /* the length holds if the clocks agree */
+};
 
 /* Only the fields named for its kind mean anything; the rest are zero.  Zero the
  * whole struct first: events are compared and copied whole.
@@ -118,15 +134,26 @@ struct event {
     uint32_t highest; /* WRITE: greatest fencing token accepted so far */
     uint32_t version; /* LIST; LEASE, ROLE with `active`: the list it was counted by */
     uint32_t line;    /* EXPECT: of the scenario; VIOLATION: seq of the event that broke it */
-    uint64_t id;      /* SEND DELIVER DROP */
-    uint64_t copy_of; /* SEND: the doubled message's id, or 0 */
-    int64_t until_us; /* START SIGN: promise end; LEASE: lease end; CLOCK: time left out; CONFIRM
-                         LOST: the last write; READ: all until then was checked */
-    int64_t sent_us;  /* SEND of LEADER: when the token left home; CONFIRM LOST: the first write */
+    union {
+        struct {
+            uint64_t id;      /* SEND DELIVER DROP */
+            uint64_t copy_of; /* SEND: the doubled message's id, or 0 */
+            int64_t until_us; /* START SIGN: promise end; LEASE: lease end; CLOCK: time left out;
+                                 CONFIRM LOST: the last write; READ: all until then was checked */
+            int64_t sent_us;  /* SEND of LEADER: when the token left home; CONFIRM LOST: the first
+                                 write */
+        };
+        struct { /* LOG; `leader` is the other of whom it speaks, `line` that of its file, `to` whom
+                    its node follows after it, `highest` in which term */
+            int64_t earliest_us, latest_us; /* it happened between them */
+            int64_t least_us, most_us;      /* how long it lasts; TIME_NEVER: beyond the logs */
+        };
+    };
     struct node_set signatures;                /* LEASE SEND; READ: whose clients read */
     struct node_set members, joining, leaving; /* LIST */
     union {
         struct command command;      /* COMMAND */
+        struct logged logged;        /* LOG */
         char text[EVENT_TEXT_BYTES]; /* EXPECT: the statement; VIOLATION, ERROR: detail; of
                                         programs: SEND: the body's beginning; STORE: the value's;
                                         ROLE LEASE FOLLOW: why */
@@ -134,6 +161,8 @@ struct event {
     char word[EVENT_WORD_BYTES]; /* of programs: SEND DELIVER DROP: the message's type; ROLE: its
                                     name; else "" */
 };
+
+_Static_assert(sizeof(struct logged) <= EVENT_TEXT_BYTES, "logs do not make every event longer");
 
 const char *event_name(enum event_kind kind);
 const char *event_help(enum event_kind kind);

@@ -38,6 +38,7 @@ enum field_type {
     FIELD_NODES,   /* a number of nodes, as their names */
     FIELD_RING,    /* the nodes in their order */
     FIELD_RULES,   /* the names of broken rules */
+    FIELD_MEMBERS, /* what logs call the nodes, ["etcd-1","etcd-2"] */
     /* of the verdict alone */
     FIELD_TYPES, /* how many messages of each type, {"ask":12} */
 };
@@ -54,6 +55,7 @@ struct field {
 
 /* In the order in which they are written. */
 extern const struct field header_fields[];
+extern const struct field log_header_fields[]; /* in their place, where there is a field `logs` */
 /* The first ones, t_us, seq and event, are the same for every kind.
  *   programs  the nodes are other people's programs */
 enum { STAMP_FIELDS = 3 };

@@ -39,6 +39,20 @@ struct programs {
     int64_t failover_us;                              /* P; 0: the system's own */
 };
 
+/* Of a recording that is made of log files (trace/logged.h); else zero. */
+struct logs_header {
+    char system[NAME_BYTES];          /* "etcd" */
+    char term[EVENT_WORD_BYTES];      /* its word for a term */
+    char name[NODES_MAX][NAME_BYTES]; /* of each member; a stranger's text */
+    struct node_set unlogged;         /* of whom only others tell */
+    uint8_t clock;                    /* whose clock all times are on */
+    bool majority;                    /* a leader needs one to act */
+    bool zoned, dated;                /* the stamps tell a zone; a year */
+    int64_t zone_us;                  /* east of UTC */
+    int64_t began_us;    /* time 0, since 1970: UTC, or without a zone as though it were */
+    int64_t incident_us; /* time of the trace at which the first thing goes wrong; TIME_NEVER */
+};
+
 struct trace_header {
     char program[NAME_BYTES];  /* "ringleader 0.1.0" */
     char scenario[NAME_BYTES]; /* its name, "" for none */
@@ -51,7 +65,11 @@ struct trace_header {
     /* Where a real system's members write their logs, absolute; "": they go with the run.  In no
      * trace. */
     char log_folder[PROGRAM_BYTES];
+    struct logs_header logs;
 };
+
+/* Makes it that of logs with so many members, 1 or more: all that has no meaning there. */
+void header_of_logs(struct trace_header *self, uint8_t members);
 
 /* What its program is called by the others: "A", or "n0" where they have names of their own. */
 void header_add_name(const struct trace_header *self, uint8_t node, struct text *out);

@@ -7,6 +7,7 @@
 
 #include "trace/judge_channel.h"
 #include "trace/judge_liveness.h"
+#include "trace/judge_logs.h"
 #include "trace/judge_programs.h"
 #include "trace/judge_safety.h"
 #include "trace/property.h"
@@ -16,6 +17,7 @@ struct judge {
     struct judge_channel channel;
     struct judge_liveness liveness;
     struct judge_programs programs; /* instead of `safety`, which knows the built-in election */
+    struct judge_logs logs;         /* instead of all others */
     int64_t max_outage_us;          /* O1; 0: not judged */
     int64_t too_long_us;            /* when the outage began that O1 was reported for; TIME_PAST */
     uint64_t may_lose; /* W1: so many writes are allowed to be gone, or have been reported */

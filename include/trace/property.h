@@ -66,6 +66,10 @@ bool property_applies(enum property property, const struct elect_config *elect);
     X(FAULTS, "faults last to the end")                                                            \
     X(OVERLAP, "give --overlap")                                                                   \
     X(CLIENT, "give --client")                                                                     \
+    X(ALONE, "this system's leaders need no majority")                                             \
+    X(WINNERS, "no leader logs the term that it has won")                                          \
+    X(UNPROVEN, "two may have led at once, but the logs do not prove it")                          \
+    X(LOGS, "logs do not tell enough")                                                             \
     X(UNSTARTED, "the cluster has not started")                                                    \
     X(UNREAD, "not read back: that takes one leader, a confirmed write and a `read` that works")
 

@@ -42,7 +42,8 @@
     X(ENDED, "✖", true)      /* a program, by itself */                                            \
     X(ERROR, "✗", true)      /* it breaks the protocol that it speaks with ringleader */           \
     X(LOST, "✗", false)      /* `amount` confirmed writes are gone */                              \
-    X(VIOLATION, "!", false)
+    X(VIOLATION, "!", false)                                                                       \
+    X(LOGGED, "·", false) /* of log files: its words are those of the event `first` */
 
 enum beat_kind {
 #define X(symbol, sign, is_cause) BEAT_##symbol,
@@ -58,7 +59,7 @@ struct beat {
     /* The events it tells of: numbers in the history, from 0, first <= last.  What time alone has
      * brought is told with the next event, which may still be to come. */
     uint64_t first, last;
-    int64_t amount; /* FAULT: delay in us, parts per million; 1: a disk hangs */
+    int64_t amount; /* FAULT: delay in us, parts per million; 1: a disk hangs; LOGGED: weight */
     enum beat_kind kind;
     uint32_t term;  /* of the lease or candidacy; KILL, STALL: that it led, or 0 */
     uint32_t times; /* 1, or how often it was repeated */
@@ -69,7 +70,7 @@ struct beat {
                             quorum takes */
     uint8_t nodes;       /* of the ring */
     uint8_t voters;      /* those whose votes count under the policy */
-    uint8_t command;     /* FAULT: enum command_kind */
+    uint8_t command;     /* FAULT: enum command_kind; LOGGED: enum happening */
     uint8_t property;    /* VIOLATION */
     uint8_t x, y;        /* CUT between two, FAULT: of messages from x to y; NODE_NONE: of all */
     uint8_t side_count;  /* CUT: groups of nodes that still reach each other, directly or not */

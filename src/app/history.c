@@ -178,6 +178,7 @@ enum history_find history_kind(const struct event *event) {
     case EVENT_ALARM:
     case EVENT_DUTY: return HISTORY_ROUTINE;
     case EVENT_WRITE: return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
+    case EVENT_LOG: return logged_weight(event) == WEIGHT_NONE ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_SKIP: return HISTORY_LOSSES;
     case EVENT_DROP:
         if (event->message == MESSAGE_HOPACK || event->routine) return HISTORY_ROUTINE;

@@ -220,6 +220,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
     case EVENT_READ:
     case EVENT_ERROR:
     case EVENT_CLOCK:
+    case EVENT_LOG:
     case EVENT_COUNT: return;
     }
 }

@@ -221,6 +221,9 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
         text_addf(out, "the writes up to %s are read back, through %s",
                   short_seconds(event->until_us).at, short_set(event->signatures).at);
         return;
+    case EVENT_LOG: /* logged_say() knows the names */
+        text_addf(out, "a log says: %s", event->logged.text);
+        return;
     case EVENT_COUNT: break;
     }
     UNREACHABLE();

@@ -1,6 +1,8 @@
 #include "trace/fields.h"
 
+#include "base/calendar.h"
 #include "base/check.h"
+#include "trace/logged.h"
 #include "trace/property.h"
 
 /* ---- words: symbol, what gives them, of which type, how many ------------------------------ */
@@ -13,6 +15,8 @@
     X(role, role_name, enum role, ROLE_COUNT)                                                      \
     X(reason, reason_name, enum reason, WHY_COUNT)                                                 \
     X(drop, drop_reason_name, enum drop_reason, DROP_COUNT)                                        \
+    X(happening, happening_name, enum happening, HAPPENING_COUNT)                                  \
+    X(stands, stands_name, enum standing_of_member, STANDS_COUNT)                                  \
     X(property, property_name, enum property, PROPERTY_COUNT)
 
 #define X(symbol, function, type, count)                                                           \
@@ -59,7 +63,7 @@ WORD_TABLES(X)
         RANGE("from_us", sent_us, 0, TRACE_TIME_MAX_US, ALWAYS),                                   \
         RANGE("until_us", until_us, 0, TRACE_TIME_MAX_US, ALWAYS)
 
-enum { EVENT_FIELDS_MAX = 19 };
+enum { EVENT_FIELDS_MAX = 26 };
 
 static const struct field events[EVENT_COUNT][EVENT_FIELDS_MAX + 1] = {
     [EVENT_START] = {
@@ -204,6 +208,32 @@ static const struct field events[EVENT_COUNT][EVENT_FIELDS_MAX + 1] = {
         FIELD("readers", SET, signatures, ALWAYS),
         RANGE("until_us", until_us, 0, TRACE_TIME_MAX_US, ALWAYS),
     },
+    [EVENT_LOG] = {
+        STAMP,
+        FIELD("node", NODE_OR_NULL, node, ALWAYS),
+        WORD("what", happening, logged.what, ALWAYS),
+        FIELD("inferred", BOOL, logged.inferred, ALWAYS),
+        TIME("earliest_us", earliest_us, ALWAYS),
+        TIME("latest_us", latest_us, ALWAYS),
+        FIELD("other", NODE_OR_NULL, leader, ALWAYS),
+        FIELD("term", TERM, term, ALWAYS),
+        FIELD("own_term", BOOL, logged.own_term, SET),
+        FIELD("message", TEXT, word, SET),
+        FIELD("from", NODE_OR_NULL, from, ALWAYS),
+        FIELD("caused", BOOL, logged.caused, SET),
+        RANGE("least_us", least_us, 0, TRACE_TIME_MAX_US, SET),
+        FIELD("most_us", NUMBER_OR_NULL, most_us, SET),
+        FIELD("if_clocks_agree", BOOL, logged.assumed, SET),
+        WORD("stands", stands, logged.stands, ALWAYS),
+        FIELD("cut_off", BOOL, logged.cut_off, SET),
+        FIELD("follows", NODE_OR_NULL, to, ALWAYS),
+        FIELD("in_term", TERM, highest, ALWAYS),
+        FIELD("watcher", BOOL, logged.watcher, SET),
+        FIELD("shifted", BOOL, logged.shifted, SET),
+        FIELD("file", TEXT, logged.file, SET),
+        NUMBER("line", line, SET),
+        FIELD("text", TEXT, logged.text, SET),
+    },
 };
 
 /* What is told otherwise where nodes are other people's programs: in their words, and null where
@@ -305,6 +335,29 @@ const struct field header_fields[] = {
     FIELD("timeouts", TEXT, programs.timeouts, SET),
     FIELD("clients", BOOL, elect.clients, SET),
     NUMBER("max_lost", programs.max_lost, SET),
+    END,
+};
+
+static const struct field logs_fields[] = {
+    FIELD("system", TEXT, logs.system, ALWAYS),
+    FIELD("members", MEMBERS, logs.name, ALWAYS),
+    FIELD("without_log", SET, logs.unlogged, ALWAYS),
+    FIELD("majority", BOOL, logs.majority, ALWAYS),
+    FIELD("term", TEXT, logs.term, ALWAYS),
+    FIELD("clock_of", NODE, logs.clock, ALWAYS),
+    TIME("began_us", logs.began_us, ALWAYS),
+    FIELD("zoned", BOOL, logs.zoned, ALWAYS),
+    RANGE("zone_us", logs.zone_us, -5 * US_PER_DAY, 5 * US_PER_DAY, SET),
+    FIELD("dated", BOOL, logs.dated, ALWAYS),
+    FIELD("incident_us", NUMBER_OR_NULL, logs.incident_us, ALWAYS),
+    END,
+};
+
+const struct field log_header_fields[] = {
+    { .name = "v", .type = FIELD_VERSION },
+    FIELD("program", TEXT, program, ALWAYS),
+    FIELD("nodes", NODES, elect.nodes, ALWAYS),
+    OBJECT("logs", logs_fields),
     END,
 };
 

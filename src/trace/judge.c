@@ -5,6 +5,7 @@ void judge_init(struct judge *self, const struct trace_header *header) {
     judge_channel_init(&self->channel, header);
     judge_liveness_init(&self->liveness, header);
     judge_programs_init(&self->programs, header);
+    if (header->elect.logs) judge_logs_init(&self->logs, header);
     self->max_outage_us = header->max_outage_us;
     self->too_long_us = TIME_PAST;
     self->may_lose = (uint64_t)header->programs.max_lost;
@@ -61,6 +62,11 @@ static int64_t reading_ends_us(const struct state *state) {
 int judge_event(struct judge *self, struct state *state, const struct event *event,
                 struct violation out[VIOLATIONS_MAX]) {
     int count = 0;
+    if (state->elect.logs) {
+        state_event(state, event);
+        judge_logs_event(&self->logs, event, out, &count);
+        return count;
+    }
     if (event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION) {
         count = judge_time(self, state, event->t_us, out);
         state_event(state, event);
@@ -81,6 +87,7 @@ int judge_event(struct judge *self, struct state *state, const struct event *eve
 int judge_time(struct judge *self, const struct state *state, int64_t now_us,
                struct violation out[VIOLATIONS_MAX]) {
     int count = 0;
+    if (state->elect.logs) return 0;
     judge_liveness_time(&self->liveness, state, now_us, out, &count);
     judge_programs_time(&self->programs, state, now_us, out, &count);
     judge_outage(self, state, now_us, out, &count);
@@ -103,6 +110,7 @@ int64_t judge_open_us(const struct judge *self, const struct state *state, int64
 struct unjudged judge_unjudged(const struct judge *self, const struct state *state,
                                int64_t now_us) {
     struct unjudged unjudged = { { UNJUDGED_NOT } };
+    if (state->elect.logs) return judge_logs_unjudged(&self->logs);
     judge_programs_unjudged(&self->programs, state, now_us, &unjudged);
     if (self->programs.judged) return unjudged;
     if (self->liveness.judged) {

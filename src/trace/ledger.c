@@ -42,7 +42,7 @@ bool ledger_hint(const struct ledger *self, struct text *out) {
     const struct trace_verdict *verdict = &self->verdict;
     const char *type = self->leader_sends;
     const char *misnamed = self->judge.programs.misnamed;
-    if (!self->judge.programs.judged) return false;
+    if (!self->judge.programs.judged || self->state.elect.logs) return false;
     if (self->state.elections == 0 && misnamed[0] != '\0') {
         text_addf(out, "a node's role is \"%s\": only who says \"leader\" leads", misnamed);
     } else if (self->state.elect.system) {

@@ -13,6 +13,8 @@ struct parser {
     const char *record, *event, *object; /* where we are, for messages; NULL: nowhere */
     uint8_t nodes;                       /* bounds names */
     bool programs;                       /* the nodes are other people's */
+    bool logs;                           /* … and only their logs tell of them */
+    uint8_t members;                     /* that the header of logs names */
     struct node_set ring;                /* who stands in the header's */
     bool failed;
     struct err_info *info;
@@ -41,6 +43,7 @@ static const struct {
     [FIELD_NODES] = { JSON_LIST, "a list" },
     [FIELD_RING] = { JSON_LIST, "a list" },
     [FIELD_RULES] = { JSON_LIST, "a list" },
+    [FIELD_MEMBERS] = { JSON_LIST, "a list" },
     [FIELD_TYPES] = { JSON_OBJECT, "an object" },
 };
 
@@ -159,7 +162,7 @@ static void read_nodes(struct parser *p, const struct field *field, const char *
                        uint8_t *out) {
     const struct node_set nodes = get_set(p, field, list);
     const uint8_t count = set_count(nodes);
-    if (count < NODES_MIN || !set_equal(nodes, set_all(count))) {
+    if (count < (p->logs ? 1 : NODES_MIN) || !set_equal(nodes, set_all(count))) {
         fail(p, "`%s` must name 2 to 10 nodes from A on", field->name);
     }
     *out = p->nodes = count;
@@ -183,6 +186,14 @@ static void read_rules(struct parser *p, const struct field *field, const char *
         if (rule == RULE_COUNT)
             fail(p, "`%s` names the unknown rule `%s`", field->name, shown(p, p->string));
         else *out = rule_break(*out, rule);
+    }
+}
+
+static void read_members(struct parser *p, const struct field *field, const char *list,
+                         struct trace_header *out) {
+    for (const char *item; (item = next_item(p, field, &list)) != NULL;) {
+        if (p->members == NODES_MAX) fail(p, "`%s` must name each node once", field->name);
+        else text_copy(out->logs.name[p->members++], sizeof out->logs.name[0], item);
     }
 }
 
@@ -301,6 +312,7 @@ static void read_value(struct parser *p, const struct field *field, const char *
     case FIELD_NODES: read_nodes(p, field, value, at); return;
     case FIELD_RING: read_ring(p, field, value, record); return;
     case FIELD_RULES: read_rules(p, field, value, at); return;
+    case FIELD_MEMBERS: read_members(p, field, value, record); return;
     }
 }
 
@@ -336,10 +348,31 @@ static void read_fields(struct parser *p, const char *object, const struct field
 
 /* ---- records -------------------------------------------------------------------------------- */
 
+/* NULL: there is none of that name. */
+static const char *find_value(const char *object, const char *name) {
+    struct json_member member;
+    for (const char *at = object; json_next(&at, &member);) {
+        if (json_string_is(member.name, name)) return member.value;
+    }
+    return NULL;
+}
+
+static void read_log_header(struct parser *p, const char *object, struct trace_header *out) {
+    read_fields(p, object, log_header_fields, out);
+    if (p->members != p->nodes) fail(p, "`members` must name each node once");
+    if (out->logs.clock >= p->nodes) fail(p, "`clock_of` must be one of the nodes");
+    if (!p->failed) header_of_logs(out, p->nodes);
+}
+
 static void read_header(struct parser *p, const char *object, struct trace_header *out) {
     memset(out, 0, sizeof *out);
     p->record = "header";
     p->nodes = NODES_MAX;
+    p->logs = find_value(object, "logs") != NULL;
+    if (p->logs) {
+        read_log_header(p, object, out);
+        return;
+    }
     read_fields(p, object, header_fields, out);
     if (!set_equal(p->ring, set_all(p->nodes))) fail(p, "`ring` must name each node once");
     if (p->failed) return;
@@ -360,14 +393,10 @@ static void read_verdict(struct parser *p, const char *object, struct trace_verd
 /* The string `name`, which decides what the rest of the record is; NULL after a failure. */
 static const char *find_string(struct parser *p, const char *object, const char *name) {
     const struct field field = { .name = name };
-    struct json_member member;
-    for (const char *at = object; json_next(&at, &member);) {
-        if (!json_string_is(member.name, name)) continue;
-        if (json_type_of(member.value) == JSON_STRING) return member.value;
-        fail_value(p, &field, member.value, "a string");
-        return NULL;
-    }
-    fail(p, "field `%s` is missing; expected a string", name);
+    const char *value = find_value(object, name);
+    if (value == NULL) fail(p, "field `%s` is missing; expected a string", name);
+    else if (json_type_of(value) != JSON_STRING) fail_value(p, &field, value, "a string");
+    else return value;
     return NULL;
 }
 
@@ -394,6 +423,8 @@ static void read_event(struct parser *p, const char *object, struct event *out) 
         return;
     }
     p->event = event_name((enum event_kind)kind);
+    if (p->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
+        fail(p, "a trace of logs has only `log` and `violation`");
     read_fields(p, object, event_fields((enum event_kind)kind, p->programs), out);
     if (p->programs && out->kind == EVENT_ROLE) out->role = role_said(out->word);
 }
@@ -425,6 +456,7 @@ enum err read_trace_line(const char *line, size_t length, const struct elect_con
     memset(&p, 0, offsetof(struct parser, string));
     p.nodes = elect->nodes;
     p.programs = elect->programs;
+    p.logs = elect->logs;
     p.info = info;
     *column = 1;
     if (!json_check(line, length, &wrong)) {

@@ -393,6 +393,40 @@ static void on_program(struct story *self, const struct state *before, const str
     if (event->kind == EVENT_ERROR) on_error(self, before, event);
 }
 
+/* ---- what logs say ----------------------------------------------------------------------- */
+
+/* One leader has been alone for a moment before something happens, or for long nothing has. */
+static bool begins_incident(const struct story *self, const struct state *before,
+                            const struct event *event) {
+    enum { CALM_US = 5000000, QUIET_US = 60000000 };
+    if (self->count == 0) return true;
+    const int64_t after_us = event->t_us - self->beat[self->count - 1].last_us;
+    const bool one = set_count(logs_claimants(&before->logs)) == 1;
+    if (before->logs.outage_us != TIME_NEVER) return false;
+    return after_us > QUIET_US ||
+           (one && after_us > CALM_US && logged_weight(event) == WEIGHT_MARK);
+}
+
+/* Whoever does the same again is told once. */
+static void on_logged(struct story *self, const struct state *before, const struct event *event) {
+    const enum logged_weight weight = logged_weight(event);
+    if (event->kind != EVENT_LOG || weight < WEIGHT_BEAT) return;
+    self->over = begins_incident(self, before, event);
+    for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_BEAT; i--) {
+        struct beat *told = &self->beat[i];
+        if (told->amount == WEIGHT_MARK) break;
+        if (told->command != event->logged.what || told->node != event->node) continue;
+        if (told->x != event->leader) continue;
+        repeat(told, before, event->t_us);
+        return;
+    }
+    struct beat beat = a_beat(before, BEAT_LOGGED, event->t_us, event->node);
+    beat.command = event->logged.what;
+    beat.amount = weight;
+    beat.x = event->leader;
+    (void)add(self, &beat);
+}
+
 /* ---- what time brings about ------------------------------------------------------------ */
 
 /* Nobody is bound any more who could be elected, or vote for who is. */
@@ -511,6 +545,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
 }
 
 void story_time(struct story *self, const struct state *state, int64_t now_us) {
+    if (state->elect.logs) return;
     settle(self, state, state->now_us);
     int64_t t_us = state->now_us;
     while ((t_us = state_next_change(state, t_us)) <= now_us && t_us != TIME_NEVER) {
@@ -521,6 +556,10 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
 }
 
 void story_event(struct story *self, const struct state *before, const struct event *event) {
+    if (before->elect.logs) {
+        on_logged(self, before, event);
+        return;
+    }
     /* Between two steps, too, all that belongs to an instant has been told. */
     if (event->t_us > before->now_us || event->kind == EVENT_COMMAND) {
         story_time(self, before, event->t_us);

@@ -132,6 +132,7 @@ static void say(const struct voice *voice, const struct beat *beat) {
     case BEAT_VIOLATION:
         text_addf(out, "%s is broken", property_name((enum property)beat->property));
         return;
+    case BEAT_LOGGED: text_addf(out, "event %lu", (unsigned long)beat->first + 1); return;
     case BEAT_COUNT: break;
     }
     UNREACHABLE();

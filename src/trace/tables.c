@@ -47,6 +47,21 @@ void header_add_name(const struct trace_header *self, uint8_t node, struct text 
     text_add_uint(out, node);
 }
 
+void header_of_logs(struct trace_header *self, uint8_t members) {
+    REQUIRE(members >= 1 && members <= NODES_MAX);
+    self->elect = (struct elect_config){
+        .nodes = members,
+        .policy = QUORUM_NONE,
+        .timers = timers_derive(NODES_MAX, QUORUM_NONE, &(struct timers){ 0 }),
+        .programs = true,
+        .logs = true,
+    };
+    for (uint8_t i = 0; i < members; i++) {
+        self->ring[i] = i;
+        self->elect.next[i] = (uint8_t)((i + 1) % members);
+    }
+}
+
 void header_add_system(const struct trace_header *self, struct text *out) {
     if (self->programs.system[0] == '\0') return;
     text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
@@ -103,6 +118,7 @@ struct text violation_add(struct violation out[VIOLATIONS_MAX], int *count, enum
 
 bool property_applies(enum property property, const struct elect_config *elect) {
     if (property == PROPERTY_O1) return false;
+    if (elect->logs) return property == PROPERTY_S1 || property == PROPERTY_S2;
     if (property == PROPERTY_N1) return elect->programs;
     if (property == PROPERTY_W1) return elect->system;
     if (elect->system)

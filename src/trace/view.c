@@ -141,10 +141,37 @@ static bool tells_again(struct view *self, const struct event *event) {
     return false;
 }
 
+/* Of logs: the same line again, with none between that changes anything. */
+static bool logs_again(struct view *self, const struct event *event) {
+    enum { WITHIN = 8 };
+    for (int back = 0; back < view_log_count(self) && back < WITHIN; back++) {
+        const uint64_t at = self->notable_count - 1 - (uint64_t)back;
+        struct view_line *line = &self->notable[at % VIEW_NOTABLE_MAX];
+        const struct event *told = &line->event;
+        if (logged_weight(told) > WEIGHT_DETAIL) return false;
+        if (told->logged.what != event->logged.what || told->node != event->node ||
+            told->leader != event->leader || told->term != event->term ||
+            told->logged.watcher != event->logged.watcher || !text_equal(told->word, event->word))
+            continue;
+        line->times++;
+        line->last_us = event->t_us;
+        return true;
+    }
+    return false;
+}
+
+static bool needs_a_line(struct view *self, const struct event *event) {
+    if (self->header.elect.logs) {
+        const enum logged_weight weight = logged_weight(event);
+        return weight > WEIGHT_DETAIL || (weight == WEIGHT_DETAIL && !logs_again(self, event));
+    }
+    if (self->header.elect.programs) return is_news(self, event) && !tells_again(self, event);
+    return is_notable(self, event) && !repeats_a_line(self, event);
+}
+
 static void log_event(struct view *self, const struct event *event) {
     const bool programs = self->header.elect.programs;
-    if (programs ? !is_news(self, event) : !is_notable(self, event)) return;
-    if (programs ? tells_again(self, event) : repeats_a_line(self, event)) return;
+    if (!needs_a_line(self, event)) return;
     self->notable[self->notable_count++ % VIEW_NOTABLE_MAX] = (struct view_line){
         .event = *event,
         .last_us = event->t_us,

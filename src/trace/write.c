@@ -47,7 +47,7 @@ static void add_nodes(struct text *out, const char *before, struct node_set set)
 static void write_list(const struct field *field, const void *record, struct text *out) {
     const void *at = field_of(field, record);
     const struct event *event = record;         /* FIELD_CHANGES */
-    const struct trace_header *header = record; /* FIELD_RING, FIELD_RULES */
+    const struct trace_header *header = record; /* FIELD_RING, FIELD_RULES, FIELD_MEMBERS */
     text_add_char(out, '[');
     if (field->type == FIELD_SET) {
         add_nodes(out, "", *(const struct node_set *)at);
@@ -58,6 +58,11 @@ static void write_list(const struct field *field, const void *record, struct tex
         add_nodes(out, "", set_all(*(const uint8_t *)at));
     } else if (field->type == FIELD_RING) {
         for (uint8_t i = 0; i < header->elect.nodes; i++) add_node(out, "", header->ring[i]);
+    } else if (field->type == FIELD_MEMBERS) {
+        for (uint8_t i = 0; i < header->elect.nodes; i++) {
+            if (i > 0) text_add_char(out, ',');
+            add_string(out, header->logs.name[i]);
+        }
     } else {
         for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
             if (!rule_broken(header->elect.broken, (enum rule)rule)) continue;
@@ -131,6 +136,7 @@ static void write_value(const struct field *field, const void *record, bool acti
     case FIELD_CHANGES:
     case FIELD_NODES:
     case FIELD_RING:
+    case FIELD_MEMBERS:
     case FIELD_RULES: write_list(field, record, out); return;
     case FIELD_COMMAND: write_command(at, out); return;
     case FIELD_VERSION: text_add_int(out, TRACE_SCHEMA); return;
@@ -168,7 +174,7 @@ static void begin(const char *type, struct text *out) {
 
 void write_header_line(const struct trace_header *header, struct text *out) {
     begin("header", out);
-    write_fields(header_fields, header, false, out);
+    write_fields(header->elect.logs ? log_header_fields : header_fields, header, false, out);
     text_add_char(out, '}');
 }
 

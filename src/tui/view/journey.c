@@ -16,6 +16,7 @@ static bool can_pick(const struct event *event, uint8_t node, bool acks) {
     case EVENT_CONFIRM:
     case EVENT_ALARM:
     case EVENT_CLOCK:
+    case EVENT_LOG:
     case EVENT_COUNT: return false;
     case EVENT_COMMAND:
     case EVENT_EXPECT:

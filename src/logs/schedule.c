@@ -1,0 +1,351 @@
+#include "logs/schedule.h"
+
+#include <stdlib.h>
+
+/* The moments of a reign, in this order; TIME_NEVER: not in these logs. */
+struct moments {
+    int64_t from_us, ready_us, until_us, said_us;
+};
+
+struct making {
+    const struct account *account;
+    struct schedule *out;
+    struct moments *moments; /* of each reign */
+    struct item **told;      /* of each entry: the item of a reign that has it; NULL */
+};
+
+static int64_t within(int64_t t_us, int64_t least_us, int64_t most_us) {
+    return t_us < least_us ? least_us : t_us > most_us ? most_us : t_us;
+}
+
+static struct span in_logs(const struct making *m, struct span span) {
+    const struct span logs = m->account->logs;
+    return (struct span){ within(span.from_us, logs.from_us, logs.to_us),
+                          within(span.to_us, logs.from_us, logs.to_us) };
+}
+
+static int64_t middle(const struct making *m, struct span span) {
+    return span_middle(in_logs(m, span));
+}
+
+static struct item *add(struct making *m, enum item_kind kind, enum happening what, uint8_t member,
+                        struct span at) {
+    struct item *item = &m->out->items[m->out->count];
+    *item = (struct item){ .kind = kind,
+                           .rank = kind,
+                           .what = what,
+                           .t_us = middle(m, at),
+                           .at = in_logs(m, at),
+                           .order = m->out->count++,
+                           .member = member,
+                           .other = NODE_NONE };
+    return item;
+}
+
+static struct span instant(int64_t t_us) {
+    return (struct span){ t_us, t_us };
+}
+
+/* ---- lines ----------------------------------------------------------------------------------- */
+
+/* HAPPENING_COUNT: it says nothing that a stage shows. */
+static enum happening happening_of(const struct entry *entry) {
+    static const struct {
+        uint32_t means;
+        enum happening what;
+    } rows[] = {
+        { MEANS(START), HAPPENS_STARTS },
+        { MEANS(STOP), HAPPENS_STOPS },
+        { MEANS(DOWN), HAPPENS_GIVES_UP },
+        { MEANS(RESIGNS), HAPPENS_STEPS_DOWN },
+        { MEANS(CANDIDATE), HAPPENS_CANDIDATE },
+        { MEANS(FOLLOWS), HAPPENS_FOLLOWS },
+        { MEANS(LEADER) | MEANS(LEADS) | MEANS(READY), HAPPENS_CLAIMS },
+        { MEANS(PROBES), HAPPENS_PROBES },
+        { MEANS(LOST), HAPPENS_LOSES },
+        { MEANS(FOLLOWER), HAPPENS_FOLLOWER },
+        { MEANS(STOPPING), HAPPENS_STOPPING },
+        { MEANS(WOKE), HAPPENS_WOKE },
+        { MEANS(TROUBLE), HAPPENS_WARNS },
+        { MEANS(HANDED), HAPPENS_HANDED },
+        { MEANS(ELECTED), HAPPENS_CHOOSES },
+        { MEANS(DEMOTES), HAPPENS_DEMOTES },
+        { MEANS(RIVAL), HAPPENS_RIVAL },
+        { MEANS(NAMES), HAPPENS_NAMES },
+        { MEANS(COPIES), HAPPENS_COPIES },
+        { MEANS(MISSED), HAPPENS_MISSES },
+        { MEANS(GONE), HAPPENS_PARTED },
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        if ((entry->means & rows[i].means) != 0) return rows[i].what;
+    }
+    if (entry->fact->rule->receives[0] != '\0') return HAPPENS_RECEIVES;
+    if (entry->fact->rule->sends[0] != '\0') return HAPPENS_SENDS;
+    return (entry->means & MEANS(HEARS)) != 0 ? HAPPENS_HEARS : HAPPENING_COUNT;
+}
+
+static void add_lines(struct making *m) {
+    int64_t begun_us = TIME_PAST; /* the last reign */
+    for (size_t i = 0; i < m->account->entry_count; i++) {
+        const struct entry *entry = &m->account->entries[i];
+        const enum happening what = happening_of(entry);
+        if (m->told[i] != NULL && m->told[i]->kind == ITEM_FROM) begun_us = m->told[i]->t_us;
+        if (m->told[i] != NULL || what == HAPPENING_COUNT) continue;
+        struct item *item = add(m, ITEM_LINE, what, entry->member, entry->at);
+        item->other = entry->who;
+        item->entry = entry;
+        item->is_line = true;
+        if (item->t_us == begun_us) item->rank = ITEM_LATE;
+        item->order = i;
+    }
+}
+
+/* The item comes from this line, if there is one.  It stands in the line's place if that is the
+ * member's own, and of the same time. */
+static void from_line(struct making *m, struct item *item, const struct entry *entry) {
+    item->entry = entry;
+    if (entry == NULL || item->inferred || entry->member != item->member || entry->watcher) return;
+    const size_t i = (size_t)(entry - m->account->entries);
+    const struct span at = in_logs(m, entry->at);
+    if (m->told[i] != NULL || at.from_us > item->at.to_us || at.to_us < item->at.from_us) return;
+    m->told[i] = item;
+    item->is_line = true;
+    if (item->kind == ITEM_FROM || item->t_us != span_middle(at)) return;
+    item->rank = ITEM_LINE;
+    item->order = i;
+}
+
+/* ---- reigns ---------------------------------------------------------------------------------- */
+
+static struct moments *moments_of(const struct making *m, const struct reign *reign) {
+    return &m->moments[reign - m->account->reigns];
+}
+
+static const struct overlap *overlap_of(const struct account *account, const struct reign *older,
+                                        const struct reign *newer) {
+    for (size_t i = 0; i < account->overlap_count; i++) {
+        const struct overlap *overlap = &account->overlaps[i];
+        if (overlap->older == older && overlap->newer == newer) return overlap;
+    }
+    return NULL;
+}
+
+/* It ends before a later one begins, unless the account says that it did not. */
+static void place_end(struct making *m, size_t i) {
+    const struct account *account = m->account;
+    const struct reign *reign = &account->reigns[i];
+    struct moments *own = &m->moments[i];
+    const bool open = reign->ending == ENDING_NONE;
+    own->until_us = open ? TIME_NEVER : within(middle(m, reign->until), own->ready_us, TIME_NEVER);
+    own->said_us = within(middle(m, reign->said), own->until_us, TIME_NEVER);
+    for (size_t k = i + 1; k < account->reign_count && m->moments[k].from_us < own->said_us; k++) {
+        const struct overlap *overlap = overlap_of(account, reign, &account->reigns[k]);
+        if (overlap == NULL) own->said_us = within(m->moments[k].from_us, own->from_us, TIME_NEVER);
+        else if (!overlap->can_have_acted && m->moments[k].ready_us < own->until_us)
+            own->until_us = within(m->moments[k].ready_us, own->from_us, TIME_NEVER);
+    }
+    own->until_us = within(own->until_us, own->from_us, own->said_us);
+    own->ready_us = within(own->ready_us, own->from_us, own->until_us);
+}
+
+static void place_reigns(struct making *m) {
+    for (size_t i = 0; i < m->account->reign_count; i++) {
+        const struct reign *reign = &m->account->reigns[i];
+        m->moments[i].from_us = middle(m, reign->from);
+        m->moments[i].ready_us = within(middle(m, reign->ready), m->moments[i].from_us, TIME_NEVER);
+    }
+    for (size_t i = 0; i < m->account->reign_count; i++) place_end(m, i);
+}
+
+static enum happening happening_of_ending(enum ending ending) {
+    static const enum happening happenings[] = {
+        [ENDING_NONE] = HAPPENS_VANISHES,      [ENDING_UNKNOWN] = HAPPENS_VANISHES,
+        [ENDING_GAVE_WAY] = HAPPENS_GIVES_WAY, [ENDING_RESIGNED] = HAPPENS_STEPS_DOWN,
+        [ENDING_STOPPED] = HAPPENS_STOPS,      [ENDING_PAUSED] = HAPPENS_PAUSES,
+        [ENDING_DIED] = HAPPENS_DIES,          [ENDING_FROZEN] = HAPPENS_FREEZES,
+        [ENDING_CUT_OFF] = HAPPENS_CUT_OFF,    [ENDING_SILENT] = HAPPENS_SILENT,
+        [ENDING_REPLACED] = HAPPENS_REPLACED,
+    };
+    return happenings[ending];
+}
+
+static struct item *add_of_reign(struct making *m, enum item_kind kind, enum happening what,
+                                 const struct reign *reign, struct span at, int64_t t_us) {
+    struct item *item = add(m, kind, what, reign->member, at);
+    item->t_us = t_us;
+    item->reign = reign;
+    return item;
+}
+
+static void add_beginning(struct making *m, const struct reign *reign) {
+    const struct moments *own = moments_of(m, reign);
+    const bool later = own->ready_us > own->from_us;
+    const enum happening what = reign->hearsay  ? HAPPENS_HEARSAY
+                                : reign->again  ? HAPPENS_LEADS_ON
+                                : reign->before ? HAPPENS_LED
+                                : later         ? HAPPENS_ELECTED
+                                                : HAPPENS_LEADS;
+    struct item *item = add_of_reign(m, ITEM_FROM, what, reign, reign->from, own->from_us);
+    item->inferred = reign->hearsay || reign->began == NULL;
+    item->goes_on = later;
+    from_line(m, item, reign->began);
+    if (!later || own->ready_us == own->until_us) return;
+    item = add_of_reign(m, ITEM_READY, HAPPENS_READY, reign, reign->ready, own->ready_us);
+    item->inferred = true;
+    item->entry = reign->began;
+}
+
+static void add_end(struct making *m, const struct reign *reign) {
+    const struct moments *own = moments_of(m, reign);
+    const bool says_on = own->said_us > own->until_us;
+    if (own->until_us == TIME_NEVER) return;
+    struct item *item = add_of_reign(m, ITEM_UNTIL, happening_of_ending(reign->ending), reign,
+                                     reign->until, own->until_us);
+    item->inferred = reign->ending == ENDING_NONE || ending_is_inferred(reign->ending);
+    item->other = reign->other;
+    item->goes_on = says_on;
+    if (reign->ending == ENDING_PAUSED) item->entry = reign->ended; /* which says that it is over */
+    else from_line(m, item, reign->ended);
+    if (item->t_us == own->from_us) item->rank = ITEM_LATE; /* it has to have begun */
+    if (!says_on || reign->said.from_us >= m->account->logs.to_us) return;
+    item = add_of_reign(m, ITEM_SAID, HAPPENS_STEPS_DOWN, reign, reign->said, own->said_us);
+    from_line(m, item, reign->quit);
+    item->inferred = !item->is_line;
+    if (item->inferred) item->what = HAPPENS_REPLACED;
+    else if (happening_of(reign->quit) == HAPPENS_GIVES_UP) item->what = HAPPENS_GIVES_UP;
+    else if (happening_of(reign->quit) == HAPPENS_STOPS) item->what = HAPPENS_STOPS;
+    if (item->entry == NULL) item->entry = reign->ended;
+}
+
+/* ---- what lasts ------------------------------------------------------------------------------ */
+
+static void add_absence(struct making *m, const struct absence *absence) {
+    struct item *item =
+        add(m, ITEM_ABSENT, happening_of_ending(absence->kind), absence->member, absence->from);
+    item->inferred = ending_is_inferred(absence->kind);
+    item->entry = absence->sign;
+    if (absence->until_us > m->account->logs.to_us) return;
+    const int64_t until_us = within(absence->until_us, item->t_us, TIME_NEVER);
+    add(m, ITEM_BACK, HAPPENS_BACK, absence->member, instant(until_us))->inferred = true;
+}
+
+static void add_desertion(struct making *m, const struct reign *reign) {
+    if (reign->deserted.to_us == 0) return;
+    add(m, ITEM_ABSENT, HAPPENS_CUT_OFF, reign->member, reign->deserted)->inferred = true;
+}
+
+static void add_gap(struct making *m, const struct gap *gap) {
+    struct item *item =
+        add(m, ITEM_GAP, gap->one_side ? HAPPENS_UNLED : HAPPENS_OUTAGE, NODE_NONE, gap->from);
+    item->length = gap->length;
+    item->inferred = true;
+    if (gap->before != NULL) {
+        const int64_t until_us = moments_of(m, gap->before)->until_us;
+        if (!gap->one_side && until_us != TIME_NEVER) item->t_us = until_us;
+        item->other = gap->before->member;
+        item->entry = gap->one_side ? NULL : gap->before->ended;
+    }
+    if (gap->after == NULL) {
+        item->length.most_us = TIME_NEVER;
+        return;
+    }
+    if (item->entry == NULL) item->entry = gap->after->began;
+    const int64_t ready_us = moments_of(m, gap->after)->ready_us;
+    if (item->t_us > ready_us) item->t_us = ready_us;
+    add(m, ITEM_GAP_END, HAPPENS_OUTAGE_OVER, NODE_NONE, instant(ready_us));
+}
+
+static void add_overlap(struct making *m, const struct overlap *overlap) {
+    const enum happening what = overlap->proven           ? HAPPENS_TWO_ACT
+                                : overlap->can_have_acted ? HAPPENS_TWO_MAY
+                                                          : HAPPENS_TWO_SAY;
+    struct item *item = add(m, ITEM_OVERLAP, what, overlap->newer->member, overlap->from);
+    const struct moments *newer = moments_of(m, overlap->newer);
+    item->t_us = overlap->can_have_acted ? newer->ready_us : newer->from_us;
+    item->other = overlap->older->member;
+    item->length = overlap->length;
+    item->inferred = !overlap->proven;
+    item->entry = overlap->newer->began;
+}
+
+/* Its log has ended, and nobody hears or follows it later. */
+static void add_unknown(struct making *m, uint8_t member) {
+    enum { TOGETHER_US = 2000000 }; /* logs that end within that were cut at the same time */
+    const struct account *account = m->account;
+    const uint32_t alive = MEANS(HEARS) | MEANS(FOLLOWS) | MEANS(COPIES) | MEANS(RIVAL);
+    int64_t last_us = account->member[member].logs.to_us;
+    if (!account->member[member].has_log) return;
+    for (size_t i = 0; i < account->entry_count; i++) {
+        const struct entry *entry = &account->entries[i];
+        const bool heard = (entry->means & alive) != 0 || entry->fact->rule->receives[0] != '\0';
+        if (entry->who == member && heard && entry->last_us > last_us) last_us = entry->last_us;
+    }
+    if (last_us >= account->logs.to_us - TOGETHER_US) return;
+    add(m, ITEM_UNKNOWN, HAPPENS_LOG_ENDS, member, instant(last_us + TOGETHER_US));
+}
+
+/* ---- all of it ------------------------------------------------------------------------------- */
+
+static int compare(const void *a, const void *b) {
+    const struct item *one = a, *other = b;
+    if (one->t_us != other->t_us) return one->t_us < other->t_us ? -1 : 1;
+    if (one->rank != other->rank) return one->rank < other->rank ? -1 : 1;
+    return one->order < other->order ? -1 : one->order > other->order;
+}
+
+static void add_all(struct making *m, bool live) {
+    const struct account *account = m->account;
+    add(m, ITEM_FIRST, HAPPENS_BEGIN, NODE_NONE, instant(account->logs.from_us));
+    place_reigns(m);
+    for (size_t i = 0; i < account->reign_count; i++) {
+        add_beginning(m, &account->reigns[i]);
+        add_end(m, &account->reigns[i]);
+        add_desertion(m, &account->reigns[i]);
+    }
+    add_lines(m);
+    for (size_t i = 0; i < account->absence_count; i++) add_absence(m, &account->absences[i]);
+    for (size_t i = 0; i < account->gap_count; i++) add_gap(m, &account->gaps[i]);
+    for (size_t i = 0; i < account->overlap_count; i++) add_overlap(m, &account->overlaps[i]);
+    for (uint8_t i = 0; i < account->members; i++) {
+        const struct member *member = &account->member[i];
+        for (size_t k = 0; k < member->wrote_count; k++) {
+            struct item *item = add(m, ITEM_WROTE, HAPPENS_WRITES, i, member->wrote[k]);
+            item->t_us = item->at.from_us;
+        }
+        if (!live) add_unknown(m, i);
+    }
+    if (!live) add(m, ITEM_LAST, HAPPENS_END, NODE_NONE, instant(account->logs.to_us));
+}
+
+/* The account says when; the stage shows it from its item on. */
+static int64_t incident_us(const struct schedule *self, const struct account *account) {
+    const int64_t t_us = account_incident_us(account);
+    for (size_t i = 0; i < self->count && t_us != TIME_NEVER; i++) {
+        const struct item *item = &self->items[i];
+        const bool wrong =
+            item->kind == ITEM_UNTIL || item->kind == ITEM_GAP || item->kind == ITEM_OVERLAP;
+        if (wrong && item->at.to_us >= t_us) return item->t_us;
+    }
+    return t_us;
+}
+
+bool schedule_make(struct schedule *out, const struct account *account, bool live) {
+    size_t most = 2 + NODES_MAX + account->entry_count + 5 * account->reign_count +
+                  2 * (account->absence_count + account->gap_count) + account->overlap_count;
+    for (uint8_t i = 0; i < account->members; i++) most += account->member[i].wrote_count;
+    *out = (struct schedule){ .items = calloc(most, sizeof *out->items) };
+    struct making m = { account, out, calloc(account->reign_count + 1, sizeof *m.moments),
+                        calloc(account->entry_count + 1, sizeof *m.told) };
+    const bool made = out->items != NULL && m.moments != NULL && m.told != NULL;
+    if (made) {
+        add_all(&m, live);
+        qsort(out->items, out->count, sizeof *out->items, compare);
+        out->incident_us = incident_us(out, account);
+    } else {
+        free(out->items);
+        out->items = NULL;
+    }
+    free(m.moments);
+    free(m.told);
+    return made;
+}

@@ -1,0 +1,313 @@
+/* The tables of what logs say, their fold, and their words. */
+#include "trace/logged.h"
+
+#include "base/calendar.h"
+#include "base/check.h"
+
+static const struct {
+    const char *name, *sign;
+    enum logged_weight weight;
+    const char *words, *few;
+} happenings[] = {
+#define X(symbol, name, sign, weight, words, few) { name, sign, WEIGHT_##weight, words, few },
+    HAPPENINGS(X)
+#undef X
+};
+
+static const struct {
+    const char *name, *word, *sign;
+} standings[] = {
+#define X(symbol, name, word, sign) { name, word, sign },
+    STANDINGS(X)
+#undef X
+};
+
+const char *happening_name(enum happening what) {
+    REQUIRE(what < HAPPENING_COUNT);
+    return happenings[what].name;
+}
+
+const char *stands_name(enum standing_of_member standing) {
+    REQUIRE(standing < STANDS_COUNT);
+    return standings[standing].name;
+}
+
+const char *stands_word(enum standing_of_member standing) {
+    REQUIRE(standing < STANDS_COUNT);
+    return standings[standing].word;
+}
+
+const char *stands_sign(enum standing_of_member standing) {
+    REQUIRE(standing < STANDS_COUNT);
+    return standings[standing].sign;
+}
+
+bool stands_is_inferred(enum standing_of_member standing) {
+    const char *word = stands_word(standing);
+    return word[text_length(word) - 1] == '?';
+}
+
+static bool is_logged(const struct event *event) {
+    return event->kind == EVENT_LOG && event->logged.what < HAPPENING_COUNT;
+}
+
+enum logged_weight logged_weight(const struct event *event) {
+    return is_logged(event) ? happenings[event->logged.what].weight : WEIGHT_MARK;
+}
+
+const char *logged_sign(const struct event *event) {
+    return is_logged(event) ? happenings[event->logged.what].sign : "!";
+}
+
+struct lasting logged_lasting(const struct event *event) {
+    return (struct lasting){ event->least_us, event->most_us, event->logged.assumed };
+}
+
+/* ---- the fold -------------------------------------------------------------------------------- */
+
+void logs_state_init(struct logs_state *self) {
+    *self = (struct logs_state){ .outage_us = TIME_NEVER };
+    for (int i = 0; i < NODES_MAX; i++) self->member[i].heard_us = TIME_PAST;
+}
+
+static void hear(struct logs_state *self, uint8_t node, int64_t t_us) {
+    if (node < NODES_MAX && t_us > self->member[node].heard_us) self->member[node].heard_us = t_us;
+}
+
+/* The longest lasts no less than each, and no longer than any may. */
+static void on_outage(struct logs_state *self, const struct event *event) {
+    self->outage_us = event->t_us;
+    self->outage = logged_lasting(event);
+    if (event->least_us > self->longest.least_us) self->longest.least_us = event->least_us;
+    if (event->most_us <= self->longest.most_us) return;
+    self->longest.most_us = event->most_us;
+    self->longest.assumed = event->logged.assumed;
+}
+
+void logs_state_event(struct logs_state *self, const struct event *event) {
+    const enum happening what = event->logged.what;
+    if (what == HAPPENS_OUTAGE || what == HAPPENS_UNLED) on_outage(self, event);
+    if (what == HAPPENS_OUTAGE_OVER) self->outage_us = TIME_NEVER;
+    if (what == HAPPENS_HEARS || what == HAPPENS_RIVAL || what == HAPPENS_COPIES)
+        hear(self, event->leader, event->t_us);
+    if (what == HAPPENS_WRITES) hear(self, event->node, event->latest_us);
+    hear(self, event->from, event->t_us);
+    if (event->node >= NODES_MAX) return;
+    struct logged_member *member = &self->member[event->node];
+    if (what == HAPPENS_TWO_ACT && event->leader < NODES_MAX)
+        self->two_act = set_with(set_of(event->node), event->leader);
+    if (member->standing != event->logged.stands) member->since_us = event->t_us;
+    member->standing = event->logged.stands;
+    member->cut_off = event->logged.cut_off;
+    if (member->standing != STANDS_UNKNOWN) member->was = member->standing;
+    if (!set_is_empty(set_minus(self->two_act, logs_actors(self)))) self->two_act = SET_EMPTY;
+}
+
+static struct node_set standing_so(const struct logs_state *self, enum standing_of_member one,
+                                   enum standing_of_member other) {
+    struct node_set set = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        const enum standing_of_member standing = self->member[i].standing;
+        if (standing == one || standing == other) set = set_with(set, i);
+    }
+    return set;
+}
+
+struct node_set logs_actors(const struct logs_state *self) {
+    return standing_so(self, STANDS_LEADER, STANDS_HEARSAY);
+}
+
+struct node_set logs_claimants(const struct logs_state *self) {
+    return set_or(logs_actors(self), standing_so(self, STANDS_ELECTED, STANDS_POWERLESS));
+}
+
+/* ---- lengths --------------------------------------------------------------------------------- */
+
+struct unit {
+    int64_t below_us, step_us;
+    bool tenths; /* a step is a tenth of it */
+    const char *word;
+};
+
+static const struct unit *unit_of(int64_t us) {
+    static const struct unit units[] = {
+        { 10 * US_PER_S, US_PER_S / 10, true, "s" },
+        { 200 * US_PER_S, US_PER_S, false, "s" },
+        { 12000 * US_PER_S, 60 * US_PER_S, false, "min" },
+        { 4 * US_PER_DAY, 3600 * US_PER_S, false, "h" },
+        { TIME_NEVER, US_PER_DAY, false, "d" },
+    };
+    const struct unit *unit = units;
+    while (us > unit->below_us) unit++;
+    return unit;
+}
+
+static void add_steps(struct text *out, int64_t steps, const struct unit *unit) {
+    text_add_int(out, unit->tenths ? steps / 10 : steps);
+    if (unit->tenths) text_addf(out, ".%d", (int)(steps % 10));
+}
+
+/* The ends are rounded outwards, unless both are nearest to the same number. */
+void lasting_say(struct lasting lasting, struct text *out) {
+    const bool open = lasting.most_us == TIME_NEVER;
+    const struct unit *unit = unit_of(open ? lasting.least_us : lasting.most_us);
+    const int64_t half_us = unit->step_us / 2, least = lasting.least_us / unit->step_us;
+    const int64_t nearest = time_plus(lasting.most_us, half_us) / unit->step_us;
+    if (open && least == 0) {
+        text_add(out, "an unknown time");
+        return;
+    }
+    if (open) {
+        text_add(out, "at least ");
+        add_steps(out, least, unit);
+    } else if (nearest > 0 && time_plus(lasting.least_us, half_us) / unit->step_us == nearest) {
+        add_steps(out, nearest, unit);
+    } else {
+        if (least > 0) add_steps(out, least, unit);
+        text_add(out, least > 0 ? " to " : "up to ");
+        add_steps(out, lasting.most_us > 0 ? (lasting.most_us - 1) / unit->step_us + 1 : 1, unit);
+    }
+    text_addf(out, " %s", unit->word);
+}
+
+/* ---- events ---------------------------------------------------------------------------------- */
+
+/* Of whom a line speaks that names nobody. */
+static const char *unnamed(enum happening what) {
+    if (what == HAPPENS_MISSES) return "its leader";
+    return what == HAPPENS_FOLLOWS ? "a leader" : "another";
+}
+
+void logged_say(const struct trace_header *header, const struct names *names,
+                const struct event *event, bool few, struct text *out) {
+    if (!is_logged(event)) {
+        event_say(event, out);
+        return;
+    }
+    const enum happening what = event->logged.what;
+    const bool named = event->leader < header->elect.nodes;
+    const char *at = happenings[what].few;
+    if (!few || *at == '\0') at = happenings[what].words;
+    for (; *at != '\0'; at++) {
+        if (*at == '[' && !named) {
+            while (*at != ']') at++;
+        } else if (*at == '@') {
+            text_add(out, event->node < header->elect.nodes ? names->of[event->node] : "somebody");
+            if (event->logged.watcher && !event->logged.inferred) text_add(out, "'s watcher");
+        } else if (*at == '$') {
+            text_add(out, named ? names->of[event->leader] : unnamed(what));
+        } else if (*at == '#') {
+            text_addf(out, "%s", event->word[0] != '\0' ? event->word : "see its log");
+        } else if (*at == '%') {
+            lasting_say(logged_lasting(event), out);
+        } else if (*at == '*' && event->term != TERM_NONE) {
+            text_addf(out, ", %s %u", header->logs.term, event->term);
+        } else if (*at != '*' && *at != '[' && *at != ']') {
+            text_add_char(out, *at);
+        }
+    }
+    if (event->logged.assumed && !few) text_add(out, ", if the clocks agree");
+}
+
+/* ---- times ----------------------------------------------------------------------------------- */
+
+static int64_t local_us(const struct logs_header *logs, int64_t t_us) {
+    return time_plus(logs->began_us + logs->zone_us, t_us);
+}
+
+void logs_add_date(const struct logs_header *logs, int64_t t_us, struct text *out) {
+    calendar_add_date(out, local_us(logs, t_us), logs->dated);
+}
+
+void logs_add_time(const struct logs_header *logs, int64_t t_us, int digits, struct text *out) {
+    calendar_add_time(out, local_us(logs, t_us), digits);
+}
+
+void logs_add_zone(const struct logs_header *logs, struct text *out) {
+    if (logs->zoned) calendar_add_zone(out, (int32_t)(logs->zone_us / US_PER_S));
+    else text_add(out, "(no zone)");
+}
+
+void logs_add_moment(const struct logs_header *logs, int64_t t_us, struct text *out) {
+    logs_add_date(logs, t_us, out);
+    text_add_char(out, ' ');
+    logs_add_time(logs, t_us, 1, out);
+    text_add_char(out, ' ');
+    logs_add_zone(logs, out);
+}
+
+bool logs_same_day(const struct logs_header *logs, int64_t one_us, int64_t other_us) {
+    return calendar_days(calendar_date(local_us(logs, one_us))) ==
+           calendar_days(calendar_date(local_us(logs, other_us)));
+}
+
+static int64_t doubt_us(const struct event *event) {
+    return event->kind == EVENT_LOG ? event->latest_us - event->earliest_us : US_PER_S;
+}
+
+void logged_add_time(const struct logs_header *logs, const struct event *event, struct text *out) {
+    const int64_t us = doubt_us(event);
+    const bool inferred = event->kind == EVENT_LOG && event->logged.inferred;
+    text_add_char(out, inferred || us > US_PER_S ? '~' : ' ');
+    logs_add_time(logs, event->t_us, us <= 5 * US_PER_MS ? 3 : us <= 200 * US_PER_MS ? 1 : 0, out);
+}
+
+void logged_add_span(const struct logs_header *logs, const struct event *event, struct text *out) {
+    if (event->kind != EVENT_LOG || doubt_us(event) <= US_PER_MS) return;
+    const int digits = doubt_us(event) < US_PER_S / 5 ? 3 : 1;
+    const int64_t ends_us[] = { event->earliest_us,
+                                event->latest_us + (digits == 1 ? US_PER_S / 10 : US_PER_MS) - 1 };
+    for (int i = 0; i < 2; i++) {
+        text_add(out, i == 0 ? "between " : " and ");
+        if (!logs_same_day(logs, ends_us[0], ends_us[1])) {
+            logs_add_date(logs, ends_us[i], out);
+            text_add_char(out, ' ');
+        }
+        logs_add_time(logs, ends_us[i], digits, out);
+    }
+}
+
+/* `before` (0: nothing) and so many digits; -1: they are not there, or more than `most`. */
+static int take_number(const char **at, char before, int digits, int most) {
+    const char *next = *at;
+    int number = 0;
+    if (before != '\0' && *next++ != before) return -1;
+    for (; digits > 0; digits--, next++) {
+        if (*next < '0' || *next > '9') return -1;
+        number = number * 10 + *next - '0';
+    }
+    if (number > most) return -1;
+    *at = next;
+    return number;
+}
+
+/* Microseconds since midnight; -1: the string is not just such a time. */
+static int64_t parse_time_of_day(const char *at) {
+    int hours = take_number(&at, '\0', 2, 23);
+    if (hours < 0) hours = take_number(&at, '\0', 1, 9);
+    const int minutes = take_number(&at, ':', 2, 59);
+    const int seconds = *at == '\0' ? 0 : take_number(&at, ':', 2, 59);
+    if (hours < 0 || minutes < 0 || seconds < 0) return -1;
+    int64_t us = (hours * 3600 + minutes * 60 + seconds) * US_PER_S, unit_us = US_PER_S;
+    for (int digit = take_number(&at, '.', 1, 9); digit >= 0;
+         digit = take_number(&at, '\0', 1, 9)) {
+        unit_us /= 10;
+        us += digit * unit_us;
+    }
+    return *at == '\0' ? us : -1;
+}
+
+bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t *out_us) {
+    const char *at = string;
+    struct date date;
+    date.year = take_number(&at, '\0', 4, 9999);
+    date.month = take_number(&at, '-', 2, 12);
+    date.day = take_number(&at, '-', 2, 31);
+    const bool dated =
+        date.year > 0 && date.month > 0 && date.day > 0 && (*at == 'T' || *at == ' ');
+    const int64_t of_day_us = parse_time_of_day(dated ? at + 1 : string);
+    if (of_day_us < 0) return false;
+    const int64_t after_us = of_day_us - local_us(logs, 0);
+    *out_us = dated ? calendar_days(date) * US_PER_DAY + after_us : calendar_time_of_day(after_us);
+    return true;
+}
