@@ -81,3 +81,10 @@ for name in $names; do bytes "system_$name" "$folder/$name.py"; done
 echo 'const struct builtin systems[] = {'
 for name in $names; do row "$name" "$(sed -n 's/^# system: //p' "$folder/$name.py")" "system_$name"; done
 end systems system_count
+
+# What their logs mean.
+names=$(cd "$folder" && ls ./*.logs | sed 's,^\./,,' | LC_ALL=C sort)
+for name in $names; do bytes "$name" "$folder/$name"; done
+echo 'const struct builtin log_rules[] = {'
+for name in $names; do row "$name" "$(sed -n 's/^# logs: //p' "$folder/$name")"; done
+end log_rules log_rules_count

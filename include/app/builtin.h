@@ -28,6 +28,10 @@ enum { GALLERY_HIDDEN = 1 };
 extern const struct builtin systems[];
 extern const int system_count;
 
+/* What their logs mean (logs/meaning.h); a name has its .logs. */
+extern const struct builtin log_rules[];
+extern const int log_rules_count;
+
 /* The pages, for app/page.h. */
 extern const struct builtin manual_pages[];
 extern const int manual_page_count;

@@ -71,7 +71,8 @@ struct log_rule {
     struct delay delay;            /* with `timeout`: T is so many times {long}, "2T" */
     char words[LOG_WORDS_BYTES];   /* for the story, "its disk was slow"; or "" */
     const struct log_system *system;
-    int line; /* in its file, from 1 */
+    int line;            /* in its file, from 1 */
+    const char *pattern; /* as it stands there */
 };
 
 /* `= leads WORD`: what it takes to act as the leader. */
@@ -82,6 +83,7 @@ enum log_leading {
 };
 
 struct log_system {
+    const char *path;            /* of its file */
     char name[LOG_WORD_BYTES];   /* of its file, without .logs */
     char title[LOG_WORDS_BYTES]; /* `# logs: etcd` */
     enum log_leading leading;

@@ -23,9 +23,9 @@ void log_reader_close(struct log_reader *self); /* NULL is allowed; frees inputs
 enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
                           size_t length, struct err_info *info);
 
-/* Reads a file, compressed or not, all files below a folder, or standard input ("-").  What is no
- * log (empty, no text, no line with a time) is skipped: see log_reader_check().
- * ERR_USAGE: it cannot be opened.  ERR_READ. */
+/* Reads a file, compressed or not, all files below a folder, or standard input ("-").  A file that
+ * is empty or has no line with a time is skipped (see log_reader_check()), as is all in a folder
+ * that is no log.  ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text.  ERR_READ. */
 enum err log_reader_path(struct log_reader *self, const char *path, struct err_info *info);
 /* The same of an open descriptor, to its end; it is left open.
  *   path  what it is called: "stdin"
@@ -45,8 +45,8 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 enum err log_input_end(struct log_input *self, struct err_info *info);
 
 /* All that was read so far; there may be no log in it.  NULL: no memory.  It may be asked for again
- * and again.  The lists are valid until it is asked for the next time, whatever is fed meanwhile;
- * strings, rules and systems as long as the reader. */
+ * and again.  The lists are valid until it is asked for the next time, whatever is fed meanwhile,
+ * and so is the `text` of a fact; other strings, rules and systems as long as the reader. */
 const struct facts *log_reader_facts(struct log_reader *self);
 
 enum { LOG_FITS_MAX = 16 };
@@ -56,6 +56,7 @@ struct log_explanation {
     bool stamped;      /* it has a time; else `at`, `zoned`, `dated` and `zone_s` say nothing */
     struct span at;    /* as in `struct fact` */
     bool zoned, dated; /* as in `struct log` */
+    bool has_day;      /* else it is a time of day alone */
     int32_t zone_s;
     const char *source; /* as in `struct log` */
     const char *text;   /* what the patterns are looked for in; valid until the next line */

@@ -1,0 +1,10 @@
+/* logs/stems.h - which files are of one member, and what it is called: `stem` of `struct log`. */
+#ifndef LOGS_STEMS_H
+#define LOGS_STEMS_H
+
+#include "logs/pool.h"
+
+/* out[i] is the part of paths[i] that tells it from the others; never empty unless the path is. */
+void stems_find(const char *const *paths, size_t count, struct piece *out);
+
+#endif

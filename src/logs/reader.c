@@ -1,0 +1,176 @@
+/* The reader itself, and its answer: the writers of all inputs as `struct facts`. */
+#include "logs/reader.h"
+
+#include <stdlib.h>
+
+#include "base/check.h"
+#include "logs/input.h"
+#include "logs/stems.h"
+
+struct log_reader *log_reader_open(void) {
+    return calloc(1, sizeof(struct log_reader));
+}
+
+static void forget_answer(struct log_reader *self) {
+    for (size_t i = 0; i < self->logs.count; i++) {
+        free(self->logs.at[i].facts);
+        free(self->logs.at[i].spans);
+    }
+    self->logs.count = self->skipped.count = 0;
+    self->facts = (struct facts){ 0 };
+    pool_free(&self->texts);
+}
+
+void log_reader_close(struct log_reader *self) {
+    if (self == NULL) return;
+    forget_answer(self);
+    for (size_t i = 0; i < self->inputs.count; i++) log_input_free(self->inputs.at[i]);
+    for (size_t i = 0; i < self->files.count; i++) rule_file_close(self->files.at[i]);
+    sieve_close(self->sieve);
+    pool_free(&self->pool);
+    free(self->inputs.at);
+    free(self->files.at);
+    free(self->logs.at);
+    free(self->skipped.at);
+    free(self->room);
+    free(self);
+}
+
+enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
+                          size_t length, struct err_info *info) {
+    REQUIRE(self->sieve == NULL);
+    struct rule_file *file;
+    const enum err err = rule_file_read(&file, path, (struct piece){ text, length }, info);
+    if (err != ERR_NONE) return err;
+    for (size_t i = 0; i < self->files.count; i++) {
+        if (!text_equal(self->files.at[i]->system.name, file->system.name)) continue;
+        rule_file_close(self->files.at[i]);
+        self->files.at[i] = file;
+        return ERR_NONE;
+    }
+    if (list_add(&self->files, file)) return ERR_NONE;
+    rule_file_close(file);
+    return logs_no_memory(info);
+}
+
+enum err log_reader_check(const struct log_reader *self, struct err_info *info) {
+    const size_t count = self->inputs.count;
+    for (size_t i = 0; i < count; i++) {
+        if (log_input_lack(self->inputs.at[i]) == NULL) return ERR_NONE;
+    }
+    if (count == 0) return err_say(info, ERR_TRACE, "there is no log");
+    return err_say(info, ERR_TRACE, "%s %s%s", self->inputs.at[0]->path,
+                   log_input_lack(self->inputs.at[0]),
+                   count > 1 ? ", and no other file is a log" : "");
+}
+
+/* ---- names ---------------------------------------------------------------------------------- */
+
+/* Turns paths into their stems.  False: no memory. */
+static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
+    struct piece *stems = malloc((count + 1) * sizeof *stems);
+    bool good = stems != NULL;
+    if (good) stems_find(paths, count, stems);
+    for (size_t i = 0; good && i < count; i++) {
+        paths[i] = pool_name(&self->pool, stems[i]);
+        good = paths[i] != NULL;
+    }
+    free(stems);
+    return good;
+}
+
+/* What the lines say of their writer, else the file that grep or tail has them from. */
+static const char **sources_of(struct log_reader *self, const struct log_input *input) {
+    const struct author *authors = input->authors.at;
+    const char **names = malloc((input->authors.count + 1) * sizeof *names);
+    size_t parts = 0;
+    for (size_t i = 0; names != NULL && i < input->authors.count; i++) {
+        if (authors[i].writer.stamped && *authors[i].part != '\0') names[parts++] = authors[i].part;
+    }
+    if (names == NULL || !to_stems(self, names, parts)) {
+        free(names);
+        return NULL;
+    }
+    for (size_t i = input->authors.count; i-- > 0;) {
+        const char *source = authors[i].source;
+        const char *part =
+            authors[i].writer.stamped && *authors[i].part != '\0' ? names[--parts] : NULL;
+        names[i] =
+            part != NULL && (*source == '\0' || text_equal(source, "localhost")) ? part : source;
+    }
+    return names;
+}
+
+/* ---- the answer ----------------------------------------------------------------------------- */
+
+/* Where a year had to be guessed, a log of the same days that tells its own knows better. */
+static int64_t better_year_us(const struct log_reader *self, const struct dating *guessed) {
+    for (size_t i = 0; !guessed->dated && i < self->inputs.count; i++) {
+        const struct log_input *input = self->inputs.at[i];
+        for (size_t a = 0; log_input_lack(input) == NULL && a < input->authors.count; a++) {
+            const struct dating *known = &input->authors.at[a].dating;
+            if (!known->dated) continue;
+            const int64_t years_us = dating_years_us(guessed->last_us, known->last_us);
+            if (llabs(guessed->last_us + years_us - known->last_us) < 31 * US_PER_DAY)
+                return years_us;
+        }
+    }
+    return 0;
+}
+
+/* The writer may have lines in its queue and get more: it is a copy that is flushed. */
+static bool add_logs(struct log_reader *self, const struct author *author,
+                     struct direction direction, struct log log) {
+    struct writer copy;
+    bool good =
+        writer_copy(&copy, &author->writer) && writer_flush(&copy, &direction, &self->texts);
+    if (good) writer_move(&copy, better_year_us(self, &author->dating), &direction);
+    log.zoned = author->dating.zoned;
+    log.dated = author->dating.dated;
+    log.zone_s = author->dating.zone_s;
+    for (size_t i = 0; good && i < copy.stretches.count; i++) {
+        good = list_add(&self->logs, log);
+        if (good) writer_give(&copy, i, &direction, &self->logs.at[self->logs.count - 1]);
+    }
+    writer_free(&copy);
+    return good;
+}
+
+static bool add_input(struct log_reader *self, const struct log_input *input, const char *stem) {
+    const char **sources = sources_of(self, input);
+    bool good = sources != NULL;
+    for (size_t i = 0; good && i < input->authors.count; i++) {
+        const struct log log = { .path = input->path, .stem = stem, .source = sources[i] };
+        good = add_logs(self, &input->authors.at[i], input->direction, log);
+    }
+    free(sources);
+    self->facts.lines += input->lines;
+    self->facts.unstamped += input->unstamped;
+    self->facts.damaged += input->damaged;
+    return good;
+}
+
+const struct facts *log_reader_facts(struct log_reader *self) {
+    forget_answer(self);
+    const char **stems = malloc((self->inputs.count + 1) * sizeof *stems);
+    if (stems == NULL) return NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < self->inputs.count; i++) {
+        const struct log_input *input = self->inputs.at[i];
+        if (log_input_lack(input) == NULL && input->stem == NULL) stems[count++] = input->path;
+    }
+    bool good = to_stems(self, stems, count);
+    count = 0;
+    for (size_t i = 0; good && i < self->inputs.count; i++) {
+        const struct log_input *input = self->inputs.at[i];
+        if (log_input_lack(input) == NULL)
+            good = add_input(self, input, input->stem != NULL ? input->stem : stems[count++]);
+        else if (input->ended) good = list_add(&self->skipped, input->path);
+    }
+    free(stems);
+    self->facts.logs = self->logs.at;
+    self->facts.log_count = self->logs.count;
+    self->facts.skipped = self->skipped.at;
+    self->facts.skipped_count = self->skipped.count;
+    return good ? &self->facts : NULL;
+}

@@ -1,0 +1,170 @@
+#include "logs/stems.h"
+
+#include "base/text.h"
+
+/* ---- the parts of a path -------------------------------------------------------------------- */
+
+static const char *base_of(const char *path) {
+    const char *slash = strrchr(path, '/');
+    return slash != NULL && slash[1] != '\0' ? slash + 1 : path;
+}
+
+/* With its last slash. */
+static struct piece folder_of(const char *path) {
+    const char *base = base_of(path);
+    while (text_starts(path, "./") && path < base) path += 2;
+    return piece_between(path, base);
+}
+
+/* What stands before the first separator, or all. */
+static struct piece first_of(struct piece text, char separator) {
+    const char *end = text.length > 1 ? memchr(text.at + 1, separator, text.length - 1) : NULL;
+    return end != NULL ? piece_between(text.at, end) : text;
+}
+
+/* What stands behind the last separator but for one at its end, without that one. */
+static struct piece last_of(struct piece text, char separator) {
+    if (text.length > 0 && text.at[text.length - 1] == separator) text.length--;
+    const char *before = memrchr(text.at, separator, text.length);
+    return before != NULL ? piece_between(before + 1, text.at + text.length) : text;
+}
+
+static bool is_date(const char *at) {
+    return at[0] == '2' && at[1] == '0' &&
+           (behind_digits(at) - at >= 8 ||
+            (behind_digits(at) == at + 4 && at[4] == '-' && behind_digits(at + 5) == at + 7));
+}
+
+/* Four numbers with dots between them; none. */
+static struct piece address_in(const char *name) {
+    const char *at = name;
+    for (int i = 0; i < 4; i++) {
+        if ((i > 0 && *at++ != '.') || !is_digit(*at)) return (struct piece){ 0 };
+        at = behind_digits(at);
+    }
+    return piece_between(name, at);
+}
+
+/* The file's name without `.log` and all that rotation and compression add. */
+static struct piece name_of(const char *path) {
+    const char *base = base_of(path), *at = base + address_in(base).length;
+    for (; *at != '\0'; at++) {
+        if (at == base || (*at != '.' && *at != '-' && *at != '_')) continue;
+        const struct piece word = { at + 1, strcspn(at + 1, ".-_") };
+        if (is_date(word.at) ||
+            (*at == '.' && piece_among(word, "log txt json jsonl out err gz zst xz bz2 ")))
+            break;
+        const char *end = behind_digits(word.at);
+        if (*at == '.' && end > word.at &&
+            (*end == '\0' || piece_among(piece_of(end), ".gz .zst .xz .bz2 ")))
+            break;
+    }
+    return piece_between(base, at);
+}
+
+static struct piece plain_stem(const char *path) {
+    const struct piece address = address_in(base_of(path));
+    return address.length > 0 ? address : first_of(name_of(path), '.');
+}
+
+/* Of the kubelet's NAMESPACE_POD_UID/CONTAINER/0.log; none. */
+static struct piece pod_of(const char *path) {
+    const struct piece name = name_of(path), folder = folder_of(path);
+    const struct piece pod = last_of(piece_between(folder.at, last_of(folder, '/').at), '/');
+    const char *first = memchr(pod.at, '_', pod.length), *last = memrchr(pod.at, '_', pod.length);
+    if (behind_digits(name.at) != name.at + name.length || first == NULL || last - first < 2)
+        return (struct piece){ 0 };
+    return piece_between(first + 1, last);
+}
+
+/* ---- what tells paths apart ----------------------------------------------------------------- */
+
+/* Are they like A and B, or db1 and db2, and not the same? */
+static bool of_a_series(struct piece a, struct piece b) {
+    if (piece_equal(a, b) || a.length == 0 || b.length == 0) return false;
+    do a.length--;
+    while (a.length > 0 && is_digit(a.at[a.length]) && is_digit(a.at[a.length - 1]));
+    do b.length--;
+    while (b.length > 0 && is_digit(b.at[b.length]) && is_digit(b.at[b.length - 1]));
+    return piece_equal(a, b);
+}
+
+/* a/etcd.log b/etcd.log, and a/0.log b/1.log; but not redis/A.log sentinel/A.log redis/B.log. */
+static bool folders_tell(const char *const *paths, size_t count, const struct piece *stems) {
+    enum { COMPARED_MAX = 64 };
+    bool twice = false, numbers = true, folders = false, names_count = false, folders_count = false;
+    for (size_t i = 0; i < count; i++) {
+        numbers &= behind_digits(stems[i].at) == stems[i].at + stems[i].length;
+        for (size_t j = 0; j < i && j < COMPARED_MAX; j++) {
+            const struct piece a = folder_of(paths[i]), b = folder_of(paths[j]);
+            names_count |= of_a_series(stems[i], stems[j]);
+            if (piece_equal(a, b)) continue;
+            folders = true;
+            twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
+            folders_count |= of_a_series(last_of(a, '/'), last_of(b, '/'));
+        }
+    }
+    bool one_name = true;
+    for (size_t i = 1; i < count; i++)
+        one_name &= piece_equal(name_of(paths[i]), name_of(paths[0]));
+    if (folders && (numbers || (one_name && folders_count))) return true;
+    return twice && (folders_count || !names_count);
+}
+
+/* The bytes of the whole parts that all of them begin with, each with its separator. */
+static size_t common_start(const struct piece *texts, size_t count, char separator) {
+    size_t length = texts[0].length;
+    for (size_t i = 1; i < count; i++) {
+        size_t same = 0;
+        while (same < length && same < texts[i].length && texts[i].at[same] == texts[0].at[same])
+            same++;
+        length = same;
+    }
+    while (length > 0 && texts[0].at[length - 1] != separator) length--;
+    return length;
+}
+
+static void stems_of_folders(const char *const *paths, size_t count, struct piece *out) {
+    for (size_t i = 0; i < count; i++) out[i] = folder_of(paths[i]);
+    const size_t start = common_start(out, count, '/');
+    for (size_t i = 0; i < count; i++)
+        out[i] = (struct piece){ out[i].at + start, out[i].length - start };
+    for (bool same = true; same;) {
+        const struct piece last = last_of(out[0], '/');
+        for (size_t i = 0; i < count; i++)
+            same &= out[i].length > last.length + 1 && piece_equal(last_of(out[i], '/'), last);
+        for (size_t i = 0; same && i < count; i++) out[i].length -= last.length + 1;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (out[i].length > 1) out[i].length--;
+        else out[i] = plain_stem(paths[i]);
+    }
+}
+
+/* etcd.a.log etcd.b.log; but where one name is what all begin with, the others are its companions.
+ */
+static void stems_of_names(const char *const *paths, size_t count, struct piece *out) {
+    for (size_t i = 0; i < count; i++) out[i] = name_of(paths[i]);
+    const size_t start = common_start(out, count, '.');
+    bool one = true;
+    for (size_t i = 0; i < count; i++) {
+        out[i] = first_of((struct piece){ out[i].at + start, out[i].length - start }, '.');
+        one &= piece_equal(out[i], out[0]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (one || out[i].length == 0) out[i] = plain_stem(paths[i]);
+    }
+}
+
+void stems_find(const char *const *paths, size_t count, struct piece *out) {
+    bool one = true;
+    for (size_t i = 0; i < count; i++) {
+        out[i] = plain_stem(paths[i]);
+        one &= piece_equal(out[i], out[0]);
+    }
+    if (folders_tell(paths, count, out)) stems_of_folders(paths, count, out);
+    else if (one && count > 1) stems_of_names(paths, count, out);
+    for (size_t i = 0; i < count; i++) {
+        if (pod_of(paths[i]).length > 0) out[i] = pod_of(paths[i]);
+    }
+}
