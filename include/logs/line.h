@@ -38,6 +38,10 @@ struct piece line_load(struct line_room *room, struct piece bytes);
 /* `line` is what was loaded, or a `rest` of it; it is not empty. */
 void line_read(struct line_room *room, struct piece line, struct log_line *out);
 
+/* Where another line begins in the middle of a word of this one, which is then cut in half, as a
+ * part of `plain`; NULL.  It is too slow to be asked of every line. */
+const char *line_seam(const struct log_line *self);
+
 /* The line for people, at most FACT_TEXT_BYTES with its NUL: with `fit`, a part of its text. */
 void line_excerpt(const struct log_line *self, struct piece fit, char *out);
 

@@ -38,6 +38,7 @@ struct dating {
     bool last_zoned;
     bool knows_bare; /* … the zone of the stamps that have none, beside others that have one */
     int32_t bare_zone_s;
+    int64_t bare_lead; /* so many more lines are without a zone than with one */
 };
 
 enum { STAMPS_MAX = 4 };
@@ -48,6 +49,10 @@ enum { STAMPS_MAX = 4 };
 bool dating_place(struct dating *self, const struct stamp *stamps, int count, struct span *out,
                   int64_t *moved_us);
 
+/* The zone in which most of its stamps are written. */
+static inline int32_t dating_zone_s(const struct dating *self) {
+    return self->bare_lead > 0 ? self->bare_zone_s : self->zone_s;
+}
 /* The whole years, in microseconds, that bring a time nearest to another. */
 int64_t dating_years_us(int64_t time_us, int64_t near_us);
 

@@ -170,6 +170,7 @@ bool dating_place(struct dating *self, const struct stamp *stamps, int count, st
     }
     self->last_us = in_one_zone(self, moment, outermost, moved_us);
     self->last_zoned = moment.zoned;
+    self->bare_lead += moment.zoned ? -1 : 1;
     self->has_days |= anchor->month != 0;
     self->begun = true;
     *out = (struct span){ self->last_us, self->last_us + moment.grain_us - 1 };

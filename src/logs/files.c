@@ -26,6 +26,14 @@ static bool is_text(struct piece bytes) {
     return odd <= 2 + length / 128;
 }
 
+/* By its first bytes: why it is no log; NULL. */
+static const char *refusal_of(struct piece bytes) {
+    enum { TAR_MAGIC_AT = 257 };
+    if (bytes.length > TAR_MAGIC_AT + 5 && memcmp(bytes.at + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
+        return "is a tar archive: unpack it, and name its folder";
+    return is_text(bytes) ? NULL : "is no log: it is not text";
+}
+
 struct taking {
     struct log_input *input;
     bool begun;
@@ -33,12 +41,12 @@ struct taking {
 
 static enum err take(void *context, struct piece bytes, struct err_info *info) {
     struct taking *self = context;
-    if (!self->begun && !is_text(bytes)) {
-        self->input->refusal = "is no log: it is not text";
-        return err_say(info, ERR_TRACE, "%s %s", self->input->path, self->input->refusal);
-    }
+    struct log_input *input = self->input;
+    if (!self->begun) input->refusal = refusal_of(bytes);
+    if (input->refusal != NULL)
+        return err_say(info, ERR_TRACE, "%s %s", input->path, input->refusal);
     self->begun = true;
-    return log_input_feed(self->input, bytes.at, bytes.length, info);
+    return log_input_feed(input, bytes.at, bytes.length, info);
 }
 
 /* Is it by its name something else that lies beside logs? */

@@ -94,12 +94,20 @@ static struct author *author_of(struct log_input *self, const struct log_line *l
 struct hearing {
     struct log_input *input;
     struct writer *writer;
-    const struct log_line *line;
+    struct log_line *line;
     size_t facts;
+    bool halved; /* what fits may be of another line */
 };
 
 static bool hear(void *context, const struct log_rule *rule, const struct pattern_fit *fit) {
     struct hearing *self = context;
+    struct log_line *line = self->line;
+    const char *seam = self->facts == 0 ? line_seam(line) : NULL;
+    if (seam != NULL) {
+        line->rest = piece_between(seam, line->plain.at + line->plain.length);
+        line->damaged = self->halved = true;
+        return false;
+    }
     struct waiting_fact *waiting = writer_fact(self->writer);
     if (waiting == NULL || !fill_fact(&waiting->fact, &self->input->reader->pool, rule, fit))
         return false;
@@ -109,7 +117,7 @@ static bool hear(void *context, const struct log_rule *rule, const struct patter
     return true;
 }
 
-static bool take_line(struct log_input *self, const struct log_line *line) {
+static bool take_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
     if (line->kind == LINE_HEADS) self->headed = pool_name(&reader->pool, line->part);
     if (line->kind != LINE_SAYS) return self->headed != NULL;
@@ -122,9 +130,9 @@ static bool take_line(struct log_input *self, const struct log_line *line) {
     if (moved_us != 0) writer_move(&author->writer, moved_us, &self->direction);
     self->lines++;
     self->unstamped += !stamped;
+    struct hearing hearing = { self, &author->writer, line, 0, false };
+    if (!sieve_sift(reader->sieve, line->text, hear, &hearing) && !hearing.halved) return false;
     self->damaged += line->damaged;
-    struct hearing hearing = { self, &author->writer, line, 0 };
-    if (!sieve_sift(reader->sieve, line->text, hear, &hearing)) return false;
     self->has_facts |= hearing.facts > 0;
     return writer_line(&author->writer, stamped ? &at : NULL, hearing.facts, &self->direction,
                        &reader->pool);

@@ -80,6 +80,11 @@ static bool is_file(struct piece path) {
     return false;
 }
 
+static bool begins_with_date(const char *at) {
+    return behind_digits(at) == at + 4 && at[4] != '\0' && behind_digits(at + 5) == at + 7 &&
+           at[7] == at[4] && behind_digits(at + 8) == at + 10 && (at[10] == 'T' || at[10] == ' ');
+}
+
 /* `[pod/NAME/CONTAINER] ` of kubectl, `NAME  | ` of docker compose, `FILE:` of grep. */
 static const char *behind_prefix(const char *at, struct log_line *out) {
     if (*at == '[' && text_starts(at, "[pod/")) {
@@ -89,6 +94,7 @@ static const char *behind_prefix(const char *at, struct log_line *out) {
         out->part = piece_between(name, end);
         return end + 1 + (end[1] == ' ');
     }
+    if (*at == '{' || begins_with_date(at)) return at;
     const char *end = behind_path(at), *bar = behind_blanks(end);
     if (end == at) return at;
     if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') &&
@@ -96,9 +102,7 @@ static const char *behind_prefix(const char *at, struct log_line *out) {
         out->source = piece_between(at, end);
         return bar + 1 + (bar[1] == ' ');
     }
-    const bool is_stamp = is_digit(*at) && end - at >= 10 && at[4] == '-';
-    if (*end != ':' || is_stamp || behind_digits(at) == end || !is_file(piece_between(at, end)))
-        return at;
+    if (*end != ':' || behind_digits(at) == end || !is_file(piece_between(at, end))) return at;
     out->part = piece_between(at, end);
     return end + 1;
 }
@@ -358,6 +362,20 @@ static bool read_record(struct reading *self, const char *start) {
     return true;
 }
 
+/* What stands behind the stamps.  zap's console format has a record behind it and a tab. */
+static char *put_message(struct reading *self, char *to) {
+    const struct piece message = piece_between(self->behind, self->end);
+    const char *tab = message.length > 0 && self->end[-1] == '}'
+                          ? memrchr(message.at, '\t', message.length)
+                          : NULL;
+    struct record record;
+    record.end = NULL;
+    if (tab != NULL && record_at(tab) == tab + 1)
+        record_read(tab + 1, &self->room->record, &record);
+    if (record.end != self->end) return put(to, message, SIZE_MAX);
+    return put(put(to, piece_between(message.at, tab), SIZE_MAX), record.pairs, SIZE_MAX);
+}
+
 void line_read(struct line_room *room, struct piece line, struct log_line *out) {
     out->part = out->source = out->rest = (struct piece){ 0 };
     out->stamp_count = 0;
@@ -377,7 +395,22 @@ void line_read(struct line_room *room, struct piece line, struct log_line *out) 
         out->bar = reading.before.length;
         *to++ = '|';
     }
-    end_text(&reading, put(to, piece_between(reading.behind, reading.end), SIZE_MAX));
+    end_text(&reading, put_message(&reading, to));
+}
+
+const char *line_seam(const struct log_line *self) {
+    enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
+    const char *start = self->plain.length > 0 ? behind_blanks(self->plain.at) : "";
+    struct stamp own, other;
+    const char *at = stamp_read(start, &own), *end = self->plain.at + self->plain.length;
+    if (at == NULL || own.form == STAMP_CLOCK) return NULL;
+    const struct piece alike = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
+    for (; (at = piece_find(piece_between(at, end), alike)) != NULL; at++) {
+        if (is_wordy(at[-1]) && !text_starts(at - 4, "raft") && stamp_read(at, &other) != NULL &&
+            other.grain_us == own.grain_us)
+            return at;
+    }
+    return NULL;
 }
 
 /* ---- for people ----------------------------------------------------------------------------- */

@@ -127,7 +127,7 @@ static bool add_logs(struct log_reader *self, const struct author *author,
     if (good) writer_move(&copy, better_year_us(self, &author->dating), &direction);
     log.zoned = author->dating.zoned;
     log.dated = author->dating.dated;
-    log.zone_s = author->dating.zone_s;
+    log.zone_s = dating_zone_s(&author->dating);
     for (size_t i = 0; good && i < copy.stretches.count; i++) {
         good = list_add(&self->logs, log);
         if (good) writer_give(&copy, i, &direction, &self->logs.at[self->logs.count - 1]);

@@ -11,26 +11,26 @@ struct walk {
 
 /* ---- strings -------------------------------------------------------------------------------- */
 
-/* Has any of eight bytes a quotation mark, a backslash or a NUL? */
-static bool ends_plain_text(uint64_t bytes) {
+/* Of eight bytes, the first of them lowest: the lowest bit that is set lies in the first quotation
+ * mark, backslash or NUL.  0: there is none. */
+static uint64_t special_bits(uint64_t bytes) {
     const uint64_t ones = UINT64_C(0x0101010101010101);
     const uint64_t quotes = bytes ^ ones * '"', slashes = bytes ^ ones * '\\';
-    return ((((quotes - ones) & ~quotes) | ((slashes - ones) & ~slashes) |
-             ((bytes - ones) & ~bytes)) &
-            ones * 0x80) != 0;
+    return ((quotes - ones) | (slashes - ones) | (bytes - ones)) & ~bytes & ones * 0x80;
 }
 
 /* Copies up to a quotation mark, a backslash or the end; returns how many bytes. */
 static inline size_t copy_plain(const char *at, char *to) {
-    size_t length = 0;
-    for (;; length += sizeof(uint64_t)) {
+    for (size_t length = 0;; length += sizeof(uint64_t)) {
         uint64_t bytes;
         memcpy(&bytes, at + length, sizeof bytes);
         memcpy(to + length, &bytes, sizeof bytes);
-        if (ends_plain_text(bytes)) break;
+#if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
+        bytes = __builtin_bswap64(bytes);
+#endif
+        const uint64_t special = special_bits(bytes);
+        if (special != 0) return length + (size_t)__builtin_ctzll(special) / 8;
     }
-    while (at[length] != '"' && at[length] != '\\' && at[length] != '\0') length++;
-    return length;
 }
 
 static bool is_code(const char *at) {
@@ -94,11 +94,9 @@ static bool read_list(struct walk *self, struct piece key, int depth) {
     memcpy(name, key.at, key.length);
     if (take(self, ']')) return true;
     do {
-        if (self->to + sizeof name + 2 > self->room->pairs + LOG_LINE_BYTES) key.length = 0;
+        if (self->to + sizeof name + 2 > self->room->pairs + LOG_LINE_BYTES) return false;
         memcpy(self->to + 1, name, key.length);
-        if (self->to >= self->room->pairs + LOG_LINE_BYTES ||
-            !read_value(self, (struct piece){ self->to + 1, key.length }, depth))
-            return false;
+        if (!read_value(self, (struct piece){ self->to + 1, key.length }, depth)) return false;
     } while (take(self, ','));
     return take(self, ']');
 }

@@ -9,6 +9,7 @@ enum {
     LATE_LINES_MAX = 2,
 };
 #define JUMP_US (2 * US_PER_S)
+#define LATE_MAX_US (60 * US_PER_S)
 
 static struct span mirrored(struct span span) {
     return (struct span){ -span.to_us, -span.from_us };
@@ -39,7 +40,7 @@ static bool jumps(const struct writer *self, size_t index) {
         if (mark->at.from_us > reached.from_us) reached = mark->at;
         behind++;
     }
-    return behind > 1;
+    return behind > LATE_LINES_MAX || (behind > 1 && self->high_us - first.to_us > LATE_MAX_US);
 }
 
 /* ---- what neighbours tell ------------------------------------------------------------------- */

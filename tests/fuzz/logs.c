@@ -1,0 +1,71 @@
+/* tests/fuzz/logs.c - any bytes as a file of rules and, behind a line `%%`, as a log.
+ *
+ * Without such a line all is the log, and the rules are the built-in ones.  The facts keep the
+ * promises of logs/facts.h, and do not depend on the pieces in which the bytes come.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "app/logs.h"
+#include "fuzz/fuzz.h"
+#include "logs/input.h"
+
+static void must(int holds, const char *what) {
+    if (holds) return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+/* Returns a sum of all that it says. */
+static uint64_t check_log(const struct log *log) {
+    uint64_t sum = strlen(log->source) + strlen(log->stem);
+    must(log->span_count > 0, "a log without lines");
+    for (size_t i = 0; i < log->span_count; i++) {
+        must(log->spans[i].from_us <= log->spans[i].to_us, "a span that ends before it begins");
+        must(i == 0 || log->spans[i - 1].to_us + US_PER_S / 2 <= log->spans[i].from_us, "no pause");
+        sum = sum * 31 + (uint64_t)log->spans[i].from_us;
+    }
+    for (const struct fact *fact = log->facts; fact != NULL && fact < log->facts + log->fact_count;
+         fact++) {
+        must(fact->at.from_us <= fact->at.to_us && fact->at.from_us <= fact->last_us, "backwards");
+        must(fact == log->facts || fact[-1].at.from_us <= fact->at.to_us, "out of order");
+        must(fact->times > 0 && strlen(fact->text) < FACT_TEXT_BYTES, "a fact out of shape");
+        sum = sum * 31 + (uint64_t)fact->at.to_us + fact->line_no + strlen(fact->who) + fact->times;
+    }
+    return sum;
+}
+
+static uint64_t read_in_pieces(struct piece rules, struct piece log, size_t most) {
+    struct err_info info;
+    struct log_reader *reader = NULL;
+    if (rules.at == NULL) (void)logs_read(&reader, NULL, NULL, 0, &info);
+    else reader = log_reader_open();
+    must(reader != NULL, "bad built-in rules");
+    if (rules.at != NULL) (void)log_reader_rules(reader, "f.logs", rules.at, rules.length, &info);
+    struct log_input *input = log_reader_input(reader, "a.log", NULL);
+    input->written_us = INT64_C(1709700000) * US_PER_S;
+    for (size_t at = 0; at < log.length; at += most)
+        (void)log_input_feed(input, log.at + at, log.length - at < most ? log.length - at : most,
+                             &info);
+    (void)log_reader_facts(reader);
+    (void)log_input_end(input, &info);
+    const struct facts *facts = log_reader_facts(reader);
+    uint64_t sum = facts->lines;
+    must(facts->unstamped <= facts->lines && facts->damaged <= facts->lines, "more than all lines");
+    for (size_t i = 0; i < facts->log_count; i++) sum = sum * 31 + check_log(&facts->logs[i]);
+    log_reader_close(reader);
+    return sum;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    if (size == 0 || size > LOG_LINE_BYTES) return 0;
+    struct piece rules = { 0 }, log = { (const char *)data, size };
+    const char *between = piece_find(log, piece_of("\n%%\n"));
+    if (between != NULL) {
+        rules = piece_between(log.at, between);
+        log = piece_between(between + 4, log.at + size);
+    }
+    must(read_in_pieces(rules, log, size) == read_in_pieces(rules, log, 1 + size % 13),
+         "once so, once so");
+    return 0;
+}
