@@ -186,6 +186,7 @@ enum {
       "what the selected node's program has written to its stderr")                                \
     X(key_filter, IN_EVENTS, "/", ('/'), "filter", always, false,                                  \
       "show only lines that contain a text")                                                       \
+    X(key_line, IN_EVENTS, "y", ('y'), "log line", always, false, "")                              \
     X(key_faster, IN_PAGES, "+", ('+'), "", always, true, "faster, up to 10 times")                \
     X(key_slower, IN_PAGES, "-", ('-', '_'), "", always, true, "slower, down to a hundredth")      \
     X(key_automatic, IN_PAGES, "=", ('='), "", always, true,                                       \

@@ -50,6 +50,9 @@ extern const int own_word_count;
 bool words_settings(struct dashboard *d, const char *line);
 /* The one that a line begins with; NULL: none of them. */
 const struct own_word *words_find(const char *line);
+/* Logs have no ring: there only those that are about the screen have a meaning.  own: NULL for a
+ * statement. */
+bool words_suit(const struct dashboard *d, const struct own_word *own);
 /* What could stand at the cursor: words of ours, or of the scenario language. */
 void words_complete(const struct line *line, uint8_t nodes, struct candidates *out);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/check.h"
+#include "why/logs.h"
 
 enum { SEND_BEFORE = 65536 }; /* a message is looked for so far back */
 
@@ -34,6 +35,7 @@ bool why_concerns(const struct event *event, uint8_t node) {
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows) return steps == WHY_STEPS_EACH;
+    if (event->kind == EVENT_LOG) return logged_weight(event) > WEIGHT_NONE;
     if (event->kind == EVENT_READ) return steps != WHY_STEPS_TURNS;
     if (event->kind == EVENT_LIST) return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
     return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
@@ -171,6 +173,10 @@ void why_look(const struct history *history, size_t number, struct why *out) {
     static struct event event, cause, sent, answer;
     static struct moment before;
     struct why_case about = { .event = history_get(history, number, &event) };
+    if (history_newest(history)->header.elect.logs) {
+        why_logged(&history_newest(history)->header, &event, out);
+        return;
+    }
     const bool system = history_newest(history)->header.elect.system; /* has no steps that we see */
     const size_t at = system ? number : find_cause(history, number, &event, &cause);
     if (at != number) about.cause = &cause;

@@ -60,6 +60,7 @@ struct command command_of(enum command_kind kind) {
 }
 
 const char *why_no_branch(const struct dashboard *d) {
+    if (d->session->header.elect.logs) return "logs can only be looked at: ? lists their keys";
     if (!d->live && !d->playhead.past) return "this is a picture"; /* see snapshot.c */
     if (d->session->header.elect.system) return "the past of a real system cannot be changed";
     if (is_reading(d)) return "a lesson does not branch";

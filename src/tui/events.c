@@ -3,6 +3,7 @@
 #include "base/check.h"
 #include "tui/dashboard.h"
 #include "tui/time.h"
+#include "why/words.h"
 
 enum {
     EVENTS_PER_TURN = 5000,  /* a flood of events must not keep a key waiting */
@@ -132,6 +133,16 @@ static int64_t step_us(const struct dashboard *d, uint32_t permille) {
     return cluster_us * 1000 / permille;
 }
 
+/* Of logs, long quiet is not played. */
+static void skip_quiet(struct dashboard *d) {
+    const struct fold *fold = folds_before(&d->playhead.folds, d->playhead.t_us);
+    if (fold == NULL || d->playhead.t_us >= fold->to_us) return;
+    struct text words = answer_begin(d, false);
+    words_add_duration(&words, fold->to_us - d->playhead.t_us);
+    text_add(&words, " skipped, in which no leader changed");
+    playhead_to(&d->playhead, fold->to_us);
+}
+
 void play_past(struct dashboard *d) {
     int64_t real = d->real_us - d->played_us;
     if (real > PLAY_MOST_US) real = PLAY_MOST_US;
@@ -141,6 +152,7 @@ void play_past(struct dashboard *d) {
         step = step_us(d, permille);
         if (step > real) step = real;
         if (!playhead_time(&d->playhead, step, permille)) break;
+        skip_quiet(d);
         if (d->reading) d->playhead.playing = true; /* at its end: more will come */
         d->changed = true;
         show_moment(d);
@@ -154,11 +166,27 @@ void play_past(struct dashboard *d) {
 
 /* ---- a recording ------------------------------------------------------------------------- */
 
+/* Logs open held at their first incident; without one, at their end. */
+static bool go_to_incident(struct dashboard *d) {
+    const int64_t t_us = d->session->header.logs.incident_us;
+    playhead_to(&d->playhead, t_us);
+    if (d->reading && d->playhead.last_us <= t_us) return false;
+    if (t_us == TIME_NEVER)
+        answer_with(d, "no incident: this is the end of the logs; %s steps back",
+                    key_label(d, key_back));
+    else
+        answer_with(d, "the first incident: Space plays, %s steps, %s shows the log line",
+                    key_label(d, key_step), key_label(d, key_why));
+    return true;
+}
+
 /* At the moment that was asked for, else before things go wrong; it may be read later. */
 static void go_to_opening(struct dashboard *d) {
     if (d->opening_us > 0) {
         playhead_to(&d->playhead, d->opening_us);
         if (d->reading && d->playhead.last_us <= d->opening_us) return;
+    } else if (d->session->header.elect.logs) {
+        if (!go_to_incident(d)) return;
     } else if (playhead_before_violation(&d->playhead)) {
         answer_with(d, "the step before things go wrong: %s steps forward, Space plays",
                     key_label(d, key_step));
@@ -184,7 +212,8 @@ void open_recording(struct dashboard *d, int64_t at_us) {
     }
     playhead_to(&d->playhead, 0);
     go_to_opening(d);
-    if (d->opening_us == 0) playhead_play(&d->playhead); /* until something goes wrong */
+    if (d->opening_us == 0 && !d->session->header.elect.logs)
+        playhead_play(&d->playhead); /* until something goes wrong */
     d->answered_us = d->played_us = d->real_us = clock_now_us();
     show_moment(d);
 }

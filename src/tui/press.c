@@ -112,7 +112,7 @@ static bool has_code(const struct key_row *row, int code) {
 
 /* Only keys of the pages change places; and what opens something closes it, too. */
 static bool moves(const struct key_row *row) {
-    return (row->where & IN_PAGES) != 0 || row->function == key_leave;
+    return (row->where & IN_PAGES) != 0 || row->function == key_leave || row->function == key_line;
 }
 
 /* meant: the key in whose place this one is (tui/moved.h) */
@@ -164,7 +164,11 @@ static void press(struct dashboard *d, const struct key_row *row, int code) {
         code = asks ? code_by_name(page.text, strlen(page.text)) : CODE_NONE;
         row = find(page_on_top(d), code, code);
     }
-    if (row != NULL) row->function(d, code);
+    struct key_row here;
+    if (row == NULL) return;
+    if (key_here(d, row, &here)) here.function(d, code);
+    else if (d->view->header.elect.logs) answer_refuse(d, "%s", why_no_branch(d));
+    else refuse_unknown(d, code);
 }
 
 /* A click does what a key would. */

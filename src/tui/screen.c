@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "base/check.h"
-#include "tui/pages/pages.h"
+#include "tui/pages/logs.h"
 
 /* What each page draws.  Dialogs of one line draw into the last two rows (footer.c). */
 static page_function *const pages[PAGE_COUNT] = {
@@ -15,6 +15,24 @@ static page_function *const pages[PAGE_COUNT] = {
     [PAGE_HELP] = help_draw,       [PAGE_EVENTS] = events_draw,
     [PAGE_OUTPUT] = output_draw,
 };
+
+static page_function *const pages_of_logs[PAGE_COUNT] = {
+    [PAGE_MAIN] = logs_main_draw,
+    [PAGE_SPACE_TIME] = logs_lanes_draw,
+    [PAGE_BELIEFS] = logs_members_draw,
+};
+
+static void draw_page(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    if (d->view->header.elect.logs) {
+        logs_status_draw(d, layout, cells);
+        pages_of_logs[d->page](d, layout, cells);
+        return;
+    }
+    title_draw(d, layout, cells);
+    status_draw(d, layout, cells);
+    reader_draw(d, layout, cells);
+    pages[d->page](d, layout, cells);
+}
 
 /* "needs at least 30x8" */
 static void say_size(char line[48], const char *before, int cols, int rows, const char *after) {
@@ -71,10 +89,7 @@ void screen_draw(struct dashboard *d) {
     if (layout.too_small) {
         draw_too_small(d, &layout, cells);
     } else {
-        title_draw(d, &layout, cells);
-        status_draw(d, &layout, cells);
-        reader_draw(d, &layout, cells);
-        pages[d->page](d, &layout, cells);
+        draw_page(d, &layout, cells);
         timeline_draw(d, &layout, cells);
         footer_draw(d, &layout, cells);
         for (int i = 0; i < d->on_top_count; i++) {

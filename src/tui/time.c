@@ -16,8 +16,12 @@ static bool may_use_clock(struct dashboard *d) {
     return d->playhead.past || may_act(d);
 }
 
+static bool runs_in_real_time(const struct dashboard *d) {
+    return d->session->header.elect.system || d->session->header.elect.logs;
+}
+
 static struct pace wanted_pace(const struct dashboard *d) {
-    if (d->session->header.elect.system) return (struct pace){ 1000, TIME_NEVER, 1000 };
+    if (runs_in_real_time(d)) return (struct pace){ 1000, TIME_NEVER, 1000 };
     if (d->speed_permille != 0)
         return (struct pace){ d->speed_permille, TIME_NEVER, d->speed_permille };
     if (d->session->engine->own_clocks) return (struct pace){ 1000, TIME_NEVER, 1000 };
@@ -67,14 +71,15 @@ bool set_speed(struct dashboard *d, uint32_t permille) {
         d->speed_permille = permille;
         tell_pace(d);
     }
-    if (automatic) answer_with(d, "the clock follows the story: slow while a leader is elected");
+    if (automatic && !runs_in_real_time(d))
+        answer_with(d, "the clock follows the story: slow while a leader is elected");
     return true;
 }
 
 uint32_t speed_now(const struct dashboard *d) {
     if (!d->playhead.past) return d->pace.permille;
     if (d->past_speed_permille != 0) return d->past_speed_permille;
-    if (d->session->header.elect.system) return 1000;
+    if (runs_in_real_time(d)) return 1000;
     return pace_of(d->view->state, d->now_us, true).permille;
 }
 

@@ -200,6 +200,14 @@ const struct own_word *words_find(const char *line) {
     return NULL;
 }
 
+bool words_suit(const struct dashboard *d, const struct own_word *own) {
+    if (!d->view->header.elect.logs) return true;
+    if (own == NULL) return false;
+    return own->function == word_save_screen || own->function == word_choice ||
+           own->function == word_keys || own->function == word_remember ||
+           own->function == help_open || (own->function == word_key && own->word[0] != 'u');
+}
+
 /* ---- completion ------------------------------------------------------------------------------ */
 
 void words_complete(const struct line *line, uint8_t nodes, struct candidates *out) {

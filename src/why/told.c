@@ -1,5 +1,6 @@
 #include "why/told.h"
 
+#include "why/logs.h"
 #include "why/parts.h"
 #include "why/words.h"
 
@@ -290,7 +291,9 @@ void told_node(const struct state *state, const struct view_told *told, uint8_t 
 }
 
 void why_stands(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
-    if (view->header.elect.programs) told_node(view->state, &view->told[node], node, now_us, out);
+    if (view->header.elect.logs) why_member(view, node, now_us, out);
+    else if (view->header.elect.programs)
+        told_node(view->state, &view->told[node], node, now_us, out);
     else why_node(view->state, node, now_us, out);
 }
 

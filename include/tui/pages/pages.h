@@ -42,7 +42,13 @@ void space_time_pick(struct dashboard *d, size_t number);
 /* To the mark that is shown in this column of the timeline, or to its moment. */
 void timeline_go(struct dashboard *d, uint32_t column);
 
+/* ---- keys */
+/* The row of the table as it is meant in this run.  False: the key has no meaning there. */
+bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out);
+
 /* ---- asked for from elsewhere */
+/* Of logs: the event under the cursor of the list, by its number in the history; SIZE_MAX. */
+size_t events_pointed_at(const struct dashboard *d);
 void why_open(struct dashboard *d);
 /* Only lines with this text; "": all of it. */
 void help_open(struct dashboard *d, const char *search);

@@ -67,6 +67,8 @@ enum { HEADLINE_LINES = 3, HEADLINE_BYTES = 64 };
 enum style headline_say(const struct scene *self, char line[HEADLINE_LINES][HEADLINE_BYTES]);
 /* The beats of the last incident: those that fit, the first and the newest always. */
 void story_draw(const struct scene *self, struct rect rect, struct cells *cells);
+/* Which beat stands in this row of so many; picked: -1 for none. */
+int story_beat_at(const struct story *story, int picked, int rows, int row);
 /* What a real system has confirmed: of all nodes, in `writes`; of one, in a row. */
 void writes_draw(const struct scene *self, struct cells *cells);
 void writes_bar_draw(const struct scene *self, uint8_t node, struct rect rect, struct cells *cells);

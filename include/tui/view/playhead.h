@@ -8,6 +8,7 @@
 #define TUI_VIEW_PLAYHEAD_H
 
 #include "app/history.h"
+#include "tui/view/folds.h"
 #include "tui/view/marks.h"
 #include "trace/view.h"
 
@@ -20,7 +21,8 @@ enum jump {
 struct playhead {
     const struct trace_header *header; /* borrowed */
     struct history history;
-    struct marks marks;    /* marks of the whole history */
+    struct marks marks;    /* marks of the whole history, in shown time */
+    struct folds folds;    /* of logs */
     bool recorded;         /* a recording: there is no present to return to */
     bool past;             /* away from the present */
     bool playing;          /* the playhead moves with time */
@@ -40,7 +42,7 @@ void playhead_add(struct playhead *self, const struct event *event);
 
 /* Go to a time; leaves the present. */
 void playhead_to(struct playhead *self, int64_t t_us);
-/* Go to the mark that the timeline shows for [from_us, to_us), or to from_us. */
+/* Go to the mark that the timeline shows for [from_us, to_us) of shown time, or to from_us. */
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us);
 /* Go to the next (or previous) event that is such a mark, so that it is the last
  * one folded, but for the lease that comes with a new leader.  from_us: where the screen is now,

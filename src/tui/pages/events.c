@@ -1,7 +1,7 @@
 /* What happened, one event a line, newest at the bottom: a sheet, and on large screens a part of
  * the main page. */
 #include "tui/draw/parts.h"
-#include "tui/pages/pages.h"
+#include "tui/pages/logs.h"
 #include "why/words.h"
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320, SHEET_COLS = 110 };
@@ -29,6 +29,12 @@ bool log_matches(const char *line, const char *filter, uint8_t nodes) {
 
 static void say(const struct view *view, const struct view_line *line, char *buffer, size_t bytes) {
     struct text words = text_in(buffer, bytes);
+    if (view->header.elect.logs) { /* a filter finds whole names */
+        struct names names;
+        names_fit(&names, &view->header, NAME_BYTES);
+        logged_say(&view->header, &names, &line->event, false, &words);
+        return;
+    }
     if (line->event.kind == EVENT_SEND && view->header.elect.programs) {
         text_addf(&words, "%s sends %s to ", node_name(line->event.from), line->event.word);
         if (set_count(line->to) == view->nodes - 1) text_add(&words, "all others");
@@ -69,7 +75,9 @@ static bool passes(const struct view *view, const char *filter, int back) {
     char buffer[LINE_BYTES];
     if (filter[0] == '\0') return true;
     say(view, view_log_at(view, back), buffer, sizeof buffer);
-    return log_matches(buffer, filter, view->nodes);
+    if (!view->header.elect.logs) return log_matches(buffer, filter, view->nodes);
+    const bool capital = filter[0] >= 'A' && filter[0] <= 'Z' && filter[1] == '\0';
+    return capital ? names_node(buffer, filter[0]) : log_matches(buffer, filter, 0);
 }
 
 static int count_passing(const struct view *view, const char *filter) {
@@ -178,6 +186,53 @@ void log_draw(const struct dashboard *d, const struct view *view, const char *fi
     }
 }
 
+/* ---- of logs: there is a cursor, `log_scroll` lines back ---------------------------- */
+
+/* The line that is so many before the newest of those that pass; NULL: there are fewer. */
+static const struct view_line *passing_at(const struct dashboard *d, int skip) {
+    for (int back = 0; back < view_log_count(d->view); back++) {
+        if (passes(d->view, d->filter.text, back) && skip-- == 0) return view_log_at(d->view, back);
+    }
+    return NULL;
+}
+
+size_t events_pointed_at(const struct dashboard *d) {
+    const struct view_line *line = passing_at(d, d->log_scroll);
+    return line != NULL ? (size_t)line->event.seq - 1 : SIZE_MAX;
+}
+
+static void draw_logged(const struct dashboard *d, const struct view_line *line, struct rect rect,
+                        struct cells *cells) {
+    enum { WIDE_COLS = 60, SECONDS_COLS = 9 };
+    const struct logs_header *logs = &d->view->header.logs;
+    struct text words = text_local(LINE_BYTES);
+    struct rect part = rect;
+    part.cols = rect.cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
+    logs_draw_time(d, &line->event, part, cells);
+    if (line->times > 1) text_addf(&words, " ×%u", line->times);
+    if (!logs_same_day(logs, line->event.t_us, d->now_us) && rect.cols >= WIDE_COLS) {
+        text_add(&words, "  ");
+        logs_add_date(logs, line->event.t_us, &words);
+    }
+    draw_text_right(cells, rect, 0, rect.cols - 1, STYLE_DIM, words.at);
+    part.col += part.cols + 1;
+    part.cols = rect.cols - part.cols - 2 - cells_width(words.at);
+    logs_draw_event(d, &line->event, false, part, cells);
+}
+
+static void draw_logs(const struct dashboard *d, int passing, struct rect rect,
+                      struct cells *cells) {
+    const int rows = passing < rect.rows ? passing : rect.rows;
+    int skip = d->log_scroll > rows / 2 ? d->log_scroll - rows / 2 : 0;
+    if (skip > passing - rows) skip = passing - rows;
+    for (int back = 0, at = 0; back < view_log_count(d->view) && at < skip + rows; back++) {
+        if (!passes(d->view, d->filter.text, back) || at++ < skip) continue;
+        const struct rect line = { rect.row + skip + rows - at, rect.col, 1, rect.cols };
+        draw_logged(d, view_log_at(d->view, back), line, cells);
+        if (at - 1 == d->log_scroll) cells_mark(cells, line, 0, 0, line.cols, true);
+    }
+}
+
 /* ---- the sheet ------------------------------------------------------------------------ */
 
 static void add_position(const struct dashboard *d, int passing, int scroll, struct text *out) {
@@ -191,11 +246,13 @@ void events_draw(struct dashboard *d, const struct layout *layout, struct cells 
     struct text position = text_local(LINE_BYTES + 64);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     const int passing = count_passing(d->view, d->filter.text), rows = outer.rows - 2;
-    const int most = passing > rows ? passing - rows : 0;
+    const bool logs = d->view->header.elect.logs;
+    const int most = logs && passing > 0 ? passing - 1 : passing > rows ? passing - rows : 0;
     if (d->log_scroll > most) d->log_scroll = most;
     add_position(d, passing, d->log_scroll, &position);
     const struct rect rect = draw_sheet(cells, outer, "events", position.at);
-    log_draw(d, d->view, d->filter.text, d->log_scroll, rect, cells);
+    if (logs) draw_logs(d, passing, rect, cells);
+    else log_draw(d, d->view, d->filter.text, d->log_scroll, rect, cells);
     if (passing > 0) return;
     const char *why = d->filter.text[0] != '\0' ? "no line contains this; Esc shows all again"
                                                 : "nothing has happened yet";

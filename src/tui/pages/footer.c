@@ -18,12 +18,12 @@ static bool is_useful(const struct key_row *row, const struct dashboard *d) {
 void footer_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct strip strip = { .separator = "  " };
     for (int i = 0; d->keys[i].function != NULL && strip.count < STRIP_ITEMS_MAX; i++) {
-        const struct key_row *row = &d->keys[i];
+        struct key_row row;
         struct text word;
-        if (!is_useful(row, d)) continue;
-        strip_begin(&strip, is_kept(row) ? 1 : -i, STYLE_DIM, &word);
-        text_add(&word, row->word);
-        strip_key(&strip, row->label, (uint32_t)i);
+        if (!key_here(d, &d->keys[i], &row) || !is_useful(&row, d)) continue;
+        strip_begin(&strip, is_kept(&row) ? 1 : -i, STYLE_DIM, &word);
+        text_add(&word, row.word);
+        strip_key(&strip, d->keys[i].label, (uint32_t)i);
     }
     strip_fit(&strip, layout->footer.cols);
     strip_draw(&strip, cells, layout->footer);

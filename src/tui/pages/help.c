@@ -95,8 +95,9 @@ static void help_add_words(struct help *help, const char *word, const char *synt
 static void help_page_keys(const struct dashboard *d, struct help *help, enum page page) {
     help_heading(help, page_title(page));
     for (const struct key_row *row = d->keys; row->function != NULL; row++) {
-        if (key_is_told(row, page))
-            help_add_named(help, row->label, row->word, STYLE_KEY, row->help);
+        struct key_row here;
+        if (key_is_told(row, page) && key_here(d, row, &here))
+            help_add_named(help, row->label, here.word, STYLE_KEY, here.help);
     }
 }
 
@@ -124,6 +125,11 @@ static void help_add_first(const struct dashboard *d, struct help *help,
     const char *text =
         help_join(help, line->text, "", narrow ? "" : help_place_keys(help, line->more));
     help_line_add(help, label, line->style, text, (int)text_length(text));
+}
+
+static void help_add_all(const struct dashboard *d, struct help *help,
+                         const struct first_line *lines, size_t bytes) {
+    for (size_t i = 0; i < bytes / sizeof *lines; i++) help_add_first(d, help, &lines[i]);
 }
 
 static void help_first(const struct dashboard *d, struct help *help) {
@@ -196,15 +202,32 @@ static void help_first(const struct dashboard *d, struct help *help) {
         KEY(key_help_search, "search", " through every key, symbol, word and statement"),
         SIGN("Right", STYLE_KEY, "all of them", ", section by section"),
     };
+    static const struct first_line of_logs[] = {
+        KEY(key_pause, "play or hold", "; long quiet is skipped; ~+ ~- set the speed"),
+        KEY(key_step, "one event on", "; ~, back; ~n to the end of the logs"),
+        SIGN("Right", STYLE_KEY, "the next mark", " of the timeline; Left: the last"),
+        KEY(key_why, "the line of the log", " that an event comes from"),
+        KEY(key_space_time, "all as a diagram", ": one row an event, votes as arrows"),
+        KEY(key_events, "every event so far", "; / filters them"),
+        KEY(key_beliefs, "what each member says", ", with its whole name"),
+        KEY(key_quit, "quit", ", from anywhere but text"),
+        SIGN("", STYLE_PLAIN, "", ""),
+        SIGN("★ ◆ ●", STYLE_LEADER, "leader, candidate, follower", ", as its log says"),
+        SIGN("☆", STYLE_WARN, "a leader that cannot act", ": not yet, or no longer"),
+        SIGN("✖ ‖ ✂", STYLE_BAD, "down, frozen, cut off", ""),
+        SIGN("? ╌╌", STYLE_PLAIN, "inferred, or unknown", ": no line says so"),
+        SIGN("~", STYLE_PLAIN, "about then", ": ~y tells between which times"),
+        SIGN("//", STYLE_DIM, "folded quiet", " on the timeline: no leader changes"),
+        SIGN("", STYLE_PLAIN, "", ""),
+        KEY(key_help_search, "search", " through every key; here Right shows them all"),
+    };
 #undef KEY
 #undef SIGN
-    enum { LINES = sizeof lines / sizeof lines[0] };
-    enum { LINES_OF_PROGRAMS = sizeof of_programs / sizeof of_programs[0] };
-    enum { LINES_OF_SYSTEMS = sizeof of_systems / sizeof of_systems[0] };
-    const bool programs = d->view->header.elect.programs, system = d->view->header.elect.system;
-    for (int i = 0; i < (system ? LINES_OF_SYSTEMS : programs ? LINES_OF_PROGRAMS : LINES); i++) {
-        help_add_first(d, help, system ? &of_systems[i] : programs ? &of_programs[i] : &lines[i]);
-    }
+    const struct elect_config *elect = &d->view->header.elect;
+    if (elect->logs) help_add_all(d, help, of_logs, sizeof of_logs);
+    else if (elect->system) help_add_all(d, help, of_systems, sizeof of_systems);
+    else if (elect->programs) help_add_all(d, help, of_programs, sizeof of_programs);
+    else help_add_all(d, help, lines, sizeof lines);
     help->found = help->count;
 }
 
@@ -225,7 +248,9 @@ static void help_judged(const struct dashboard *d, struct help *help) {
                 help_join(help, property_title(property), ": not judged, ", unjudged_reason(why)));
         } else if (property_applies(property, &d->view->header.elect)) {
             help_add(help, property_name(property), STYLE_GOOD,
-                     help_join(help, property_title(property), ": ", "holds so far"));
+                     help_join(help, property_title(property), ": ",
+                               d->view->header.elect.logs ? "no line shows it broken so far"
+                                                          : "holds so far"));
         }
     }
 }
@@ -286,16 +311,15 @@ static void help_words(const struct dashboard *d, struct help *help) {
 }
 
 static void help_prompt(const struct dashboard *d, struct help *help) {
-    (void)d;
     help_heading(help, "After : the words of the dashboard");
     for (int i = 0; i < own_word_count; i++) {
-        if (own_words[i].help[0] == '\0') continue;
+        if (own_words[i].help[0] == '\0' || !words_suit(d, &own_words[i])) continue;
         help_add_words(help, own_words[i].word, own_words[i].syntax, own_words[i].help);
     }
 }
 
 static void help_statements(const struct dashboard *d, struct help *help) {
-    (void)d;
+    if (d->view->header.elect.logs) return;
     help_heading(help, "After : and in scenarios");
     for (int i = 0; i < COMMAND_COUNT; i++) {
         const enum command_kind kind = (enum command_kind)i;
@@ -319,6 +343,11 @@ static void (*const sections[])(const struct dashboard *d, struct help *help) = 
     help_first, help_keys, help_words, help_other_keys, help_prompt, help_statements,
 };
 enum { SECTIONS = sizeof sections / sizeof sections[0] };
+
+/* Logs have no statements. */
+static int section_count(const struct dashboard *d) {
+    return SECTIONS - d->view->header.elect.logs;
+}
 
 static void help_fill(const struct dashboard *d, struct help *help, int cols) {
     const bool searches = d->search.length > 0, first = !searches && d->help_section == 0;
@@ -398,7 +427,7 @@ void help_draw(struct dashboard *d, const struct layout *layout, struct cells *c
     }
     text_add(&title, typing ? "search the help" : "help");
     if (typing || d->search.length > 0) text_add(&title, " /");
-    else text_addf(&title, " %d/%d", d->help_section + 1, SECTIONS);
+    else text_addf(&title, " %d/%d", d->help_section + 1, section_count(d));
     const int cursor = 3 + (int)title.length + d->search.cursor;
     text_add(&title, d->search.text);
     const struct rect rect = draw_sheet(cells, outer, title.at, position.at);
@@ -424,9 +453,9 @@ void key_help(struct dashboard *d, int code) {
 }
 
 void key_help_section(struct dashboard *d, int code) {
-    const int step = code == CODE_LEFT || code == CODE_BACKTAB ? SECTIONS - 1 : 1;
+    const int step = code == CODE_LEFT || code == CODE_BACKTAB ? section_count(d) - 1 : 1;
     line_set(&d->search, "");
-    d->help_section = (d->help_section + step) % SECTIONS;
+    d->help_section = (d->help_section + step) % section_count(d);
     d->scroll = 0;
 }
 

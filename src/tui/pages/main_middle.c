@@ -276,12 +276,16 @@ static void draw_beat(const struct scene *self, const struct beat *beat, int64_t
 }
 
 /* The cause stays, and of the rest the newest; the one under the cursor always. */
+int story_beat_at(const struct story *story, int picked, int rows, int row) {
+    int first = story->count > rows ? story->count - rows + 1 : 1;
+    if (picked > 0 && picked < first) first = picked;
+    return row == 0 ? 0 : first + row - 1;
+}
+
 void story_draw(const struct scene *self, struct rect rect, struct cells *cells) {
     const struct story *story = &self->story;
-    int first = story->count > rect.rows ? story->count - rect.rows + 1 : 1;
-    if (self->picked > 0 && self->picked < first) first = self->picked;
     for (int row = 0; row < rect.rows && row < story->count; row++) {
-        const int at = row == 0 ? 0 : first + row - 1;
+        const int at = story_beat_at(story, self->picked, rect.rows, row);
         /* of two worlds the first is gone back in */
         cells_begin(cells, self->view == self->d->view ? CLICK_BEAT : CLICK_NOTHING, (uint32_t)at);
         draw_beat(self, &story->beat[at], story->began_us, rect, row, cells);

@@ -21,6 +21,20 @@ static struct line *typed_line(struct dashboard *d) {
 
 /* ---- what could come next ----------------------------------------------------------------- */
 
+static void find_candidates(const struct dashboard *d, const struct line *line,
+                            struct candidates *out) {
+    const char *word = line->text + strspn(line->text, " ");
+    words_complete(line, d->view->nodes, out);
+    if (words_suit(d, words_find(word))) return;
+    const bool first = line->text + out->start == word;
+    int kept = 0;
+    for (int i = 0; first && i < out->count; i++) {
+        if (words_suit(d, words_find(out->word[i]))) out->word[kept++] = out->word[i];
+    }
+    out->count = kept;
+    out->hint[0] = '\0';
+}
+
 static void show_candidates(struct dashboard *d, const struct candidates *candidates) {
     struct text text = text_in(d->prompt.hints, sizeof d->prompt.hints);
     for (int i = 0; i < candidates->count; i++) {
@@ -39,7 +53,7 @@ static void line_changed(struct dashboard *d) {
     }
     d->prompt.completed_next = -1;
     d->prompt.wrong[0] = '\0';
-    words_complete(&d->prompt.line, d->view->nodes, &candidates);
+    find_candidates(d, &d->prompt.line, &candidates);
     show_candidates(d, &candidates);
 }
 
@@ -67,7 +81,7 @@ void key_complete(struct dashboard *d, int code) {
     (void)code;
     if (d->prompt.completed_next < 0) d->prompt.completed = d->prompt.line;
     const struct line *line = &d->prompt.completed;
-    words_complete(line, d->view->nodes, &candidates);
+    find_candidates(d, line, &candidates);
     if (candidates.count == 0) return;
     const size_t typed = (size_t)line->cursor - candidates.start;
     const size_t common = common_prefix(&candidates);
@@ -216,6 +230,10 @@ void key_accept(struct dashboard *d, int code) {
         return;
     }
     const struct own_word *own = words_find(word);
+    if (!words_suit(d, own)) {
+        prompt_refuse(d, 0, why_no_branch(d));
+        return;
+    }
     if (own == NULL) {
         accept_statement(d);
         return;

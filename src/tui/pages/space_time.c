@@ -507,6 +507,11 @@ void space_time_pick(struct dashboard *d, size_t number) {
     static struct event event;
     struct place place;
     if (!history_has(&d->playhead.history, number)) return;
+    if (d->view->header.elect.logs) {
+        d->stretch.picked = true;
+        d->stretch.pick = number;
+        return;
+    }
     history_get(&d->playhead.history, number, &event);
     place_now(d, &place);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;

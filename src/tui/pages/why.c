@@ -3,7 +3,7 @@
 
 #include "app/why_look.h"
 #include "tui/draw/parts.h"
-#include "tui/pages/pages.h"
+#include "tui/pages/logs.h"
 #include "tui/time.h"
 #include "why/parts.h"
 #include "why/told.h"
@@ -27,6 +27,7 @@ struct sheet {
 static struct sheet sheet; /* 20 kB: not on the stack */
 
 static const char none_yet[] = "nothing has happened to this node yet";
+static const char of_logs[] = "what do the logs say?";
 
 static void add_row(const char *label, enum style label_style, enum style style, const char *text,
                     int bytes) {
@@ -112,9 +113,34 @@ static void event_heading(const struct dashboard *d, struct text *out) {
               apart_us > 0 ? " later" : " earlier");
 }
 
+/* Of logs the event comes first: its line is what was asked for. */
+static void fill_of_logs(const struct dashboard *d) {
+    const struct logs_header *logs = &d->view->header.logs;
+    struct text heading = text_in(sheet.heading, sizeof sheet.heading);
+    if (d->asked.found) {
+        text_addf(&heading, "event %" PRIu64 ", ", d->asked.seq);
+        logs_add_moment(logs, d->asked.t_us, &heading);
+        add_answer(&d->asked.why, d->ascii);
+    } else {
+        text_add(&heading, playhead_none_before(&d->playhead, none_yet));
+    }
+    add_row(NULL, STYLE_PLAIN, STYLE_DIM, sheet.heading, (int)heading.length);
+    add_blank();
+    heading = text_in(sheet.shown, sizeof sheet.shown);
+    text_add(&heading, "at ");
+    logs_add_time(logs, d->asked.shown_us, 1, &heading);
+    text_add(&heading, ", when you asked");
+    add_row(NULL, STYLE_PLAIN, STYLE_DIM, sheet.shown, (int)heading.length);
+    add_answer(&d->asked.standing, d->ascii);
+}
+
 static void fill(const struct dashboard *d, int cols) {
     sheet.count = 0;
     sheet.cols = cols - LABEL_COLS - 4;
+    if (d->view->header.elect.logs) {
+        fill_of_logs(d);
+        return;
+    }
     struct text heading = text_in(sheet.shown, sizeof sheet.shown);
     text_addf(&heading, "at %s, when you asked", why_clock(d->asked.shown_us));
     add_row(NULL, STYLE_PLAIN, STYLE_DIM, sheet.shown, (int)heading.length);
@@ -187,7 +213,9 @@ static void ask_node(struct dashboard *d, uint8_t node) {
     const bool leads = state_leads(d->view->state, node, d->now_us);
     const size_t end = shown_events(d);
     struct text question = ask_of(d, node);
-    if (d->view->header.elect.programs) text_addf(&question, "what does %s say?", node_name(node));
+    if (d->view->header.elect.logs) text_add(&question, of_logs);
+    else if (d->view->header.elect.programs)
+        text_addf(&question, "what does %s say?", node_name(node));
     else text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
     if (end == 0) return;
     const size_t last = why_find(&d->playhead.history, end, end, node, false, WHY_STEPS_TURNS);
@@ -210,7 +238,23 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     ask(d, at);
 }
 
+/* Of logs: an event, whoever's it is, and how its member stands. */
+static void ask_logged(struct dashboard *d, size_t number) {
+    static struct event event;
+    const bool found = history_has(&d->playhead.history, number);
+    const uint8_t node =
+        found ? history_get(&d->playhead.history, number, &event)->node : NODE_NONE;
+    struct text question = ask_of(d, node < d->view->nodes ? node : d->selected);
+    text_add(&question, of_logs);
+    if (found) ask(d, number);
+}
+
 void why_open(struct dashboard *d) {
+    if (d->view->header.elect.logs) {
+        ask_logged(d, logs_pointed_at(d));
+        page_open(d, PAGE_WHY);
+        return;
+    }
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     const bool is_down = !set_has(state_live(d->view->state), d->selected);
     page_open(d, PAGE_WHY);
@@ -224,6 +268,10 @@ void key_why(struct dashboard *d, int code) {
     why_open(d);
 }
 
+void key_line(struct dashboard *d, int code) {
+    key_why(d, code);
+}
+
 void key_why_event(struct dashboard *d, int code) {
     const bool forward = code == CODE_RIGHT || code == '.';
     const enum why_steps steps = code == ',' || code == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
@@ -233,12 +281,16 @@ void key_why_event(struct dashboard *d, int code) {
         return;
     }
     const size_t from = forward ? d->asked.number + 1 : d->asked.number;
-    const size_t found = why_find(&d->playhead.history, from, count, d->asked.node, forward, steps);
+    const bool logs = d->view->header.elect.logs;
+    const size_t found = why_find(&d->playhead.history, from, count,
+                                  logs ? NODE_NONE : d->asked.node, forward, steps);
     const char *none = "nothing later happened to this node";
     if (!forward)
         none = playhead_none_before(&d->playhead, "nothing earlier happened to this node");
-    if (found < count) ask(d, found);
-    else answer_refuse(d, "%s", none);
+    if (logs) none = forward ? "nothing later" : "nothing earlier";
+    if (found == count) answer_refuse(d, "%s", none);
+    else if (logs) ask_logged(d, found);
+    else ask(d, found);
 }
 
 void key_why_node(struct dashboard *d, int code) {
@@ -257,7 +309,8 @@ void key_why_node(struct dashboard *d, int code) {
 void key_why_go(struct dashboard *d, int code) {
     (void)code;
     if (d->asked.found) {
-        page_close(d); /* the ring is to be seen */
+        if (d->view->header.elect.logs) page_home(d); /* it may lie on the list of events */
+        else page_close(d);                           /* the ring is to be seen */
         go_to(d, d->asked.t_us);
     } else {
         answer_refuse(d, "%s", playhead_none_before(&d->playhead, none_yet));

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "trace/logged.h"
+
 void marks_init(struct marks *self) {
     *self = (struct marks){ .bin_us = MARKS_BIN_US };
 }
@@ -18,8 +20,21 @@ static enum mark kind_of_command(const struct command *command) {
     }
 }
 
+/* By its sign. */
+static enum mark kind_of_logged(const struct event *event) {
+    static const char *const signs[MARK_OTHER] = {
+        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
+        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
+    };
+    enum mark kind = 0;
+    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
+    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
+    return kind;
+}
+
 enum mark mark_of(const struct event *event) {
     switch ((int)event->kind) {
+    case EVENT_LOG: return kind_of_logged(event);
     case EVENT_VIOLATION: return MARK_VIOLATION;
     case EVENT_EXPECT: return event->met ? MARK_COUNT : MARK_VIOLATION;
     case EVENT_STOP: return MARK_KILL;

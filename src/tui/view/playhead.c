@@ -12,12 +12,20 @@ bool playhead_open(struct playhead *self, const struct trace_header *header, boo
 
 void playhead_close(struct playhead *self) {
     history_close(&self->history);
+    folds_close(&self->folds);
 }
 
 void playhead_add(struct playhead *self, const struct event *event) {
     if (self->bad == SIZE_MAX && mark_of(event) == MARK_VIOLATION) self->bad = self->history.count;
     history_add(&self->history, event);
-    marks_add(&self->marks, event);
+    if (self->header->elect.logs) {
+        struct event shown = *event;
+        folds_reach(&self->folds, event->t_us, mark_of(event) != MARK_COUNT);
+        shown.t_us = folds_shown_us(&self->folds, event->t_us);
+        marks_add(&self->marks, &shown);
+    } else {
+        marks_add(&self->marks, event);
+    }
     self->last_us = event->t_us;
     if (self->past && self->folded < self->history.first) playhead_to(self, 0);
 }
@@ -54,15 +62,16 @@ static size_t end_of_mark(const struct playhead *self, size_t at, const struct e
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     static struct event event;
     const enum mark kind = marks_find(&self->marks, from_us, to_us);
-    const int64_t end_us = marks_edge_us(&self->marks, to_us);
-    size_t at = history_until(&self->history, marks_edge_us(&self->marks, from_us) - 1);
+    const int64_t begin_us = folds_real_us(&self->folds, marks_edge_us(&self->marks, from_us));
+    const int64_t end_us = folds_real_us(&self->folds, marks_edge_us(&self->marks, to_us));
+    size_t at = history_until(&self->history, begin_us - 1);
     for (; kind != MARK_COUNT && at < self->history.count; at++) {
         if (history_get(&self->history, at, &event)->t_us >= end_us) break;
         if (mark_of(&event) != kind) continue;
         playhead_to(self, event.t_us);
         return;
     }
-    playhead_to(self, from_us);
+    playhead_to(self, folds_real_us(&self->folds, from_us));
 }
 
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t from_us) {

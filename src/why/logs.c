@@ -1,0 +1,213 @@
+#include "why/logs.h"
+
+#include "why/parts.h"
+#include "why/words.h"
+
+/* ---- all members ----------------------------------------------------------------------------- */
+
+static void add_since(const struct view *view, bool inferred, int64_t t_us, struct text *out) {
+    text_add(out, inferred ? "since about " : "since ");
+    logs_add_time(&view->header.logs, t_us, 0, out);
+}
+
+static enum tone say_several(const struct view *view, const struct names *names,
+                             struct text line[3]) {
+    const struct node_set actors = logs_actors(&view->state->logs);
+    const bool proven = !set_is_empty(view->state->logs.two_act), two = set_count(actors) == 2;
+    text_addf(&line[0], "%s LEADERS%s", two ? "TWO" : "SEVERAL", proven ? "" : "?");
+    names_add(&line[1], names, actors);
+    text_addf(&line[2], "%s %s act", two ? "both" : "all", proven && two ? "can" : "may");
+    return proven ? TONE_BAD : TONE_WARN;
+}
+
+static enum tone say_one(const struct view *view, const struct names *names, struct text line[3]) {
+    const struct logs_state *logs = &view->state->logs;
+    const uint8_t leader = set_first(logs_actors(logs));
+    const uint8_t other = set_first(set_without(logs_claimants(logs), leader));
+    const struct logged_member *member = &logs->member[leader];
+    const bool hearsay = member->standing == STANDS_HEARSAY;
+    const uint32_t term = view->state->node[leader].term;
+    text_addf(&line[0], "★ %s %sleads", names->of[leader], hearsay ? "probably " : "");
+    if (logs->outage_us != TIME_NEVER) {
+        text_add(&line[1], "probably out of reach");
+        text_add(&line[2], "outage: ");
+        lasting_say(logs->outage, &line[2]);
+    } else if (other != NODE_NONE) {
+        text_addf(&line[1], "%s says so, too", names->of[other]);
+        text_addf(&line[2], view->header.logs.majority ? "%s has no majority" : "%s cannot act",
+                  names->of[other]);
+    } else {
+        if (term != TERM_NONE) text_addf(&line[1], "%s %u", view->header.logs.term, term);
+        add_since(view, hearsay, member->since_us, &line[line[1].length > 0 ? 2 : 1]);
+        return TONE_CALM;
+    }
+    return TONE_WARN;
+}
+
+void logs_situation(const struct view *view, const struct names *names, struct situation *out) {
+    const struct logs_state *logs = &view->state->logs;
+    const uint8_t actors = set_count(logs_actors(logs));
+    struct text line[3];
+    for (int i = 0; i < 3; i++) line[i] = text_in(out->says[i], sizeof out->says[i]);
+    out->tone = TONE_WARN;
+    if (actors > 0) {
+        out->tone = actors > 1 ? say_several(view, names, line) : say_one(view, names, line);
+    } else if (logs->outage_us == TIME_NEVER) {
+        text_add(&line[0], "leader unknown");
+        text_add(&line[1], "the logs do not tell");
+    } else {
+        text_add(&line[0], "no leader");
+        text_add(&line[1], "for ");
+        lasting_say(logs->outage, &line[1]);
+        if (logs->outage.most_us != TIME_NEVER) text_add(&line[1], " in all");
+        add_since(view, true, logs->outage_us, &line[2]);
+    }
+}
+
+/* ---- one member ------------------------------------------------------------------------------ */
+
+void logs_remark(const struct view *view, const struct names *names, uint8_t node,
+                 struct text *out) {
+    const struct logged_member *member = &view->state->logs.member[node];
+    const uint8_t follows = view->state->node[node].follows;
+    const bool unlogged = set_has(view->header.logs.unlogged, node);
+    const char *says = member->cut_off ? "probably cut off" : NULL;
+    switch (member->standing) {
+    case STANDS_UNKNOWN:
+        if (says != NULL || unlogged) break;
+        if (member->was == STANDS_UNKNOWN) says = "no role logged yet";
+        else text_addf(out, "was: %s", stands_word(member->was));
+        break;
+    case STANDS_FOLLOWER:
+        if (says == NULL && follows != NODE_NONE) text_addf(out, "follows %s", names->of[follows]);
+        break;
+    case STANDS_STARTED: says = says != NULL ? says : "no role logged yet"; break;
+    case STANDS_LEADER: says = says != NULL ? says : "can act"; break;
+    case STANDS_WATCHER: says = "only watches"; break;
+    case STANDS_ELECTED: says = "cannot act yet"; break;
+    case STANDS_HEARSAY: says = "as others say"; break;
+    case STANDS_POWERLESS: says = "says that it leads"; break;
+    case STANDS_DEAD: says = "probably dead"; break;
+    case STANDS_FROZEN: says = "probably frozen"; break;
+    case STANDS_SILENT: says = "nobody hears it"; break;
+    case STANDS_CANDIDATE:
+    case STANDS_STOPPED:
+    case STANDS_PAUSED:
+    case STANDS_COUNT: break;
+    }
+    if (says != NULL) text_add(out, says);
+    else if (unlogged) text_add(out, "no log of its own");
+}
+
+void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, struct text *out) {
+    const int64_t heard_us = view->state->logs.member[node].heard_us;
+    const int64_t ago_us = time_minus(now_us, heard_us);
+    if (heard_us == TIME_PAST || ago_us < US_PER_S) {
+        text_add(out, heard_us == TIME_PAST ? "never" : "now");
+        return;
+    }
+    if (ago_us < 10 * US_PER_S) text_addf(out, "%d s", (int)(ago_us / US_PER_S));
+    else words_add_duration(out, ago_us);
+    text_add(out, " ago");
+}
+
+static void say_labelled(struct why *out, enum why_kind kind, const char *label, const char *text) {
+    why_say(out, kind, "%s", text);
+    out->line[out->count - 1].label = label;
+}
+
+void why_member(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+    static const char *const is[STANDS_COUNT] = {
+        [STANDS_UNKNOWN] = "has a role that is unknown",
+        [STANDS_WATCHER] = "is a watcher",
+        [STANDS_STARTED] = "has started",
+        [STANDS_FOLLOWER] = "is a follower",
+        [STANDS_CANDIDATE] = "is a candidate",
+        [STANDS_ELECTED] = "is elected",
+        [STANDS_LEADER] = "leads",
+        [STANDS_HEARSAY] = "probably leads",
+        [STANDS_POWERLESS] = "can probably act no longer",
+        [STANDS_STOPPED] = "has stopped",
+        [STANDS_PAUSED] = "does not run, as it says later",
+        [STANDS_DEAD] = "has stopped writing",
+        [STANDS_FROZEN] = "has stopped writing",
+        [STANDS_SILENT] = "is probably dead, frozen or cut off",
+    };
+    const struct logged_member *member = &view->state->logs.member[node];
+    const uint32_t term = view->state->node[node].term;
+    struct names names;
+    struct text text = text_local(WHY_TEXT_BYTES);
+    names_fit(&names, &view->header, NAME_BYTES);
+    *out = (struct why){ .rule = -1 };
+    logs_remark(view, &names, node, &text);
+    why_say(out, WHY_IS_SAYS, "%s %s%s%s", names.of[node], is[member->standing],
+            text.length > 0 ? ": " : "", text.at);
+    if (term != TERM_NONE) say_labelled(out, WHY_IS_NOTE, "term", short_term(term).at);
+    text = text_in(text.at, text.bytes);
+    text_add(&text, member->heard_us == TIME_PAST ? "so far " : "last ");
+    logs_add_heard(view, node, now_us, &text);
+    say_labelled(out, WHY_IS_NOTE, "heard of", text.at);
+}
+
+/* ---- one event ------------------------------------------------------------------------------- */
+
+/* NULL: nothing has to be explained. */
+static const char *how_known(const struct event *event) {
+    static const char *const inferred[HAPPENING_COUNT] = {
+        [HAPPENS_DIES] = "its log stops, and goes on with a start or not at all",
+        [HAPPENS_FREEZES] = "its log stops, and goes on later without a start",
+        [HAPPENS_CUT_OFF] = "it runs, but has lost the others, or they have lost it",
+        [HAPPENS_SILENT] = "the others hear it no more, and no log says why",
+        [HAPPENS_REPLACED] = "another leads, and no log says why",
+        [HAPPENS_VANISHES] = "no later line tells whether it still leads",
+        [HAPPENS_HEARSAY] = "no line of its own says that it leads",
+        [HAPPENS_READY] = "this system's leaders can act some time after they are elected",
+        [HAPPENS_BACK] = "it has lines again, or another member hears it",
+        [HAPPENS_OUTAGE] = "one leader can act no longer, and the next not yet",
+        [HAPPENS_UNLED] = "the others have lost their leader, and the next cannot act yet",
+        [HAPPENS_TWO_MAY] = "one begins to lead before the other is known to have stopped",
+        [HAPPENS_TWO_SAY] = "the older leader has not heard yet; a majority has chosen the newer",
+    };
+    if (event->logged.what == HAPPENS_TWO_ACT)
+        return "each says so in its own log, and no difference of their clocks explains it";
+    if (event->logged.what == HAPPENS_LOG_ENDS)
+        return "its log has ended, and no other member hears or follows it later";
+    if (!event->logged.inferred) return NULL;
+    const char *how = inferred[event->logged.what];
+    return how != NULL ? how : "from what the logs say before and after";
+}
+
+static void say_source(const struct trace_header *header, const struct names *names,
+                       const struct event *event, struct why *out) {
+    const struct logged *logged = &event->logged;
+    struct text text = text_local(WHY_TEXT_BYTES);
+    if (logged->text[0] == '\0') return;
+    text_addf(&text, "%s:%u", logged->file, event->line);
+    say_labelled(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", text.at);
+    say_labelled(out, WHY_IS_SOURCE, "line", logged->text);
+    if (logged->caused && event->from < header->elect.nodes)
+        why_say(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`", names->of[event->from],
+                event->word);
+    if (logged->shifted)
+        why_say(out, WHY_IS_NOTE, "the clock of its writer differs: times here are by that of %s",
+                names->of[header->logs.clock]);
+}
+
+void why_logged(const struct trace_header *header, const struct event *event, struct why *out) {
+    struct names names;
+    struct text text = text_local(WHY_TEXT_BYTES);
+    names_fit(&names, header, NAME_BYTES);
+    *out = (struct why){ .rule = -1 };
+    logged_say(header, &names, event, false, &text);
+    why_say(out, WHY_IS_SAYS, "%s", text.at);
+    if (event->kind != EVENT_LOG) {
+        why_so(out, "broken by event %u: ask why of that", event->line);
+        return;
+    }
+    say_source(header, &names, event, out);
+    const char *how = how_known(event);
+    if (how != NULL) say_labelled(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", how);
+    text = text_in(text.at, text.bytes);
+    logged_add_span(&header->logs, event, &text);
+    if (text.length > 0) why_say(out, WHY_IS_WHEN, "%s", text.at);
+}
