@@ -158,11 +158,11 @@ enum theme {
       "write the counterexample (JSON Lines; - = stdout)")                                         \
     X(FORMAT, "format", 0, "FORMAT", ON_ALL & ~(ON_DASHBOARD | ON_NEW | ON_HELP | ON_EXEC),        \
       TAKES(WORD), "how it is printed") /* --help names the command's formats instead */           \
-    X(AT, "at", 0, "DUR", ON_SNAPSHOT | ON_REPLAY | ON_WHY, DURATION(0),                           \
-      "the cluster time to show, or to ask about (default: the end)")                              \
-    X(FROM, "from", 0, "DUR", ON_EXPORT, DURATION(0),                                              \
-      "the cluster time to begin at (mermaid: default the last incident)")                         \
-    X(TO, "to", 0, "DUR", ON_EXPORT, DURATION(0), "the cluster time to end at")                    \
+    X(AT, "at", 0, "DUR", ON_SNAPSHOT | ON_REPLAY | ON_WHY, TAKES(MOMENT),                         \
+      "the cluster time to show, or to ask about (default: the end); of logs also 22:03:11")       \
+    X(FROM, "from", 0, "DUR", ON_EXPORT, TAKES(MOMENT),                                            \
+      "the cluster time to begin at (mermaid: default the last incident); of logs also 22:03")     \
+    X(TO, "to", 0, "DUR", ON_EXPORT, TAKES(MOMENT), "the cluster time to end at")                  \
     X(SIZE, "size", 0, "WxH", ON_SCREEN, SIZE,                                                     \
       "columns and rows, to 320x110 (default 80x24, or the terminal's)")                           \
     X(VIEW, "view", 0, "PAGE", ON_SNAPSHOT, WORD("dashboard\0space\0beliefs\0why\0"),              \
@@ -177,7 +177,7 @@ enum theme {
       "play --keys without a terminal; with sim or a trace always the same")                       \
     X(SEQ, "seq", 0, "N", ON_WHY, NUMBER(1, UINT64_MAX),                                           \
       "the event with this number (`seq` in the trace)")                                           \
-    X(NODE, "node", 0, "X", ON_WHY, TAKES(NODE), "this node only, A to J")                         \
+    X(NODE, "node", 0, "X", ON_WHY, TAKES(TEXT), "this node only, A to J; of logs its name")       \
     X(STRICT, "strict", 0, "", ON_TUI | ON_COMPARE | ON_SURVEY, FLAG,                              \
       "exit 1 after a violation (compare: when a world does not hold)")                            \
     X(STRICT_LIVENESS, "strict-liveness", 0, "", ON_JUDGING, FLAG,                                 \
@@ -217,7 +217,7 @@ enum option_kind {
 struct option_value {
     bool given;
     const char *text; /* as given, borrowed from argv; NULL: not given, or takes nothing */
-    /* What it comes to: a number, microseconds, bytes, a speed in permille, a node, bits of
+    /* What it comes to: a number, microseconds, bytes, a speed in permille, bits of
      * properties, or which of the words that can stand there. */
     uint64_t number;
     uint64_t second; /* A..B, I/N, WxH: the other one */
@@ -251,6 +251,10 @@ static inline int64_t options_us(const struct options *self, enum option_kind ki
                                  int64_t otherwise) {
     return self->value[kind].given ? (int64_t)self->value[kind].number : otherwise;
 }
+/* --at, --from or --to as a time of this recording, not before 0; *us stays if it is not given.
+ * ERR_USAGE: it is a time of day, and the recording is not of logs. */
+enum err options_moment(const struct options *self, enum option_kind kind,
+                        const struct trace_header *header, int64_t *us, struct err_info *info);
 static inline enum report_format options_format(const struct options *self) {
     return (enum report_format)self->value[OPTION_FORMAT].number; /* text when not given */
 }

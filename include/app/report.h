@@ -30,6 +30,7 @@ struct outcome {
     char look[OUTCOME_LINE_BYTES]; /* opens the place of the first failure; "": nothing does */
     struct state_spent spent;      /* up to its end */
     struct writes writes;          /* of a real system's clients */
+    struct logs_state logs;        /* of logs: what they tell of lengths, in the place of `spent` */
     struct unjudged unjudged;      /* what could not be judged */
     char hint[OUTCOME_LINE_BYTES]; /* --leader-sends is missing or wrong; "": neither */
     struct story story;            /* of what became of the ring last */

@@ -17,11 +17,13 @@ enum talk_level { TALK_SILENT, TALK_QUIET, TALK_NORMAL, TALK_VERBOSE };
 struct talk {
     FILE *out; /* borrowed */
     enum talk_level level;
-    struct rule_set broken;     /* rules of the run */
-    bool leads[NODES_MAX];      /* has said that it leads */
-    uint8_t follows[NODES_MAX]; /* whom it said it follows, or NODE_NONE */
-    bool stands[NODES_MAX];     /* has said so since it last knew a leader */
-    bool programs, system;      /* the nodes are other people's */
+    struct rule_set broken;          /* rules of the run */
+    bool leads[NODES_MAX];           /* has said that it leads */
+    uint8_t follows[NODES_MAX];      /* whom it said it follows, or NODE_NONE */
+    bool stands[NODES_MAX];          /* has said so since it last knew a leader */
+    bool programs, system;           /* the nodes are other people's */
+    const struct trace_header *logs; /* borrowed, if the recording is made of logs; else NULL */
+    int64_t dated_us;                /* of logs: a time of the day that was named last */
 };
 
 void talk_init(struct talk *self, FILE *out, enum talk_level level);

@@ -52,8 +52,11 @@ void recording_close(struct recording *self);
 enum err recording_load(const char *path, struct trace_header *header, struct history *history,
                         struct err_info *info);
 
+/* A time of the recording for people: "12.345 s"; of logs "2026-12-23 22:03:11.4 UTC". */
+void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out);
 /* The time that can be shown when at_us is asked for: a trace that ends at last_us says
  * nothing of what came after it, which is then said on `talk`. */
-int64_t recording_until(int64_t last_us, int64_t at_us, const char *command, FILE *talk);
+int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
+                        const char *command, FILE *talk);
 
 #endif

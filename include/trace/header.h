@@ -50,6 +50,7 @@ struct logs_header {
     bool zoned, dated;                /* the stamps tell a zone; a year */
     int64_t zone_us;                  /* east of UTC */
     int64_t began_us;    /* time 0, since 1970: UTC, or without a zone as though it were */
+    int64_t last_us;     /* time of the trace at which the last line was written */
     int64_t incident_us; /* time of the trace at which the first thing goes wrong; TIME_NEVER */
 };
 

@@ -184,7 +184,8 @@ void logged_add_time(const struct logs_header *logs, const struct event *event, 
 void logged_add_span(const struct logs_header *logs, const struct event *event, struct text *out);
 
 /* "22:03", "22:03:11.5", also behind a date: "2026-12-23T22:03:11", as the logs have it.  Without a
- * date it is the first such time in the logs.  *out_us may be before 0.  False: it is no time. */
+ * date it is the first such time in the logs, else the nearest: *out_us may be before 0.  False: it
+ * is no time. */
 bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t *out_us);
 
 #endif

@@ -30,9 +30,9 @@ enum takes {
     TAKES_WORD,       /* one of a few, for --format those of the command */
     TAKES_WORDS,      /* one each time, as bits */
     TAKES_PROPERTIES, /* the same */
-    TAKES_NODE,
-    TAKES_RANGE, /* A..B, where A is A..A */
-    TAKES_PART,  /* I/N */
+    TAKES_MOMENT,     /* a duration, or a time of day */
+    TAKES_RANGE,      /* A..B, where A is A..A */
+    TAKES_PART,       /* I/N */
     TAKES_SIZE,
     TAKES_SPEED,
     TAKES_BYTES,
@@ -151,8 +151,10 @@ static enum err refuse_value(int option, int command, const char *word, struct e
     struct text expected = text_local(200);
     if (count > 0) {
         words_join(words, count, &expected);
-    } else if (row->takes == TAKES_DURATION) {
+    } else if (row->takes == TAKES_DURATION || row->takes == TAKES_MOMENT) {
         text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
+        if (row->takes == TAKES_MOMENT && strchr(word, ':') != NULL)
+            text_add(&expected, "; of logs also 22:03:11 or 2026-12-23T22:03:11");
     } else if (row->takes == TAKES_NUMBER) {
         text_addf(&expected, "a number from %" PRIu64 "%s", row->min,
                   row->max == UINT64_MAX ? " on" : " to ");
@@ -206,6 +208,22 @@ static bool read_duration(struct option_value *value, const struct option_row *r
     return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
 }
 
+static bool is_time_of_day(const char *word) {
+    int64_t us;
+    return logs_parse_time(&(struct logs_header){ 0 }, word, &us);
+}
+
+enum err options_moment(const struct options *self, enum option_kind kind,
+                        const struct trace_header *header, int64_t *us, struct err_info *info) {
+    const char *text = self->value[kind].text;
+    *us = options_us(self, kind, *us);
+    if (!options_has(self, kind) || !logs_parse_time(&header->logs, text, us)) return ERR_NONE;
+    if (*us < 0) *us = 0;
+    if (header->elect.logs) return ERR_NONE;
+    return err_say(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
+                   option_rows[kind].name, text, DURATION_SYNTAX);
+}
+
 /* The number is the word's place among its like. */
 static bool read_word(struct option_value *value, int option, int command) {
     const char *words[OPTION_WORDS_MAX];
@@ -245,10 +263,7 @@ static enum err read_value(struct options *self, int option, struct err_info *in
         good = read_word(value, option, self->command);
         if (good) value->number = before | UINT64_C(1) << property_by_name(word);
         break;
-    case TAKES_NODE:
-        value->number = (uint64_t)(((word[0] & ~32) - 'A') & 0xff);
-        good = length == 1 && value->number < NODES_MAX;
-        break;
+    case TAKES_MOMENT: good = read_duration(value, row) || is_time_of_day(word); break;
     case TAKES_RANGE:
         good = read_number(word, length, row, &value->number);
         if (good) value->second = value->number;

@@ -43,6 +43,7 @@ void outcome_end(struct outcome *self, const struct ledger *ledger, int64_t now_
     self->t_us = now_us;
     self->spent = state_spent(&ledger->state, now_us);
     self->unjudged = judge_unjudged(&ledger->judge, &ledger->state, now_us);
+    self->logs = ledger->state.logs;
     self->writes = ledger->state.writes;
     if (self->header.elect.clients || !writes_ready(&self->writes))
         wanted |= 1u << PROPERTY_W1; /* the verdict rests on it */
@@ -164,9 +165,24 @@ static void next_clause(const struct report *self) {
     fputs(for_people ? "\n      " : "; ", self->out);
 }
 
+/* Logs know lengths only roughly, and may not show all. */
+static void put_logged_sums(const struct report *self, const struct outcome *o) {
+    struct text length = text_local(64);
+    lasting_say(o->logs.longest, &length);
+    if (o->logs.longest.most_us == 0) fputs("no outage is logged", self->out);
+    else
+        print(self->out, "longest outage %s%s", length.at,
+              o->logs.longest.assumed ? " if the clocks agree" : "");
+    report_unjudged(self->out, &o->unjudged);
+}
+
 /* "longest outage 155 ms, two leaders 0; not judged: L1 (give --recover)" */
 static void put_sums(const struct report *self, const struct outcome *o) {
     const int64_t split_us = o->spent.split_us;
+    if (o->header.elect.logs) {
+        put_logged_sums(self, o);
+        return;
+    }
     print(self->out, "%s %s, two leaders %s",
           o->header.elect.clients ? "no leader for" : "longest outage",
           short_time(o->spent.longest.length_us).at, split_us == 0 ? "0" : short_time(split_us).at);
@@ -207,12 +223,15 @@ static void text_outcome(const struct report *self, const struct outcome *o) {
         print(self->out, "ERROR %s: %s\n", o->name, reason(o));
         return;
     }
-    print(self->out, "%-5s %s: %" PRIu64 " of %" PRIu64 " expectations met", word, o->name,
-          v->expectations_met, v->expectations_met + v->expectations_failed);
+    print(self->out, "%-5s %s: ", word, o->name);
+    if (o->header.elect.logs) print(self->out, "logs of %s", o->header.logs.system);
+    else
+        print(self->out, "%" PRIu64 " of %" PRIu64 " expectations met", v->expectations_met,
+              v->expectations_met + v->expectations_failed);
     put_count(self->out, v->violations, "violation");
     put_count(self->out, v->elections, "election");
     put_count(self->out, v->events, "event");
-    print(self->out, ", seed %" PRIu64, o->header.seed);
+    if (!o->header.elect.logs) print(self->out, ", seed %" PRIu64, o->header.seed);
     next_clause(self);
     put_sums(self, o);
     fputc('\n', self->out);
@@ -234,6 +253,30 @@ static void json_system(struct json *out, const struct outcome *o) {
     json_end(out, '}');
 }
 
+static void json_setup(struct json *out, const struct trace_header *header) {
+    json_put(out, "engine", header->elect.logs ? "logs" : engine_name(header->engine));
+    json_put(out, "nodes", header->elect.nodes);
+    if (header->elect.logs) {
+        json_put(out, "system", header->logs.system);
+        return;
+    }
+    json_put(out, "quorum", quorum_name(header->elect.policy));
+    if (header->elect.programs) json_put(out, "program", header->programs.command);
+    json_put_seed(out, "seed", header->seed);
+}
+
+static void json_spent(struct json *out, const struct outcome *o) {
+    if (o->header.elect.logs) {
+        json_put(out, "outage_least_us", o->logs.longest.least_us);
+        if (o->logs.longest.most_us != TIME_NEVER)
+            json_put(out, "outage_most_us", o->logs.longest.most_us);
+        return;
+    }
+    json_put(out, "outage_us", o->spent.longest.length_us);
+    json_put(out, "outage_from_us", o->spent.longest.from_us);
+    json_put(out, "two_leaders_us", o->spent.split_us);
+}
+
 static void json_outcome(const struct report *self, const struct outcome *o) {
     const struct trace_verdict *v = &o->verdict;
     struct json run = { .out = self->out };
@@ -243,11 +286,7 @@ static void json_outcome(const struct report *self, const struct outcome *o) {
     json_put(&run, "file", o->source);
     json_put(&run, "exit", v->exit);
     if (o->cut_short) json_put_truth(&run, "complete", false);
-    json_put(&run, "engine", engine_name(o->header.engine));
-    json_put(&run, "nodes", o->header.elect.nodes);
-    json_put(&run, "quorum", quorum_name(o->header.elect.policy));
-    if (o->header.elect.programs) json_put(&run, "program", o->header.programs.command);
-    json_put_seed(&run, "seed", o->header.seed);
+    json_setup(&run, &o->header);
     json_put(&run, "t_us", o->t_us);
     json_put(&run, "events", v->events);
     json_put(&run, "violations", v->violations);
@@ -256,9 +295,7 @@ static void json_outcome(const struct report *self, const struct outcome *o) {
     json_put(&run, "failed", v->expectations_failed);
     json_end(&run, '}');
     json_put(&run, "elections", v->elections);
-    json_put(&run, "outage_us", o->spent.longest.length_us);
-    json_put(&run, "outage_from_us", o->spent.longest.from_us);
-    json_put(&run, "two_leaders_us", o->spent.split_us);
+    json_spent(&run, o);
     if (o->header.elect.system) json_system(&run, o);
     json_put_unjudged(&run, "not_judged", &o->unjudged);
     if (o->hint[0] != '\0') json_put_text(&run, "hint", o->hint);
@@ -278,7 +315,7 @@ static void tap_field(const struct report *self, const char *key, const char *st
 static void tap_failures(const struct report *self, const struct outcome *o) {
     fputs("  ---\n", self->out);
     tap_field(self, "file:", o->source);
-    print(self->out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
+    if (!o->header.elect.logs) print(self->out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
     tap_field(self, "message:", reason(o));
     if (o->failure_count > 0) fputs("  failures:\n", self->out);
     for (int i = 0; i < shown(o); i++) tap_field(self, "  -", o->failure[i]);

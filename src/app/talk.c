@@ -4,6 +4,7 @@
 #include <stdarg.h>
 
 #include "app/print.h"
+#include "trace/logged.h"
 #include "trace/property.h"
 
 void talk_init(struct talk *self, FILE *out, enum talk_level level) {
@@ -33,11 +34,50 @@ void talk_broken(FILE *out, struct rule_set broken) {
     }
 }
 
+static void talk_logs_header(struct talk *self, const struct trace_header *header) {
+    struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
+    struct names names;
+    self->logs = header;
+    names_fit(&names, header, NAME_BYTES);
+    names_add(&text, &names, set_all(header->elect.nodes));
+    text_add(&text, "; from ");
+    logs_add_moment(&header->logs, 0, &text);
+    print(self->out, "logs of %s: %s, by the clock of %s; ~: about then\n", header->logs.system,
+          text.at, names.of[header->logs.clock]);
+}
+
+/* With the line that it comes from, and the date where that changes. */
+static void talk_logged(struct talk *self, const struct event *event) {
+    const struct logs_header *logs = &self->logs->logs;
+    struct text time = text_local(32), words = text_local(600);
+    struct names names;
+    if (logged_weight(event) == WEIGHT_NONE) return;
+    if (!logs_same_day(logs, self->dated_us, event->t_us)) {
+        logs_add_date(logs, event->t_us, &time);
+        print(self->out, "%s\n", time.at);
+        time = text_in(time.at, time.bytes);
+        self->dated_us = event->t_us;
+    }
+    names_fit(&names, self->logs, NAME_BYTES);
+    logged_add_time(logs, event, &time);
+    logged_say(self->logs, &names, event, false, &words);
+    if (event->kind == EVENT_LOG && event->logged.file[0] != '\0')
+        text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",
+                  event->logged.file, event->line);
+    else if (event->kind == EVENT_LOG && event->logged.inferred) text_add(&words, "  (inferred)");
+    print(self->out, "%-13s  %s\n", time.at, words.at);
+    fflush(self->out);
+}
+
 void talk_header(struct talk *self, const struct trace_header *header) {
     self->broken = header->elect.broken;
     self->programs = header->elect.programs;
     self->system = header->elect.system;
     if (self->level <= TALK_QUIET) return;
+    if (header->elect.logs) {
+        talk_logs_header(self, header);
+        return;
+    }
     if (self->programs) {
         struct text hop = text_local(32), system = text_local(100);
         text_add_duration(&hop, header->elect.timers.hop_us);
@@ -149,6 +189,10 @@ static void talk_stand(struct talk *self, const struct event *event) {
 void talk_event(struct talk *self, const struct event *event) {
     const bool failed = event->kind == EVENT_EXPECT && !event->met;
     if (self->level == TALK_SILENT) return;
+    if (self->logs != NULL) {
+        talk_logged(self, event);
+        return;
+    }
     if (self->level == TALK_QUIET && event->kind != EVENT_VIOLATION && !failed) return;
     if (self->level != TALK_VERBOSE && is_routine(event)) return;
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;

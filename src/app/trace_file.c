@@ -185,9 +185,17 @@ enum err recording_load(const char *path, struct trace_header *header, struct hi
     return err;
 }
 
-int64_t recording_until(int64_t last_us, int64_t at_us, const char *command, FILE *talk) {
+void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
+    if (header->elect.logs) logs_add_moment(&header->logs, t_us, out);
+    else text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
+}
+
+int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
+                        const char *command, FILE *talk) {
     if (at_us <= last_us) return at_us;
-    print(talk, "ringleader: %s: the trace ends at %" PRId64 ".%03" PRId64 " s: as of then\n",
-          command, last_us / US_PER_S, last_us / US_PER_MS % 1000);
+    struct text time = text_local(64);
+    recording_add_time(header, last_us, &time);
+    print(talk, "ringleader: %s: the %s at %s: as of then\n", command,
+          header->elect.logs ? "logs end" : "trace ends", time.at);
     return last_us;
 }

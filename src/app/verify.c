@@ -16,21 +16,36 @@ struct verification {
     struct recording recording;
     struct ledger ledger;
     struct outcome outcome;
-    FILE *talk;       /* for what fails nothing; NULL: nobody listens */
-    uint64_t line_no; /* of the event at hand */
-    uint64_t events;  /* of the trace, its violations included */
+    FILE *talk;         /* for what fails nothing; NULL: nobody listens */
+    struct event cause; /* of logs: the event at hand */
+    uint64_t line_no;   /* of the event at hand */
+    uint64_t events;    /* of the trace, its violations included */
 };
+
+/* By the line of the log, also where that has been written into a trace. */
+static void say_logged(const struct verification *self, struct text *out) {
+    const struct event *cause = &self->cause;
+    if (cause->logged.file[0] != '\0') text_addf(out, "%s:%u:1: ", cause->logged.file, cause->line);
+    text_add(out, "violated at ");
+    logs_add_moment(&self->recording.header.logs, cause->t_us, out);
+    text_add(out, ": ");
+}
 
 /* The violations of the ledger, not those that stand in the trace. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verification *self = (struct verification *)sink; /* its first member */
     char line[OUTCOME_LINE_BYTES];
     const bool violated = event->kind == EVENT_VIOLATION;
+    if (event->kind == EVENT_LOG) self->cause = *event;
     if (!violated && (event->kind != EVENT_EXPECT || event->met)) return;
     struct text text = text_in(line, sizeof line);
-    text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);
-    if (violated) text_addf(&text, "violated at %" PRId64 " us: ", event->t_us);
-    else text_add(&text, "failed in the run: ");
+    if (self->recording.header.elect.logs) {
+        say_logged(self, &text);
+    } else {
+        text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);
+        if (violated) text_addf(&text, "violated at %" PRId64 " us: ", event->t_us);
+        else text_add(&text, "failed in the run: ");
+    }
     text_add(&text, event->text);
     if (!violated || ledger_fails(&self->ledger, event)) {
         outcome_fail(&self->outcome, line);

@@ -226,6 +226,7 @@ static void make_header(const struct log_telling *telling, struct trace_header *
     logs->dated = account->dated;
     logs->zone_us = account->zoned ? account->zone_s * US_PER_S : 0;
     logs->began_us = telling->began_us;
+    logs->last_us = account->logs.to_us - telling->began_us;
     logs->incident_us = incident_us == TIME_NEVER         ? TIME_NEVER
                         : incident_us > telling->began_us ? incident_us - telling->began_us
                                                           : 0;

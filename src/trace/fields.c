@@ -346,6 +346,7 @@ static const struct field logs_fields[] = {
     FIELD("term", TEXT, logs.term, ALWAYS),
     FIELD("clock_of", NODE, logs.clock, ALWAYS),
     TIME("began_us", logs.began_us, ALWAYS),
+    RANGE("last_us", logs.last_us, 0, TRACE_TIME_MAX_US, ALWAYS),
     FIELD("zoned", BOOL, logs.zoned, ALWAYS),
     RANGE("zone_us", logs.zone_us, -5 * US_PER_DAY, 5 * US_PER_DAY, SET),
     FIELD("dated", BOOL, logs.dated, ALWAYS),

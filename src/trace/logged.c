@@ -309,5 +309,6 @@ bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t
     if (of_day_us < 0) return false;
     const int64_t after_us = of_day_us - local_us(logs, 0);
     *out_us = dated ? calendar_days(date) * US_PER_DAY + after_us : calendar_time_of_day(after_us);
+    if (!dated && *out_us - logs->last_us > US_PER_DAY - *out_us) *out_us -= US_PER_DAY;
     return true;
 }

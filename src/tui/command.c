@@ -123,7 +123,7 @@ static int show(struct next_run *next, const struct beginning *beginning, struct
         free(scenario);
         return code;
     }
-    const struct tui_options look = {
+    struct tui_options look = {
         .display = {
             .term = { .ascii = options_has(options, OPTION_ASCII),
                       .no_color = options_has(options, OPTION_NO_COLOR),
@@ -142,10 +142,13 @@ static int show(struct next_run *next, const struct beginning *beginning, struct
         .speed_permille = (uint32_t)options_number(options, OPTION_SPEED,
                                                    beginning->choices.speed_permille),
         .past_bytes = (size_t)options_number(options, OPTION_PAST, 0),
-        .at_us = options_us(options, OPTION_AT, 0),
         .wrong = beginning->wrong,
     };
-    const int shown = tui_run(&session, &look);
+    struct err_info info = { "" };
+    const enum err err = options_moment(options, OPTION_AT, &session.header, &look.at_us, &info);
+    if (session.header.elect.logs && options_has(options, OPTION_AT) && look.at_us == 0)
+        look.at_us = 1; /* the beginning, not the first incident */
+    const int shown = err == ERR_NONE ? tui_run(&session, &look) : setup_fail(err, &info);
     const int closed = close_run(&session, options, shown);
     free(scenario);
     return shown != EXIT_HOLDS ? shown : closed;

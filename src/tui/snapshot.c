@@ -25,7 +25,7 @@ static bool read_until(struct dashboard *d, int64_t at_us, FILE *talk) {
     if (session->info.text[0] != '\0') print(talk, "ringleader: %s\n", session->info.text);
     const int64_t last_us = d->playhead.last_us;
     if (at_us == TIME_NEVER) at_us = last_us;
-    playhead_to(&d->playhead, recording_until(last_us, at_us, "snapshot", talk));
+    playhead_to(&d->playhead, recording_until(&session->header, last_us, at_us, "snapshot", talk));
     show_moment(d);
     return true;
 }
@@ -53,8 +53,14 @@ int snapshot_main(const struct options *options, FILE *out, FILE *talk) {
         .speed_permille = 1000,
     };
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+    int64_t at_us = TIME_NEVER;
+    struct err_info info = { "" };
+    if (options_moment(options, OPTION_AT, &session.header, &at_us, &info) != ERR_NONE) {
+        (void)session_close(&session);
+        return setup_fail(ERR_USAGE, &info);
+    }
     if (!dashboard_open(&dashboard, &session, &look)) return setup_fail(ERR_NO_MEMORY, NULL);
-    const bool shows = read_until(&dashboard, options_us(options, OPTION_AT, TIME_NEVER), talk);
+    const bool shows = read_until(&dashboard, at_us, talk);
     if (shows) draw(&dashboard, options, out);
     dashboard_close(&dashboard);
     (void)session_close(&session);
