@@ -167,6 +167,8 @@ struct lasting logged_lasting(const struct event *event);
 void logged_say(const struct trace_header *header, const struct names *names,
                 const struct event *event, bool few, struct text *out);
 
+/* A time of the trace as the logs have it, for base/calendar.h. */
+int64_t logs_local_us(const struct logs_header *logs, int64_t t_us);
 /* "2026-12-23", or "Dec 23" where the logs tell no year. */
 void logs_add_date(const struct logs_header *logs, int64_t t_us, struct text *out);
 /* "22:03:11.4" */

@@ -7,6 +7,7 @@
 #include "app/print.h"
 #include "app/setup.h"
 #include "app/trace_file.h"
+#include "base/calendar.h"
 
 enum {
     BYTES_MAX = 50000, /* of a diagram: GitHub refuses a longer one */
@@ -14,12 +15,14 @@ enum {
     END_BYTES = 200,   /* kept free for the last words */
     LINE_BYTES = 2048, /* the longest text, each sign by its number */
     BEATS_MAX = 1024,
+    NAME_COLS = 24,   /* of a member in logs */
     STEP_EVENTS = 64, /* looked through for what becomes of a message in the step it arrives in */
 };
 
 struct chart {
     struct history history;
     struct trace_header header;
+    struct names names; /* of logs */
     struct export_window window;
     uint64_t first;       /* event; those before it are not drawn */
     int beat_count, beat; /* how many notes there are to be, and how many stand there */
@@ -115,7 +118,7 @@ static enum err load(struct chart *self, const char *path, struct err_info *info
     while (err == ERR_NONE && recording_next(&recording, &event, &err, info) == RECORDING_EVENT) {
         history_add(&self->history, &event);
         if (self->history.first > 0) err = ERR_NO_MEMORY;
-        follow(self, &search, &event);
+        if (!self->header.elect.logs) follow(self, &search, &event); /* they are drawn whole */
     }
     recording_close(&recording);
     if (!search.now.over) end_incident(self, &search);
@@ -150,7 +153,24 @@ static bool add_line(struct chart *self, const struct text *line) {
     return true;
 }
 
-static void add_time(struct text *out, int64_t t_us) {
+/* What a node is called in the diagram's source.  A letter could be another member's name. */
+static const char *id_of(const struct chart *self, uint8_t node) {
+    static const char ids[NODES_MAX][4] = { "m1", "m2", "m3", "m4", "m5",
+                                            "m6", "m7", "m8", "m9", "m10" };
+    return self->header.elect.logs ? ids[node] : node_name(node);
+}
+
+static void add_time(const struct chart *self, struct text *out, int64_t t_us) {
+    if (self->header.elect.logs) {
+        struct text time = text_local(64);
+        if (!logs_same_day(&self->header.logs, 0, t_us)) {
+            logs_add_date(&self->header.logs, t_us, &time);
+            text_add_char(&time, ' ');
+        }
+        logs_add_time(&self->header.logs, t_us, 0, &time);
+        add_label(out, time.at);
+        return;
+    }
     text_addf(out, "%lu.", (unsigned long)(t_us / US_PER_S));
     for (int64_t unit = US_PER_S / 10; unit >= US_PER_MS; unit /= 10) {
         text_add_char(out, (char)('0' + t_us / unit % 10));
@@ -165,10 +185,10 @@ static bool add_note(struct chart *self, struct node_set who, int64_t t_us, cons
     while (!set_is_empty(who) && first < last && !set_has(who, ring[first])) first++;
     while (!set_is_empty(who) && first < last && !set_has(who, ring[last])) last--;
     struct text line = text_local(LINE_BYTES);
-    text_addf(&line, "    Note over %s", node_name(ring[first]));
-    if (last > first) text_addf(&line, ",%s", node_name(ring[last]));
+    text_addf(&line, "    Note over %s", id_of(self, ring[first]));
+    if (last > first) text_addf(&line, ",%s", id_of(self, ring[last]));
     text_add(&line, ": ");
-    add_time(&line, t_us);
+    add_time(self, &line, t_us);
     text_add(&line, "<br/>");
     add_label(&line, words);
     const bool fits = add_line(self, &line);
@@ -272,21 +292,54 @@ static bool add_message(struct chart *self, const struct view *view, size_t numb
     return self->arrows++ < ARROWS_MAX && add_line(self, &line);
 }
 
+/* ---- logs ----------------------------------------------------------------------------------- */
+
+/* The beats of their story are notes, messages of which both ends are logged arrows. */
+static bool add_logged(struct chart *self, const struct event *event) {
+    struct text line = text_local(LINE_BYTES), words = text_local(EVENT_TEXT_BYTES + 40);
+    const uint8_t nodes = self->header.elect.nodes;
+    if (event->kind == EVENT_LOG && event->logged.caused && event->from < nodes &&
+        event->node < nodes) {
+        text_addf(&line, "    %s->>%s: ", id_of(self, event->from), id_of(self, event->node));
+        text_addf(&words, "%s", event->word[0] != '\0' ? event->word : "message");
+        add_label(&line, words.at);
+        if (!is_said(self, &line) && (self->arrows++ >= ARROWS_MAX || !add_line(self, &line)))
+            return false;
+    }
+    if (logged_weight(event) < WEIGHT_BEAT) return true;
+    words = text_in(words.at, words.bytes);
+    logged_say(&self->header, &self->names, event, false, &words);
+    if (event->kind == EVENT_LOG && event->logged.inferred) text_add(&words, " (inferred)");
+    return add_note(self, event->node < nodes ? set_of(event->node) : SET_EMPTY, event->t_us,
+                    words.at);
+}
+
 /* ---- all of it ------------------------------------------------------------------------------ */
 
 static void add_head(struct chart *self) {
     const struct trace_header *header = &self->header;
     struct text line = text_local(LINE_BYTES), words = text_local(200);
-    text_addf(&words, "%s%s%s, seed %" PRIu64, header->scenario, header->scenario[0] ? ": " : "",
-              header->program, header->seed);
+    if (header->elect.logs) {
+        names_fit(&self->names, header, NAME_COLS);
+        text_addf(&words, "logs of %s, ", header->logs.system);
+        logs_add_date(&header->logs, 0, &words);
+        text_add_char(&words, ' ');
+        logs_add_zone(&header->logs, &words);
+    } else {
+        text_addf(&words, "%s%s%s, seed %" PRIu64, header->scenario,
+                  header->scenario[0] ? ": " : "", header->program, header->seed);
+    }
     text_add(&line, "sequenceDiagram\n    title ");
     add_label(&line, words.at);
     (void)add_line(self, &line);
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
         const uint8_t node = header->ring[i];
         line = text_in(line.at, line.bytes);
-        text_addf(&line, "    participant %s", node_name(node));
-        if (header->programs.names[0] != '\0') {
+        text_addf(&line, "    participant %s", id_of(self, node));
+        if (header->elect.logs) {
+            text_add(&line, " as ");
+            add_label(&line, self->names.of[node]);
+        } else if (header->programs.names[0] != '\0') {
             words = text_in(words.at, words.bytes);
             header_add_name(header, node, &words);
             text_addf(&line, " as %s ", node_name(node));
@@ -300,6 +353,7 @@ static void add_head(struct chart *self) {
 static bool add_event(struct chart *self, const struct view *view, size_t number,
                       const struct event *event) {
     struct text words = text_local(EVENT_TEXT_BYTES + 40);
+    if (self->header.elect.logs) return add_logged(self, event);
     if (!is_failure(event)) return add_message(self, view, number, event);
     event_say(event, &words);
     return add_note(self, SET_EMPTY, event->t_us, words.at);
@@ -327,7 +381,13 @@ static void print_chart(struct chart *self) {
     const int64_t rest_us = draw(self);
     if (rest_us != TIME_NEVER) {
         struct text rest = text_local(32);
-        text_add_duration(&rest, rest_us);
+        if (self->header.elect.logs) {
+            calendar_add_date(&rest, logs_local_us(&self->header.logs, rest_us), true);
+            text_add_char(&rest, 'T');
+            logs_add_time(&self->header.logs, rest_us, 6, &rest);
+        } else {
+            text_add_duration(&rest, rest_us);
+        }
         self->full = true;
         (void)add_note(self, SET_EMPTY, rest_us, "to be continued");
         print(stderr,

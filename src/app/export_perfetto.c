@@ -11,6 +11,7 @@
 #include "app/output.h"
 #include "app/setup.h"
 #include "app/trace_file.h"
+#include "why/logs.h"
 
 enum {
     DEPTH = 2, /* slices of a track that lie in each other: what it is, and what lasts meanwhile */
@@ -20,7 +21,7 @@ enum {
 };
 
 struct slice {
-    char name[EVENT_WORD_BYTES + 20]; /* "": none */
+    char name[NAME_BYTES_MAX]; /* "": none */
     int64_t from_us;
 };
 
@@ -32,7 +33,8 @@ struct sign {
     uint64_t seq, id;
     enum arrow arrow;
     struct node_set votes;
-    const char *why; /* NULL: not told */
+    const char *why;            /* NULL: not told */
+    const struct event *logged; /* of logs, else NULL */
     char name[NAME_BYTES_MAX];
 };
 
@@ -40,6 +42,7 @@ struct export {
     struct export_window window;
     struct state state;
     struct view view;
+    struct names names; /* of logs */
     struct json json;
     int64_t now_us;
     bool begun;                               /* the window */
@@ -86,18 +89,26 @@ static void write_head(struct export *self) {
     json_put(json, "displayTimeUnit", "ms");
     json_begin(json, "otherData", '{');
     json_put(json, "program", header->program);
-    json_put(json, "scenario", header->scenario);
-    json_put(json, "engine", engine_name(header->engine));
-    json_put_seed(json, "seed", header->seed);
+    if (header->elect.logs) {
+        struct text began = text_local(64);
+        logs_add_moment(&header->logs, 0, &began);
+        json_put(json, "logs_of", header->logs.system);
+        json_put(json, "began", began.at);
+        names_fit(&self->names, header, NAME_BYTES);
+    } else {
+        json_put(json, "scenario", header->scenario);
+        json_put(json, "engine", engine_name(header->engine));
+        json_put_seed(json, "seed", header->seed);
+    }
     json_end(json, '}');
     json_begin(json, "traceEvents", '[');
     fputc('\n', json->out);
     name_track(self, "process_name", 0, header->scenario[0] ? header->scenario : "ringleader");
-    name_track(self, "thread_name", 0, "ring");
+    name_track(self, "thread_name", 0, header->elect.logs ? "all members" : "ring");
     name_track(self, "thread_sort_index", 0, NULL);
     for (int i = 0; i < self->view.nodes; i++) {
-        struct text name = text_local(32);
-        text_add(&name, node_name(header->ring[i]));
+        struct text name = text_local(NAME_BYTES);
+        text_add(&name, header->elect.logs ? self->names.of[i] : node_name(header->ring[i]));
         if (header->programs.names[0] != '\0') {
             text_add_char(&name, ' ');
             header_add_name(header, header->ring[i], &name);
@@ -139,6 +150,27 @@ static void say_node(const struct view *view, uint8_t node, int64_t t_us, struct
         text_addf(&out[1], "follows %s", node_name(n->follows));
 }
 
+/* Of logs: track 0 says who leads, the others how a member stands. */
+static void say_logged(const struct export *self, int track, struct text out[DEPTH]) {
+    if (track == 0) {
+        struct situation situation;
+        logs_situation(&self->view, &self->names, &situation);
+        text_add(&out[0], situation.says[0]);
+        return;
+    }
+    const uint8_t node = (uint8_t)(track - 1);
+    const uint32_t term = self->state.node[node].term;
+    text_add(&out[0], stands_word(self->state.logs.member[node].standing));
+    if (term != TERM_NONE) text_addf(&out[0], ", %s %u", self->view.header.logs.term, term);
+    logs_remark(&self->view, &self->names, node, &out[1]);
+}
+
+static void say_track(const struct export *self, int track, int64_t t_us, struct text out[DEPTH]) {
+    if (self->view.header.elect.logs) say_logged(self, track, out);
+    else if (track == 0) say_ring(self->view.state, t_us, &out[0]);
+    else say_node(&self->view, self->view.header.ring[track - 1], t_us, out);
+}
+
 static void end_slice(struct export *self, int track, const struct slice *slice, int64_t t_us) {
     begin_timed(self, "X", "state", track, slice->from_us);
     json_put(&self->json, "dur", t_us - slice->from_us);
@@ -153,8 +185,7 @@ static void note_slices(struct export *self, int64_t t_us, bool end) {
         char buffer[DEPTH][sizeof slice->name];
         struct text name[DEPTH];
         for (int i = 0; i < DEPTH; i++) name[i] = text_in(buffer[i], sizeof buffer[i]);
-        if (!end && track == 0) say_ring(self->view.state, t_us, &name[0]);
-        if (!end && track > 0) say_node(&self->view, self->view.header.ring[track - 1], t_us, name);
+        if (!end) say_track(self, track, t_us, name);
         bool another = false; /* what lies in a slice ends with it */
         for (int i = 0; i < DEPTH; i++) {
             another = another || !text_equal(slice[i].name, name[i].at);
@@ -167,6 +198,17 @@ static void note_slices(struct export *self, int64_t t_us, bool end) {
 }
 
 /* ---- signs ----------------------------------------------------------------------------------- */
+
+static void write_source(struct export *self, const struct event *event) {
+    struct text time = text_local(64), place = text_local(64);
+    logs_add_moment(&self->view.header.logs, event->t_us, &time);
+    json_put(&self->json, "time", time.at);
+    json_put_truth(&self->json, "inferred", event->logged.inferred);
+    if (event->logged.text[0] == '\0') return;
+    text_addf(&place, "%s:%u", event->logged.file, event->line);
+    json_put(&self->json, "log", place.at);
+    json_put(&self->json, "line", event->logged.text);
+}
 
 static void write_sign(struct export *self, const struct sign *sign) {
     struct json *json = &self->json;
@@ -183,6 +225,7 @@ static void write_sign(struct export *self, const struct sign *sign) {
     json_put(json, "seq", sign->seq); /* for `why --seq` */
     if (!set_is_empty(sign->votes)) json_put(json, "votes", short_set(sign->votes).at);
     if (sign->why != NULL) json_put(json, "why", sign->why);
+    if (sign->logged != NULL) write_source(self, sign->logged);
     json_end(json, '}');
     end_record(self);
 }
@@ -223,7 +266,9 @@ static bool read_sign(const struct export *self, const struct event *event, stru
         if (history_kind(event) == HISTORY_ROUTINE) return false;
         if (event->kind == EVENT_LIST && state->elect.policy != QUORUM_ACTIVE) return false;
         struct text name = text_in(out->name, sizeof out->name);
-        event_say_broken(event, state->elect.broken, &name);
+        if (state->elect.logs) logged_say(&self->view.header, &self->names, event, false, &name);
+        else event_say_broken(event, state->elect.broken, &name);
+        if (state->elect.logs && event->kind == EVENT_LOG) out->logged = event;
     }
     out->track = node < self->view.nodes ? self->view.place[node] + 1 : 0;
     return true;

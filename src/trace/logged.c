@@ -211,16 +211,16 @@ void logged_say(const struct trace_header *header, const struct names *names,
 
 /* ---- times ----------------------------------------------------------------------------------- */
 
-static int64_t local_us(const struct logs_header *logs, int64_t t_us) {
+int64_t logs_local_us(const struct logs_header *logs, int64_t t_us) {
     return time_plus(logs->began_us + logs->zone_us, t_us);
 }
 
 void logs_add_date(const struct logs_header *logs, int64_t t_us, struct text *out) {
-    calendar_add_date(out, local_us(logs, t_us), logs->dated);
+    calendar_add_date(out, logs_local_us(logs, t_us), logs->dated);
 }
 
 void logs_add_time(const struct logs_header *logs, int64_t t_us, int digits, struct text *out) {
-    calendar_add_time(out, local_us(logs, t_us), digits);
+    calendar_add_time(out, logs_local_us(logs, t_us), digits);
 }
 
 void logs_add_zone(const struct logs_header *logs, struct text *out) {
@@ -237,8 +237,8 @@ void logs_add_moment(const struct logs_header *logs, int64_t t_us, struct text *
 }
 
 bool logs_same_day(const struct logs_header *logs, int64_t one_us, int64_t other_us) {
-    return calendar_days(calendar_date(local_us(logs, one_us))) ==
-           calendar_days(calendar_date(local_us(logs, other_us)));
+    return calendar_days(calendar_date(logs_local_us(logs, one_us))) ==
+           calendar_days(calendar_date(logs_local_us(logs, other_us)));
 }
 
 static int64_t doubt_us(const struct event *event) {
@@ -307,7 +307,7 @@ bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t
         date.year > 0 && date.month > 0 && date.day > 0 && (*at == 'T' || *at == ' ');
     const int64_t of_day_us = parse_time_of_day(dated ? at + 1 : string);
     if (of_day_us < 0) return false;
-    const int64_t after_us = of_day_us - local_us(logs, 0);
+    const int64_t after_us = of_day_us - logs_local_us(logs, 0);
     *out_us = dated ? calendar_days(date) * US_PER_DAY + after_us : calendar_time_of_day(after_us);
     if (!dated && *out_us - logs->last_us > US_PER_DAY - *out_us) *out_us -= US_PER_DAY;
     return true;
