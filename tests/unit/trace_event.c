@@ -48,6 +48,7 @@ static void every_event_is_said_in_words(void **state) {
         [EVENT_CONFIRM] = "1,616 confirmed writes to B from 16.0 s to 51.2 s",
         [EVENT_LOST] = "1,616 confirmed writes are GONE, written to B from 16.0 s to 51.2 s",
         [EVENT_READ] = "the writes up to 2.0 s are read back, through A B",
+        [EVENT_LOG] = "a log says: n2 became leader at term 4",
     };
     for (unsigned kind = 0; kind < EVENT_COUNT; kind++) {
         const struct event event = sample_event((enum event_kind)kind);

@@ -158,6 +158,18 @@ static inline struct event sample_event(enum event_kind kind) {
         event.signatures = set_all(2);
         event.until_us = 2000000;
         break;
+    case EVENT_LOG:
+        event.logged = (struct logged){ .text = "n2 became leader at term 4",
+                                        .file = "n2.log",
+                                        .what = HAPPENS_LEADS,
+                                        .stands = STANDS_LEADER,
+                                        .own_term = true };
+        event.earliest_us = 1000000;
+        event.latest_us = 1999999;
+        event.leader = event.from = event.to = NODE_NONE;
+        event.term = event.highest = 4;
+        event.line = 17;
+        break;
     case EVENT_COUNT: break;
     }
     return event;

@@ -76,6 +76,11 @@ static const char *const goldens[EVENT_COUNT] = {
     [EVENT_LOST] = "\"lost\",\"node\":\"B\",\"by_leader\":true,\"count\":1616,"
                    "\"from_us\":15960000,\"until_us\":51240000}",
     [EVENT_READ] = "\"read\",\"readers\":[\"A\",\"B\"],\"until_us\":2000000}",
+    [EVENT_LOG] = "\"log\",\"node\":\"B\",\"what\":\"leads\",\"inferred\":false,"
+                  "\"earliest_us\":1000000,\"latest_us\":1999999,\"other\":null,\"term\":4,"
+                  "\"own_term\":true,\"from\":null,\"stands\":\"leader\",\"follows\":null,"
+                  "\"in_term\":4,\"file\":\"n2.log\",\"line\":17,"
+                  "\"text\":\"n2 became leader at term 4\"}",
 };
 
 static void every_event_is_written_as_the_schema_says(void **state) {
