@@ -61,6 +61,7 @@ static int carry_out(const struct options *options) {
     case APP_COMPARE: return output_end(compare_main(options));
     case APP_SURVEY: return output_end(survey_main(options));
     case APP_EXEC: return exec_main(options);
+    case APP_OUTAGE: return output_end(outage_main(options));
     case APP_VERIFY: return output_end(verify_main(options));
     case APP_REPLAY:
         programs_instead(options->settings.programs.command);

@@ -8,6 +8,8 @@
 
 int run_main(const struct options *options);
 int run_demo(const struct options *options); /* the built-in demo, headless */
+/* The story that log files tell. */
+int outage_main(const struct options *options);
 int verify_main(const struct options *options);
 int replay_headless(const struct options *options);
 int sweep_main(const struct options *line);

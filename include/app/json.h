@@ -33,6 +33,8 @@ void json_put_text(struct json *self, const char *key, const char *string);
 void json_put_double(struct json *self, const char *key, double value);
 void json_put_number(struct json *self, const char *key, int64_t value);
 void json_put_truth(struct json *self, const char *key, bool value);
+/* Microseconds as seconds, to the millisecond: 2.301; the rest is cut off. */
+void json_put_seconds(struct json *self, const char *key, int64_t us);
 /* A string: 64 bits are more than every reader keeps of a number. */
 void json_put_seed(struct json *self, const char *key, uint64_t seed);
 void json_put_rules(struct json *self, const char *key, struct rule_set broken);

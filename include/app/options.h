@@ -27,6 +27,7 @@
     X(SURVEY, "survey", "[OPTIONS] [SYSTEM]", "what ten kinds of fault cost a real system")        \
     X(EXEC, "exec", "[OPTIONS] NODE CMD...",                                                       \
       "run a command in a real system: exec B -- redis-cli info")                                  \
+    X(OUTAGE, "outage", "[OPTIONS] [LOG...]", "who led when, and what went wrong: from log files") \
     X(VERIFY, "verify", "[OPTIONS] TRACE...", "judge recorded traces offline")                     \
     X(REPLAY, "replay", "[OPTIONS] TRACE", "open a trace in the dashboard; --headless prints it")  \
     X(SNAPSHOT, "snapshot", "[OPTIONS] TRACE",                                                     \
@@ -47,7 +48,8 @@ enum app_command {
 /* symbol, name, the commands whose --format takes it (bits of `on`, below) */
 #define REPORT_FORMATS(X)                                                                          \
     X(TEXT, "text", ON_ALL & ~ON_EXPORT)                                                           \
-    X(JSON, "json", ON_JUDGING | ON_SWEEP | ON_CHECK | ON_COMPARE | ON_WHY | ON_LIST | ON_SURVEY)  \
+    X(JSON, "json",                                                                                \
+      ON_JUDGING | ON_SWEEP | ON_CHECK | ON_COMPARE | ON_WHY | ON_LIST | ON_SURVEY | ON_OUTAGE)    \
     X(TAP, "tap", ON_JUDGING)                                                                      \
     X(JUNIT, "junit", ON_JUDGING | ON_SWEEP)                                                       \
     X(CSV, "csv", ON_COMPARE)                                                                      \
@@ -75,6 +77,7 @@ enum {
     ON_DASHBOARD = ON_TUI | ON_REPLAY,
     ON_SCREEN = ON_DASHBOARD | ON_SNAPSHOT,
     ON_PROGRAMS = ON_LIVE | ON_SWEEP | ON_COMPARE | ON_CHECK | ON_REPLAY, /* take -- PROGRAM */
+    ON_READS_LOGS = ON_OUTAGE,
     ON_SYSTEMS = ON_LIVE | ON_COMPARE | ON_SURVEY, /* … which may be a real system */
 };
 
@@ -184,6 +187,16 @@ enum theme {
       "L1-L3 fail a threaded run, too")                                                            \
     X(JUDGE, "judge", 0, "P", ON_EXAMINES & ~ON_COMPARE, MUST_JUDGE,                               \
       "exit 3 if it was not judged: S1, L1, ... or all")                                           \
+    X(ALL, "all", 0, "", ON_OUTAGE, FLAG, "tell every leader, not only ten lines")                 \
+    X(EXPLAIN, "explain", 0, "LINE", ON_OUTAGE, TEXT, "say what this line of a log is taken for")  \
+    X(SYSTEM, "system", 0, "NAME", ON_READS_LOGS, TEXT,                                            \
+      "what wrote the logs, if they tell of several: etcd, patroni, ...")                          \
+    X(GROUP, "group", 0, "NAME", ON_READS_LOGS, TEXT,                                              \
+      "which queue, stream or lease, if the logs tell of several")                                 \
+    X(TIMEOUT, "timeout", 0, "DUR", ON_READS_LOGS, DURATION(1000),                                 \
+      "the system's time-out, if its logs do not tell it")                                         \
+    X(RULES, "rules", 0, "FILE", ON_READS_LOGS, TEXT,                                              \
+      "what the lines of your own service mean (ringleader help logs)")                            \
     X(HEADLESS, "headless", 0, "", ON_REPLAY, FLAG,                                                \
       "print the trace instead of opening the dashboard")                                          \
     X(NO_COLOR, "no-color", 0, "", ON_SCREEN, FLAG, "no colour (also: NO_COLOR)")                  \

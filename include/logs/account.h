@@ -76,8 +76,12 @@ struct reign {
     bool again;   /* it goes on after a break, unelected */
     /* Where leaders act alone: the others lost it then, yet it led on.  Else all 0. */
     struct span deserted;
-    uint8_t other;             /* GAVE_WAY, RESIGNED, REPLACED: to whom, by whom; NODE_NONE */
-    const struct entry *began; /* the line that shows it; of `again` perhaps NULL */
+    uint8_t other;              /* GAVE_WAY, RESIGNED, REPLACED: to whom, by whom; NODE_NONE */
+    uint8_t clock;              /* whose clock `until` was read off */
+    bool assumed;               /* … and others' were taken to agree with that */
+    int64_t noticed_us;         /* that member noticed the end so much later at least */
+    const struct entry *reason; /* the line that says why it gave way, resigned or stopped; NULL */
+    const struct entry *began;  /* the line that shows it; of `again` perhaps NULL */
     const struct entry *ended; /* the line that shows `until`, or from which it is inferred; NULL */
     const struct entry *quit;  /* its own line that it leads no more; NULL */
 };
@@ -92,8 +96,9 @@ struct length {
 struct gap {
     struct span from, until;
     struct length length;
-    const struct reign *before, *after; /* after: NULL when the logs end in it */
+    const struct reign *before, *after; /* NULL: the logs begin in it, or end */
     bool one_side;                      /* only for those who could not reach `before` */
+    bool unsure; /* somebody whose log is missing may have led: it lasts 0 at least */
 };
 
 /* A time in which two said that they lead. */
@@ -163,5 +168,11 @@ static inline int64_t span_middle(struct span span) {
 }
 /* When the first thing went wrong: the end of the first reign that has one; TIME_NEVER. */
 int64_t account_incident_us(const struct account *self);
+/* Does some length rest on clocks that are only taken to agree? */
+bool account_assumes_clocks(const struct account *self);
+/* How many lines of the logs its entries stand for. */
+uint64_t account_lines(const struct account *self);
+/* By how much its `ahead_us` may be wrong; TIME_NEVER: by any amount. */
+int64_t member_within_us(const struct member *self);
 
 #endif

@@ -50,6 +50,14 @@ void json_put_number(struct json *self, const char *key, int64_t value) {
     print(self->out, "%" PRId64, value);
 }
 
+void json_put_seconds(struct json *self, const char *key, int64_t us) {
+    const int64_t ms = us / US_PER_MS;
+    struct text digits = text_local(32);
+    text_add_decimal(&digits, ms < 0 ? -ms : ms, 1000);
+    begin_value(self, key);
+    print(self->out, "%s%s", ms < 0 ? "-" : "", digits.at);
+}
+
 void json_put_truth(struct json *self, const char *key, bool value) {
     begin_value(self, key);
     fputs(value ? "true" : "false", self->out);

@@ -1,0 +1,26 @@
+/* logs/tell.h - an account in words, for somebody who has been up all night.
+ *
+ * Times are those of the reference member's log.  What is inferred has "probably" or "about" before
+ * it, and a length that is not known exactly is a range.
+ */
+#ifndef LOGS_TELL_H
+#define LOGS_TELL_H
+
+#include "logs/account.h"
+
+enum { STORY_LINES_MAX = 10 };
+
+/* Hears the lines one by one, without their line breaks; what is a stranger's is made visible. */
+struct listener {
+    void (*hear)(struct listener *self, const char *line);
+};
+
+/* The story, in STORY_LINES_MAX lines at most unless `all` reigns are wanted. */
+void account_tell(const struct account *self, bool all, struct listener *to);
+/* What these logs cannot tell and which further log would, and what was read. */
+void account_tell_limits(const struct account *self, struct listener *to);
+
+/* "5.4 to 7.3 s", "up to 40 ms", "3 min 38 s": rounded outwards. */
+void length_say(struct length length, struct text *out);
+
+#endif
