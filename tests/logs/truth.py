@@ -1,0 +1,166 @@
+#!/usr/bin/env python3
+"""tests/logs/truth.py [-v] [SERIES...] - holds what `ringleader outage` says against truth.csv.
+
+Prints a line for each series: how many leaders, outages and times with two leaders were checked,
+and the widest range of an outage.  Whatever is wrong is said below it, and the exit code is 1.
+"""
+import csv
+import datetime
+import json
+import os
+import subprocess
+import sys
+
+SERIES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "series")
+# The truth has a grain, too: members were asked five times a second, and a client needs up to its
+# time-out of a second to try again.
+ASKED, RETRY = 0.5, 1.2
+FAULTS = ("cut off", "killed", "frozen", "stopped")
+ACTS = ("took writes", "bound pods", "answered clients")
+ALONE = ("redis", "keepalived", "kubernetes", "patroni")
+CLOCKS = {"A": 0, "B": 2.3, "C": -0.8}  # of the series *-clocks
+
+
+def seconds(stamp):
+    return datetime.datetime.fromisoformat(stamp.replace("Z", "+00:00")).timestamp()
+
+
+def clock(t):
+    return datetime.datetime.fromtimestamp(t, datetime.timezone.utc).strftime("%H:%M:%S.%f")[:-5]
+
+
+def outage(*arguments, **more):
+    command = [os.environ.get("RINGLEADER", "ringleader"), "outage", "--format", "json"]
+    return json.loads(subprocess.run(command + list(arguments), stdout=subprocess.PIPE, check=True,
+                                     **more).stdout)
+
+
+class Truth:
+    def __init__(self, name):
+        with open(os.path.join(SERIES, name, "truth.csv")) as file:
+            self.rows = [(row["what"], row["node"].upper(), seconds(row["utc"]),
+                          seconds(row["until_utc"] or row["utc"])) for row in csv.DictReader(file)]
+        self.day = self.rows[0][2]
+        self.end = max(row[3] for row in self.rows)
+
+    def of(self, *kinds):
+        return [row[1:] for row in self.rows if row[0].startswith(kinds)]
+
+    def time(self, stamp):
+        """Logs without a year are taken to be of the last one."""
+        t = seconds(stamp)
+        return t - round((t - self.day) / 86400) * 86400
+
+    def span(self, record, key):
+        return self.time(record[key + "_earliest"]), self.time(record[key + "_latest"])
+
+
+class Check:
+    """`whole`: no log is missing, so nothing may be left out.  Else only what is said must hold."""
+
+    def __init__(self, truth, said, whole=True, slack=0.0):
+        self.truth, self.said, self.whole, self.wrong = truth, said, whole, []
+        self.grain = ASKED + slack + max([c["within_s"] for c in said["clocks"] if c["within_s"] < 2] + [0])
+        self.leaders()
+        self.outages()
+        self.two_leaders()
+
+    def holds(self, span, t, late=0.0):
+        return span[0] - self.grain <= t <= span[1] + self.grain + late
+
+    def leaders(self):
+        truth = self.truth
+        led = truth.of("said it leads")
+        ready = min(begin for _, begin, _ in truth.of(*ACTS))
+        for leader in self.said["leaders"]:
+            begin, until = truth.span(leader, "from"), truth.span(leader, "until")
+            node = leader["node"]
+            own = [(a, b) for n, a, b in led if n == node or leader["hearsay"] and len(node) > 1]
+            begins = [a for a, _ in own] + [a for n, a, _ in truth.of("woken", "start") if n == node]
+            ends = [b for _, b in own] + [a for _, a, _ in truth.of(*FAULTS)]
+            if begin[0] < ready + 1 or leader["led_before"]:
+                pass  # the cluster was still starting
+            elif not any(self.holds(begin, t, RETRY) for t in begins):
+                self.wrong.append("%s did not begin to lead at %s" % (node, clock(begin[1])))
+            if leader["ended"] == "open":
+                if self.whole and not any(b > truth.end - 1 for _, b in own):
+                    self.wrong.append("%s does not lead at the end" % node)
+            elif until[0] > ready and not any(self.holds(until, t) for t in ends):
+                self.wrong.append("%s's lead did not end between %s and %s" % (node, *map(clock, until)))
+        for node, begin, end in led if self.whole else []:
+            woke = any(n == node and 0 <= begin - a < 1 for n, a, _ in truth.of("woken", "start"))
+            found = any(l["node"] == node and truth.span(l, "from")[0] < end and
+                        truth.span(l, "until")[1] + self.grain > begin for l in self.said["leaders"])
+            if not found and not (woke and end - begin < 3):
+                self.wrong.append("%s led from %s, which is not said" % (node, clock(begin)))
+
+    def outages(self):
+        truth = self.truth
+        real = [(a, b) for _, a, b in truth.of("nobody")]
+        said = [(truth.span(o, "from"), truth.span(o, "until"), o) for o in self.said["outages"]]
+        for begin, end in real:
+            near = [(f, o) for f, u, o in said if f[0] - RETRY < end and u[1] + RETRY > begin]
+            if not near and self.whole and end - begin > 2 * RETRY:
+                self.wrong.append("the outage of %.1f s at %s is not said" % (end - begin, clock(begin)))
+            if not near or any(o["open"] for _, o in near):
+                continue
+            least, most = (sum(o[key] for _, o in near) for key in ("least_s", "most_s"))
+            if not least - ASKED <= end - begin <= most + RETRY or not self.holds(near[0][0], begin + 0.2):
+                self.wrong.append("the outage at %s lasted %.1f s, not %.1f to %.1f s from %s to %s" %
+                                  (clock(begin), end - begin, least, most, *map(clock, near[0][0])))
+        ready = min(begin for _, begin, _ in truth.of(*ACTS))
+        for begin, until, o in said:
+            if o["least_s"] > RETRY and begin[0] > ready and not any(a < until[1] and b > begin[0] for a, b in real):
+                self.wrong.append("there was no outage of %.1f s at %s" % (o["least_s"], clock(begin[1])))
+
+    def two_leaders(self):
+        truth, alone = self.truth, self.said["system"] in ALONE
+        led = truth.of("said it leads")
+        # keepalived's address stays on a member that is dead or frozen
+        away = [(n, a, min([t for m, t, _ in truth.of("start", "woken") if m == n and t > a] + [truth.end]))
+                for n, a, _ in truth.of("killed", "frozen")]
+        for node, begin, end in away:
+            led = [part for n, a, b in led for part in
+                   ([(n, a, b)] if n != node or b < begin or a > end else [(n, a, begin), (n, end, b)])]
+        real = [({m, n}, max(a, c), min(b, d)) for m, a, b in led for n, c, d in led
+                if m < n and min(b, d) - max(a, c) > 0]
+        said = [(set(t["nodes"]), truth.span(t, "from"), truth.span(t, "until"), t) for t in self.said["two_leaders"]]
+        for nodes, begin, until, two in said:
+            lengths = [b - a for n, a, b in real if a < until[1] and b > begin[0]] or [0]
+            if two["can_have_acted"] and not alone:
+                self.wrong.append("without a majority nobody can have acted at %s" % clock(begin[1]))
+            if not any(two["least_s"] - RETRY <= length <= two["most_s"] + RETRY for length in lengths):
+                self.wrong.append("two led at %s for %.1f s, not %.1f to %.1f s" %
+                                  (clock(begin[1]), max(lengths), two["least_s"], two["most_s"]))
+        for nodes, a, b in real if self.whole and alone else []:
+            if b - a > 2 * RETRY and not any(n == nodes and f[0] < b and u[1] > a and t["can_have_acted"] for n, f, u, t in said):
+                self.wrong.append("%s led at once from %s, which is not said" % (" and ".join(sorted(nodes)), clock(a)))
+
+    def clocks(self, ahead):
+        known = {c["node"]: c for c in self.said["clocks"]}
+        base = next((ahead.get(n, 0) for n, c in known.items() if c["within_s"] == 0), 0)
+        for node, c in known.items():
+            if abs(ahead.get(node, 0) - base - c["ahead_s"]) > c["within_s"]:
+                self.wrong.append("%s's clock is not %+.3f s within %.3f s" % (node, c["ahead_s"], c["within_s"]))
+
+
+def main():
+    failed = False
+    print("series                leaders outages two   widest outage   clocks within")
+    for name in sys.argv[1:] or sorted(os.listdir(SERIES)):
+        said = outage(os.path.join(SERIES, name))
+        check = Check(Truth(name), said)
+        check.clocks(CLOCKS if name.endswith("-clocks") else {})
+        check.wrong += ["%s's clock has not jumped" % c["node"] for c in said["clocks"] if "jumped_s" in c]
+        widest = max(said["outages"], key=lambda o: o["most_s"] - o["least_s"] * (not o["one_side"]) - o["most_s"] * o["one_side"])
+        within = "unknown" if said["clocks_unknown"] else "%.3f s" % max(c["within_s"] for c in said["clocks"])
+        print("%-21s %7d %7d %3d   %4.1f to %4.1f s   %s" % (name, len(said["leaders"]), len(said["outages"]),
+              len(said["two_leaders"]), widest["least_s"], widest["most_s"], within))
+        for line in check.wrong:
+            print("    WRONG: " + line)
+        failed = failed or bool(check.wrong)
+    return failed
+
+
+if __name__ == "__main__":
+    sys.exit(main())
