@@ -14,6 +14,9 @@
 /* Microseconds since any origin; never falls. */
 int64_t clock_now_us(void);
 
+/* The machine's, which may be set: microseconds since 1970, UTC. */
+int64_t clock_of_day_us(void);
+
 /* From now on the clock shows 0 and moves by clock_pass() alone.  Before anything
  * has read it; not with threads, who would wait in real time. */
 void clock_still(void);

@@ -18,11 +18,11 @@ struct export_window {
 /* A Mermaid sequence diagram, as GitHub draws it in an issue: of the window, else of the last
  * incident in which somebody was elected, or of the first in which something failed.  What is
  * routine is left out. */
-int export_mermaid(const char *path, const struct export_window *window);
+int export_mermaid(const struct options *options, const struct export_window *window);
 
 /* Chrome's Trace Event Format, which Perfetto opens: the whole trace, or the window.  Written while
  * it is read. */
-int export_perfetto(const char *path, const struct export_window *window);
+int export_perfetto(const struct options *options, const struct export_window *window);
 
 /* The window begins after the last event.  EXIT_USAGE. */
 int export_refuse_late(int64_t last_us);

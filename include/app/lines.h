@@ -10,7 +10,7 @@
 #include "base/err.h"
 
 struct lines {
-    int fd;                          /* owned, unless it is stdin */
+    int fd;                          /* owned; of stdin a copy */
     const char *path;                /* borrowed; "stdin" for - */
     char *buffer;                    /* owned */
     size_t room;                     /* its size */
@@ -26,6 +26,9 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
 /* The next line, its newline included if it has one; *bytes is 0 at the end of the file.  It is
  * valid until the next call.  Errors: ERR_TRACE when it is too long, ERR_READ, ERR_NO_MEMORY. */
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info);
+/* Before the first line is taken: buffer[0..end) is the beginning of the file, with at least its
+ * first line that is not empty, unless that is too long or the file has none. */
+enum err lines_peek(struct lines *self, struct err_info *info);
 /* Would that have to wait now, because whoever writes into a pipe is slow?  Gives it some
  * milliseconds. */
 bool lines_wait(struct lines *self);

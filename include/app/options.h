@@ -28,12 +28,14 @@
     X(EXEC, "exec", "[OPTIONS] NODE CMD...",                                                       \
       "run a command in a real system: exec B -- redis-cli info")                                  \
     X(OUTAGE, "outage", "[OPTIONS] [LOG...]", "who led when, and what went wrong: from log files") \
-    X(VERIFY, "verify", "[OPTIONS] TRACE...", "judge recorded traces offline")                     \
-    X(REPLAY, "replay", "[OPTIONS] TRACE", "open a trace in the dashboard; --headless prints it")  \
-    X(SNAPSHOT, "snapshot", "[OPTIONS] TRACE",                                                     \
+    X(VERIFY, "verify", "[OPTIONS] TRACE...|LOG...", "judge recorded traces, or logs, offline")    \
+    X(REPLAY, "replay", "[OPTIONS] TRACE|LOG...",                                                  \
+      "a trace or logs in the dashboard; --headless prints it")                                    \
+    X(SNAPSHOT, "snapshot", "[OPTIONS] TRACE|LOG...",                                              \
       "one screen of the dashboard, as text, ansi or svg")                                         \
-    X(WHY, "why", "[OPTIONS] TRACE", "why an event happened, or why a node does not lead")         \
-    X(EXPORT, "export", "[OPTIONS] TRACE", "a trace for Mermaid (GitHub issues) or for Perfetto")  \
+    X(WHY, "why", "[OPTIONS] TRACE|LOG...", "why an event happened, or why a node does not lead")  \
+    X(EXPORT, "export", "[OPTIONS] TRACE|LOG...",                                                  \
+      "a trace for Mermaid (GitHub issues) or for Perfetto")                                       \
     X(LIST, "list", "[OPTIONS] [WHAT]", "scenarios, properties, rules, keys, ...")                 \
     X(NEW, "new", "FILE", "write a simple node program to start from: new raft.py")                \
     X(HELP, "help", "[TOPIC]", "a page of the manual, or the options of a command")
@@ -77,7 +79,7 @@ enum {
     ON_DASHBOARD = ON_TUI | ON_REPLAY,
     ON_SCREEN = ON_DASHBOARD | ON_SNAPSHOT,
     ON_PROGRAMS = ON_LIVE | ON_SWEEP | ON_COMPARE | ON_CHECK | ON_REPLAY, /* take -- PROGRAM */
-    ON_READS_LOGS = ON_OUTAGE,
+    ON_READS_LOGS = ON_OUTAGE | ON_VERIFY | ON_REPLAY | ON_SNAPSHOT | ON_WHY | ON_EXPORT,
     ON_SYSTEMS = ON_LIVE | ON_COMPARE | ON_SURVEY, /* … which may be a real system */
 };
 
@@ -155,6 +157,8 @@ enum theme {
       "speed of the cluster's clock, 0.01 to 10")                                                  \
     X(TRACE, "trace", 0, "FILE", ON_LIVE | ON_SURVEY, TEXT,                                        \
       "write the trace (JSON Lines; - = stdout, % = scenario)")                                    \
+    X(AS_TRACE, "trace", 0, "FILE", ON_OUTAGE, TEXT,                                               \
+      "write what the logs tell as a trace, too (- = only that, to stdout)")                       \
     X(LOGS, "logs", 0, "DIR", ON_LIVE | ON_SURVEY, TEXT,                                           \
       "keep the logs of a real system's members there: A.log, B.log, ...")                         \
     X(COUNTEREXAMPLE, "trace", 0, "FILE", ON_CHECK, TEXT,                                          \
@@ -174,8 +178,8 @@ enum theme {
       "play the keys in this file (ringleader help keys)")                                         \
     X(RECORD, "record", 0, "FILE", ON_DASHBOARD, TEXT,                                             \
       "record the screen: an animation (.svg) or an asciicast")                                    \
-    X(FORCE, "force", 0, "", ON_RUN | ON_DASHBOARD | ON_CHECK | ON_SWEEP | ON_SURVEY, FLAG,        \
-      "overwrite files of any kind")                                                               \
+    X(FORCE, "force", 0, "", ON_RUN | ON_DASHBOARD | ON_CHECK | ON_SWEEP | ON_SURVEY | ON_OUTAGE,  \
+      FLAG, "overwrite files of any kind")                                                         \
     X(NO_TERMINAL, "no-terminal", 0, "", ON_DASHBOARD, FLAG,                                       \
       "play --keys without a terminal; with sim or a trace always the same")                       \
     X(SEQ, "seq", 0, "N", ON_WHY, NUMBER(1, UINT64_MAX),                                           \
@@ -197,6 +201,8 @@ enum theme {
       "the system's time-out, if its logs do not tell it")                                         \
     X(RULES, "rules", 0, "FILE", ON_READS_LOGS, TEXT,                                              \
       "what the lines of your own service mean (ringleader help logs)")                            \
+    X(FOLLOW, "follow", 'f', "", ON_REPLAY, FLAG,                                                  \
+      "live: each LOG is a file that grows, or a command that prints one")                         \
     X(HEADLESS, "headless", 0, "", ON_REPLAY, FLAG,                                                \
       "print the trace instead of opening the dashboard")                                          \
     X(NO_COLOR, "no-color", 0, "", ON_SCREEN, FLAG, "no colour (also: NO_COLOR)")                  \

@@ -25,7 +25,8 @@ struct open_expect {
 /* What is to be opened.  Nothing of it is copied but the header. */
 struct session_options {
     const struct trace_header *header; /* a recording has its own */
-    const char *recording; /* a trace (`-`: stdin) is read; NULL: the header's run begins */
+    /* what its operands name is read, see recording_take(); NULL: the header's run begins */
+    const struct options *recording;
     enum engine_clock clock;
     bool interactive;                /* as in struct session */
     const struct scenario *scenario; /* plays from the beginning; NULL: none */
@@ -71,6 +72,14 @@ void session_write(struct session *self, FILE *file);
  * written, engine stopped); FAILED: self->err and info say why (the trace ends with its verdict).
  */
 enum engine_answer session_next(struct session *self, bool wait, struct event *out);
+
+/* Are these logs that still grow (--follow)?  It is recorded, yet has a present. */
+static inline bool session_follows(const struct session *self) {
+    return self->engine != NULL && self->engine->ops->renew != NULL;
+}
+/* Of such: reads what has come.  True: all begins anew, maybe with another header, and
+ * session_next() tells it once more. */
+bool session_renew(struct session *self);
 
 /* An event that has been taken and judged before, in another session with the same
  * header: its branch knows it, too.  Only before the first session_next(). */

@@ -37,6 +37,7 @@ struct process {
     uint64_t written;          /* bytes, into its stdin */
     char *variables;           /* for process_start(): "NAME=value\0...\0", borrowed; NULL */
     bool in_is_socket;         /* the same: not a pipe */
+    bool no_terminal;          /* the same: a session of its own, so it cannot open /dev/tty */
     bool keeps_log;            /* see process_keep_log() */
     bool frozen;
     bool no_memory; /* there was none for what it says, or for what it is told */

@@ -43,6 +43,8 @@ void sys_still(void);
 int64_t sys_now_ns(void);
 /* It never stands still: for who waits for other processes. */
 int64_t sys_real_ns(void);
+/* The time of day: microseconds since 1970, UTC.  It may be set back. */
+int64_t sys_day_us(void);
 
 /* Both ends non-blocking, closed on exec, never a standard descriptor (0..2).
  * False: errno says why and nothing is open. */

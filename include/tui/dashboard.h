@@ -212,6 +212,8 @@ const char *why_no_branch(const struct dashboard *d);
 void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session);
 /* What happened since the last time, as far as one turn allows. */
 void take_events(struct dashboard *d);
+/* Of logs that are followed: takes in what has come.  The past is then another history. */
+void follow_logs(struct dashboard *d);
 /* Real time has passed: the playhead moves, if it plays. */
 void play_past(struct dashboard *d);
 /* The playhead has moved, or the present: what is shown is another moment. */

@@ -88,7 +88,7 @@ static enum completion offer_operands(const struct line *self) {
     for (int i = 0; i < count; i++) offer(self, "", lists[i], "");
     if (strstr(syntax, "SCENARIO") != NULL) offer_builtins(self, builtins, builtin_count);
     const bool file = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
-                      strstr(syntax, "FILE") != NULL;
+                      strstr(syntax, "FILE") != NULL || strstr(syntax, "LOG") != NULL;
     return file ? COMPLETION_FILES : COMPLETION_ALL;
 }
 

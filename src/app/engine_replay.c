@@ -23,7 +23,7 @@ static int64_t replay_now(const struct engine *engine) {
 
 static void note_progress(struct replay *self) {
     const struct lines *file = &self->recording.lines;
-    if (file->file_bytes <= file->taken_bytes) return;
+    if (self->recording.reader != NULL || file->file_bytes <= file->taken_bytes) return;
     self->engine.read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
 }
 
@@ -64,12 +64,12 @@ static const struct engine_ops replay_ops = {
     .close = replay_close,
 };
 
-enum err engine_replay_open(const char *path, struct trace_header *header, struct engine **out,
-                            struct err_info *info) {
+enum err engine_replay_open(const struct options *line, struct trace_header *header,
+                            struct engine **out, struct err_info *info) {
     struct replay *self = calloc(1, sizeof *self);
     *out = NULL;
     if (self == NULL) return ERR_NO_MEMORY;
-    const enum err err = recording_open(&self->recording, path, info);
+    const enum err err = recording_take(&self->recording, line, info);
     if (err != ERR_NONE) {
         free(self);
         return err;
@@ -78,7 +78,8 @@ enum err engine_replay_open(const char *path, struct trace_header *header, struc
     programs_from_trace(header->programs.command);
     self->engine.ops = &replay_ops;
     self->engine.fd = -1;
-    self->engine.read_permille = self->recording.lines.file_bytes > 0 ? 1000 : 0;
+    const bool whole = self->recording.reader != NULL || self->recording.lines.file_bytes > 0;
+    self->engine.read_permille = whole ? 1000 : 0;
     note_progress(self);
     *out = &self->engine;
     return ERR_NONE;

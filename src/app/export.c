@@ -25,7 +25,6 @@ int export_main(const struct options *options) {
         return setup_refuse("export: --from %s is later than --to %s",
                             options_text(options, OPTION_FROM), options_text(options, OPTION_TO));
     }
-    const char *path = options->operands[0];
-    if (options_format(options) == REPORT_PERFETTO) return export_perfetto(path, &window);
-    return export_mermaid(path, &window);
+    if (options_format(options) == REPORT_PERFETTO) return export_perfetto(options, &window);
+    return export_mermaid(options, &window);
 }

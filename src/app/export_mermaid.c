@@ -104,11 +104,11 @@ static void choose(struct chart *self, const struct story *story) {
 }
 
 /* Reads all, and finds what is to be drawn. */
-static enum err load(struct chart *self, const char *path, struct err_info *info) {
+static enum err load(struct chart *self, const struct options *options, struct err_info *info) {
     static struct recording recording;
     static struct event event;
     static struct search search;
-    enum err err = recording_open(&recording, path, info);
+    enum err err = recording_take(&recording, options, info);
     if (err != ERR_NONE) return err;
     memset(&search, 0, sizeof search);
     search.now.over = true;
@@ -401,13 +401,13 @@ static void print_chart(struct chart *self) {
     output_note(stdout);
 }
 
-int export_mermaid(const char *path, const struct export_window *window) {
+int export_mermaid(const struct options *options, const struct export_window *window) {
     static struct chart chart;
     struct err_info info = { "" };
     memset(&chart, 0, sizeof chart);
     chart.window = *window;
     chart.out = text_in(chart.buffer, sizeof chart.buffer);
-    const enum err err = load(&chart, path, &info);
+    const enum err err = load(&chart, options, &info);
     int code = EXIT_HOLDS;
     if (err == ERR_NONE || err == ERR_CUT_SHORT) {
         const int64_t last_us = history_newest(&chart.history)->state->now_us;

@@ -305,12 +305,12 @@ static void take(struct export *self, const struct event *event) {
     state_event(&self->state, event);
 }
 
-int export_perfetto(const char *path, const struct export_window *window) {
+int export_perfetto(const struct options *options, const struct export_window *window) {
     static struct recording recording;
     static struct export export;
     static struct event event;
     struct err_info info = { "" };
-    enum err err = recording_open(&recording, path, &info);
+    enum err err = recording_take(&recording, options, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     memset(&export, 0, sizeof export);
     export.window = *window;

@@ -30,7 +30,8 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
     struct stat about;
     const bool is_stdin = strcmp(path, "-") == 0;
     *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
-    self->fd = is_stdin ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
+    self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
+                        : open(path, O_RDONLY | O_CLOEXEC);
     if (self->fd < 0) return cannot_read(path, info);
     if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode)) self->file_bytes = about.st_size;
     self->room = 2 * READ_BYTES;
@@ -88,6 +89,21 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     self->taken_bytes += (int64_t)*bytes;
     if (*bytes > 0) self->line_no++;
     return ERR_NONE;
+}
+
+enum err lines_peek(struct lines *self, struct err_info *info) {
+    enum err err = ERR_NONE;
+    bool ended = false, begun = false;
+    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
+        if (at == self->end) {
+            err = read_more(self, &ended, info);
+            continue;
+        }
+        const char c = self->buffer[at++];
+        if (begun && c == '\n') break;
+        begun |= c != '\n' && c != '\r';
+    }
+    return err;
 }
 
 bool lines_wait(struct lines *self) {

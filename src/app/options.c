@@ -417,11 +417,38 @@ static enum err check_operands(const struct options *self, struct err_info *info
                    row->syntax);
 }
 
+/* `journalctl | ringleader replay` */
+static void take_stdin(struct options *self) {
+    static char dash[] = "-", *const operands[] = { dash };
+    struct stat input;
+    if (self->operand_count > 0 || !option_belongs(OPTION_RULES, self->command) ||
+        fstat(STDIN_FILENO, &input) != 0 || !(S_ISFIFO(input.st_mode) || input.st_size > 0))
+        return;
+    self->operands = operands;
+    self->operand_count = 1;
+}
+
+/* a.log, a.log.1.gz, a folder, or several files that are not called like scenarios. */
+static bool names_logs(const struct options *self) {
+    struct stat file;
+    if (self->operand_count == 0 || stat(self->operands[0], &file) != 0) return false;
+    const char *word = self->operands[0], *slash = strrchr(word, '/');
+    const char *name = slash != NULL ? slash + 1 : word;
+    if (strstr(name, ".ring") != NULL || builtin_find(word) != NULL) return false;
+    return S_ISDIR(file.st_mode) || strstr(name, ".log") != NULL || self->operand_count > 1;
+}
+
 /* Without a command the first operand is a scenario.  One that is none, but is or is nearly
  * the name of a command, is a mistake worth naming. */
 static enum err check_command(const struct options *self, struct err_info *info) {
     const char *names[APP_COMMAND_COUNT];
     const char *word = self->operand_count > 0 ? self->operands[0] : "";
+    const char *more = self->operand_count > 1 ? " ..." : "";
+    if (names_logs(self))
+        return err_say(info, ERR_USAGE,
+                       "logs need a command: `ringleader outage %.100s%s` tells what happened, "
+                       "`ringleader replay %.100s%s` shows it",
+                       word, more, word, more);
     for (int i = 0; i < APP_COMMAND_COUNT; i++) names[i] = command_rows[i].name;
     const char *nearest = text_nearest(word, names, APP_COMMAND_COUNT);
     if (nearest == NULL || builtin_find(word) != NULL || access(word, F_OK) == 0) return ERR_NONE;
@@ -449,6 +476,17 @@ static enum err check_program(const struct options *self, struct err_info *info)
                                        : "--judge %s is about the built-in election, not programs",
                        property_name((enum property)i));
     }
+    return ERR_NONE;
+}
+
+static enum err check_follow(const struct options *self, struct err_info *info) {
+    if (!options_has(self, OPTION_FOLLOW)) return ERR_NONE;
+    if (options_has(self, OPTION_HEADLESS))
+        return err_say(info, ERR_USAGE,
+                       "--follow needs the dashboard: later lines may change what earlier ones "
+                       "meant, and --headless cannot take back what it has printed");
+    if (options_has(self, OPTION_AT))
+        return err_say(info, ERR_USAGE, "--follow begins in the present, not --at another time");
     return ERR_NONE;
 }
 
@@ -499,7 +537,9 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     self->operands = argv + optind;
     self->operand_count = argc - optind;
     if (options_has(self, OPTION_HELP) || options_has(self, OPTION_VERSION)) return ERR_NONE;
+    take_stdin(self);
     err = check_program(self, info);
+    if (err == ERR_NONE) err = check_follow(self, info);
     if (err == ERR_NONE && !self->command_given) err = check_command(self, info);
     return err != ERR_NONE ? err : check_operands(self, info);
 }

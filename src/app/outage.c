@@ -1,7 +1,10 @@
 /* `outage`: what log files tell, in words or as JSON. */
+#include <errno.h>
+
 #include "app/commands.h"
 #include "app/json.h"
 #include "app/logs.h"
+#include "app/output.h"
 #include "app/print.h"
 #include "app/setup.h"
 #include "base/calendar.h"
@@ -178,32 +181,46 @@ static void print_story(const struct account *account, bool all) {
     account_tell_limits(account, &out);
 }
 
-int outage_main(const struct options *options) {
-    static const char *const piped[] = { "-" };
-    static struct account account;
-    const char *line = options_text(options, OPTION_EXPLAIN);
-    const struct account_options wanted = { .system = options_text(options, OPTION_SYSTEM),
-                                            .group = options_text(options, OPTION_GROUP),
-                                            .timeout_us = options_us(options, OPTION_TIMEOUT, 0) };
-    const bool named = options->operand_count > 0;
-    struct err_info info = { "" };
+static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
-    enum err err = logs_read(&reader, options_text(options, OPTION_RULES),
-                             named ? (const char *const *)options->operands : piped,
-                             line != NULL ? 0
-                             : named      ? options->operand_count
-                                          : 1,
-                             &info);
-    if (err == ERR_NONE && line != NULL) {
-        err = logs_explain(reader, line, &info);
-    } else if (err == ERR_NONE) {
-        const struct facts *facts = log_reader_facts(reader);
-        err = facts != NULL ? account_open(&account, facts, &wanted, &info) : ERR_NO_MEMORY;
-        if (err == ERR_NONE && options_format(options) == REPORT_JSON)
-            print_json(&account, options_has(options, OPTION_ALL));
-        else if (err == ERR_NONE) print_story(&account, options_has(options, OPTION_ALL));
-        account_close(&account);
-    }
+    enum err err = logs_read(&reader, options_text(options, OPTION_RULES), NULL, 0, info);
+    if (err == ERR_NONE) err = logs_explain(reader, options_text(options, OPTION_EXPLAIN), info);
     log_reader_close(reader);
+    return err;
+}
+
+static enum err write_trace(struct recording *recording, const struct options *options,
+                            struct err_info *info) {
+    static struct event event;
+    const char *path = options_text(options, OPTION_AS_TRACE);
+    struct trace_file trace;
+    enum err err = output_check(options, path, OUTPUT_TRACE, info);
+    if (err == ERR_NONE) err = recording_tell(recording);
+    if (err != ERR_NONE) return err;
+    FILE *file = output_open(options, path, OUTPUT_TRACE, info);
+    if (file == NULL) return ERR_WRITE;
+    trace_file_begin(&trace, &recording->header, file);
+    while (trace.file != NULL && recording_next(recording, &event, &err, info) == RECORDING_EVENT)
+        trace_file_event(&trace, &event);
+    trace_file_end(&trace, &recording->verdict);
+    errno = trace.failure;
+    output_note(file);
+    return file == stdout ? ERR_NONE : output_close(file, path, info);
+}
+
+int outage_main(const struct options *options) {
+    static struct recording recording;
+    const char *trace = options_text(options, OPTION_AS_TRACE);
+    const bool all = options_has(options, OPTION_ALL);
+    struct err_info info = { "" };
+    if (options_has(options, OPTION_EXPLAIN)) return setup_fail(explain(options, &info), &info);
+    if (options->operand_count == 0)
+        return setup_refuse(
+            "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
+    enum err err = recording_take_logs(&recording, options, &info);
+    if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
+    if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
+        (options_format(options) == REPORT_JSON ? print_json : print_story)(recording.account, all);
+    recording_close(&recording);
     return setup_fail(err, &info);
 }

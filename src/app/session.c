@@ -254,6 +254,8 @@ const struct scenario *session_branches_with(const struct session *self, int64_t
 /* ---- the outside ---------------------------------------------------------------------- */
 
 static enum err open_engine(struct session *self, const struct session_options *options) {
+    if (options->recording != NULL && options_has(options->recording, OPTION_FOLLOW))
+        return engine_follow_open(options->recording, &self->header, &self->engine, &self->info);
     if (options->recording != NULL)
         return engine_replay_open(options->recording, &self->header, &self->engine, &self->info);
     self->header = *options->header;
@@ -282,6 +284,15 @@ enum err session_open(struct session *self, const struct session_options *option
         self->ledger.may_end = scenario_may_end(scenario);
     }
     return ERR_NONE;
+}
+
+bool session_renew(struct session *self) {
+    if (!self->engine->ops->renew(self->engine, &self->header)) return false;
+    self->now_us = 0;
+    self->pending_next = self->pending_count = 0;
+    ledger_init(&self->ledger, &self->header, &self->sink);
+    player_begin(&self->player, NULL, 0, &self->ledger.state, 0);
+    return true;
 }
 
 void session_write(struct session *self, FILE *file) {

@@ -130,15 +130,13 @@ static enum err check_verdict(const struct verification *self, struct err_info *
     return ERR_NONE;
 }
 
-static enum err judge_trace(struct verification *self, const char *path,
-                            const struct options *options, struct err_info *info) {
-    enum err err = recording_open(&self->recording, path, info);
-    if (err != ERR_NONE) return err;
+static enum err judge_trace(struct verification *self, const struct options *options,
+                            struct err_info *info) {
     self->outcome.header = self->recording.header;
     self->sink.put = on_event;
     ledger_init(&self->ledger, &self->recording.header, &self->sink);
     self->ledger.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
-    err = take_all(self, info);
+    enum err err = take_all(self, info);
     outcome_end(&self->outcome, &self->ledger, self->recording.t_us,
                 options_number(options, OPTION_JUDGE, 0));
     self->outcome.verdict.events = self->events;
@@ -154,16 +152,26 @@ int verify_main(const struct options *options) {
     int exit_code = EXIT_HOLDS;
     const bool talks =
         options_format(options) == REPORT_TEXT && !options_has(options, OPTION_QUIET);
-    report_begin(&report, stdout, options_format(options), options->operand_count);
-    for (int i = 0; i < options->operand_count; i++) {
-        const char *path = options->operands[i], *shown = strcmp(path, "-") == 0 ? "stdin" : path;
-        struct err_info info = { "" };
+    struct err_info info = { "" };
+    memset(&self, 0, sizeof self);
+    enum err err = recording_take(&self.recording, options, &info);
+    const bool traces = self.recording.of_trace; /* each has its verdict, all logs have one */
+    if (err == ERR_USAGE || (err != ERR_NONE && !traces)) return setup_fail(err, &info);
+    const int count = traces ? options->operand_count : 1;
+    report_begin(&report, stdout, options_format(options), count);
+    for (int i = 0; i < count; i++) {
+        const char *path = traces ? options->operands[i] : self.recording.name,
+                   *shown = strcmp(path, "-") == 0 ? "stdin" : path;
         struct trace_verdict *verdict = &self.outcome.verdict;
-        memset(&self, 0, sizeof self);
+        if (i > 0) {
+            memset(&self, 0, sizeof self);
+            info.text[0] = '\0';
+            err = recording_open(&self.recording, path, &info);
+        }
         self.talk = talks ? stdout : NULL;
         text_copy(self.outcome.name, sizeof self.outcome.name, shown);
         text_copy(self.outcome.source, sizeof self.outcome.source, shown);
-        const enum err err = judge_trace(&self, path, options, &info);
+        if (err == ERR_NONE) err = judge_trace(&self, options, &info);
         if (err != ERR_NONE) {
             verdict->exit = outcome_worse(verdict->exit, setup_fail(err, &info));
             outcome_fail(&self.outcome, info.text[0] != '\0' ? info.text : err_text(err));
@@ -181,7 +189,7 @@ int replay_headless(const struct options *options) {
     static struct event event;
     struct talk talk;
     struct err_info info = { "" };
-    enum err err = recording_open(&recording, options->operands[0], &info);
+    enum err err = recording_take(&recording, options, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     bool violated = false;
     talk_init(&talk, stdout, TALK_VERBOSE);

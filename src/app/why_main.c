@@ -162,7 +162,7 @@ int why_main(const struct options *options) {
         (options_has(options, OPTION_AT) || options_has(options, OPTION_NODE))) {
         return setup_refuse("why: --seq asks of one event; --at and --node of a moment");
     }
-    const enum err err = recording_load(options->operands[0], &header, &history, &info);
+    const enum err err = recording_load(options, &header, &history, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     const int code = answer(options);
     history_close(&history);

@@ -95,8 +95,8 @@ static int spawn(struct process *self, const char *command, int in, int out) {
     if (error == 0)
         error = posix_spawn_file_actions_addopen(&files, STDERR_FILENO, log,
                                                  O_WRONLY | O_CREAT | O_APPEND, 0600);
-    posix_spawnattr_setflags(&how, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK |
-                                       POSIX_SPAWN_SETSIGDEF);
+    const short group = self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
+    posix_spawnattr_setflags(&how, group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
     posix_spawnattr_setsigmask(&how, &blocked);
     posix_spawnattr_setsigdefault(&how, &ours);
     if (error == 0)

@@ -3,9 +3,10 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
+#include "base/calendar.h"
 #include "systems/sandbox.h"
+#include "threads/sys.h"
 
 static void add_variable(struct text *out, const char *name, const char *value) {
     if (value[0] == '\0') return;
@@ -54,14 +55,14 @@ enum err outside_keep_logs(struct host *host, struct err_info *info) {
 void outside_note_time(struct host *host, int64_t *zero_us) {
     enum { SLIP_US = 100000 };
     struct command note = { .kind = COMMAND_NOTE };
-    struct timespec now;
-    struct tm day;
-    if (host->header.log_folder[0] == '\0' || clock_gettime(CLOCK_REALTIME, &now) != 0) return;
-    const int64_t moved_us =
-        now.tv_sec * US_PER_S + now.tv_nsec / 1000 - host->sim.ring.now_us - *zero_us;
-    if ((moved_us > -SLIP_US && moved_us < SLIP_US) || gmtime_r(&now.tv_sec, &day) == NULL) return;
+    struct text text = text_in(note.note, sizeof note.note);
+    const int64_t day_us = sys_day_us(), moved_us = day_us - host->sim.ring.now_us - *zero_us;
+    if (host->header.log_folder[0] == '\0' || (moved_us > -SLIP_US && moved_us < SLIP_US)) return;
     *zero_us += moved_us;
-    const size_t length = strftime(note.note, sizeof note.note, "the time is %FT%T", &day);
-    snprintf(note.note + length, sizeof note.note - length, ".%03dZ", (int)(now.tv_nsec / 1000000));
+    text_add(&text, "the time is ");
+    calendar_add_date(&text, day_us, true);
+    text_add_char(&text, 'T');
+    calendar_add_time(&text, day_us, 3);
+    text_add_char(&text, 'Z');
     ring_command(&host->sim.ring, &note);
 }

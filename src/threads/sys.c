@@ -69,6 +69,12 @@ void sys_still(void) {
     atomic_store(&stands_still, true);
 }
 
+int64_t sys_day_us(void) {
+    struct timespec now = { 0 };
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    return (int64_t)now.tv_sec * 1000000 + now.tv_nsec / 1000;
+}
+
 int64_t sys_real_ns(void) {
     struct timespec now;
     ENSURE(clock_gettime(CLOCK_MONOTONIC, &now) == 0);

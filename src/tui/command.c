@@ -14,6 +14,7 @@
 #include "tui/draw/picture.h"
 #include "tui/next.h"
 #include "tui/remember.h"
+#include "tui/terminal/tty.h"
 #include "tui/tui.h"
 
 /* ---- opening ------------------------------------------------------------------------------ */
@@ -62,24 +63,36 @@ static int check_beside(const struct next_run *next, const struct trace_header *
     return EXIT_HOLDS;
 }
 
+static bool reads_stdin(const struct options *options) {
+    for (int i = 0; options->command == APP_REPLAY && i < options->operand_count; i++) {
+        if (is_dash(options->operands[i]) || text_equal(options->operands[i], "/dev/stdin"))
+            return true;
+    }
+    return false;
+}
+
 /* A live run or a recorded trace. */
 static int open_run(struct session *session, const struct next_run *next,
                     const struct scenario *scenario, struct cast *cast) {
     const struct options *options = &next->options;
-    const bool recorded = options->command == APP_REPLAY;
+    const bool recorded = options->command == APP_REPLAY,
+               follows = options_has(options, OPTION_FOLLOW);
     const struct session_options opening = {
         .header = &next->header,
-        .recording = recorded ? options->operands[0] : NULL,
+        .recording = recorded ? options : NULL,
         .scenario = scenario,
         .clock = CLOCK_PACED,
         .interactive = true,
     };
     if (setup_say(&next->wrong) != EXIT_HOLDS) return next->wrong.exit;
-    if (!recorded) signals_install();
+    if (!recorded || follows) signals_install();
     /* without a terminal nobody sees real time pass; threads need it */
-    if (options_has(options, OPTION_NO_TERMINAL) && (recorded || next->header.engine == ENGINE_SIM))
+    if (options_has(options, OPTION_NO_TERMINAL) && !follows &&
+        (recorded || next->header.engine == ENGINE_SIM))
         clock_still();
     int code = setup_fail(session_open(session, &opening), &session->info);
+    if (code == EXIT_HOLDS && reads_stdin(options) && !options_has(options, OPTION_NO_TERMINAL))
+        tty_as_stdin(); /* the recording has its own descriptor by now */
     if (code == EXIT_HOLDS) code = check_beside(next, &session->header);
     if (code == EXIT_HOLDS) code = open_outputs(session, next, cast);
     if (code != EXIT_HOLDS) (void)session_close(session);
@@ -159,16 +172,23 @@ static int refuse_without_terminal(const struct options *options, const char *st
     static struct recording recording;
     struct err_info info = { "" };
     const bool replay = options->command == APP_REPLAY;
+    if (options_has(options, OPTION_FOLLOW))
+        return setup_fail(
+            err_say(&info, ERR_NO_TERMINAL, "--follow needs a terminal, but %s is not one", stream),
+            &info);
     if (replay) {
-        const enum err err = recording_open(&recording, options->operands[0], &info);
+        const enum err err = recording_take(&recording, options, &info);
         if (err != ERR_NONE) return setup_fail(err, &info);
         recording_close(&recording);
     }
+    struct text operands = text_local(201);
+    for (int i = 0; replay && i < options->operand_count; i++)
+        text_addf(&operands, "%s%s", i > 0 ? " " : "", options->operands[i]);
     err_info_say(&info,
                  "the dashboard needs a terminal, but %s is not one\n"
                  "            headless: ringleader %s %.200s",
                  stream, replay ? "replay --headless" : "run",
-                 replay ? options->operands[0] : "SCENARIO   (ringleader list scenarios)");
+                 replay ? operands.at : "SCENARIO   (ringleader list scenarios)");
     return setup_fail(ERR_NO_TERMINAL, &info);
 }
 
@@ -178,7 +198,8 @@ int tui_main(const struct options *options) {
     static struct next_run next;
     /* a script of keys reckons with the time that it knows, and with nobody's own choices */
     struct beginning beginning = { .choices = { THEME_DARK, 1000 } };
-    const bool in = isatty(STDIN_FILENO) != 0, out = isatty(STDOUT_FILENO) != 0;
+    const bool out = isatty(STDOUT_FILENO) != 0;
+    const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
     const bool alone = options_has(options, OPTION_NO_TERMINAL);
     const char *keys = options_text(options, OPTION_KEYS);
     const char *record = options_text(options, OPTION_RECORD);

@@ -73,7 +73,7 @@ const char *why_no_branch(const struct dashboard *d) {
 
 const char *why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
-    if (d->playhead.past || !d->live) return why_no_branch(d);
+    if (d->playhead.past || d->session->recorded) return why_no_branch(d);
     return d->ended ? "the run is over: q leaves" : NULL;
 }
 

@@ -112,6 +112,7 @@ static bool take_next(struct dashboard *d) {
 
 void take_events(struct dashboard *d) {
     d->taken_us = d->real_us;
+    if (session_follows(d->session)) follow_logs(d);
     for (int i = 0; i < EVENTS_PER_TURN && take_next(d); i++) continue;
     hold_log_still(d);
     take_time(d);

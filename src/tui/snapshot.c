@@ -45,8 +45,7 @@ static void draw(struct dashboard *d, const struct options *options, FILE *out) 
 int snapshot_main(const struct options *options, FILE *out, FILE *talk) {
     static struct dashboard dashboard;
     static struct session session;
-    const struct session_options opening = { .recording = options->operands[0],
-                                             .interactive = true };
+    const struct session_options opening = { .recording = options, .interactive = true };
     const struct tui_options look = {
         .display.term = { .no_color = options_has(options, OPTION_NO_COLOR),
                           .theme = (enum theme)options_number(options, OPTION_THEME, THEME_DARK) },

@@ -39,7 +39,7 @@ static struct pace wanted_pace(const struct dashboard *d) {
 void tell_pace(struct dashboard *d) {
     struct engine *engine = d->session->engine;
     d->pace = wanted_pace(d);
-    if (d->playhead.recorded) return;
+    if (d->session->recorded) return;
     engine->ops->speed(engine, d->pace.permille, d->pace.change_us, d->pace.then);
 }
 
@@ -122,6 +122,10 @@ void key_slower(struct dashboard *d, int code) {
 /* ---- the clock, or playing the past ---------------------------------------------------- */
 
 void set_paused(struct dashboard *d, bool paused) {
+    if (session_follows(d->session)) { /* the cluster runs on, the picture stays */
+        go_to(d, d->present_us);
+        return;
+    }
     d->paused = paused;
     d->session->engine->ops->pause(d->session->engine, paused);
     if (d->beside != NULL) beside_pause(d->beside, paused);
@@ -133,7 +137,7 @@ void key_pause(struct dashboard *d, int code) {
         playhead_play(&d->playhead);
         d->played_us = d->real_us;
         show_moment(d);
-    } else if (may_use_clock(d)) {
+    } else if (session_follows(d->session) || may_use_clock(d)) {
         set_paused(d, !d->paused);
         if (d->paused && d->session->header.elect.system)
             answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");

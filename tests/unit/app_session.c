@@ -246,7 +246,9 @@ static void a_run_that_is_closed_early_is_written_to_its_end(void **state) {
 }
 
 static void what_cannot_be_opened_says_why(void **state) {
-    const struct session_options opening = { .recording = "/nowhere/x.jsonl" };
+    char *const path = (char[]){ "/nowhere/x.jsonl" };
+    const struct options line = { .operands = &path, .operand_count = 1 };
+    const struct session_options opening = { .recording = &line };
     scenario = NULL;
     assert_int_equal(session_open(&session, &opening), ERR_TRACE);
     assert_string_equal(session.info.text,

@@ -36,4 +36,8 @@ bool tty_write(void);
 /* Writable when tty_write() is worth another try; -1: nothing waits. */
 int tty_waits_fd(void);
 
+/* Where stdin is a pipe or a file that is not needed any more: the terminal of stdout takes its
+ * place, if it can, and keys come from there. */
+void tty_as_stdin(void);
+
 #endif

@@ -33,6 +33,7 @@ bool key_here(const struct dashboard *d, const struct key_row *row, struct key_r
     if (!d->view->header.elect.logs) return row->function != key_line;
     for (size_t i = 0; i < sizeof changed / sizeof changed[0]; i++) {
         if (changed[i].key != row->function) continue;
+        if (row->function == key_now && d->live) return true; /* followed logs have a present */
         if (changed[i].instead != NULL) out->function = changed[i].instead;
         if (changed[i].word != NULL && row->word[0] != '\0') out->word = changed[i].word;
         if (changed[i].help != NULL && row->help[0] != '\0') out->help = changed[i].help;

@@ -81,8 +81,12 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     const struct logs_header *logs = &d->view->header.logs;
     struct text words;
     if (d->playhead.past) {
-        strip_begin(strip, 7, STYLE_WARN, &words);
-        text_addf(&words, "REPLAY %s", d->playhead.playing ? "▸" : "‖");
+        strip_begin(strip, d->live ? 18 : 7, STYLE_WARN, &words);
+        text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead.playing ? "▸" : "‖");
+        if (d->live) text_addf(&words, " %s now", key_label(d, key_now));
+        strip_right(strip);
+    } else if (d->live) {
+        strip_say(strip, 7, style, "LIVE");
         strip_right(strip);
     }
     if (speed_now(d) != 1000) {
@@ -105,7 +109,8 @@ static void draw_title(const struct dashboard *d, struct rect rect, struct cells
     for (int col = 0; col < rect.cols; col++) cells_put(cells, rect, 0, col, ' ', STYLE_STATUS);
     strip_say(&strip, 5, STYLE_STATUS, "ringleader");
     strip_begin(&strip, 8, STYLE_STATUS, &words);
-    text_addf(&words, "logs of %s", d->view->header.logs.system);
+    const char *system = d->view->header.logs.system; /* --follow may not know it yet */
+    text_addf(&words, "logs%s%s", system[0] != '\0' ? " of " : "", system);
     strip_begin(&strip, 4, STYLE_STATUS, &words);
     text_addf(&words, "%u member%s", d->view->nodes, d->view->nodes == 1 ? "" : "s");
     add_clock_items(d, &strip, STYLE_STATUS);
@@ -156,14 +161,19 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     strip_draw(&strip, cells, layout->status);
 }
 
-/* The answer to a key; else what happened last. */
+/* The answer to a key; else what is wrong with logs that are followed; else what happened last. */
 static void draw_message(const struct dashboard *d, struct rect rect, struct cells *cells) {
     static struct event event;
+    const struct engine *engine = d->session->engine;
     const struct names names = logs_names(d);
     struct text words = text_local(WORDS_BYTES), span = text_local(WORDS_BYTES / 4);
     if (d->answer[0] != '\0') {
         draw_text_cut(cells, rect, 0, 1, rect.cols - 2, d->answer_bad ? STYLE_ERROR : STYLE_TITLE,
                       d->answer);
+        return;
+    }
+    if (d->live && !d->playhead.past && engine->ops->say(engine, d->selected, &words)) {
+        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
         return;
     }
     if (logs_last_event(d, shown_events(d), &event) == d->playhead.history.count) return;

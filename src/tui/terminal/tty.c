@@ -26,12 +26,19 @@ static size_t written, length;
  * our own.  A terminal that may not be opened by its name, because another user has logged in
  * there (su), can be as that of the session.  Where neither is allowed, writing may wait, until
  * a signal comes. */
-static int open_again(void) {
-    const int how = O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC;
+static int open_again(int how) {
+    how |= O_NOCTTY | O_CLOEXEC;
     char path[PATH_BYTES];
     int fd = ttyname_r(STDOUT_FILENO, path, sizeof path) == 0 ? open(path, how) : -1;
     if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0) fd = open("/dev/tty", how);
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
+}
+
+void tty_as_stdin(void) {
+    const int fd = isatty(STDIN_FILENO) ? -1 : open_again(O_RDWR);
+    if (fd < 0) return;
+    (void)dup2(fd, STDIN_FILENO);
+    close(fd);
 }
 
 bool tty_open(const struct tty_words *taking, const struct tty_words *leaving) {
@@ -47,7 +54,7 @@ bool tty_open(const struct tty_words *taking, const struct tty_words *leaving) {
     hello = *taking;
     goodbye = *leaving;
     written = length = 0;
-    out = open_again();
+    out = open_again(O_WRONLY | O_NONBLOCK);
     return true;
 }
 

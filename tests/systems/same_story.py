@@ -1,0 +1,117 @@
+#!/usr/bin/env python3
+"""same_story.py TRACE LOGS: does `ringleader outage LOGS` tell what the run's own trace does?
+
+Prints a line for each claim, with NOT before it if it does not hold, and then exits with 1.  What
+happened before the cluster had started does not count: the trace calls all that `starting`.
+
+The trace is no perfect witness.  It asks for roles five times a second, and on a crowded machine
+answers come late.  So it may miss what is short, and its times may be off by SLACK_S.
+"""
+import json
+import os
+import subprocess
+import sys
+from datetime import datetime
+from types import SimpleNamespace as Record
+
+SLACK_S = 1.5
+
+
+def seconds(stamp):
+    return datetime.strptime(stamp, "%Y-%m-%dT%H:%M:%S.%f%z").timestamp()
+
+
+def read_trace(path):
+    """Times are seconds since 1970.  Faults are the times at which a leader was killed or cut off."""
+    run, zero, leading = Record(reigns=[], faults=[]), None, {}
+    for event in map(json.loads, open(path)):
+        kind, node = event.get("event"), event.get("node")
+        words = event["text"].split() if kind == "command" else [""]
+        if words[:4] == ["note", "the", "time", "is"]:
+            zero = seconds(words[4]) - event["t_us"] / 1e6
+        if kind is None or zero is None:
+            continue
+        run.end = now = zero + event["t_us"] / 1e6
+        for reign in leading.values():
+            reign.until = now
+        if kind == "ready":
+            run.ready = now
+        if kind == "stop" and node in leading or words[0] == "isolate" and words[1] in leading:
+            run.faults.append(now)
+        if kind == "role" and event["role"] == "leader" and node not in leading:
+            leading[node] = Record(node=node, begin=now, until=now)
+            run.reigns.append(leading[node])
+        elif kind == "stop" or kind == "role" and event["role"] not in ("leader", "unknown"):
+            leading.pop(node, None)
+    run.reigns = [reign for reign in run.reigns if reign.until > run.ready]
+    return run
+
+
+def shared_s(*reigns):
+    return min(one.until for one in reigns) - max(one.begin for one in reigns)
+
+
+def nearest(reign, among):
+    """The same node's reign that has most in common with it; None."""
+    same = [one for one in among if one.node == reign.node and shared_s(one, reign) > -SLACK_S]
+    return max(same, key=lambda one: shared_s(one, reign), default=None)
+
+
+def covers(told, length_s):
+    return told["least_s"] - SLACK_S / 3 <= length_s <= told["most_s"] + SLACK_S
+
+
+def wrong_leaders():
+    yield from (f"only in the trace: {one}" for one in run.reigns if not nearest(one, reigns))
+    whole = Record(begin=run.ready, until=run.end)
+    yield from (f"only in the logs: {one}" for one in reigns
+                if shared_s(one, whole) > SLACK_S and not nearest(one, run.reigns))
+    begins = [nearest(one, reigns).begin for one in run.reigns if nearest(one, reigns)]
+    if begins != sorted(begins):
+        yield "in another order"
+
+
+def wrong_beginnings():
+    for reign in run.reigns:
+        off_s = [one.begin - reign.begin for one in reigns if one.node == reign.node]
+        if reign.begin > run.ready and off_s and min(map(abs, off_s)) > SLACK_S:
+            yield f"{reign.node} is off by {min(off_s, key=abs):.1f} s"
+
+
+def wrong_outages():
+    """From a fault to the next leader; unless the old one goes on meanwhile."""
+    for fault in run.faults:
+        after = next((one for one in run.reigns if one.begin > fault), None)
+        if not after or any(one.begin < fault and shared_s(one, after) > SLACK_S for one in run.reigns):
+            continue
+        near = [one for one in story["outages"]
+                if abs(seconds(one["from"]) - fault) <= one["most_s"] - one["least_s"] + SLACK_S]
+        if not any(covers(one, after.begin - fault) for one in near):
+            yield f"{after.begin - fault:.1f} s from {fault:.1f} on, not {story['outages']}"
+
+
+def wrong_overlaps():
+    seen = [({one.node, other.node}, shared_s(one, other))
+            for i, one in enumerate(run.reigns) for other in run.reigns[:i] if shared_s(one, other) > 0]
+    for nodes, length_s in seen:
+        if length_s > SLACK_S and not any(set(one["nodes"]) == nodes and covers(one, length_s)
+                                          for one in story["two_leaders"]):
+            yield f"{sorted(nodes)} for {length_s:.1f} s, not {story['two_leaders']}"
+    for one in story["two_leaders"]:
+        if one["least_s"] > SLACK_S and set(one["nodes"]) not in [nodes for nodes, _ in seen]:
+            yield f"only in the logs: {one}"
+
+
+run = read_trace(sys.argv[1])
+story = json.loads(subprocess.run(
+    [os.getenv("RINGLEADER", "ringleader"), "outage", "--format", "json", sys.argv[2]],
+    stdout=subprocess.PIPE).stdout or sys.exit(1))
+reigns = [Record(node=one["node"], begin=seconds(one["from"]), until=seconds(one["until"]))
+          for one in story["leaders"]]
+claims = {"the same leaders in the same order": list(wrong_leaders()),
+          "they begin at the same times": list(wrong_beginnings()),
+          "outages last as long as is claimed": list(wrong_outages()),
+          "two lead where the trace has two": list(wrong_overlaps())}
+for claim, wrong in claims.items():
+    print(f"NOT {claim}: {'; '.join(wrong)}" if wrong else claim)
+sys.exit(any(claims.values()))
