@@ -400,7 +400,8 @@ void line_read(struct line_room *room, struct piece line, struct log_line *out) 
 
 const char *line_seam(const struct log_line *self) {
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
-    const char *start = self->plain.length > 0 ? behind_blanks(self->plain.at) : "";
+    if (self->plain.length == 0) return NULL;
+    const char *start = behind_blanks(self->plain.at);
     struct stamp own, other;
     const char *at = stamp_read(start, &own), *end = self->plain.at + self->plain.length;
     if (at == NULL || own.form == STAMP_CLOCK) return NULL;
