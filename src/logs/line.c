@@ -287,11 +287,21 @@ static bool pass_rfc5424(struct reading *self) {
     return true;
 }
 
+/* Behind a stamp that is not known to be of a wrapper, a glance says whether to look for more. */
+static bool may_wrap(const struct reading *self) {
+    const struct stamp *last = &self->out->stamps[self->out->stamp_count - 1];
+    if (self->unwrapped || self->at != self->behind || last->form == STAMP_SYSLOG ||
+        (last->zoned && last->grain_us == 1))
+        return true;
+    const char *next = behind_blanks(self->at);
+    return is_digit(next[0]) || (next[0] != '\0' && is_digit(next[1])) || text_starts(next, "raft");
+}
+
 static bool pass_stamp(struct reading *self) {
     struct log_line *out = self->out;
     struct stamp *stamp = &out->stamps[out->stamp_count];
     struct finding found;
-    if (out->stamp_count == STAMPS_MAX ||
+    if (out->stamp_count == STAMPS_MAX || (out->stamp_count > 0 && !may_wrap(self)) ||
         !find_stamp(self->at, out->stamp_count == 0, stamp, &found))
         return false;
     out->stamp_count++;

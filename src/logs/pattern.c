@@ -265,18 +265,37 @@ static bool fits_text(struct search *self, int index, const char *at, struct pie
            fits(self, index + 1, at + text.length);
 }
 
+/* The first place in the line where one of the texts of a token stands, and the first where one
+ * ends; NULL: none does.  A plain text counts as a choice of one. */
+static const char *find_texts(const struct pattern *pattern, int index, struct piece line,
+                              const char **end) {
+    const struct pattern_token *token = &pattern->tokens[index];
+    const char *first = NULL;
+    for (struct piece rest = text_of(pattern, token); rest.at != NULL;) {
+        struct piece text = rest;
+        if (token->shape == SHAPE_CHOICE) text = next_choice(&rest);
+        else rest.at = NULL;
+        const char *at = text.length > 0 ? piece_find(line, text) : line.at;
+        if (at == NULL) continue;
+        if (first == NULL || at + text.length < *end) *end = at + text.length;
+        if (first == NULL || at < first) first = at;
+    }
+    return first;
+}
+
 /* Do the tokens from `index` on fit at `from` or later?  Returns where; NULL. */
 static const char *fits_somewhere(struct search *self, int index, const char *from) {
-    const struct pattern_token *token = &self->pattern->tokens[index];
-    const struct piece text = text_of(self->pattern, token);
+    const unsigned shape = self->pattern->tokens[index].shape;
     for (const char *at = from; at <= self->end && self->steps > 0; at++) {
-        if (token->shape == SHAPE_TEXT) {
-            const char *first = memchr(at, *text.at, (size_t)(self->end - at));
-            self->steps -= ((first != NULL ? first : self->end) - at) / STEPS_PER_BYTE;
-            if (first == NULL) return NULL;
-            at = first;
-        } else if (token->shape >= SHAPE_WORD && at > from && belongs(token->shape, at[-1]) &&
-                   belongs(token->shape, *at) && (token->shape != SHAPE_PHRASE || at[-1] != ' ')) {
+        if (shape == SHAPE_TEXT || shape == SHAPE_CHOICE) {
+            const char *end,
+                *next = find_texts(self->pattern, index, piece_between(at, self->end), &end);
+            self->steps -=
+                ((shape == SHAPE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
+            if (next == NULL) return NULL;
+            at = next;
+        } else if (shape >= SHAPE_WORD && at > from && belongs(shape, at[-1]) &&
+                   belongs(shape, *at) && (shape != SHAPE_PHRASE || at[-1] != ' ')) {
             self->steps--;
             continue; /* no field begins in the middle of its like */
         }
@@ -333,13 +352,11 @@ static bool fits(struct search *self, int index, const char *at) {
 
 /* Most lines that have a pattern's clue lack another of its texts, which is quickly seen. */
 static bool has_texts(const struct pattern *self, struct piece line) {
-    const char *at = line.at, *end = line.at + line.length;
     for (int i = 0; i < self->count; i++) {
-        const struct piece text = text_of(self, &self->tokens[i]);
-        if (self->tokens[i].shape != SHAPE_TEXT) continue;
-        at = piece_find(piece_between(at, end), text);
-        if (at == NULL) return false;
-        at += text.length;
+        const char *end;
+        if (self->tokens[i].shape != SHAPE_TEXT && self->tokens[i].shape != SHAPE_CHOICE) continue;
+        if (find_texts(self, i, line, &end) == NULL) return false;
+        line = piece_between(end, line.at + line.length);
     }
     return true;
 }

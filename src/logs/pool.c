@@ -11,12 +11,17 @@ struct pool_block {
     char bytes[];
 };
 
+static bool is_common(char c) {
+    return c == ' ' || c == 'e' || c == 't' || c == 'a' || c == 'o' || c == 'i' || c == 'n' ||
+           c == 's' || c == 'r';
+}
+
 /* For lines and parts this short, memmem() takes longer to begin than this to end. */
 const char *piece_find(struct piece piece, struct piece part) {
     if (piece.length < part.length) return NULL;
     const char *end = piece.at + (piece.length - part.length) + 1;
-    size_t rare = 0;
-    while (rare + 1 < part.length && part.at[rare] == ' ') rare++;
+    size_t rare = 0; /* the first of its bytes that is not of the most common ones */
+    while (rare + 1 < part.length && is_common(part.at[rare])) rare++;
     for (const char *at = piece.at; at < end; at++) {
         at = memchr(at + rare, part.at[rare], (size_t)(end - at));
         if (at == NULL) break;
@@ -32,7 +37,9 @@ bool piece_among(struct piece piece, const char *words) {
     while (*words != '\0') {
         const char *end = words;
         while (*end != ' ') end++;
-        if (piece_equal(piece, piece_between(words, end))) return true;
+        if (piece.length > 0 && *piece.at == *words &&
+            piece_equal(piece, piece_between(words, end)))
+            return true;
         words = end + 1;
     }
     return false;
