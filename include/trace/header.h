@@ -43,7 +43,7 @@ struct programs {
 struct logs_header {
     char system[NAME_BYTES];          /* "etcd" */
     char term[EVENT_WORD_BYTES];      /* its word for a term */
-    char name[NODES_MAX][NAME_BYTES]; /* of each member; a stranger's text */
+    char name[NODES_MAX][NAME_BYTES]; /* of each member, made visible */
     struct node_set unlogged;         /* of whom only others tell */
     uint8_t clock;                    /* whose clock all times are on */
     bool majority;                    /* a leader needs one to act */

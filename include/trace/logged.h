@@ -159,7 +159,7 @@ void names_add(struct text *out, const struct names *self, struct node_set set);
 
 /* ---- words ----------------------------------------------------------------------------------- */
 
-/* "1.0 to 2.0 s", "29 s", "at least 3 min": never more exact than it is known. */
+/* "5.4 to 7.3 s", "up to 40 ms", "at least 3 min 38 s": never more exact than it is known. */
 void lasting_say(struct lasting lasting, struct text *out);
 struct lasting logged_lasting(const struct event *event);
 

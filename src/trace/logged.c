@@ -123,51 +123,43 @@ struct node_set logs_claimants(const struct logs_state *self) {
 
 /* ---- lengths --------------------------------------------------------------------------------- */
 
-struct unit {
-    int64_t below_us, step_us;
-    bool tenths; /* a step is a tenth of it */
-    const char *word;
-};
+#define TENTH_US (US_PER_S / 10)
 
-static const struct unit *unit_of(int64_t us) {
-    static const struct unit units[] = {
-        { 10 * US_PER_S, US_PER_S / 10, true, "s" },
-        { 200 * US_PER_S, US_PER_S, false, "s" },
-        { 12000 * US_PER_S, 60 * US_PER_S, false, "min" },
-        { 4 * US_PER_DAY, 3600 * US_PER_S, false, "h" },
-        { TIME_NEVER, US_PER_DAY, false, "d" },
-    };
-    const struct unit *unit = units;
-    while (us > unit->below_us) unit++;
-    return unit;
+static int64_t grain_of(int64_t us) {
+    return us < TENTH_US          ? US_PER_MS
+           : us < 100 * US_PER_S  ? TENTH_US
+           : us < 3600 * US_PER_S ? US_PER_S
+                                  : 60 * US_PER_S;
 }
 
-static void add_steps(struct text *out, int64_t steps, const struct unit *unit) {
-    text_add_int(out, unit->tenths ? steps / 10 : steps);
-    if (unit->tenths) text_addf(out, ".%d", (int)(steps % 10));
+/* us is a multiple of its grain. */
+static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit) {
+    const long seconds = (long)(us / US_PER_S);
+    if (grain_us == US_PER_MS) text_addf(out, "%ld%s", (long)(us / US_PER_MS), unit ? " ms" : "");
+    else if (grain_us == TENTH_US)
+        text_addf(out, "%ld.%ld%s", seconds, (long)(us / TENTH_US % 10), unit ? " s" : "");
+    else if (seconds < 100) text_addf(out, "%ld s", seconds);
+    else if (seconds < 3600) text_addf(out, "%ld min %ld s", seconds / 60, seconds % 60);
+    else text_addf(out, "%ld h %ld min", seconds / 3600, seconds / 60 % 60);
 }
 
-/* The ends are rounded outwards, unless both are nearest to the same number. */
+/* The ends are rounded outwards, unless they are hardly apart. */
 void lasting_say(struct lasting lasting, struct text *out) {
-    const bool open = lasting.most_us == TIME_NEVER;
-    const struct unit *unit = unit_of(open ? lasting.least_us : lasting.most_us);
-    const int64_t half_us = unit->step_us / 2, least = lasting.least_us / unit->step_us;
-    const int64_t nearest = time_plus(lasting.most_us, half_us) / unit->step_us;
-    if (open && least == 0) {
-        text_add(out, "an unknown time");
+    const bool open = lasting.most_us > TIME_NEVER / 4;
+    const int64_t grain_us = grain_of(open ? lasting.least_us : lasting.most_us);
+    int64_t least_us = lasting.least_us / grain_us * grain_us;
+    if (open) {
+        text_add(out, least_us > 0 ? "at least " : "an unknown time");
+        if (least_us > 0) add_amount(out, least_us, grain_us, true);
         return;
     }
-    if (open) {
-        text_add(out, "at least ");
-        add_steps(out, least, unit);
-    } else if (nearest > 0 && time_plus(lasting.least_us, half_us) / unit->step_us == nearest) {
-        add_steps(out, nearest, unit);
-    } else {
-        if (least > 0) add_steps(out, least, unit);
-        text_add(out, least > 0 ? " to " : "up to ");
-        add_steps(out, lasting.most_us > 0 ? (lasting.most_us - 1) / unit->step_us + 1 : 1, unit);
-    }
-    text_addf(out, " %s", unit->word);
+    int64_t most_us = (lasting.most_us + grain_us - 1) / grain_us * grain_us;
+    if (lasting.most_us - lasting.least_us <= grain_us / 2)
+        least_us = most_us =
+            (lasting.least_us + lasting.most_us + grain_us) / 2 / grain_us * grain_us;
+    if (least_us > 0 && least_us < most_us) add_amount(out, least_us, grain_us, false);
+    if (least_us < most_us) text_add(out, least_us > 0 ? " to " : "up to ");
+    add_amount(out, most_us, grain_us, true);
 }
 
 /* ---- events ---------------------------------------------------------------------------------- */

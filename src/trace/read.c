@@ -192,8 +192,12 @@ static void read_rules(struct parser *p, const struct field *field, const char *
 static void read_members(struct parser *p, const struct field *field, const char *list,
                          struct trace_header *out) {
     for (const char *item; (item = next_item(p, field, &list)) != NULL;) {
-        if (p->members == NODES_MAX) fail(p, "`%s` must name each node once", field->name);
-        else text_copy(out->logs.name[p->members++], sizeof out->logs.name[0], item);
+        if (p->members == NODES_MAX) {
+            fail(p, "`%s` must name each node once", field->name);
+            return;
+        }
+        struct text name = text_in(out->logs.name[p->members++], sizeof out->logs.name[0]);
+        text_addf(&name, "%s", item);
     }
 }
 

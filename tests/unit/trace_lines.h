@@ -7,6 +7,7 @@
 
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/logged.h"
 #include "trace/property.h"
 
 static inline struct trace_header sample_header(enum quorum_policy policy) {
