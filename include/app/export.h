@@ -7,6 +7,7 @@
 #define APP_EXPORT_H
 
 #include "app/options.h"
+#include "app/trace_file.h"
 #include "trace/state.h"
 
 /* The stretch of cluster time that was asked for, both ends included. */
@@ -15,17 +16,21 @@ struct export_window {
     bool given;
 };
 
+/* recording_take(), and what --from and --to are there.  On failure nothing is left open. */
+enum err export_open(struct recording *recording, const struct options *options,
+                     struct export_window *window, struct err_info *info);
+
 /* A Mermaid sequence diagram, as GitHub draws it in an issue: of the window, else of the last
  * incident in which somebody was elected, or of the first in which something failed.  What is
- * routine is left out. */
-int export_mermaid(const struct options *options, const struct export_window *window);
+ * routine is left out.  Of logs: of the window, else of all. */
+int export_mermaid(const struct options *options);
 
 /* Chrome's Trace Event Format, which Perfetto opens: the whole trace, or the window.  Written while
  * it is read. */
-int export_perfetto(const struct options *options, const struct export_window *window);
+int export_perfetto(const struct options *options);
 
 /* The window begins after the last event.  EXIT_USAGE. */
-int export_refuse_late(int64_t last_us);
+int export_refuse_late(const struct trace_header *header, int64_t last_us);
 
 /* The message that is under way with this number; NULL: none is. */
 const struct state_flight *export_flight(const struct state *state, uint64_t id);

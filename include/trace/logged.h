@@ -32,10 +32,10 @@ enum logged_weight {
     X(WOKE, "woke", "▸", BEAT, "@ says that it was held up", "@ was held up")                      \
     X(WARNS, "warns", "!", BEAT, "@ warns: #", "@ warns")                                          \
     X(LEADS, "leads", "★", MARK, "@ leads*", "@ leads")                                            \
-    X(ELECTED, "elected", "★", MARK, "@ is elected*", "@ is elected")                              \
+    X(ELECTED, "elected", "★", MARK, "@ becomes the leader*", "@ takes over")                      \
     X(READY, "ready", "★", BEAT, "@ can act as the leader", "@ can act")                           \
     X(LED, "led", "★", MARK, "@ leads already*", "@ leads already")                                \
-    X(LEADS_ON, "leads-on", "★", MARK, "@ leads on*", "@ leads on")                                \
+    X(LEADS_ON, "leads-on", "★", MARK, "@ leads again*", "@ leads again")                          \
     X(HEARSAY, "hearsay", "★", MARK, "@ probably leads*: others say so", "@ probably leads")       \
     X(CLAIMS, "claims", "·", DETAIL, "@ says that it leads*", "")                                  \
     X(GIVES_WAY, "gives-way", "☆", MARK, "@ gives way[ to $]", "@ gives way")                      \
@@ -65,7 +65,7 @@ enum logged_weight {
     X(SENDS, "sends", "•", DETAIL, "@ sends `#`[ to $]*", "")                                      \
     X(RECEIVES, "receives", "•", DETAIL, "@ gets `#`[ from $]*", "")                               \
     X(OUTAGE, "outage", "✗", MARK, "nobody can act for %", "outage: %")                            \
-    X(UNLED, "unled", "✗", MARK, "no leader for % but $, who is out of reach", "outage: %")        \
+    X(UNLED, "unled", "✗", MARK, "the others have no leader for %", "outage: %")                   \
     X(OUTAGE_OVER, "outage-over", "·", NONE, "the outage is over", "")                             \
     X(TWO_ACT, "two-act", "!", MARK, "$ and @ lead for %: both can act", "two can act")            \
     X(TWO_MAY, "two-may", "!", MARK, "$ and @ may both lead, for %", "two may lead")               \
@@ -86,10 +86,10 @@ enum happening {
     X(STARTED, "started", "started", "○") /* and has told no role since */                         \
     X(FOLLOWER, "follower", "follower", "●")                                                       \
     X(CANDIDATE, "candidate", "candidate", "◆")                                                    \
-    X(ELECTED, "elected", "elected", "☆") /* the leader, but it cannot act yet */                  \
+    X(ELECTED, "elected", "new leader", "☆") /* the leader, but it cannot act yet */               \
     X(LEADER, "leader", "leader", "★")                                                             \
-    X(HEARSAY, "hearsay", "leader?", "★")      /* only others say so */                            \
-    X(POWERLESS, "powerless", "unaware?", "☆") /* says that it leads, but can act no longer */     \
+    X(HEARSAY, "hearsay", "leader?", "★")        /* only others say so */                          \
+    X(POWERLESS, "powerless", "ex-leader?", "☆") /* says that it leads, but can act no longer */   \
     X(STOPPED, "stopped", "stopped", "✖")                                                          \
     X(PAUSED, "paused", "paused", "‖")                                                             \
     X(DEAD, "dead", "dead?", "✖")                                                                  \

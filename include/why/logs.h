@@ -18,7 +18,8 @@ void logs_situation(const struct view *view, const struct names *names, struct s
  */
 void logs_remark(const struct view *view, const struct names *names, uint8_t node,
                  struct text *out);
-/* "now", "3.2 s ago", "never" */
+#define LOGS_CUT_OFF "probably cut off" /* is said beside that */
+/* "last heard of 3 s ago", "heard of just now", "not heard of yet" */
 void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, struct text *out);
 
 /* How the member stands.  The first line is the answer. */

@@ -4,7 +4,10 @@
 #include "app/commands.h"
 #include "app/setup.h"
 
-int export_refuse_late(int64_t last_us) {
+int export_refuse_late(const struct trace_header *header, int64_t last_us) {
+    struct text end = text_local(64);
+    recording_add_time(header, last_us, &end);
+    if (header->elect.logs) return setup_refuse("export: --from: the logs end at %s", end.at);
     return setup_refuse("export: --from: the trace ends at %s", short_time(last_us).at);
 }
 
@@ -15,16 +18,25 @@ const struct state_flight *export_flight(const struct state *state, uint64_t id)
     return NULL;
 }
 
-int export_main(const struct options *options) {
-    const struct export_window window = {
-        .from_us = options_us(options, OPTION_FROM, 0),
-        .to_us = options_us(options, OPTION_TO, TIME_NEVER),
+enum err export_open(struct recording *recording, const struct options *options,
+                     struct export_window *window, struct err_info *info) {
+    enum err err = recording_take(recording, options, info);
+    if (err != ERR_NONE) return err;
+    *window = (struct export_window){
+        .to_us = TIME_NEVER,
         .given = options_has(options, OPTION_FROM) || options_has(options, OPTION_TO),
     };
-    if (window.from_us > window.to_us) {
-        return setup_refuse("export: --from %s is later than --to %s",
-                            options_text(options, OPTION_FROM), options_text(options, OPTION_TO));
-    }
-    if (options_format(options) == REPORT_PERFETTO) return export_perfetto(options, &window);
-    return export_mermaid(options, &window);
+    err = options_moment(options, OPTION_FROM, &recording->header, &window->from_us, info);
+    if (err == ERR_NONE)
+        err = options_moment(options, OPTION_TO, &recording->header, &window->to_us, info);
+    if (err == ERR_NONE && window->from_us > window->to_us)
+        err = err_say(info, ERR_USAGE, "export: --from %s is later than --to %s",
+                      options_text(options, OPTION_FROM), options_text(options, OPTION_TO));
+    if (err != ERR_NONE) recording_close(recording);
+    return err;
+}
+
+int export_main(const struct options *options) {
+    if (options_format(options) == REPORT_PERFETTO) return export_perfetto(options);
+    return export_mermaid(options);
 }

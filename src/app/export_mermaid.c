@@ -108,7 +108,7 @@ static enum err load(struct chart *self, const struct options *options, struct e
     static struct recording recording;
     static struct event event;
     static struct search search;
-    enum err err = recording_take(&recording, options, info);
+    enum err err = export_open(&recording, options, &self->window, info);
     if (err != ERR_NONE) return err;
     memset(&search, 0, sizeof search);
     search.now.over = true;
@@ -401,17 +401,16 @@ static void print_chart(struct chart *self) {
     output_note(stdout);
 }
 
-int export_mermaid(const struct options *options, const struct export_window *window) {
+int export_mermaid(const struct options *options) {
     static struct chart chart;
     struct err_info info = { "" };
     memset(&chart, 0, sizeof chart);
-    chart.window = *window;
     chart.out = text_in(chart.buffer, sizeof chart.buffer);
     const enum err err = load(&chart, options, &info);
     int code = EXIT_HOLDS;
     if (err == ERR_NONE || err == ERR_CUT_SHORT) {
         const int64_t last_us = history_newest(&chart.history)->state->now_us;
-        if (window->from_us > last_us) code = export_refuse_late(last_us);
+        if (chart.window.from_us > last_us) code = export_refuse_late(&chart.header, last_us);
         else print_chart(&chart);
     }
     history_close(&chart.history);

@@ -305,33 +305,35 @@ static void take(struct export *self, const struct event *event) {
     state_event(&self->state, event);
 }
 
-int export_perfetto(const struct options *options, const struct export_window *window) {
+int export_perfetto(const struct options *options) {
     static struct recording recording;
     static struct export export;
     static struct event event;
     struct err_info info = { "" };
-    enum err err = recording_take(&recording, options, &info);
+    struct export_window window;
+    enum err err = export_open(&recording, options, &window, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     memset(&export, 0, sizeof export);
-    export.window = *window;
+    export.window = window;
     export.json.out = stdout;
     export.now_us = -1;
     state_init(&export.state, &recording.header.elect);
     view_init(&export.view, &recording.header, &export.state);
     write_head(&export);
     while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == RECORDING_EVENT &&
-           event.t_us <= window->to_us) {
+           event.t_us <= window.to_us) {
         take(&export, &event);
         output_note(stdout);
     }
     recording_close(&recording);
     if (export.begun) note_slices(&export, export.now_us, false);
-    if (recording.t_us > window->to_us) pass_time(&export, window->to_us + 1);
+    if (recording.t_us > window.to_us) pass_time(&export, window.to_us + 1);
     note_slices(&export, export.now_us + 1, true);
     fputs("\n", stdout);
     json_end(&export.json, ']');
     json_end(&export.json, '}');
     fputs("\n", stdout);
-    if (err == ERR_NONE && !export.begun) return export_refuse_late(recording.t_us);
+    if (err == ERR_NONE && !export.begun)
+        return export_refuse_late(&recording.header, recording.t_us);
     return setup_fail(err, &info);
 }

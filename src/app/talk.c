@@ -59,7 +59,7 @@ static void talk_logged(struct talk *self, const struct event *event) {
         self->dated_us = event->t_us;
     }
     names_fit(&names, self->logs, NAME_BYTES);
-    logged_add_time(logs, event, &time);
+    if (event->kind == EVENT_LOG) logged_add_time(logs, event, &time);
     logged_say(self->logs, &names, event, false, &words);
     if (event->kind == EVENT_LOG && event->logged.file[0] != '\0')
         text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",

@@ -121,13 +121,12 @@ static bool take_item(struct known *known, const struct item *item) {
 
 /* ---- events ---------------------------------------------------------------------------------- */
 
-/* As much of its end as fits, from a folder on if that can be. */
-static void copy_path(char *out, size_t bytes, const char *path) {
-    const size_t length = strlen(path);
-    if (length >= bytes) {
-        const char *end = path + length - (bytes - 1), *slash = strchr(end - 1, '/');
-        path = slash != NULL ? slash + 1 : end;
-    }
+/* Whole if it fits; else without its folders, unless these tell whose log it is. */
+static void copy_path(char *out, size_t bytes, const struct log *log) {
+    const char *path = log->path, *slash = strrchr(path, '/');
+    if (strlen(path) >= bytes && slash != NULL && text_starts(slash + 1, log->stem))
+        path = slash + 1;
+    if (strlen(path) >= bytes) path += strlen(path) - (bytes - 1);
     text_copy(out, bytes, path);
 }
 
@@ -136,7 +135,7 @@ static void put_source(const struct entry *entry, struct event *out) {
     const struct fact *fact = entry->fact;
     const int64_t shift_us = entry->at.from_us - fact->at.to_us;
     text_copy(out->logged.text, sizeof out->logged.text, fact->text);
-    copy_path(out->logged.file, sizeof out->logged.file, entry->log->path);
+    copy_path(out->logged.file, sizeof out->logged.file, entry->log);
     out->line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
     out->logged.shifted = shift_us > 0 || entry->at.to_us < fact->at.from_us;
 }

@@ -11,6 +11,7 @@ struct making {
     const struct account *account;
     struct schedule *out;
     struct moments *moments; /* of each reign */
+    int64_t *line_us;        /* the moment of each entry */
     struct item **told;      /* of each entry: the item of a reign that has it; NULL */
 };
 
@@ -48,6 +49,55 @@ static struct span instant(int64_t t_us) {
 
 /* ---- lines ----------------------------------------------------------------------------------- */
 
+static size_t index_of(const struct making *m, const struct entry *entry) {
+    return (size_t)(entry - m->account->entries);
+}
+
+/* True: it had to move. */
+static bool put_behind(struct making *m, const struct entry *entry, const struct entry *earlier) {
+    if (earlier == NULL) return false;
+    int64_t *t_us = &m->line_us[index_of(m, entry)];
+    const int64_t before_us = *t_us;
+    *t_us = within(m->line_us[index_of(m, earlier)] + 1, *t_us, in_logs(m, entry->at).to_us);
+    return *t_us != before_us;
+}
+
+/* Each in the middle of its span; but where stamps are coarse a line stays behind the one above it,
+ * its cause, and the line of the leader that it follows. */
+static void place_lines(struct making *m) {
+    enum { ROUNDS = 8 };
+    const struct account *account = m->account;
+    for (size_t i = 0; i < account->entry_count; i++) {
+        m->line_us[i] = middle(m, account->entries[i].at);
+    }
+    bool moved = true;
+    for (int round = 0; round < ROUNDS && moved; round++) {
+        const struct entry *above[NODES_MAX] = { NULL };
+        size_t begun = 0; /* reigns */
+        moved = false;
+        for (size_t i = 0; i < account->entry_count; i++) {
+            const struct entry *entry = &account->entries[i], *last = above[entry->member];
+            while (begun < account->reign_count &&
+                   account->reigns[begun].from.from_us <= entry->at.to_us)
+                begun++;
+            const struct reign *reign = begun > 0 ? &account->reigns[begun - 1] : NULL;
+            if (last != NULL && last->log == entry->log && last->fact < entry->fact)
+                moved |= put_behind(m, entry, last);
+            if (reign != NULL && !reign->hearsay && (entry->means & MEANS(FOLLOWS)) != 0 &&
+                entry->who == reign->member && entry->term == reign->term)
+                moved |= put_behind(m, entry, reign->began);
+            moved |= put_behind(m, entry, entry->cause);
+            above[entry->member] = entry;
+        }
+    }
+}
+
+/* In a span that this line tells of: that of the line, if it lies in there. */
+static int64_t moment_in(const struct making *m, struct span span, const struct entry *entry) {
+    const int64_t t_us = entry != NULL ? m->line_us[index_of(m, entry)] : TIME_PAST;
+    return t_us >= span.from_us && t_us <= span.to_us ? t_us : middle(m, span);
+}
+
 /* HAPPENING_COUNT: it says nothing that a stage shows. */
 static enum happening happening_of(const struct entry *entry) {
     static const struct {
@@ -79,7 +129,8 @@ static enum happening happening_of(const struct entry *entry) {
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if ((entry->means & rows[i].means) != 0) return rows[i].what;
     }
-    if (entry->fact->rule->receives[0] != '\0') return HAPPENS_RECEIVES;
+    if (entry->fact->rule->receives[0] != '\0')
+        return entry->who != entry->member ? HAPPENS_RECEIVES : HAPPENING_COUNT;
     if (entry->fact->rule->sends[0] != '\0') return HAPPENS_SENDS;
     return (entry->means & MEANS(HEARS)) != 0 ? HAPPENS_HEARS : HAPPENING_COUNT;
 }
@@ -92,7 +143,8 @@ static void add_lines(struct making *m) {
         if (m->told[i] != NULL && m->told[i]->kind == ITEM_FROM) begun_us = m->told[i]->t_us;
         if (m->told[i] != NULL || what == HAPPENING_COUNT) continue;
         struct item *item = add(m, ITEM_LINE, what, entry->member, entry->at);
-        item->other = entry->who;
+        item->t_us = m->line_us[i];
+        item->other = entry->who != entry->member || entry->watcher ? entry->who : NODE_NONE;
         item->entry = entry;
         item->is_line = true;
         if (item->t_us == begun_us) item->rank = ITEM_LATE;
@@ -105,12 +157,12 @@ static void add_lines(struct making *m) {
 static void from_line(struct making *m, struct item *item, const struct entry *entry) {
     item->entry = entry;
     if (entry == NULL || item->inferred || entry->member != item->member || entry->watcher) return;
-    const size_t i = (size_t)(entry - m->account->entries);
+    const size_t i = index_of(m, entry);
     const struct span at = in_logs(m, entry->at);
     if (m->told[i] != NULL || at.from_us > item->at.to_us || at.to_us < item->at.from_us) return;
     m->told[i] = item;
     item->is_line = true;
-    if (item->kind == ITEM_FROM || item->t_us != span_middle(at)) return;
+    if (item->kind == ITEM_FROM || item->t_us != m->line_us[i]) return;
     item->rank = ITEM_LINE;
     item->order = i;
 }
@@ -130,20 +182,28 @@ static const struct overlap *overlap_of(const struct account *account, const str
     return NULL;
 }
 
-/* It ends before a later one begins, unless the account says that it did not. */
+/* It can act until a later one can, unless the account says that both can have; and where that
+ * knows of no overlap, it says that it leads no longer than it must have. */
 static void place_end(struct making *m, size_t i) {
     const struct account *account = m->account;
     const struct reign *reign = &account->reigns[i];
     struct moments *own = &m->moments[i];
-    const bool open = reign->ending == ENDING_NONE;
-    own->until_us = open ? TIME_NEVER : within(middle(m, reign->until), own->ready_us, TIME_NEVER);
-    own->said_us = within(middle(m, reign->said), own->until_us, TIME_NEVER);
+    const struct entry *ended = ending_is_inferred(reign->ending) ? NULL : reign->ended;
+    const bool same =
+        reign->said.from_us == reign->until.from_us && reign->said.to_us == reign->until.to_us;
+    own->until_us = reign->ending == ENDING_NONE ? TIME_NEVER : moment_in(m, reign->until, ended);
+    own->until_us = within(own->until_us, own->ready_us, TIME_NEVER);
+    own->said_us = within(moment_in(m, reign->said, reign->quit), own->until_us, TIME_NEVER);
     for (size_t k = i + 1; k < account->reign_count && m->moments[k].from_us < own->said_us; k++) {
         const struct overlap *overlap = overlap_of(account, reign, &account->reigns[k]);
-        if (overlap == NULL) own->said_us = within(m->moments[k].from_us, own->from_us, TIME_NEVER);
-        else if (!overlap->can_have_acted && m->moments[k].ready_us < own->until_us)
-            own->until_us = within(m->moments[k].ready_us, own->from_us, TIME_NEVER);
+        const struct moments *next = &m->moments[k];
+        if (overlap == NULL || !overlap->can_have_acted)
+            own->until_us = within(next->ready_us, own->from_us, own->until_us);
+        if (account->reigns[k].member == reign->member) own->said_us = next->from_us;
+        else if (overlap == NULL)
+            own->said_us = within(reign->said.from_us, next->from_us, own->said_us);
     }
+    own->said_us = within(own->said_us, own->from_us, same ? own->until_us : TIME_NEVER);
     own->until_us = within(own->until_us, own->from_us, own->said_us);
     own->ready_us = within(own->ready_us, own->from_us, own->until_us);
 }
@@ -151,8 +211,11 @@ static void place_end(struct making *m, size_t i) {
 static void place_reigns(struct making *m) {
     for (size_t i = 0; i < m->account->reign_count; i++) {
         const struct reign *reign = &m->account->reigns[i];
-        m->moments[i].from_us = middle(m, reign->from);
-        m->moments[i].ready_us = within(middle(m, reign->ready), m->moments[i].from_us, TIME_NEVER);
+        struct moments *own = &m->moments[i];
+        own->from_us = moment_in(m, reign->from, reign->hearsay ? NULL : reign->began);
+        own->ready_us = middle(m, reign->ready);
+        if (own->ready_us <= middle(m, reign->from) || own->ready_us < own->from_us)
+            own->ready_us = own->from_us;
     }
     for (size_t i = 0; i < m->account->reign_count; i++) place_end(m, i);
 }
@@ -296,6 +359,7 @@ static int compare(const void *a, const void *b) {
 static void add_all(struct making *m, bool live) {
     const struct account *account = m->account;
     add(m, ITEM_FIRST, HAPPENS_BEGIN, NODE_NONE, instant(account->logs.from_us));
+    place_lines(m);
     place_reigns(m);
     for (size_t i = 0; i < account->reign_count; i++) {
         add_beginning(m, &account->reigns[i]);
@@ -317,6 +381,29 @@ static void add_all(struct making *m, bool live) {
     if (!live) add(m, ITEM_LAST, HAPPENS_END, NODE_NONE, instant(account->logs.to_us));
 }
 
+/* What the account infers without naming a line gets the next that shows it: one in which another
+ * misses the member, or else one by it or about it. */
+static void find_signs(struct schedule *self) {
+    enum { NEAR = 200 }; /* items */
+    for (size_t i = 0, moment = 0; i < self->count; i++) {
+        struct item *item = &self->items[i];
+        if (self->items[moment].t_us < item->t_us) moment = i;
+        if (item->kind != ITEM_ABSENT && item->kind != ITEM_BACK && item->kind != ITEM_FROM &&
+            item->kind != ITEM_OVERLAP)
+            continue;
+        for (size_t k = moment; k < self->count && k < moment + NEAR && item->entry == NULL; k++) {
+            const struct item *line = &self->items[k];
+            if (!line->is_line) continue;
+            const bool misses = line->what == HAPPENS_LOSES || line->what == HAPPENS_MISSES ||
+                                line->what == HAPPENS_PARTED;
+            const bool own = line->member == item->member && !line->entry->watcher;
+            const bool about = line->other == item->member;
+            if (item->kind == ITEM_ABSENT ? about && misses : own || (about && !misses))
+                item->entry = line->entry;
+        }
+    }
+}
+
 /* The account says when; the stage shows it from its item on. */
 static int64_t incident_us(const struct schedule *self, const struct account *account) {
     const int64_t t_us = account_incident_us(account);
@@ -335,17 +422,21 @@ bool schedule_make(struct schedule *out, const struct account *account, bool liv
     for (uint8_t i = 0; i < account->members; i++) most += account->member[i].wrote_count;
     *out = (struct schedule){ .items = calloc(most, sizeof *out->items) };
     struct making m = { account, out, calloc(account->reign_count + 1, sizeof *m.moments),
+                        calloc(account->entry_count + 1, sizeof *m.line_us),
                         calloc(account->entry_count + 1, sizeof *m.told) };
-    const bool made = out->items != NULL && m.moments != NULL && m.told != NULL;
+    const bool made =
+        out->items != NULL && m.moments != NULL && m.line_us != NULL && m.told != NULL;
     if (made) {
         add_all(&m, live);
         qsort(out->items, out->count, sizeof *out->items, compare);
+        find_signs(out);
         out->incident_us = incident_us(out, account);
     } else {
         free(out->items);
         out->items = NULL;
     }
     free(m.moments);
+    free(m.line_us);
     free(m.told);
     return made;
 }

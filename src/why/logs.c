@@ -34,8 +34,10 @@ static enum tone say_one(const struct view *view, const struct names *names, str
         lasting_say(logs->outage, &line[2]);
     } else if (other != NODE_NONE) {
         text_addf(&line[1], "%s says so, too", names->of[other]);
-        text_addf(&line[2], view->header.logs.majority ? "%s has no majority" : "%s cannot act",
-                  names->of[other]);
+        text_addf(&line[2], "%s %s", names->of[other],
+                  logs->member[other].standing == STANDS_ELECTED ? "cannot act yet"
+                  : view->header.logs.majority                   ? "has no majority"
+                                                                 : "cannot act");
     } else {
         if (term != TERM_NONE) text_addf(&line[1], "%s %u", view->header.logs.term, term);
         add_since(view, hearsay, member->since_us, &line[line[1].length > 0 ? 2 : 1]);
@@ -52,6 +54,8 @@ void logs_situation(const struct view *view, const struct names *names, struct s
     out->tone = TONE_WARN;
     if (actors > 0) {
         out->tone = actors > 1 ? say_several(view, names, line) : say_one(view, names, line);
+    } else if (logs->outage_us == TIME_NEVER && !set_is_empty(logs_claimants(logs))) {
+        text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
         text_add(&line[0], "leader unknown");
         text_add(&line[1], "the logs do not tell");
@@ -68,44 +72,37 @@ void logs_situation(const struct view *view, const struct names *names, struct s
 
 void logs_remark(const struct view *view, const struct names *names, uint8_t node,
                  struct text *out) {
+    static const char *const remarks[STANDS_COUNT] = {
+        [STANDS_UNKNOWN] = "no role logged yet",
+        [STANDS_WATCHER] = "only watches",
+        [STANDS_STARTED] = "no role logged yet",
+        [STANDS_ELECTED] = "cannot act yet",
+        [STANDS_LEADER] = "can act",
+        [STANDS_HEARSAY] = "as others say",
+        [STANDS_POWERLESS] = "says that it leads",
+        [STANDS_DEAD] = "probably dead",
+        [STANDS_FROZEN] = "probably frozen",
+        [STANDS_SILENT] = "nobody hears it",
+    };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
-    const bool unlogged = set_has(view->header.logs.unlogged, node);
-    const char *says = member->cut_off ? "probably cut off" : NULL;
-    switch (member->standing) {
-    case STANDS_UNKNOWN:
-        if (says != NULL || unlogged) break;
-        if (member->was == STANDS_UNKNOWN) says = "no role logged yet";
-        else text_addf(out, "was: %s", stands_word(member->was));
-        break;
-    case STANDS_FOLLOWER:
-        if (says == NULL && follows != NODE_NONE) text_addf(out, "follows %s", names->of[follows]);
-        break;
-    case STANDS_STARTED: says = says != NULL ? says : "no role logged yet"; break;
-    case STANDS_LEADER: says = says != NULL ? says : "can act"; break;
-    case STANDS_WATCHER: says = "only watches"; break;
-    case STANDS_ELECTED: says = "cannot act yet"; break;
-    case STANDS_HEARSAY: says = "as others say"; break;
-    case STANDS_POWERLESS: says = "says that it leads"; break;
-    case STANDS_DEAD: says = "probably dead"; break;
-    case STANDS_FROZEN: says = "probably frozen"; break;
-    case STANDS_SILENT: says = "nobody hears it"; break;
-    case STANDS_CANDIDATE:
-    case STANDS_STOPPED:
-    case STANDS_PAUSED:
-    case STANDS_COUNT: break;
-    }
-    if (says != NULL) text_add(out, says);
-    else if (unlogged) text_add(out, "no log of its own");
+    const bool unknown = member->standing == STANDS_UNKNOWN;
+    if (unknown && set_has(view->header.logs.unlogged, node)) text_add(out, "no log of its own");
+    else if (unknown && member->was != STANDS_UNKNOWN)
+        text_addf(out, "was: %s", stands_word(member->was));
+    else if (remarks[member->standing] != NULL) text_add(out, remarks[member->standing]);
+    else if (member->standing == STANDS_FOLLOWER && follows != NODE_NONE)
+        text_addf(out, "follows %s", names->of[follows]);
 }
 
 void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, struct text *out) {
     const int64_t heard_us = view->state->logs.member[node].heard_us;
     const int64_t ago_us = time_minus(now_us, heard_us);
     if (heard_us == TIME_PAST || ago_us < US_PER_S) {
-        text_add(out, heard_us == TIME_PAST ? "never" : "now");
+        text_add(out, heard_us == TIME_PAST ? "not heard of yet" : "heard of just now");
         return;
     }
+    text_add(out, "last heard of ");
     if (ago_us < 10 * US_PER_S) text_addf(out, "%d s", (int)(ago_us / US_PER_S));
     else words_add_duration(out, ago_us);
     text_add(out, " ago");
@@ -123,7 +120,7 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
         [STANDS_STARTED] = "has started",
         [STANDS_FOLLOWER] = "is a follower",
         [STANDS_CANDIDATE] = "is a candidate",
-        [STANDS_ELECTED] = "is elected",
+        [STANDS_ELECTED] = "has become the leader",
         [STANDS_LEADER] = "leads",
         [STANDS_HEARSAY] = "probably leads",
         [STANDS_POWERLESS] = "can probably act no longer",
@@ -140,13 +137,12 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
     names_fit(&names, &view->header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
     logs_remark(view, &names, node, &text);
-    why_say(out, WHY_IS_SAYS, "%s %s%s%s", names.of[node], is[member->standing],
-            text.length > 0 ? ": " : "", text.at);
+    why_say(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->standing],
+            text.length > 0 ? ": " : "", text.at, member->cut_off ? "; it is " LOGS_CUT_OFF : "");
     if (term != TERM_NONE) say_labelled(out, WHY_IS_NOTE, "term", short_term(term).at);
     text = text_in(text.at, text.bytes);
-    text_add(&text, member->heard_us == TIME_PAST ? "so far " : "last ");
     logs_add_heard(view, node, now_us, &text);
-    say_labelled(out, WHY_IS_NOTE, "heard of", text.at);
+    why_say(out, WHY_IS_NOTE, "%s", text.at);
 }
 
 /* ---- one event ------------------------------------------------------------------------------- */

@@ -25,6 +25,8 @@ size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out)
 
 /* ---- what they draw with */
 
+/* The incident that is shown, with what is still to come of it. */
+struct story logs_story(const struct dashboard *d);
 /* The members' names, as long as they are everywhere on this screen. */
 struct names logs_names(const struct dashboard *d);
 enum style logs_style(const struct logged_member *member);

@@ -142,7 +142,9 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     logs_draw_time(lanes->d, event, (struct rect){ rect.row + row, rect.col, 1, lanes->time_cols },
                    lanes->cells);
     draw_lanes(lanes, after, row);
-    if (event->node < nodes && logged_weight(event) >= WEIGHT_BEAT)
+    const bool changes =
+        event->node < nodes && after->logs.member[event->node].since_us == event->t_us;
+    if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_BEAT)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, event->node),
                          logs_style(&after->logs.member[event->node]), logged_sign(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&

@@ -7,7 +7,7 @@
 #include "tui/pages/scene.h"
 #include "why/words.h"
 
-enum { WORDS_BYTES = 200, STAND_COLS = 9, TIME_COLS = 9 };
+enum { WORDS_BYTES = 200, STAND_COLS = 10, TIME_COLS = 9 };
 
 /* What is drawn of all members. */
 struct show {
@@ -53,15 +53,16 @@ static void add_term(const struct show *show, uint8_t node, struct text *out) {
 static void draw_remark(const struct show *show, uint8_t node, struct rect rect, int row) {
     struct text words = text_local(WORDS_BYTES);
     logs_remark(show->view, &show->names, node, &words);
-    draw_text_cut(show->cells, rect, row, 0, rect.cols,
-                  member_of(show, node)->cut_off ? STYLE_WARN : STYLE_PLAIN, words.at);
+    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.at);
 }
 
 static void draw_heard(const struct show *show, uint8_t node, struct rect rect, int row) {
-    struct text ago = text_local(WORDS_BYTES), words = text_local(WORDS_BYTES);
-    logs_add_heard(show->view, node, show->d->now_us, &ago);
-    text_addf(&words, "%s %s", rect.cols >= 24 ? "last heard of" : "heard of", ago.at);
-    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM, words.at);
+    static const char last[] = "last ";
+    struct text words = text_local(WORDS_BYTES);
+    logs_add_heard(show->view, node, show->d->now_us, &words);
+    const bool shorter = (int)words.length > rect.cols && text_starts(words.at, last);
+    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM,
+                  words.at + (shorter ? sizeof last - 1 : 0));
 }
 
 /* What is inferred has a frame of dashes. */
@@ -81,6 +82,9 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
         cells_put(show->cells, outer, 0, col, 0x254c, frame);
         cells_put(show->cells, outer, outer.rows - 1, col, 0x254c, frame);
     }
+    if (member->cut_off)
+        draw_text_right(show->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN,
+                        " " LOGS_CUT_OFF " ");
     const struct rect head = { outer.row, outer.col + 1, 1, outer.cols - 2 };
     if (draw_head(show, node, head, 0) == 0) text_add(&first, stands_word(member->standing));
     add_term(show, node, &first);
@@ -108,7 +112,10 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
         rect.col += TERM_COLS;
         rect.cols -= TERM_COLS;
     }
-    if (rect.cols > 3) draw_remark(show, node, rect, 0);
+    if (member_of(show, node)->cut_off)
+        draw_text_cut(show->cells, rect, 0, 0, rect.cols, STYLE_WARN,
+                      rect.cols > 15 ? LOGS_CUT_OFF : "cut off?");
+    else if (rect.cols > 3) draw_remark(show, node, rect, 0);
     rect.col += remark_cols;
     rect.cols -= remark_cols;
     if (rect.cols >= HEARD_COLS) draw_heard(show, node, rect, 0);
@@ -139,13 +146,40 @@ static void draw_headline(const struct show *show, struct rect rect) {
     }
 }
 
+struct story logs_story(const struct dashboard *d) {
+    enum { AHEAD_MAX = 2000 }; /* events */
+    static struct moment moment;
+    static struct story whole;
+    static uint64_t run; /* of which history that is, */
+    static size_t end;   /* and after how many of its events */
+    const struct history *history = &d->playhead.history;
+    const struct story *begun = &d->view->story;
+    const size_t shown = shown_events(d);
+    if (begun->count == 0) return *begun;
+    if (run == history_run(history) && whole.beat[0].first == begun->beat[0].first && shown <= end)
+        return whole;
+    run = history_run(history);
+    whole = *begun;
+    for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
+        const struct story *later = &history_view(history, &moment, end + 1)->story;
+        if (later->beat[0].first != begun->beat[0].first) break;
+        if (later->count == STORY_BEATS_MAX) break; /* what has come would be dropped for it */
+        whole = *later;
+    }
+    return whole;
+}
+
+/* What is still to come of the incident is dim, and an arrow shows how far it has come. */
 static void draw_story(const struct show *show, struct rect rect) {
     static struct event event;
     const struct dashboard *d = show->d;
     const struct story story = scene_story(d);
     const int picked = d->beats.picked ? d->beats.at : -1;
+    int come = 0;
+    while (come < story.count && story.beat[come].first < shown_events(d)) come++;
+    const int first = come - rect.rows * 2 / 3 > 1 ? come - rect.rows * 2 / 3 : 1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
-        const int at = story_beat_at(&story, picked, rect.rows, row);
+        const int at = story_beat_at(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
         if (!history_has(&d->playhead.history, story.beat[at].first)) continue;
         history_get(&d->playhead.history, story.beat[at].first, &event);
@@ -153,7 +187,9 @@ static void draw_story(const struct show *show, struct rect rect) {
         logs_draw_time(d, &event, line, show->cells);
         line.col += TIME_COLS + 1;
         line.cols = rect.cols - TIME_COLS - 1;
-        logs_draw_event(d, &event, event.t_us > d->now_us, line, show->cells);
+        logs_draw_event(d, &event, at >= come, line, show->cells);
+        if (at == come - 1 && come < story.count)
+            cells_put(show->cells, rect, row, TIME_COLS, 0x25b8, STYLE_KEY); /* ▸ */
         if (at == picked) cells_mark(show->cells, rect, row, 0, rect.cols, true);
         cells_end(show->cells);
     }
@@ -231,7 +267,7 @@ void logs_members_draw(struct dashboard *d, const struct layout *layout, struct 
     int row = draw_lines_of_members(&show, rect);
     row += rect.rows > row + 3;
     why_member(d->view, d->selected, d->now_us, &why);
-    text_addf(&words, "%s; heard of %s", why.line[0].text, why.line[why.count - 1].text);
+    text_addf(&words, "%s; %s", why.line[0].text, why.line[why.count - 1].text);
     if (row < rect.rows) row = draw_lines(cells, rect, row, STYLE_TITLE, words.at);
     words = text_in(words.at, words.bytes);
     text_addf(&words, "? marks what is inferred. Times are by the clock of %s.",

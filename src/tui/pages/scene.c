@@ -2,7 +2,7 @@
 #include "tui/pages/scene.h"
 
 #include "tui/draw/parts.h"
-#include "tui/pages/pages.h"
+#include "tui/pages/logs.h"
 #include "tui/time.h"
 #include "why/words.h"
 
@@ -39,6 +39,7 @@ enum style scene_side_style(int side) {
 }
 
 struct story scene_story(const struct dashboard *d) {
+    if (d->view->header.elect.logs && !d->beats.picked) return logs_story(d);
     struct story story = d->beats.picked ? d->beats.story : d->view->story;
     if (!d->beats.picked) story_time(&story, d->view->state, d->now_us);
     return story;

@@ -48,10 +48,12 @@ void playhead_to(struct playhead *self, int64_t t_us) {
     self->folded = history_until(&self->history, t_us);
 }
 
-/* A new leader is shown with its lease. */
+/* A new leader is shown with its lease, and what logs say with what that breaks. */
 static size_t end_of_mark(const struct playhead *self, size_t at, const struct event *mark) {
     static struct event next;
     const size_t end = at + 1;
+    if (mark->kind == EVENT_LOG && end < self->history.count)
+        return end + (history_get(&self->history, end, &next)->kind == EVENT_VIOLATION);
     if (mark->kind != EVENT_ROLE || mark->role != ROLE_LEADER || end >= self->history.count)
         return end;
     history_get(&self->history, end, &next);
@@ -84,6 +86,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t fr
     for (;; at += forward) {
         at = history_find(&self->history, wanted, at, forward, &event);
         if (at == self->history.count) return false;
+        if (event.kind == EVENT_VIOLATION && self->header->elect.logs) continue;
         if (to == JUMP_EVENT || is_mark(&event)) break;
     }
     self->past = true;
