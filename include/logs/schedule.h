@@ -41,12 +41,13 @@ struct item {
     const struct entry *entry; /* NULL */
     const struct reign *reign; /* UNTIL, SAID, FROM, READY */
     bool goes_on;              /* FROM: a READY follows; UNTIL: it says on that it leads */
-    struct length length;      /* GAP, OVERLAP; most_us TIME_NEVER: the logs end in it */
+    struct length length;      /* GAP, OVERLAP; most_us TIME_NEVER: the logs begin or end in it */
 };
 
 struct schedule {
     struct item *items; /* owned: free() */
     size_t count;
+    int64_t began_us;    /* no item is earlier */
     int64_t incident_us; /* of the item at which the first thing goes wrong; TIME_NEVER */
 };
 

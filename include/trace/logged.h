@@ -24,6 +24,7 @@ enum logged_weight {
     X(BEGIN, "begin", "·", DETAIL, "the logs begin", "")                                           \
     X(END, "end", "·", DETAIL, "the logs end", "")                                                 \
     X(WRITES, "writes", "·", NONE, "@ writes to its log", "")                                      \
+    X(WATCHES, "watches", "○", NONE, "@ only watches the others", "")                              \
     X(LOG_ENDS, "log-ends", "?", DETAIL, "no log tells of @ from here on", "")                     \
     X(STARTS, "starts", "●", MARK, "@ starts", "")                                                 \
     X(STOPPING, "stopping", "·", BEAT, "@ is told to stop", "")                                    \
@@ -115,7 +116,7 @@ const char *logged_sign(const struct event *event);
 
 /* ---- the fold: part of struct state ---------------------------------------------------------- */
 
-/* How long something lasts; most_us TIME_NEVER: beyond the end of the logs. */
+/* How long something lasts; most_us TIME_NEVER: beyond an end of the logs. */
 struct lasting {
     int64_t least_us, most_us;
     bool assumed; /* if the clocks agree */

@@ -241,7 +241,7 @@ static enum err open_telling(struct log_recording *self, const struct account *a
     self->telling = telling;
     telling->sink.put = put;
     telling->account = account;
-    telling->began_us = account->logs.from_us;
+    telling->began_us = telling->schedule.began_us;
     for (uint8_t i = 0; i < account->members; i++) {
         const bool watches = account->member[i].only_watches;
         telling->known[i] = (struct known){ .role = watches ? STANDS_WATCHER : STANDS_UNKNOWN,

@@ -20,7 +20,7 @@ static int64_t within(int64_t t_us, int64_t least_us, int64_t most_us) {
 }
 
 static struct span in_logs(const struct making *m, struct span span) {
-    const struct span logs = m->account->logs;
+    const struct span logs = { m->out->began_us, m->account->logs.to_us };
     return (struct span){ within(span.from_us, logs.from_us, logs.to_us),
                           within(span.to_us, logs.from_us, logs.to_us) };
 }
@@ -249,7 +249,8 @@ static void add_beginning(struct making *m, const struct reign *reign) {
                                 : later         ? HAPPENS_ELECTED
                                                 : HAPPENS_LEADS;
     struct item *item = add_of_reign(m, ITEM_FROM, what, reign, reign->from, own->from_us);
-    item->inferred = reign->hearsay || reign->began == NULL;
+    item->inferred =
+        reign->hearsay || reign->began == NULL || own->from_us < m->account->logs.from_us;
     item->goes_on = later;
     from_line(m, item, reign->began);
     if (!later || own->ready_us == own->until_us) return;
@@ -302,16 +303,14 @@ static void add_gap(struct making *m, const struct gap *gap) {
         add(m, ITEM_GAP, gap->one_side ? HAPPENS_UNLED : HAPPENS_OUTAGE, NODE_NONE, gap->from);
     item->length = gap->length;
     item->inferred = true;
+    if (gap->before == NULL || gap->after == NULL) item->length.most_us = TIME_NEVER;
     if (gap->before != NULL) {
         const int64_t until_us = moments_of(m, gap->before)->until_us;
         if (!gap->one_side && until_us != TIME_NEVER) item->t_us = until_us;
         item->other = gap->before->member;
         item->entry = gap->one_side ? NULL : gap->before->ended;
     }
-    if (gap->after == NULL) {
-        item->length.most_us = TIME_NEVER;
-        return;
-    }
+    if (gap->after == NULL) return;
     if (item->entry == NULL) item->entry = gap->after->began;
     const int64_t ready_us = moments_of(m, gap->after)->ready_us;
     if (item->t_us > ready_us) item->t_us = ready_us;
@@ -356,6 +355,16 @@ static int compare(const void *a, const void *b) {
     return one->order < other->order ? -1 : one->order > other->order;
 }
 
+/* What the first lines tell of may have begun before them. */
+static int64_t beginning_us(const struct account *account) {
+    enum { BEFORE_S = 3600 }; /* at most */
+    int64_t t_us = account->logs.from_us;
+    if (account->reign_count > 0) t_us = within(account->reigns[0].from.from_us, TIME_PAST, t_us);
+    if (account->absence_count > 0)
+        t_us = within(account->absences[0].from.from_us, TIME_PAST, t_us);
+    return within(t_us, account->logs.from_us - BEFORE_S * US_PER_S, TIME_NEVER);
+}
+
 static void add_all(struct making *m, bool live) {
     const struct account *account = m->account;
     add(m, ITEM_FIRST, HAPPENS_BEGIN, NODE_NONE, instant(account->logs.from_us));
@@ -376,6 +385,7 @@ static void add_all(struct making *m, bool live) {
             struct item *item = add(m, ITEM_WROTE, HAPPENS_WRITES, i, member->wrote[k]);
             item->t_us = item->at.from_us;
         }
+        if (member->only_watches) add(m, ITEM_FIRST, HAPPENS_WATCHES, i, instant(m->out->began_us));
         if (!live) add_unknown(m, i);
     }
     if (!live) add(m, ITEM_LAST, HAPPENS_END, NODE_NONE, instant(account->logs.to_us));
@@ -411,16 +421,17 @@ static int64_t incident_us(const struct schedule *self, const struct account *ac
         const struct item *item = &self->items[i];
         const bool wrong =
             item->kind == ITEM_UNTIL || item->kind == ITEM_GAP || item->kind == ITEM_OVERLAP;
-        if (wrong && item->at.to_us >= t_us) return item->t_us;
+        if (wrong && item->what != HAPPENS_VANISHES && item->at.to_us >= t_us) return item->t_us;
     }
     return t_us;
 }
 
 bool schedule_make(struct schedule *out, const struct account *account, bool live) {
-    size_t most = 2 + NODES_MAX + account->entry_count + 5 * account->reign_count +
+    size_t most = 2 + 2 * NODES_MAX + account->entry_count + 5 * account->reign_count +
                   2 * (account->absence_count + account->gap_count) + account->overlap_count;
     for (uint8_t i = 0; i < account->members; i++) most += account->member[i].wrote_count;
-    *out = (struct schedule){ .items = calloc(most, sizeof *out->items) };
+    *out = (struct schedule){ .items = calloc(most, sizeof *out->items),
+                              .began_us = beginning_us(account) };
     struct making m = { account, out, calloc(account->reign_count + 1, sizeof *m.moments),
                         calloc(account->entry_count + 1, sizeof *m.line_us),
                         calloc(account->entry_count + 1, sizeof *m.told) };

@@ -88,9 +88,13 @@ void logs_state_event(struct logs_state *self, const struct event *event) {
     const enum happening what = event->logged.what;
     if (what == HAPPENS_OUTAGE || what == HAPPENS_UNLED) on_outage(self, event);
     if (what == HAPPENS_OUTAGE_OVER) self->outage_us = TIME_NEVER;
-    if (what == HAPPENS_HEARS || what == HAPPENS_RIVAL || what == HAPPENS_COPIES)
+    if (what == HAPPENS_HEARS || what == HAPPENS_RIVAL || what == HAPPENS_COPIES ||
+        what == HAPPENS_FOLLOWS)
         hear(self, event->leader, event->t_us);
     if (what == HAPPENS_WRITES) hear(self, event->node, event->latest_us);
+    if (event->line > 0 && !event->logged.inferred && !event->logged.watcher &&
+        what != HAPPENS_PAUSES)
+        hear(self, event->node, event->t_us);
     hear(self, event->from, event->t_us);
     if (event->node >= NODES_MAX) return;
     struct logged_member *member = &self->member[event->node];
@@ -165,9 +169,9 @@ void lasting_say(struct lasting lasting, struct text *out) {
 /* ---- events ---------------------------------------------------------------------------------- */
 
 /* Of whom a line speaks that names nobody. */
-static const char *unnamed(enum happening what) {
-    if (what == HAPPENS_MISSES) return "its leader";
-    return what == HAPPENS_FOLLOWS ? "a leader" : "another";
+static const char *unnamed(const struct logged *logged) {
+    if (logged->what == HAPPENS_MISSES && logged->stands == STANDS_FOLLOWER) return "its leader";
+    return logged->what == HAPPENS_FOLLOWS ? "a leader" : "another";
 }
 
 void logged_say(const struct trace_header *header, const struct names *names,
@@ -187,7 +191,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
             text_add(out, event->node < header->elect.nodes ? names->of[event->node] : "somebody");
             if (event->logged.watcher && !event->logged.inferred) text_add(out, "'s watcher");
         } else if (*at == '$') {
-            text_add(out, named ? names->of[event->leader] : unnamed(what));
+            text_add(out, named ? names->of[event->leader] : unnamed(&event->logged));
         } else if (*at == '#') {
             text_addf(out, "%s", event->word[0] != '\0' ? event->word : "see its log");
         } else if (*at == '%') {
@@ -241,7 +245,11 @@ void logged_add_time(const struct logs_header *logs, const struct event *event, 
     const int64_t us = doubt_us(event);
     const bool inferred = event->kind == EVENT_LOG && event->logged.inferred;
     text_add_char(out, inferred || us > US_PER_S ? '~' : ' ');
-    logs_add_time(logs, event->t_us, us <= 5 * US_PER_MS ? 3 : us <= 200 * US_PER_MS ? 1 : 0, out);
+    logs_add_time(logs, event->t_us,
+                  us <= 5 * US_PER_MS && !inferred ? 3
+                  : us <= 200 * US_PER_MS          ? 1
+                                                   : 0,
+                  out);
 }
 
 void logged_add_span(const struct logs_header *logs, const struct event *event, struct text *out) {

@@ -176,7 +176,7 @@ static bool go_to_incident(struct dashboard *d) {
         answer_with(d, "no incident: this is the end of the logs; %s steps back",
                     key_label(d, key_back));
     else
-        answer_with(d, "first incident: Space plays, %s steps; %s shows the line of the log",
+        answer_with(d, "the first incident: Space plays it; %s steps, %s shows the log line",
                     key_label(d, key_step), key_label(d, key_why));
     return true;
 }

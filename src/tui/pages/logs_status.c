@@ -9,7 +9,7 @@ enum { WORDS_BYTES = 400 };
 
 struct names logs_names(const struct dashboard *d) {
     enum { LEAST = 8, MOST = 26 };
-    const int cols = d->cols / 6 - 1;
+    const int cols = d->cols / 5;
     struct names names;
     names_fit(&names, &d->view->header, cols < LEAST ? LEAST : cols > MOST ? MOST : cols);
     return names;
