@@ -77,6 +77,7 @@ void pool_free(struct pool *self);
         type *at;                                                                                  \
         size_t count, room;                                                                        \
     }
+/* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
 /* Makes room for one more.  False: no memory, and it is as it was. */
 #define list_grow(list)                                                                            \
     ((list)->count < (list)->room || list_widen(&(list)->at, &(list)->room, sizeof *(list)->at))
@@ -85,6 +86,7 @@ void pool_free(struct pool *self);
 /* After a list was copied with `=`: gives the copy rows of its own.  False: no memory, and the copy
  * is empty. */
 #define list_detach(list) list_own(&(list)->at, &(list)->count, &(list)->room, sizeof *(list)->at)
+/* NOLINTEND(bugprone-sizeof-expression) */
 
 bool list_widen(void *pointer, size_t *room, size_t row_bytes);
 bool list_own(void *pointer, size_t *count, size_t *room, size_t row_bytes);

@@ -124,9 +124,8 @@ enum err logs_explain(struct log_reader *reader, const char *line, struct err_in
     if (err != ERR_NONE) return err;
     print_time(&told);
     print_row("writer", told.source);
-    print_row("text", told.text);
+    print_row("text", behind_blanks(told.text));
     for (int i = 0; i < told.fact_count; i++) print_fact(&told.facts[i]);
-    if (told.fact_count == 0)
-        print(stdout, "\nNo rule fits this text: the line only shows that its writer ran.\n");
+    if (told.fact_count == 0) print(stdout, "\nNo rule fits this text.\n");
     return ERR_NONE;
 }

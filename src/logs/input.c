@@ -6,7 +6,8 @@
 
 #include "base/check.h"
 
-enum { AUTHORS_MAX = 256 }; /* of one input; all further ones count as one without a name */
+enum { AUTHORS_MAX = 256 };     /* of one input; all further ones count as one without a name */
+enum { LINES_IN_ONE_MAX = 64 }; /* with no line break between them */
 
 static int64_t now_us(void) {
     return (int64_t)time(NULL) * US_PER_S;
@@ -71,6 +72,10 @@ static struct author *author_of(struct log_input *self, const struct log_line *l
         struct author *last = &self->authors.at[self->last];
         const bool goes_on = line->stamp_count == 0 && source.length == 0;
         if (is_author(last, part, goes_on ? piece_of(last->source) : source)) return last;
+        /* In a log without prefixes, what looks like one is a row of a table or a file's name. */
+        if (line->stamp_count == 0 && count == 1 && last->writer.stamped &&
+            last->part_length + last->source_length == 0 && *self->headed == '\0')
+            return last;
     }
     for (int tries = count < AUTHORS_MAX ? 1 : 2; tries-- > 0;) {
         for (self->last = 0; self->last < count; self->last++) {
@@ -144,9 +149,9 @@ static bool take_bytes(struct log_input *self, struct piece bytes, bool cut) {
     const char *blank = cut ? memrchr(bytes.at, ' ', bytes.length) : NULL;
     struct log_line line;
     line.rest = line_load(room, blank != NULL ? piece_between(bytes.at, blank) : bytes);
-    while (line.rest.length > 0) {
+    for (int count = 0; line.rest.length > 0 && count < LINES_IN_ONE_MAX; count++) {
         line_read(room, line.rest, &line);
-        line.damaged |= cut;
+        line.damaged |= cut || (count + 1 == LINES_IN_ONE_MAX && line.rest.length > 0);
         if (!take_line(self, &line)) return false;
     }
     return true;
@@ -203,6 +208,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
                         struct err_info *info) {
     REQUIRE(!self->ended);
     if (length == 0) return ERR_NONE;
+    /* A stream is written to now, unless a 29 February has shown that it is of an earlier year. */
     for (size_t i = 0; self->written_us == 0 && i < self->authors.count; i++) {
         struct dating *dating = &self->authors.at[i].dating;
         if (now_us() - dating->written_us < 300 * US_PER_DAY) dating->written_us = now_us();

@@ -15,6 +15,8 @@ head -n 60 t.jsonl > cut.jsonl
 "$program" sweep --seeds 1..6 --shard 1/2 --for 1s --format json > sums
 "$program" sweep --seeds 1..6 --shard 2/2 --for 1s --format json >> sums
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
+mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
+printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
 
 # a node that sends, stores, and can begin anew; A leads
 cat > node.sh << 'NODE'
@@ -59,6 +61,8 @@ sweep --merge --format json
 check -n 2 -q
 check -n 2 --break promise --trace o.jsonl
 help nodes
+outage --rules own.logs night
+outage --explain hello
 list events --format json
 compare --engine sim --seed 1 first-election
 compare --engine sim --seed 1 --format json first-election

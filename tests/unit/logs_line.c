@@ -185,6 +185,8 @@ static void each_writer_of_a_file_has_a_log(void **state) {
     assert_true(text_equal(facts->logs[1].source, "b") && facts->logs[1].fact_count == 1);
     assert_true(text_equal(facts->logs[2].source, "A") && text_equal(facts->logs[3].source, "A"));
     assert_false(facts->logs[3].resumes);
+    assert_int_equal(read_text("2024-03-05 07:00:00 x\nName | Role\nit begins\n")->logs->fact_count,
+                     1);
 }
 
 static void of_a_long_line_people_see_the_part_that_fits(void **state) {
