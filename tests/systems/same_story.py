@@ -23,7 +23,7 @@ def seconds(stamp):
 
 def read_trace(path):
     """Times are seconds since 1970.  Faults are the times at which a leader was killed or cut off."""
-    run, zero, leading = Record(reigns=[], faults=[]), None, {}
+    run, zero, leading = Record(reigns=[], faults=[], writes=[]), None, {}
     for event in map(json.loads, open(path)):
         kind, node = event.get("event"), event.get("node")
         words = event["text"].split() if kind == "command" else [""]
@@ -33,16 +33,21 @@ def read_trace(path):
             continue
         run.end = now = zero + event["t_us"] / 1e6
         for reign in leading.values():
-            reign.until = now
+            if reign.answers:
+                reign.until = now
         if kind == "ready":
             run.ready = now
+        if kind == "confirm":
+            run.writes += [zero + event["from_us"] / 1e6, zero + event["until_us"] / 1e6]
         if kind == "stop" and node in leading or words[0] == "isolate" and words[1] in leading:
             run.faults.append(now)
         if kind == "role" and event["role"] == "leader" and node not in leading:
-            leading[node] = Record(node=node, begin=now, until=now)
+            leading[node] = Record(node=node, begin=now, until=now, answers=True)
             run.reigns.append(leading[node])
         elif kind == "stop" or kind == "role" and event["role"] not in ("leader", "unknown"):
             leading.pop(node, None)
+        elif kind == "role" and node in leading:
+            leading[node].answers = event["role"] == "leader"
     run.reigns = [reign for reign in run.reigns if reign.until > run.ready]
     return run
 
@@ -57,8 +62,8 @@ def nearest(reign, among):
     return max(same, key=lambda one: shared_s(one, reign), default=None)
 
 
-def covers(told, length_s):
-    return told["least_s"] - SLACK_S / 3 <= length_s <= told["most_s"] + SLACK_S
+def covers(told, least_s, most_s):
+    return told["least_s"] - SLACK_S / 3 <= most_s and least_s <= told["most_s"] + SLACK_S
 
 
 def wrong_leaders():
@@ -79,26 +84,29 @@ def wrong_beginnings():
 
 
 def wrong_outages():
-    """From a fault to the next leader; unless the old one goes on meanwhile."""
+    """From a fault until the next one leads, or its first write; unless the old one goes on."""
     for fault in run.faults:
         after = next((one for one in run.reigns if one.begin > fault), None)
         if not after or any(one.begin < fault and shared_s(one, after) > SLACK_S for one in run.reigns):
             continue
         near = [one for one in story["outages"]
                 if abs(seconds(one["from"]) - fault) <= one["most_s"] - one["least_s"] + SLACK_S]
-        if not any(covers(one, after.begin - fault) for one in near):
-            yield f"{after.begin - fault:.1f} s from {fault:.1f} on, not {story['outages']}"
+        least_s = after.begin - fault
+        most_s = min((time for time in run.writes if time > after.begin), default=run.end) - fault
+        if not any(covers(one, least_s, most_s) for one in near):
+            yield f"{least_s:.1f} to {most_s:.1f} s from {fault:.1f} on, not {story['outages']}"
 
 
 def wrong_overlaps():
     seen = [({one.node, other.node}, shared_s(one, other))
             for i, one in enumerate(run.reigns) for other in run.reigns[:i] if shared_s(one, other) > 0]
     for nodes, length_s in seen:
-        if length_s > SLACK_S and not any(set(one["nodes"]) == nodes and covers(one, length_s)
+        if length_s > SLACK_S and not any(set(one["nodes"]) == nodes and covers(one, length_s, length_s)
                                           for one in story["two_leaders"]):
             yield f"{sorted(nodes)} for {length_s:.1f} s, not {story['two_leaders']}"
     for one in story["two_leaders"]:
-        if one["least_s"] > SLACK_S and set(one["nodes"]) not in [nodes for nodes, _ in seen]:
+        acted = one["can_have_acted"] and one["least_s"] > SLACK_S  # the trace asks who takes writes
+        if acted and set(one["nodes"]) not in [nodes for nodes, _ in seen]:
             yield f"only in the logs: {one}"
 
 
