@@ -8,7 +8,6 @@ The trace is no perfect witness.  It asks for roles five times a second, and on 
 answers come late.  So it may miss what is short, and its times may be off by SLACK_S.
 """
 import json
-import os
 import subprocess
 import sys
 from datetime import datetime
@@ -112,7 +111,7 @@ def wrong_overlaps():
 
 run = read_trace(sys.argv[1])
 story = json.loads(subprocess.run(
-    [os.getenv("RINGLEADER", "ringleader"), "outage", "--format", "json", sys.argv[2]],
+    ["ringleader", "outage", "--format", "json", sys.argv[2]],
     stdout=subprocess.PIPE).stdout or sys.exit(1))
 reigns = [Record(node=one["node"], begin=seconds(one["from"]), until=seconds(one["until"]))
           for one in story["leaders"]]

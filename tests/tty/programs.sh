@@ -3,42 +3,7 @@
 # theirs is left.  Method: tmux is the terminal, programs are a few lines of shell.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
-program=$(realpath "${RINGLEADER:-build/ringleader}")
-export LC_ALL=C.UTF-8
-unset TMUX
-folder=$(mktemp -d)
-export TMPDIR=$folder
-tm() { tmux -L "ringleader-$$" -f /dev/null "$@"; }
-trap 'tm kill-server 2> /dev/null; rm -rf "$folder"' EXIT
-cd "$folder" || exit 2
-number=0 failed=0
-
-claim() { # STATUS TEXT
-    number=$((number + 1))
-    if [ "$1" -eq 0 ]; then echo "ok $number - $2"; else echo "not ok $number - $2"; failed=1; fi
-}
-within() { # SECONDS COMMAND...: it succeeds by then
-    local end=$((SECONDS + $1))
-    shift
-    until "$@"; do
-        [ "$SECONDS" -lt "$end" ] || return 1
-        sleep 0.1
-    done
-}
-# shellcheck disable=SC2317 # called by within
-shows() { tm capture-pane -p -t it | grep -qE -- "$1"; }
-see() { # PATTERN
-    within 20 shows "$1" || { tm capture-pane -p -t it | sed 's/^/# /'; return 1; }
-}
-long=$((1000000 + $$)) # so long sleep the programs of this test, and nobody else's
-export long
-# shellcheck disable=SC2317
-sleepers() { grep -lsaP "^sleep\x00$long\x00" /proc/[0-9]*/cmdline; }
-# shellcheck disable=SC2317
-are() { [ "$(sleepers | wc -l)" -eq "$1" ]; }
-
-# shellcheck disable=SC2317
-no_folders() { [ -z "$(find . -name 'ringleader-*')" ]; }
+. tests/tty/lib_tmux.bash
 
 # A leads, and B does when it has heard nothing from A for a while.
 cat > node << 'N'
