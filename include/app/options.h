@@ -28,7 +28,7 @@
     X(EXEC, "exec", "[OPTIONS] NODE CMD...",                                                       \
       "run a command in a real system: exec B -- redis-cli info")                                  \
     X(OUTAGE, "outage", "[OPTIONS] [LOG...]", "who led when, and what went wrong: from log files") \
-    X(VERIFY, "verify", "[OPTIONS] TRACE|LOG...", "judge recorded traces, or logs, offline")    \
+    X(VERIFY, "verify", "[OPTIONS] TRACE|LOG...", "judge recorded traces, or logs, offline")       \
     X(REPLAY, "replay", "[OPTIONS] TRACE|LOG...",                                                  \
       "a trace or logs in the dashboard; --headless prints it")                                    \
     X(SNAPSHOT, "snapshot", "[OPTIONS] TRACE|LOG...",                                              \

@@ -255,6 +255,8 @@ static void rest(struct follow *self) {
     const int64_t real_us = clock_now_us(),
                   rest_us = REST_PARTS * (real_us - self->renewed_real_us);
     self->due_real_us = real_us + (rest_us > RENEW_US ? rest_us : RENEW_US);
+    if (self->shown.facts->lines == 0)
+        self->due_real_us = real_us; /* the first are shown at once */
     self->over = true;
 }
 

@@ -329,6 +329,9 @@ static enum err read_logs(struct recording *self, const struct options *line, co
             *trace = file->path;
             return ERR_NONE;
         }
+        if (line->command == APP_REPLAY && text_equal(path, "-") && file->file_bytes == 0 &&
+            isatty(STDERR_FILENO))
+            fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
         err = log_reader_descriptor(self->reader, recording_name_pipe(path, i + 1, &name), file->fd,
                                     file->buffer, file->end, info);
         lines_close(file);

@@ -9,7 +9,9 @@ trap 'rm -r "$here"' EXIT
 ${CC:-cc} -std=gnu11 -O1 -shared -fPIC -o "$here/fail.so" tests/memory/fail.c 2> "$here/said" ||
     { echo "1..0 # SKIP this is not the GNU C library"; exit 0; }
 traces=$(realpath tests/transcripts/traces)
+. tests/logs/small.sh
 cd "$here" || exit 1
+nights
 "$program" run -q --engine sim --seed 1 --trace t.jsonl leader-dies > said
 head -n 60 t.jsonl > cut.jsonl
 "$program" sweep --seeds 1..6 --shard 1/2 --for 1s --format json > sums
@@ -36,6 +38,7 @@ count=0 status=0
 while read -r command; do
     input=/dev/null
     [[ $command != *--merge* ]] || input=sums
+    [[ $command != outage* && $command != *--follow* ]] || input=ash.log
     # shellcheck disable=SC2086
     LD_PRELOAD=$here/fail.so "$program" $command < $input && verdict=ok || verdict='not ok' status=1
     echo "$verdict $((++count)) - ${command//$traces\//}"
@@ -72,6 +75,9 @@ run -q --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --for 20ms --format tap - -- sh node.sh
 sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
 check -q -n 2 --states 200 -- sh node.sh
+verify ash.log birch.log
+outage --trace o.jsonl - birch.log
+replay --no-terminal --keys /dev/null --follow -
 list properties
 COMMANDS
 echo "1..$count"
