@@ -1,7 +1,7 @@
 /* logs/schedule.h - an account as one list in the order of time: what its recording is to tell.
  *
- * What is only known to lie in a span gets one moment in it, and these are chosen so that two lead
- * at once on the stage only where the account has an overlap.  Times are the account's.
+ * What is only known to lie in a span gets one moment in it, and these are chosen so that two can
+ * act at once on the stage only where the account says so.  Times are the account's.
  */
 #ifndef LOGS_SCHEDULE_H
 #define LOGS_SCHEDULE_H

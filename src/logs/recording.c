@@ -62,7 +62,9 @@ static void take_line(struct known *known, const struct entry *entry) {
         if (term_of(entry->term) != known->term) known->follows = NODE_NONE;
         known->term = term_of(entry->term);
     }
-    if ((means & MEANS(FOLLOWS)) != 0 && entry->who != NODE_NONE) known->follows = entry->who;
+    if ((means & MEANS(FOLLOWS)) == 0 || entry->who == NODE_NONE) return;
+    known->follows = entry->who;
+    known->cut_off = false;
 }
 
 /* False: it is known already. */

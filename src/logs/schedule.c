@@ -182,8 +182,7 @@ static const struct overlap *overlap_of(const struct account *account, const str
     return NULL;
 }
 
-/* It can act until a later one can, unless the account says that both can have; and where that
- * knows of no overlap, it says that it leads no longer than it must have. */
+/* Where the account knows of no overlap, it ends before a later one begins, if its spans allow. */
 static void place_end(struct making *m, size_t i) {
     const struct account *account = m->account;
     const struct reign *reign = &account->reigns[i];
@@ -193,12 +192,13 @@ static void place_end(struct making *m, size_t i) {
         reign->said.from_us == reign->until.from_us && reign->said.to_us == reign->until.to_us;
     own->until_us = reign->ending == ENDING_NONE ? TIME_NEVER : moment_in(m, reign->until, ended);
     own->until_us = within(own->until_us, own->ready_us, TIME_NEVER);
+    const int64_t least_us = within(reign->until.from_us, own->from_us, own->until_us);
     own->said_us = within(moment_in(m, reign->said, reign->quit), own->until_us, TIME_NEVER);
     for (size_t k = i + 1; k < account->reign_count && m->moments[k].from_us < own->said_us; k++) {
         const struct overlap *overlap = overlap_of(account, reign, &account->reigns[k]);
         const struct moments *next = &m->moments[k];
         if (overlap == NULL || !overlap->can_have_acted)
-            own->until_us = within(next->ready_us, own->from_us, own->until_us);
+            own->until_us = within(next->ready_us, least_us, own->until_us);
         if (account->reigns[k].member == reign->member) own->said_us = next->from_us;
         else if (overlap == NULL)
             own->said_us = within(reign->said.from_us, next->from_us, own->said_us);
@@ -324,6 +324,7 @@ static void add_overlap(struct making *m, const struct overlap *overlap) {
     struct item *item = add(m, ITEM_OVERLAP, what, overlap->newer->member, overlap->from);
     const struct moments *newer = moments_of(m, overlap->newer);
     item->t_us = overlap->can_have_acted ? newer->ready_us : newer->from_us;
+    item->at.to_us = within(item->t_us, item->at.to_us, TIME_NEVER);
     item->other = overlap->older->member;
     item->length = overlap->length;
     item->inferred = !overlap->proven;
@@ -391,25 +392,27 @@ static void add_all(struct making *m, bool live) {
     if (!live) add(m, ITEM_LAST, HAPPENS_END, NODE_NONE, instant(account->logs.to_us));
 }
 
-/* What the account infers without naming a line gets the next that shows it: one in which another
- * misses the member, or else one by it or about it. */
+static bool is_sign_of(const struct item *line, const struct item *item) {
+    if (!line->is_line) return false;
+    const bool misses =
+        line->what == HAPPENS_LOSES || line->what == HAPPENS_MISSES || line->what == HAPPENS_PARTED;
+    const bool own = line->member == item->member && !line->entry->watcher;
+    const bool about = line->other == item->member;
+    if (item->kind == ITEM_ABSENT) return about && misses;
+    return own || (about && !misses && (item->kind == ITEM_BACK || item->what == HAPPENS_HEARSAY));
+}
+
+/* What the account infers without naming a line gets the next that shows it. */
 static void find_signs(struct schedule *self) {
     enum { NEAR = 200 }; /* items */
     for (size_t i = 0, moment = 0; i < self->count; i++) {
         struct item *item = &self->items[i];
+        const bool wants = item->kind == ITEM_ABSENT || item->kind == ITEM_BACK ||
+                           item->kind == ITEM_FROM || item->kind == ITEM_OVERLAP;
         if (self->items[moment].t_us < item->t_us) moment = i;
-        if (item->kind != ITEM_ABSENT && item->kind != ITEM_BACK && item->kind != ITEM_FROM &&
-            item->kind != ITEM_OVERLAP)
-            continue;
-        for (size_t k = moment; k < self->count && k < moment + NEAR && item->entry == NULL; k++) {
-            const struct item *line = &self->items[k];
-            if (!line->is_line) continue;
-            const bool misses = line->what == HAPPENS_LOSES || line->what == HAPPENS_MISSES ||
-                                line->what == HAPPENS_PARTED;
-            const bool own = line->member == item->member && !line->entry->watcher;
-            const bool about = line->other == item->member;
-            if (item->kind == ITEM_ABSENT ? about && misses : own || (about && !misses))
-                item->entry = line->entry;
+        for (size_t k = moment; wants && k < self->count && k < moment + NEAR; k++) {
+            if (item->entry != NULL) break;
+            if (is_sign_of(&self->items[k], item)) item->entry = self->items[k].entry;
         }
     }
 }
