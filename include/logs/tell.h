@@ -20,7 +20,4 @@ void account_tell(const struct account *self, bool all, struct listener *to);
 /* What these logs cannot tell and which further log would, and what was read. */
 void account_tell_limits(const struct account *self, struct listener *to);
 
-/* "5.4 to 7.3 s", "up to 40 ms", "3 min 38 s": rounded outwards. */
-void length_say(struct length length, struct text *out);
-
 #endif

@@ -162,6 +162,8 @@ void names_add(struct text *out, const struct names *self, struct node_set set);
 
 /* "5.4 to 7.3 s", "up to 40 ms", "at least 3 min 38 s": never more exact than it is known. */
 void lasting_say(struct lasting lasting, struct text *out);
+/* To what a length of that size is rounded. */
+int64_t lasting_grain_us(int64_t us);
 struct lasting logged_lasting(const struct event *event);
 
 /* An EVENT_LOG, or the detail of a violation.  few: for little room. */

@@ -4,6 +4,7 @@
 
 #include "base/calendar.h"
 #include "logs/inquiry.h"
+#include "trace/logged.h"
 
 enum { LINE_BYTES = 480, TENTH_US = 100000, BEFORE_US = 60000000 };
 
@@ -66,38 +67,8 @@ static void say_moment(struct teller *self, int64_t t_us) {
     say_time(self, (struct span){ t_us, t_us + US_PER_S / 2 });
 }
 
-static int64_t grain_of(int64_t us) {
-    return us < TENTH_US         ? US_PER_MS
-           : us < 100 * US_PER_S ? TENTH_US
-           : us < HOUR_US        ? US_PER_S
-                                 : 60 * US_PER_S;
-}
-
-/* us is a multiple of its grain. */
-static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit) {
-    const long seconds = (long)(us / US_PER_S);
-    if (grain_us == US_PER_MS) text_addf(out, "%ld%s", (long)(us / US_PER_MS), unit ? " ms" : "");
-    else if (grain_us == TENTH_US)
-        text_addf(out, "%ld.%ld%s", seconds, (long)(us / TENTH_US % 10), unit ? " s" : "");
-    else if (seconds < 100) text_addf(out, "%ld s", seconds);
-    else if (seconds < 3600) text_addf(out, "%ld min %ld s", seconds / 60, seconds % 60);
-    else text_addf(out, "%ld h %ld min", seconds / 3600, seconds / 60 % 60);
-}
-
-void length_say(struct length length, struct text *out) {
-    const int64_t grain_us = grain_of(length.most_us);
-    int64_t least_us = length.least_us / grain_us * grain_us;
-    int64_t most_us = (length.most_us + grain_us - 1) / grain_us * grain_us;
-    if (length.most_us - length.least_us <= grain_us / 2)
-        least_us = most_us =
-            ((length.least_us + length.most_us + grain_us) / 2) / grain_us * grain_us;
-    if (least_us > 0 && least_us < most_us) add_amount(out, least_us, grain_us, false);
-    if (least_us < most_us) text_add(out, least_us > 0 ? " to " : "up to ");
-    add_amount(out, most_us, grain_us, true);
-}
-
 static void say_length(struct teller *self, struct length length) {
-    length_say(length, &self->line);
+    lasting_say((struct lasting){ length.least_us, length.most_us, length.assumed }, &self->line);
     if (length.assumed) SAY(self, "*");
 }
 
@@ -484,7 +455,7 @@ static void say_offset(struct teller *self, const struct member *member) {
         SAY(self, ", as in another zone");
     if (within_us == TIME_NEVER) return;
     SAY(self, " (to within ");
-    say_duration(self, later(within_us + grain_of(within_us) / 2, US_PER_MS));
+    say_duration(self, later(within_us + lasting_grain_us(within_us) / 2, US_PER_MS));
     SAY(self, ")");
 }
 

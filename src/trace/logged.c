@@ -129,7 +129,7 @@ struct node_set logs_claimants(const struct logs_state *self) {
 
 #define TENTH_US (US_PER_S / 10)
 
-static int64_t grain_of(int64_t us) {
+int64_t lasting_grain_us(int64_t us) {
     return us < TENTH_US          ? US_PER_MS
            : us < 100 * US_PER_S  ? TENTH_US
            : us < 3600 * US_PER_S ? US_PER_S
@@ -150,7 +150,7 @@ static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit
 /* The ends are rounded outwards, unless they are hardly apart. */
 void lasting_say(struct lasting lasting, struct text *out) {
     const bool open = lasting.most_us > TIME_NEVER / 4;
-    const int64_t grain_us = grain_of(open ? lasting.least_us : lasting.most_us);
+    const int64_t grain_us = lasting_grain_us(open ? lasting.least_us : lasting.most_us);
     int64_t least_us = lasting.least_us / grain_us * grain_us;
     if (open) {
         text_add(out, least_us > 0 ? "at least " : "an unknown time");
