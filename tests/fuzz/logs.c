@@ -1,14 +1,18 @@
 /* tests/fuzz/logs.c - any bytes as a file of rules and, behind a line `%%`, as a log.
  *
- * Without such a line all is the log, and the rules are the built-in ones.  The facts keep the
+ * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
  * promises of logs/facts.h, and do not depend on the pieces in which the bytes come.
  */
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/logs.h"
 #include "fuzz/fuzz.h"
 #include "logs/input.h"
+
+static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
+                                  "leads  I lead\n"
+                                  "follower  ({group}) Entering\n"
+                                  "start  :M |...Ready\n";
 
 static void must(int holds, const char *what) {
     if (holds) return;
@@ -37,11 +41,8 @@ static uint64_t check_log(const struct log *log) {
 
 static uint64_t read_in_pieces(struct piece rules, struct piece log, size_t most) {
     struct err_info info;
-    struct log_reader *reader = NULL;
-    if (rules.at == NULL) (void)logs_read(&reader, NULL, NULL, 0, &info);
-    else reader = log_reader_open();
-    must(reader != NULL, "bad built-in rules");
-    if (rules.at != NULL) (void)log_reader_rules(reader, "f.logs", rules.at, rules.length, &info);
+    struct log_reader *reader = log_reader_open();
+    (void)log_reader_rules(reader, "f.logs", rules.at, rules.length, &info);
     struct log_input *input = log_reader_input(reader, "a.log", NULL);
     input->written_us = INT64_C(1709700000) * US_PER_S;
     for (size_t at = 0; at < log.length; at += most)
@@ -59,7 +60,7 @@ static uint64_t read_in_pieces(struct piece rules, struct piece log, size_t most
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (size == 0 || size > LOG_LINE_BYTES) return 0;
-    struct piece rules = { 0 }, log = { (const char *)data, size };
+    struct piece rules = piece_of(plain_rules), log = { (const char *)data, size };
     const char *between = piece_find(log, piece_of("\n%%\n"));
     if (between != NULL) {
         rules = piece_between(log.at, between);
