@@ -54,7 +54,7 @@ struct log {
 };
 
 struct facts {
-    struct log *logs; /* in the order of the operands */
+    struct log *logs; /* in the order of the operands; rotated parts oldest first */
     size_t log_count;
     uint64_t lines;             /* all that are not empty */
     uint64_t unstamped;         /* of these, without a time */

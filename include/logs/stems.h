@@ -7,4 +7,7 @@
 /* out[i] is the part of paths[i] that tells it from the others; never empty unless the path is. */
 void stems_find(const char *const *paths, size_t count, struct piece *out);
 
+/* Are they two parts of one rotated log, by their names? */
+bool stems_are_parts(const char *a, const char *b);
+
 #endif

@@ -101,6 +101,44 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     return names;
 }
 
+/* ---- the parts of a rotated log ------------------------------------------------------------- */
+
+static int64_t last_us_of(const struct log_input *input) {
+    return input->authors.count > 0 ? input->authors.at[input->last].dating.last_us : TIME_PAST;
+}
+
+/* Where parts stand together, the older ones come first: that decides between equal times. */
+static void order_parts(struct log_reader *self) {
+    struct log_input **inputs = self->inputs.at;
+    for (size_t i = 1; i < self->inputs.count; i++) {
+        struct log_input *input = inputs[i];
+        size_t to = i;
+        for (; to > 0 && input->stem == NULL && last_us_of(input) < last_us_of(inputs[to - 1]) &&
+               stems_are_parts(input->path, inputs[to - 1]->path);
+             to--)
+            inputs[to] = inputs[to - 1];
+        inputs[to] = input;
+    }
+}
+
+/* A log may be rotated within a second: then the facts on both sides narrow each other. */
+static void join_parts(struct log *older, struct log *newer) {
+    if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
+        !stems_are_parts(older->path, newer->path))
+        return;
+    const struct span last = older->facts[older->fact_count - 1].at, first = newer->facts[0].at;
+    if (last.from_us > first.to_us) return;
+    for (size_t i = 0; i < newer->fact_count && newer->facts[i].at.from_us < last.from_us; i++) {
+        struct fact *fact = &newer->facts[i];
+        if (fact->at.to_us < last.from_us) continue;
+        fact->at.from_us = last.from_us;
+        if (fact->last_us < last.from_us) fact->last_us = last.from_us;
+    }
+    for (size_t i = older->fact_count; i-- > 0 && older->facts[i].at.to_us > first.to_us;) {
+        if (older->facts[i].at.from_us <= first.to_us) older->facts[i].at.to_us = first.to_us;
+    }
+}
+
 /* ---- the answer ----------------------------------------------------------------------------- */
 
 /* Where a year had to be guessed, a log of the same days that tells its own knows better. */
@@ -152,6 +190,7 @@ static bool add_input(struct log_reader *self, const struct log_input *input, co
 
 const struct facts *log_reader_facts(struct log_reader *self) {
     forget_answer(self);
+    order_parts(self);
     const char **stems = malloc((self->inputs.count + 1) * sizeof *stems);
     if (stems == NULL) return NULL;
     size_t count = 0;
@@ -168,6 +207,8 @@ const struct facts *log_reader_facts(struct log_reader *self) {
         else if (input->ended) good = list_add(&self->skipped, input->path);
     }
     free(stems);
+    for (size_t i = 1; good && i < self->logs.count; i++)
+        join_parts(&self->logs.at[i - 1], &self->logs.at[i]);
     self->facts.logs = self->logs.at;
     self->facts.log_count = self->logs.count;
     self->facts.skipped = self->skipped.at;

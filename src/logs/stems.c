@@ -168,3 +168,8 @@ void stems_find(const char *const *paths, size_t count, struct piece *out) {
         if (pod_of(paths[i]).length > 0) out[i] = pod_of(paths[i]);
     }
 }
+
+bool stems_are_parts(const char *a, const char *b) {
+    return !text_equal(a, b) && piece_equal(folder_of(a), folder_of(b)) &&
+           piece_equal(name_of(a), name_of(b));
+}

@@ -151,6 +151,15 @@ static void a_long_log_keeps_only_the_pauses_that_matter(void **state) {
     assert_true(near == 6 && stalls == 1);
 }
 
+static void a_log_that_is_rotated_within_a_second_keeps_its_order(void **state) {
+    read_text(DAY "01 became leader at term 1\n" DAY "01.700 x\n");
+    input = log_reader_input(reader, "a.log.1", NULL);
+    feed(DAY "01.200 x\n" DAY "01 begins\n");
+    const struct log *logs = end_file()->logs;
+    assert_string_equal(logs[0].path, "a.log.1");
+    assert_true(ms_of(logs[0].facts->at.to_us) == 1700 && ms_of(logs[1].facts->at.from_us) == 1200);
+}
+
 static void asking_in_between_changes_nothing(void **state) {
     char whole[600];
     for (int asked = 0; asked < 2; asked++) {
@@ -177,6 +186,7 @@ int main(void) {
         cmocka_unit_test(what_repeats_at_a_steady_pace_is_folded_but_no_pause),
         cmocka_unit_test(nothing_is_folded_across_what_says_otherwise),
         cmocka_unit_test(a_long_log_keeps_only_the_pauses_that_matter),
+        cmocka_unit_test(a_log_that_is_rotated_within_a_second_keeps_its_order),
         cmocka_unit_test(asking_in_between_changes_nothing),
     };
     return cmocka_run_group_tests(tests, NULL, close_reader);
