@@ -2,7 +2,7 @@
  *
  * account.c chooses the system and makes an entry of each of its facts; members.c finds out who is
  * who; causes.c and clocks.c put all on one clock; claims.c finds who said that it leads; reigns.c,
- * with silence.c, until when it could act; gaps.c what lies between.
+ * with silence.c and fate.c, until when it could act; gaps.c what lies between.
  */
 #ifndef LOGS_INQUIRY_H
 #define LOGS_INQUIRY_H
@@ -15,7 +15,9 @@
      MEANS(FOLLOWS) | MEANS(PROBES) | MEANS(CANDIDATE))
 /* Lines whose {who} leads, or has led. */
 #define MEANS_WHO_LEADS                                                                            \
-    (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(LOST) | MEANS(COPIES) | MEANS(DEMOTES) | MEANS(RIVAL))
+    (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(LOST) | MEANS(DEMOTES) | MEANS(RIVAL))
+/* Lines that only tell names and settings. */
+#define MEANS_NOTHING (MEANS(NOTE) | MEANS(SAME) | MEANS(TIMEOUT) | MEANS(TIMES))
 #define MEANS_STANDS (MEANS(PROBES) | MEANS(CANDIDATE))
 
 /* What is known of one `struct log`. */
@@ -53,6 +55,7 @@ struct inquiry {
     struct part *parts; /* one for each log */
     struct pair *pairs; /* until the entries are sorted */
     size_t pair_count;
+    struct member lines[NODES_MAX]; /* only `wrote`: that of its watcher, too, by its own clock */
     struct era *eras;
     size_t era_count;
     struct claim *claims; /* by their beginning */
@@ -93,6 +96,10 @@ static inline struct span span_around(struct span a, struct span b) {
 }
 #define SPAN_EMPTY ((struct span){ TIME_NEVER, TIME_PAST })
 #define HOUR_US (3600 * US_PER_S)
+/* The index of the first of its spans that ends after t_us. */
+size_t member_span_after(const struct member *self, int64_t t_us);
+/* The pause of its log between two lives: before a start, and the lines that come with that. */
+struct span member_pause_before(const struct member *self, const struct entry *start);
 /* When a member writes next after t_us, TIME_NEVER; when it has last before, TIME_PAST. */
 int64_t member_next_us(const struct member *self, int64_t t_us);
 int64_t member_last_us(const struct member *self, int64_t t_us);
@@ -132,8 +139,10 @@ struct hearing {
     int64_t since_us;                      /* it could act until then at least */
     struct complaint complaint[NODES_MAX]; /* that of the leader: by its watcher */
     struct node_set missed;                /* whom it, or its watcher, does not hear */
-    bool replaced;                         /* watchers have agreed to choose another */
-    const struct entry *beat;              /* its last `leads` */
+    bool unlogged;                         /* it has no log that would tell when it steps down */
+    bool won_before;          /* its successor has won at some time before the line that shows it */
+    bool replaced;            /* watchers have agreed to choose another */
+    const struct entry *beat; /* its last `leads` */
 };
 
 /* When it began. */
@@ -152,6 +161,8 @@ bool entry_hears(const struct entry *entry, uint8_t member);
 /* After so long a complaint that was not repeated may be about something that is over. */
 int64_t complaint_lasts_us(const struct account *account);
 int hearing_complaints(const struct hearing *self);
+/* Has it been without a majority for some time? */
+bool hearing_is_deserted(const struct hearing *self, const struct account *account, int64_t now_us);
 /* So many complaints leave a leader without a majority. */
 int hearing_needs(const struct account *account);
 /* By the complaints, and by lines that may be NULL.  Requires one of the three.
@@ -164,5 +175,23 @@ struct silence hearing_silence(const struct hearing *self, struct inquiry *inqui
 struct span delay_span(const struct account *account, const struct delay *delay);
 /* How often a leader says `leads`, as this entry shows or its system says. */
 int64_t beat_pace_us(const struct account *account, const struct entry *beat);
+
+/* ---- what the silence was (fate.c) ----------------------------------------------------------- */
+
+struct fate {
+    enum ending ending;       /* DIED, FROZEN, CUT_OFF, SILENT or REPLACED */
+    struct span back;         /* it runs, or is heard, again; TIME_NEVER: not in these logs */
+    const struct entry *line; /* … which this shows; NULL */
+};
+
+/* By what is logged after it began, which may also tell more about when that was.
+ *   won    what shows that another leads, or that the silence is over; NULL
+ *   start  the leader's next, if it has said nothing before; NULL */
+struct fate fate_of(const struct account *account, const struct hearing *hearing,
+                    struct silence *silence, const struct entry *won, const struct entry *start);
+/* Has it a rule with one of these meanings? */
+bool system_tells(const struct log_system *system, uint32_t meanings);
+/* A leader that is cut off logs something within that; TIME_NEVER: it need not. */
+int64_t complains_within_us(const struct account *account);
 
 #endif

@@ -79,7 +79,8 @@ struct log_rule {
 enum log_leading {
     LEADS_BY_MAJORITY, /* `with a majority`, the default */
     LEADS_ALONE,       /* `alone`: it acts until it learns that it should not */
-    LEADS_WATCHED,     /* `watched`: alone, and other processes choose it and tell the clients */
+    LEADS_UNATTENDED, /* `unattended`: alone, and what it has set up works on if its process dies */
+    LEADS_WATCHED,    /* `watched`: alone, and other processes choose it and tell the clients */
 };
 
 struct log_system {

@@ -19,6 +19,7 @@
     X(HEX, "hex", HEX)                                                                             \
     X(COUNT, "count", DIGITS)                                                                      \
     X(LONG, "long", DURATION)                                                                      \
+    X(NS, "ns", NUMBER)                                                                            \
     X(MS, "ms", NUMBER)                                                                            \
     X(S, "s", NUMBER)                                                                              \
     X(GROUP, "group", PHRASE)                                                                      \

@@ -59,6 +59,7 @@ static void put_leaders(struct json *json, const struct account *account) {
         json_put(json, "ended", ending_name(reign->ending));
         json_put_truth(json, "inferred", ending_is_inferred(reign->ending));
         json_put_truth(json, "led_before", reign->before);
+        json_put_truth(json, "went_on", reign->again);
         json_put_truth(json, "hearsay", reign->hearsay);
         put_line(json, "first_line", reign->began);
         put_line(json, "last_line", reign->ended);

@@ -45,8 +45,7 @@ const struct entry *entries_from(const struct account *self, int64_t t_us) {
     return self->entries + low;
 }
 
-/* The first of its spans that ends after t_us. */
-static size_t span_after(const struct member *self, int64_t t_us) {
+size_t member_span_after(const struct member *self, int64_t t_us) {
     size_t low = 0, high = self->wrote_count;
     while (low < high) {
         const size_t middle = low + (high - low) / 2;
@@ -57,12 +56,12 @@ static size_t span_after(const struct member *self, int64_t t_us) {
 }
 
 int64_t member_next_us(const struct member *self, int64_t t_us) {
-    const size_t at = span_after(self, t_us);
+    const size_t at = member_span_after(self, t_us);
     return at < self->wrote_count ? later(self->wrote[at].from_us, t_us) : TIME_NEVER;
 }
 
 int64_t member_last_us(const struct member *self, int64_t t_us) {
-    const size_t at = span_after(self, t_us);
+    const size_t at = member_span_after(self, t_us);
     if (at < self->wrote_count && self->wrote[at].from_us < t_us) return t_us;
     return at > 0 ? self->wrote[at - 1].to_us : TIME_PAST;
 }
@@ -324,6 +323,7 @@ enum err account_open(struct account *self, const struct facts *facts,
     if (err == ERR_NONE && !inquiry.no_memory) find_reigns(&inquiry, options->timeout_us);
     if (err == ERR_NONE && !inquiry.no_memory) gaps_find(&inquiry);
     free(inquiry.parts);
+    for (int i = 0; i < NODES_MAX; i++) free(inquiry.lines[i].wrote);
     free(inquiry.pairs);
     free(inquiry.eras);
     free(inquiry.claims);
@@ -360,9 +360,8 @@ bool account_assumes_clocks(const struct account *self) {
 uint64_t account_lines(const struct account *self) {
     uint64_t lines = 0;
     for (const struct entry *e = self->entries; e < entries_end(self); e++) {
-        const bool again =
-            e > self->entries && e[-1].log == e->log && e[-1].fact->line_no == e->fact->line_no;
-        if (!again) lines += e->fact->times;
+        const bool message = e->fact->rule->sends[0] != '\0' || e->fact->rule->receives[0] != '\0';
+        if (message || entry_means(e, ~(MEANS_NOTHING | MEANS(WATCHER)))) lines += e->fact->times;
     }
     return lines;
 }

@@ -8,8 +8,10 @@
 enum {
     LOGGED_LATE_US = 1000,     /* a message may be on its way before its line is written */
     NOTICED_EARLY_US = 300000, /* … and a new leader seen by others, where no term proves more */
-    FITS_US = 500000,          /* an effect comes so soon after its cause, as a rule */
-    SAMPLE = 24,               /* so many causes are tried for the rhythm */
+    FITS_US = 250000,          /* the way from a cause to its effect varies by so much, as a rule */
+    SLOW_US = 12000000,        /* … and takes so long where members only look now and then */
+    MINUTE_US = 60000000,
+    SAMPLE = 24, /* so many causes are tried for the rhythm */
 };
 
 /* An end of a message, or of the news that somebody leads. */
@@ -18,6 +20,7 @@ struct post {
     uint32_t term;
     uint8_t from, to; /* NODE_NONE: unknown; to all */
     bool arrives;
+    bool first; /* news that its writer has found on coming, however old */
     struct entry *entry;
 };
 
@@ -25,9 +28,17 @@ struct posts {
     struct inquiry *inquiry;
     struct post *at;
     size_t count;
+    struct entry *sent; /* the last in the log at hand that sends to all; NULL */
 };
 
 static const char news_of_leader[] = "";
+
+/* A {key} pairs lines as a term does (FNV-1a). */
+static uint32_t number_of(const char *key) {
+    uint32_t number = UINT32_C(2166136261);
+    for (; *key != '\0'; key++) number = (number ^ (uint8_t)*key) * UINT32_C(16777619);
+    return number / 2;
+}
 
 static void add_post(struct posts *self, struct entry *entry, const char *kind, bool arrives) {
     const struct account *account = self->inquiry->account;
@@ -40,8 +51,11 @@ static void add_post(struct posts *self, struct entry *entry, const char *kind, 
                          .arrives = arrives,
                          .entry = entry };
     if (post.from != NODE_NONE && !account->member[post.from].has_log) return;
-    if (post.from == post.to) { /* what a watcher hears from itself it has sent to all */
-        if (!arrives || !entry->watcher) return;
+    if (entry->fact->key[0] != '\0') post.term = number_of(entry->fact->key);
+    if (post.from == post.to) { /* what it hears from itself it has sent to all */
+        if (!entry->watcher) post.entry = self->sent;
+        if (!arrives || post.entry == NULL || (!entry->watcher && entry->fact->key[0] == '\0'))
+            return;
         post.to = NODE_NONE;
         post.arrives = false;
     }
@@ -55,7 +69,9 @@ static void find_posts(struct posts *self) {
     for (struct entry *e = account->entries; e < entries_end(account); e++) {
         const struct log_rule *rule = e->fact->rule;
         if (e->member == NODE_NONE) continue;
-        if (named != NULL && named->log != e->log) named = NULL;
+        if (named != NULL && (named->log != e->log || entry_means(e, MEANS(START)))) named = NULL;
+        if (self->sent != NULL && self->sent->log != e->log) self->sent = NULL;
+        if (rule->sends[0] != '\0' && e->who == NODE_NONE) self->sent = e;
         if (rule->sends[0] != '\0') add_post(self, e, rule->sends, false);
         if (rule->receives[0] != '\0') add_post(self, e, rule->receives, true);
         if (entry_means(e, MEANS(LEADER))) add_post(self, e, news_of_leader, false);
@@ -63,8 +79,10 @@ static void find_posts(struct posts *self) {
         if (!entry_means(e, MEANS(FOLLOWS) | MEANS(NAMES)) || e->who == NODE_NONE) continue;
         const bool again =
             named != NULL && named->who == e->who && named->fact->group == e->fact->group;
+        const size_t count = self->count;
         if (e->who != e->member && (e->term != FACT_NO_TERM || !again))
             add_post(self, e, news_of_leader, true);
+        if (self->count > count) self->at[count].first = named == NULL;
         named = e;
     }
 }
@@ -157,63 +175,146 @@ static const struct post *last_until(struct row row, int64_t t_us) {
     return low > 0 ? &row.at[low - 1] : NULL;
 }
 
-/* How many causes have an effect right behind them, if the clocks are so far apart. */
-static int count_fits(struct row causes, struct row effects, int64_t apart_us) {
-    const struct post *counted = NULL;
+/* What one member has sent of one kind, and what another has got of it. */
+struct route {
+    struct row causes, effects;
+};
+
+/* All routes between two members, both ways. */
+struct traffic {
+    uint8_t first; /* offsets are those of the other's clock against this one's */
+    struct route route[SAMPLE];
+    int count;
+};
+
+/* The cause of an effect, at most so long before it, if the receiver's clock is so far ahead; NULL.
+ */
+static const struct post *cause_before(const struct route *route, const struct post *effect,
+                                       int64_t ahead_us, int64_t within_us) {
+    const struct span at = { effect->entry->at.from_us - ahead_us,
+                             effect->entry->at.to_us - ahead_us };
+    const struct post *cause = last_until(route->causes, at.to_us + FITS_US);
+    return cause != NULL && at.from_us - cause->entry->at.to_us <= within_us ? cause : NULL;
+}
+
+static int64_t seen_from(const struct traffic *traffic, const struct route *route,
+                         int64_t ahead_us) {
+    return route->causes.at->from == traffic->first ? ahead_us : -ahead_us;
+}
+
+/* How many causes have an effect behind them. */
+static int count_fits(const struct traffic *traffic, int64_t ahead_us, int64_t within_us) {
     int count = 0;
-    for (size_t i = 0; i < effects.count && i < 8 * SAMPLE; i++) {
-        const int64_t t_us = effects.at[i].entry->at.from_us - apart_us;
-        const struct post *cause = last_until(causes, t_us + FITS_US);
-        if (cause == NULL || cause == counted || t_us - cause->entry->at.to_us > FITS_US) continue;
-        counted = cause;
-        count++;
+    for (const struct route *route = traffic->route; route < traffic->route + traffic->count;
+         route++) {
+        const struct post *counted = NULL;
+        for (size_t i = 0; i < route->effects.count && i < 8 * SAMPLE; i++) {
+            const struct post *cause = cause_before(route, &route->effects.at[i],
+                                                    seen_from(traffic, route, ahead_us), within_us);
+            count += cause != NULL && cause != counted;
+            if (cause != NULL) counted = cause;
+        }
     }
     return count;
 }
 
-/* Of offsets that fit equally well the smallest counts.  A single pair may be a coincidence, the
- * more so the further apart its lines are. */
-static int64_t likely_apart_us(struct row causes, struct row effects) {
-    const int64_t single_us = (causes.count > 1 ? 10 : 60) * US_PER_S;
-    int64_t best_us = 0;
-    int best = count_fits(causes, effects, 0);
-    for (size_t i = 0; i < causes.count && i < SAMPLE; i++) {
-        for (size_t k = 0; k < effects.count && k < 2 * SAMPLE; k++) {
-            const int64_t apart_us =
-                effects.at[k].entry->at.from_us - causes.at[i].entry->at.from_us;
-            if (distance(apart_us, 0) > 15 * HOUR_US) continue;
-            const int fits = count_fits(causes, effects, apart_us);
-            if (fits < best || (fits == best && distance(apart_us, 0) >= distance(best_us, 0)))
-                continue;
-            if (fits == 1 && distance(apart_us, 0) > single_us) continue;
-            best = fits;
-            best_us = apart_us;
+/* Is there news of a new leader before it has won, as the clocks stand? */
+static bool is_impossible(const struct traffic *traffic) {
+    for (const struct route *route = traffic->route; route < traffic->route + traffic->count;
+         route++) {
+        for (size_t i = 0; i < route->effects.count && i < 8 * SAMPLE; i++) {
+            const struct post *effect = &route->effects.at[i];
+            if (effect->kind == news_of_leader && !effect->first &&
+                cause_before(route, effect, 0, TIME_NEVER) == NULL)
+                return true;
         }
     }
-    return best_us;
+    return false;
 }
 
+/* Rhythms agree by chance, too.  So an offset counts only if it explains more than any other, and
+ * more than clocks that agree and effects that are slow; a single pair only where an effect would
+ * else come first, by less than a minute.  0: none does. */
+static int64_t likely_ahead_us(const struct traffic *traffic) {
+    const int64_t single_us = is_impossible(traffic) ? MINUTE_US : 0;
+    int64_t best_us = 0;
+    int best = count_fits(traffic, 0, SLOW_US);
+    bool alone = true;
+    for (const struct route *route = traffic->route; route < traffic->route + traffic->count;
+         route++) {
+        for (size_t i = 0; i < SAMPLE * SAMPLE; i++) {
+            if (i / SAMPLE >= route->causes.count || i % SAMPLE >= route->effects.count) continue;
+            const int64_t apart_us = route->effects.at[i % SAMPLE].entry->at.from_us -
+                                     route->causes.at[i / SAMPLE].entry->at.from_us;
+            const int64_t ahead_us = seen_from(traffic, route, apart_us);
+            const int fits = distance(apart_us, 0) < 15 * HOUR_US
+                                 ? count_fits(traffic, ahead_us, 2 * FITS_US)
+                                 : 0;
+            if (fits < best || fits == 0 || (fits == 1 && (apart_us > 0 || -apart_us > single_us)))
+                continue;
+            alone = fits > best || (alone && distance(ahead_us, best_us) <= US_PER_S);
+            if (fits > best) best_us = ahead_us;
+            best = fits;
+        }
+    }
+    return alone ? best_us : 0;
+}
+
+static void find_traffic(const struct posts *self, uint8_t a, uint8_t b, struct traffic *out) {
+    struct row causes = { NULL, 0 }, row;
+    *out = (struct traffic){ .first = a };
+    for (row.at = self->at; row.at < self->at + self->count && out->count < SAMPLE;
+         row.at += row.count) {
+        row.count = 1;
+        while (row.at + row.count < self->at + self->count &&
+               by_row(row.at, row.at + row.count) == 0)
+            row.count++;
+        if (!row.at->arrives) causes = row;
+        if (!row.at->arrives || causes.at == NULL) continue;
+        if (by_topic(causes.at, row.at) != 0 || causes.at->from != row.at->from) continue;
+        if ((row.at->from == a && row.at->to == b) || (row.at->from == b && row.at->to == a))
+            out->route[out->count++] = (struct route){ causes, row };
+    }
+}
+
+static void pair_traffic(struct posts *self, const struct traffic *traffic, int64_t ahead_us) {
+    for (const struct route *route = traffic->route; route < traffic->route + traffic->count;
+         route++) {
+        for (const struct post *effect = route->effects.at;
+             effect < route->effects.at + route->effects.count; effect++) {
+            const struct post *cause =
+                cause_before(route, effect, seen_from(traffic, route, ahead_us), SLOW_US);
+            if (cause != NULL) add_pair(self, cause, effect);
+        }
+    }
+}
+
+/* Where pairs with terms are known already, their rhythm counts. */
 static void pair_by_rhythm(struct posts *self) {
+    const struct inquiry *inquiry = self->inquiry;
+    int64_t most_us[NODES_MAX][NODES_MAX];
     size_t kept = 0;
     for (size_t i = 0; i < self->count; i++) {
         const struct post *post = &self->at[i];
         const bool open = post->term == FACT_NO_TERM && post->from != NODE_NONE;
         if (post->arrives ? open : post->to == NODE_NONE) self->at[kept++] = *post;
     }
+    self->count = kept;
     qsort(self->at, kept, sizeof *self->at, by_row_and_time);
-    struct row causes = { NULL, 0 }, row;
-    for (row.at = self->at; row.at < self->at + kept; row.at += row.count) {
-        row.count = 1;
-        while (row.at + row.count < self->at + kept && by_row(row.at, row.at + row.count) == 0)
-            row.count++;
-        if (!row.at->arrives) causes = row;
-        if (!row.at->arrives || causes.at == NULL) continue;
-        if (by_topic(causes.at, row.at) != 0 || causes.at->from != row.at->from) continue;
-        const int64_t apart_us = likely_apart_us(causes, row);
-        for (const struct post *effect = row.at; effect < row.at + row.count; effect++) {
-            const struct post *cause =
-                last_until(causes, effect->entry->at.to_us - apart_us + FITS_US);
-            if (cause != NULL) add_pair(self, cause, effect);
+    for (int i = 0; i < NODES_MAX * NODES_MAX; i++)
+        most_us[i / NODES_MAX][i % NODES_MAX] = TIME_NEVER;
+    for (size_t i = 0; i < inquiry->pair_count; i++) {
+        int64_t *known_us =
+            &most_us[inquiry->pairs[i].cause->member][inquiry->pairs[i].effect->member];
+        *known_us = earlier(*known_us, inquiry->pairs[i].most_us);
+    }
+    for (uint8_t b = 0; b < inquiry->account->members; b++) {
+        for (uint8_t a = 0; a < b; a++) {
+            struct traffic traffic;
+            find_traffic(self, a, b, &traffic);
+            if (most_us[a][b] != TIME_NEVER) pair_traffic(self, &traffic, most_us[a][b]);
+            else if (most_us[b][a] != TIME_NEVER) pair_traffic(self, &traffic, -most_us[b][a]);
+            else pair_traffic(self, &traffic, likely_ahead_us(&traffic));
         }
     }
 }

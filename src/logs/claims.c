@@ -10,13 +10,15 @@ enum {
 #define NO_CLAIM SIZE_MAX
 
 struct speaker {
-    size_t open;                    /* the claim that it has not given up */
-    const struct entry *role;       /* its last line on what it is, in this life */
-    const struct entry *first_role; /* … and its first */
-    bool started;                   /* its start is logged */
-    uint8_t follows;                /* whom it, or its watcher, has last named */
-    int64_t ended_us;               /* its last claim */
-    int64_t vouched_us;             /* until then some log would tell of the end of its claim */
+    size_t open;                             /* the claim that it has not given up */
+    const struct entry *role;                /* its last line on what it is, in this life */
+    const struct entry *first_role;          /* … and its first */
+    bool started;                            /* its start is logged */
+    uint8_t follows;                         /* whom it, or its watcher, has last named */
+    int64_t stood_us, voted_us, followed_us; /* when it last did */
+    int64_t closed_us;                       /* when it last lost a connection */
+    int64_t ended_us;                        /* its last claim */
+    int64_t vouched_us; /* until then some log would tell of the end of its claim */
 };
 
 struct claiming {
@@ -54,18 +56,29 @@ static struct claim *begin(struct claiming *self, uint8_t member, const struct e
     return claim;
 }
 
-/* Nothing tells when it began: it counts from where this log begins, or the last claim ends. */
+/* It leads by now, and nothing tells since when: since the last claim at the earliest.  The first
+ * of all counts from where its log begins. */
 static void began_before(const struct claiming *self, struct claim *claim) {
     const struct entry *entry = claim->reign.began;
-    int64_t from_us = self->account->member[entry->member].logs.from_us;
-    for (uint8_t i = 0; i < self->account->members; i++) {
-        const struct claim *other = open_claim(self, i);
-        from_us = later(from_us, self->speaker[i].ended_us);
-        if (other != NULL && other != claim) from_us = entry->at.from_us;
+    const struct claim *last = claim > self->inquiry->claims ? claim - 1 : NULL;
+    struct span from = entry->at;
+    const int64_t log_us = self->account->member[entry->member].logs.from_us;
+    /* its own log would tell if it had won since that began */
+    const bool older = last != NULL && !claim->reign.hearsay && log_us <= last->reign.from.to_us;
+    if (older) claim->elected = false;
+    if (last == NULL || last->unknown_us != TIME_NEVER || older) {
+        from.from_us = from.to_us = log_us;
+    } else {
+        const bool alone = self->account->system->leading != LEADS_BY_MAJORITY;
+        const bool ended =
+            last->reign.quit != NULL && !alone && !entry_means(last->reign.quit, MEANS(START));
+        const struct span after = ended && last->reign.quit->member != entry->member
+                                      ? last->reign.quit->at
+                                      : last->reign.from;
+        from.from_us = earlier(from.from_us, after.to_us);
     }
     claim->reign.before = true;
-    from_us = earlier(from_us, entry->at.from_us);
-    claim->reign.from = claim->reign.ready = (struct span){ from_us, from_us };
+    claim->reign.from = claim->reign.ready = from;
 }
 
 static void quit(struct claiming *self, uint8_t member, const struct entry *entry) {
@@ -190,35 +203,67 @@ static bool is_news(const struct claiming *self, const struct entry *entry) {
     const struct speaker *named = &self->speaker[entry->who];
     const struct claim *claim = open_claim(self, entry->who);
     const bool lost = entry_means(entry, MEANS(LOST)), rival = entry_means(entry, MEANS(RIVAL));
+    const struct speaker *writer = &self->speaker[entry->member];
     if (speaks_for_itself(self, entry->who, entry->at.from_us)) return false;
+    /* what a leader had sent may still be read when it is dead */
+    if (writer->follows == entry->who && entry->at.from_us - US_PER_S / 2 < writer->closed_us)
+        return false;
     if (entry->term != FACT_NO_TERM && self->term != FACT_NO_TERM && !lost)
         return entry->term > self->term;
     if (claim != NULL && (lost || rival || !is_overtaken(self, entry->who))) return false;
     if (entry->at.from_us - STALE_US < named->ended_us && !entry->watcher) return false;
-    return self->speaker[entry->member].follows != entry->who;
+    return writer->follows != entry->who;
 }
 
-/* first: its writer has only just come, and has not seen the leader change */
-static void on_hearsay(struct claiming *self, const struct entry *entry, bool first) {
-    const uint32_t in_passing = MEANS(LOST) | MEANS(RIVAL);
-    struct speaker *speaker = &self->speaker[entry->member];
+/* Has its writer seen the election?  Who was away learns of a leader much later. */
+static bool has_seen_it(const struct claiming *self, const struct entry *entry) {
+    const struct speaker *speaker = &self->speaker[entry->member];
+    const int64_t beat_us = self->account->system->beat_us;
+    if (entry_means(entry, MEANS(LOST) | MEANS(RIVAL) | MEANS(START))) return false;
+    if (entry->fact->who[0] == '\0') /* the name is that of the votes it has heard */
+        return entry->at.from_us - 2 * AT_ONCE_US <= speaker->stood_us;
+    if (beat_us > 0) return entry->at.from_us - beat_us * 3 / 2 <= speaker->followed_us;
+    return entry->at.from_us - 2 * AT_ONCE_US <= speaker->voted_us;
+}
+
+static void began_just_now(const struct claiming *self, struct reign *reign) {
     const struct log_system *system = self->account->system;
+    reign->from = reign->began->at;
+    reign->from.from_us -= later(later(system->news_us, system->beat_us / 10), HEARD_WITHIN_US);
+    reign->ready = reign->from;
+    reign->before = false;
+}
+
+/* Two that come to name it at the same time have both seen it. */
+static bool is_second_witness(const struct claiming *self, const struct reign *reign,
+                              const struct entry *entry) {
+    const uint32_t late = MEANS(LOST) | MEANS(RIVAL) | MEANS(START);
+    return reign->hearsay && reign->before && entry->member != reign->began->member &&
+           !entry_means(entry, late) && !entry_means(reign->began, late) &&
+           self->speaker[entry->member].follows != entry->who &&
+           entry->at.from_us - reign->began->at.to_us <
+               later(self->account->system->news_us, US_PER_S);
+}
+
+static void on_hearsay(struct claiming *self, const struct entry *entry) {
     struct claim *claim = open_claim(self, entry->who);
     if (entry_means(entry, MEANS(DEMOTES))) {
-        if (claim != NULL && claim->reign.hearsay) quit(self, entry->who, entry);
+        if (claim != NULL && !speaks_for_itself(self, entry->who, entry->at.from_us))
+            quit(self, entry->who, entry);
         return;
     }
     if (is_news(self, entry) && (claim = begin(self, entry->who, entry)) != NULL) {
-        claim->reign.from.from_us -= system->news_us > 0 ? system->news_us : HEARD_WITHIN_US;
-        claim->reign.ready = claim->reign.from;
-        if (first || entry_means(entry, in_passing)) began_before(self, claim);
+        if (has_seen_it(self, entry)) began_just_now(self, &claim->reign);
+        else began_before(self, claim);
         claim->elected = !entry_means(entry, MEANS(RIVAL));
+    } else if (claim != NULL && is_second_witness(self, &claim->reign, entry)) {
+        began_just_now(self, &claim->reign);
     }
-    if (entry_means(entry, in_passing)) return;
+    if (entry_means(entry, MEANS(LOST) | MEANS(RIVAL))) return;
     int64_t *vouched_us = &self->speaker[entry->who].vouched_us;
     if (claim != NULL)
         *vouched_us = later(*vouched_us, self->account->member[entry->member].logs.to_us);
-    speaker->follows = entry->who;
+    self->speaker[entry->member].follows = entry->who;
 }
 
 void claims_find(struct inquiry *inquiry) {
@@ -226,14 +271,25 @@ void claims_find(struct inquiry *inquiry) {
                              .account = inquiry->account,
                              .term = FACT_NO_TERM };
     for (int i = 0; i < NODES_MAX; i++) {
-        self.speaker[i] =
-            (struct speaker){ .open = NO_CLAIM, .follows = NODE_NONE, .ended_us = TIME_PAST };
+        self.speaker[i] = (struct speaker){ .open = NO_CLAIM,
+                                            .follows = NODE_NONE,
+                                            .stood_us = TIME_PAST,
+                                            .closed_us = TIME_PAST,
+                                            .voted_us = TIME_PAST,
+                                            .followed_us = TIME_PAST,
+                                            .ended_us = TIME_PAST };
     }
     for (const struct entry *e = self.account->entries; e < entries_end(self.account); e++) {
         forget_unwitnessed(&self, e);
-        const bool first = self.speaker[e->member].role == NULL;
+        struct speaker *speaker = &self.speaker[e->member];
+        const struct log_rule *rule = e->fact->rule;
         if (!e->watcher) on_own(&self, e);
         if (entry_means(e, MEANS_WHO_LEADS) && e->who != NODE_NONE && !entry_is_of(e, e->who))
-            on_hearsay(&self, e, e->watcher ? entry_means(e, MEANS(START)) : first);
+            on_hearsay(&self, e);
+        if (entry_means(e, MEANS(CANDIDATE))) speaker->stood_us = e->at.to_us;
+        if (entry_means(e, MEANS(GONE))) speaker->closed_us = e->at.to_us;
+        if (entry_means(e, MEANS(LEADER))) speaker->follows = e->member;
+        if (rule->sends[0] != '\0' && rule->receives[0] != '\0') speaker->voted_us = e->last_us;
+        if (entry_means(e, MEANS(FOLLOWS) | MEANS(FOLLOWER))) speaker->followed_us = e->last_us;
     }
 }

@@ -30,15 +30,31 @@ static void shift_entry(struct entry *entry, int64_t back_us) {
 
 /* ---- a clock that goes back ------------------------------------------------------------------ */
 
+/* How far its stamps go back from those of the log before; 0: that is another's. */
+static int64_t step_before(const struct inquiry *self, size_t at) {
+    const struct log *log = &self->account->facts->logs[at];
+    const struct part *part = &self->parts[at];
+    if (!log->resumes || part->member == NODE_NONE || part[-1].member != part->member ||
+        part[-1].watcher != part->watcher)
+        return 0;
+    return log[-1].spans[log[-1].span_count - 1].to_us - log->spans[0].from_us;
+}
+
 /* It is taken to be right afterwards: what it wrote before is moved back, to be before. */
 static void undo_steps_back(struct inquiry *self) {
     struct account *account = self->account;
     for (size_t i = account->facts->log_count; i-- > 1;) {
         const struct log *log = &account->facts->logs[i];
         struct part *part = &self->parts[i];
-        if (!log->resumes || part->member == NODE_NONE || part[-1].member != part->member) continue;
-        if (part[-1].watcher != part->watcher) continue;
-        int64_t step_us = log[-1].spans[log[-1].span_count - 1].to_us - log->spans[0].from_us;
+        if (step_before(self, i) == 0) continue;
+        int64_t step_us = step_before(self, i);
+        for (size_t k = 1; k < account->facts->log_count; k++) { /* a busier log shows more of it */
+            const int64_t apart_us =
+                distance(account->facts->logs[k].spans[0].from_us, log->spans[0].from_us);
+            if (self->parts[k].member == part->member && self->parts[k].watcher != part->watcher &&
+                apart_us < step_before(self, k))
+                step_us = later(step_us, step_before(self, k));
+        }
         if (step_us > HOUR_US * 5 / 6 && step_us < HOUR_US) step_us = HOUR_US; /* summer ends */
         part[-1].back_us = part->back_us + step_us;
         struct member *member = &account->member[part->member];
@@ -173,8 +189,7 @@ static void begin_era(const struct inquiry *self, struct era *era, const struct 
         era->own_us[i] = TIME_NEVER;
         if (p == end) continue;
         const struct entry *own = p->effect->member == i ? p->effect : p->cause;
-        const int64_t own_us =
-            longest_pause_us(&self->account->member[i], last_us[i], own->at.from_us);
+        const int64_t own_us = longest_pause_us(&self->lines[i], last_us[i], own->at.from_us);
         era->own_us[i] = later(later(own_us, last_us[i]), era[-1].own_us[i]);
     }
 }
@@ -331,12 +346,16 @@ static void join_spans(struct member *member) {
     member->wrote_count = kept + 1;
 }
 
+static void add_wrote(struct inquiry *self, struct member *member, struct span span) {
+    struct span *wrote = inquiry_add(self, &member->wrote, &member->wrote_count, sizeof *wrote);
+    if (wrote != NULL) *wrote = span;
+}
+
 static void add_span(struct inquiry *self, uint8_t node, struct span span, bool watcher) {
     struct member *member = &self->account->member[node];
     member->logs = span_around(member->logs, span);
-    if (watcher) return;
-    struct span *wrote = inquiry_add(self, &member->wrote, &member->wrote_count, sizeof *wrote);
-    if (wrote != NULL) *wrote = span;
+    add_wrote(self, &self->lines[node], span);
+    if (!watcher) add_wrote(self, member, span);
 }
 
 static void gather_spans(struct inquiry *self) {
@@ -358,7 +377,7 @@ static void gather_spans(struct inquiry *self) {
                      (struct span){ e->at.from_us, later(e->at.to_us, e->last_us) }, e->watcher);
         }
     }
-    for (uint8_t i = 0; i < count_clocks(self); i++) join_spans(&account->member[i]);
+    for (uint8_t i = 0; i < count_clocks(self); i++) join_spans(&self->lines[i]);
 }
 
 static void correct_span(const struct inquiry *self, uint8_t member, struct span *span) {

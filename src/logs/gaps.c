@@ -4,7 +4,7 @@
 
 #include "logs/inquiry.h"
 
-enum { NOTICEABLE_US = 100000, RESTART_US = 15000000 };
+enum { NOTICEABLE_US = 100000, SPARE_US = 2000000 };
 
 static const struct reign *reigns_end(const struct account *account) {
     return account->reigns + account->reign_count;
@@ -34,30 +34,48 @@ static void add_gap(struct inquiry *self, struct gap gap) {
     if (added != NULL) *added = gap;
 }
 
-/* Those who only wait for a lock say nothing of who holds it.  If one waits for far longer than a
- * failover takes, and logs no trouble, somebody else may have held it. */
-static bool may_hide_a_leader(const struct account *account, const struct gap *gap) {
-    const int64_t failover_us = delay_span(account, &account->system->silence).to_us;
-    const int64_t from_us = gap->from.to_us + 2 * failover_us + RESTART_US;
-    if (gap->after != NULL && gap->after->before) return true;
-    if (gap->until.from_us <= from_us || gap->before == NULL) return false;
-    if (gap->after != NULL && gap->before->term != FACT_NO_TERM &&
-        gap->after->term == gap->before->term + 1)
-        return false;
-    const uint32_t trouble =
-        MEANS_STANDS | MEANS(START) | MEANS(MISSED) | MEANS(LOST) | MEANS(ELECTED);
-    const struct entry *e =
-        entries_from(account, gap->until.from_us - 2 * failover_us - RESTART_US);
-    for (; e < entries_end(account) && e->at.from_us <= gap->until.to_us; e++) {
-        if (entry_means(e, trouble)) return false;
+/* The logs of so many members go on into it. */
+static int count_witnesses(const struct account *account, const struct gap *gap) {
+    int count = 0;
+    for (uint8_t i = 0; i < account->members; i++) {
+        const struct member *member = &account->member[i];
+        const bool dead = i == gap->before->member && gap->before->ending == ENDING_DIED;
+        count += member->has_log && (dead || member->logs.to_us > gap->from.to_us) &&
+                 member->logs.from_us <= gap->from.to_us;
     }
-    return true;
+    return count;
 }
 
-static int count_logs(const struct account *account) {
-    int count = 0;
-    for (uint8_t i = 0; i < account->members; i++) count += account->member[i].has_log;
-    return count;
+/* Who logs, in its last part, that it has no leader; all of them if watchers agree. */
+static struct node_set leaderless(const struct account *account, const struct gap *gap,
+                                  int64_t within_us) {
+    const uint32_t trouble = MEANS_STANDS | MEANS(MISSED) | MEANS(LOST) | MEANS(START);
+    struct node_set set = SET_EMPTY;
+    for (const struct entry *e = entries_from(account, gap->from.from_us);
+         e < entries_end(account) && e->at.from_us <= gap->until.to_us; e++) {
+        if (entry_means(e, MEANS(ELECTED))) return set_all(account->members);
+        if (entry_means(e, trouble) && e->last_us >= gap->until.from_us - within_us)
+            set = set_with(set, e->member);
+        if (entry_means(e, MEANS(FOLLOWER) | MEANS(FOLLOWS)) && gap->after == NULL)
+            set = set_without(set, e->member);
+    }
+    return set;
+}
+
+/* If it lasts longer than a failover takes, somebody whose log is missing may have led meanwhile.
+ * Terms rule that out, or the logs of all members; but those who only wait for a lock say nothing
+ * of who holds it, and nobody knows how many they are. */
+static bool may_hide_a_leader(const struct account *account, const struct gap *gap) {
+    const int64_t failover_us = delay_span(account, &account->system->silence).to_us + SPARE_US;
+    const struct reign *before = gap->before, *after = gap->after;
+    if (after != NULL && after->before) return true;
+    if (after != NULL && gap->length.least_us <= failover_us) return false;
+    if (after != NULL && before->term != FACT_NO_TERM && after->term == before->term + 1)
+        return false;
+    const int without = set_count(leaderless(account, gap, failover_us));
+    if (account->system->leading != LEADS_BY_MAJORITY) return without < hearing_needs(account);
+    const bool all = count_witnesses(account, gap) >= later(account->members, 3);
+    return !all && (after != NULL || without < hearing_needs(account));
 }
 
 static void gap_after(struct inquiry *self, const struct reign *before, const struct reign *after) {
@@ -68,18 +86,23 @@ static void gap_after(struct inquiry *self, const struct reign *before, const st
                        .before = before,
                        .after = after };
     const uint8_t clock = after != NULL ? clock_of_beginning(after) : before->clock;
-    if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN) return;
-    if (after != NULL && after->before && after->began != NULL)
-        gap.until.to_us = after->began->at.to_us;
+    const bool alone = account->system->leading != LEADS_BY_MAJORITY;
+    const bool to_a_rival = before->reason != NULL && entry_means(before->reason, MEANS(RIVAL));
+    if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN || to_a_rival) return;
+    if (after != NULL && after->before)
+        gap.until =
+            (struct span){ later(gap.until.from_us, gap.from.from_us), after->began->at.to_us };
     gap.length = length_between(self, gap.from, before->clock, gap.until, clock);
     gap.length.assumed |= before->assumed;
     if (after != NULL && clock == before->clock && !after->again && !after->hearsay)
         gap.length.least_us =
             earlier(gap.length.most_us, later(gap.length.least_us, before->noticed_us));
-    const bool alone = account->system->leading != LEADS_BY_MAJORITY;
-    gap.one_side = alone && after != NULL && before->said.to_us > gap.until.to_us;
-    gap.unsure =
-        may_hide_a_leader(account, &gap) || (after == NULL && count_logs(account) < 2 && alone);
+    if (account->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
+        gap.length.least_us = 0;
+    const bool may_live = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
+                          (before->hearsay || complains_within_us(account) == TIME_NEVER);
+    gap.one_side = alone && after != NULL && (may_live || before->said.to_us > gap.until.to_us);
+    gap.unsure = may_hide_a_leader(account, &gap);
     add_gap(self, gap);
 }
 
@@ -143,13 +166,24 @@ static void find_gaps(struct inquiry *self) {
 
 /* One of them has heard the other while it led itself. */
 static bool have_met(const struct account *account, const struct overlap *overlap) {
-    const struct entry *e = entries_from(account, overlap->from.from_us);
+    const struct entry *e =
+        entries_from(account, overlap->from.to_us + (overlap->newer->before ? -US_PER_S : 0));
     for (; e < entries_end(account) && e->at.from_us <= overlap->until.to_us; e++) {
         const bool theirs =
             e->member == overlap->older->member || e->member == overlap->newer->member;
         if (theirs && entry_means(e, MEANS(RIVAL)) && entry_means(e, MEANS(LEADS))) return true;
     }
     return false;
+}
+
+/* Until then it has surely taken itself for the leader: its own log goes on so far. */
+static int64_t vouched_us(const struct account *account, const struct reign *reign) {
+    if (reign->quit != NULL && !entry_means(reign->quit, MEANS(START))) return reign->said.from_us;
+    const struct member *member = &account->member[reign->member];
+    if (member_next_us(member, reign->said.from_us) != TIME_NEVER ||
+        (reign->deserted.to_us == 0 && !reign->before))
+        return reign->said.from_us;
+    return later(reign->from.from_us, member_last_us(member, reign->said.from_us));
 }
 
 static void overlap_of(struct inquiry *self, const struct reign *older, const struct reign *newer) {
@@ -159,13 +193,15 @@ static void overlap_of(struct inquiry *self, const struct reign *older, const st
     struct overlap overlap = {
         .older = older, .newer = newer, .from = newer->from, .until = first->said
     };
-    overlap.until.from_us = earlier(older->said.from_us, newer->said.from_us);
+    overlap.until.from_us = earlier(vouched_us(account, older), vouched_us(account, newer));
     overlap.length = length_between(self, overlap.from, clock_of_beginning(newer), overlap.until,
                                     by_its_word ? first->quit->member : first->clock);
     /* the coarse stamps of a hand-over show no overlap, nor does the span in which one died */
-    const bool may_be =
-        older->said.to_us > older->until.to_us && older->said.to_us - newer->from.to_us > US_PER_S;
-    if (overlap.length.least_us < NOTICEABLE_US && !may_be) return;
+    const bool goes_on =
+        older->said.to_us > older->until.to_us ||
+        (older->until.from_us > newer->from.to_us && account->system->leading != LEADS_BY_MAJORITY);
+    const bool may_be = goes_on && first->said.to_us - newer->from.to_us >= US_PER_S;
+    if (overlap.length.least_us < NOTICEABLE_US && !may_be && !have_met(account, &overlap)) return;
     overlap.can_have_acted =
         account->system->leading != LEADS_BY_MAJORITY &&
         (older->until.to_us > newer->from.from_us || older->said.from_us < newer->from.to_us);
@@ -182,7 +218,7 @@ static void find_overlaps(struct inquiry *self) {
     const struct reign *last[NODES_MAX] = { NULL };
     for (const struct reign *reign = account->reigns; reign < reigns_end(account); reign++) {
         for (uint8_t i = 0; i < account->members; i++) {
-            if (i != reign->member && last[i] != NULL && last[i]->said.to_us > reign->from.from_us)
+            if (i != reign->member && last[i] != NULL && last[i]->said.to_us >= reign->from.to_us)
                 overlap_of(self, last[i], reign);
         }
         last[reign->member] = reign;
@@ -207,9 +243,7 @@ static void on_start(struct inquiry *self, const struct life *life, const struct
     if (life->reign != NULL && life->reign->ending == ENDING_DIED &&
         life->reign->until.to_us + US_PER_S >= life->last->at.from_us)
         return;
-    struct span from = { later(life->last->last_us,
-                               member_last_us(member, start->at.from_us - RESTART_US)),
-                         start->at.from_us };
+    struct span from = member_pause_before(member, start);
     const struct entry *sign = start;
     if (life->missed != NULL && life->missed->at.to_us >= from.from_us) {
         sign = life->missed;

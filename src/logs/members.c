@@ -17,6 +17,7 @@ struct alias {
     struct slice host;
     uint8_t member;
     bool watcher; /* the name of a watcher beside it */
+    bool of_file; /* no line has it */
 };
 
 struct roster {
@@ -64,6 +65,7 @@ static bool is_crowded(const struct roster *self, struct slice host) {
 static int likeness(const struct roster *self, const struct alias *alias, const char *name,
                     struct slice host) {
     if (alias->name == name || strcasecmp(alias->name, name) == 0) return 3;
+    if (alias->of_file && set_has(self->named, alias->member)) return 0;
     if (is_crowded(self, host) || (alias->watcher && !self->by_watchers)) return 0;
     if (is_same(alias->host, host)) return alias->watcher ? 1 : 2;
     return is_short_for(alias->host, host) || is_short_for(host, alias->host);
@@ -86,9 +88,12 @@ static uint8_t member_called(const struct roster *self, const char *name) {
 static bool add_alias(struct roster *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX) return false;
     for (int i = 0; i < self->alias_count; i++) {
-        if (self->alias[i].member == member && strcmp(self->alias[i].name, name) == 0) return false;
+        if (self->alias[i].member != member || strcmp(self->alias[i].name, name) != 0) continue;
+        self->alias[i].of_file = false;
+        return false;
     }
-    self->alias[self->alias_count++] = (struct alias){ name, host_of(name), member, watcher };
+    self->alias[self->alias_count++] =
+        (struct alias){ name, host_of(name), member, watcher, false };
     return true;
 }
 
@@ -112,7 +117,8 @@ static uint8_t member_named(struct roster *self, const char *name, bool has_log)
     struct member *member = &account->member[account->members];
     memcpy(member->name, kept, sizeof kept);
     member->has_log = has_log;
-    (void)add_alias(self, name, account->members, false);
+    if (add_alias(self, name, account->members, false))
+        self->alias[self->alias_count - 1].of_file = has_log;
     return account->members++;
 }
 
@@ -209,7 +215,7 @@ static bool is_mixed(const struct roster *self, size_t log) {
     for (size_t i = 0; first != NULL && i < self->parts[log].count; i++) {
         const struct fact *fact = entries_of(self, log)[i].fact;
         if (fact->rule != first->rule) continue;
-        if (other && fact->me == first->me) return true;
+        if (fact->me == first->me ? other : fact->at.from_us < first->last_us) return true;
         other |= fact->me != first->me;
     }
     return false;
@@ -321,7 +327,8 @@ static uint8_t guess_member(struct roster *self, const struct entry *entry, enum
     const struct log_rule *rule = entry->fact->rule;
     const bool leads = entry_means(entry, MEANS_WHO_LEADS);
     const bool peer = rule->sends[0] != '\0' || rule->receives[0] != '\0' ||
-                      (entry_means(entry, MEANS(HEARS)) && entry->term != FACT_NO_TERM);
+                      (entry_means(entry, MEANS(HEARS)) && entry->term != FACT_NO_TERM) ||
+                      (entry_means(entry, MEANS(MISSED)) && entry->fact->long_us >= 0);
     if (guess == BY_TIME && leads) return leader_meant(self, entry);
     if (guess == BY_ELIMINATION && leads) return only_one_left(self, entry->fact->who);
     if ((guess == AS_LEADER && leads) || (guess == AS_PEER && peer && !entry->watcher))
@@ -339,7 +346,9 @@ static void guess_names(struct roster *self) {
         for (const struct entry *e = self->account->entries; e < entries_end(self->account); e++) {
             if (e->fact->who[0] == '\0' || member_called(self, e->fact->who) != NODE_NONE) continue;
             if (guess < AS_LEADER && entry_means(e, MEANS_WHO_LEADS) && ++tries > TRIES_MAX) break;
-            if (add_name(self, e->fact->who, guess_member(self, e, guess), false)) join_names(self);
+            const uint8_t member = guess_member(self, e, guess);
+            (void)add_name(self, e->fact->who, member, false);
+            if (member != NODE_NONE) join_names(self);
         }
     }
 }
@@ -360,6 +369,8 @@ static void read_names(struct roster *self) {
             const uint8_t winner = member_called(self, voted[e->member]);
             if (winner != NODE_NONE && !account->member[winner].has_log) e->who = winner;
         }
+        if (entry_means(e, MEANS(RIVAL)) && e->fact->who[0] == '\0' && account->members == 2)
+            e->who = 1 - e->member;
         if (entry_is_of(e, e->who) && entry_means(e, MEANS(NAMES))) e->means = MEANS(LEADS);
         if (entry_is_of(e, e->who)) e->means &= ~MEANS(FOLLOWS);
         if (entry_means(e, MEANS(CANDIDATE))) stood[e->member] = e;

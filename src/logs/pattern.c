@@ -390,13 +390,16 @@ uint32_t pattern_number(const struct pattern_fit *fit, enum pattern_field field,
 
 int64_t pattern_long_us(const struct pattern_fit *fit) {
     const struct piece *field = fit->field;
-    const bool in_ms = field[PATTERN_MS].at != NULL;
+    static const struct {
+        enum pattern_field field;
+        double us;
+    } units[] = { { PATTERN_NS, 1e-3 }, { PATTERN_MS, 1e3 }, { PATTERN_S, 1e6 } };
     double us = -1;
-    if (field[PATTERN_LONG].at != NULL) {
-        (void)read_duration(field[PATTERN_LONG].at, &us);
-    } else if (in_ms || field[PATTERN_S].at != NULL) {
-        (void)read_number(field[in_ms ? PATTERN_MS : PATTERN_S].at, &us);
-        us *= in_ms ? 1e3 : 1e6;
+    if (field[PATTERN_LONG].at != NULL) (void)read_duration(field[PATTERN_LONG].at, &us);
+    for (size_t i = 0; i < sizeof units / sizeof *units && us < 0; i++) {
+        if (field[units[i].field].at == NULL) continue;
+        (void)read_number(field[units[i].field].at, &us);
+        us *= units[i].us;
     }
     return us >= 0 && us <= LONG_MAX_US ? (int64_t)(us + 0.5) : -1;
 }

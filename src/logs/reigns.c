@@ -6,8 +6,8 @@
 enum {
     AT_ONCE_US = 300000, /* a leader that is relieved hears of it within that */
     BREAK_US = 1000000,  /* a shorter one does not end a reign */
-    LAST_WORDS_US = 100000,
-    FIRST_WRITE_US = 30000000, /* `copies` that comes later is not about the beginning */
+
+    FIRST_WRITE_US = 15000000, /* `copies` that comes later is not about the beginning */
 };
 
 /* One claim, which is followed through time. */
@@ -34,28 +34,17 @@ void absence_add(struct inquiry *self, struct absence absence) {
     if (added != NULL) *added = absence;
 }
 
-/* ---- what the rules tell of a system --------------------------------------------------------- */
-
-/* A leader that is cut off logs something within that; TIME_NEVER: it need not. */
-static int64_t complains_within_us(const struct account *account) {
-    const struct log_system *system = account->system;
-    int64_t within_us = system->beat_us * 5 / 2;
-    for (const struct log_rule *rule = system->rules; rule < system->rules + system->rule_count;
-         rule++) {
-        if ((rule->means & MEANS(DOWN)) != 0 && rule->delay.given)
-            within_us = later(within_us, delay_span(account, &rule->delay).to_us + BREAK_US);
-    }
-    return within_us > 0 ? within_us : TIME_NEVER;
-}
-
-static bool tells_pauses(const struct log_system *system) {
-    for (int i = 0; i < system->rule_count; i++) {
-        if ((system->rules[i].means & MEANS(WOKE)) != 0) return true;
-    }
-    return false;
-}
-
 /* ---- the beginning --------------------------------------------------------------------------- */
+
+/* Is no log missing at that time? */
+static bool all_tell(const struct account *account, int64_t t_us) {
+    bool all = account->members >= 3;
+    for (uint8_t i = 0; i < account->members; i++) {
+        const struct member *member = &account->member[i];
+        all = all && member->has_log && member->logs.from_us <= t_us && t_us <= member->logs.to_us;
+    }
+    return all;
+}
 
 /* A write needs others that copy it; clients need watchers that tell them where to go. */
 static void find_ready(const struct account *account, struct reign *reign) {
@@ -66,20 +55,23 @@ static void find_ready(const struct account *account, struct reign *reign) {
     for (const struct entry *e = reign->began; e < entries_end(account) && e->at.from_us < until_us;
          e++) {
         if (e == reign->quit || (entry_means(e, MEANS(LEADER)) && e->member != reign->member))
-            return;
+            break;
         if (e->who != reign->member || set_has(told, e->member)) continue;
         if (watched && e->watcher && entry_means(e, MEANS(NAMES))) {
             reign->ready.to_us = later(reign->ready.to_us, e->at.to_us);
             told = set_with(told, e->member);
         } else if (entry_means(e, MEANS(COPIES))) {
             const struct span delay = delay_span(account, &e->fact->rule->delay);
-            if (set_is_empty(told))
+            if (set_is_empty(told) && all_tell(account, e->at.from_us))
                 reign->ready.from_us = later(reign->ready.from_us, e->at.from_us + delay.from_us);
             reign->ready.to_us = later(reign->ready.to_us, e->at.to_us + delay.to_us);
             told = set_with(told, e->member);
             if (set_count(told) + 1 >= hearing_needs(account)) return;
         }
     }
+    /* whoever copies first has no log here */
+    if (system_tells(account->system, MEANS(COPIES)) && !all_tell(account, reign->from.to_us))
+        reign->ready.to_us = later(reign->ready.to_us, reign->from.to_us + account->timeout.to_us);
 }
 
 /* ---- the end --------------------------------------------------------------------------------- */
@@ -88,7 +80,9 @@ static void finish(struct term_of_office *self, enum ending ending, struct span 
     struct account *account = self->inquiry->account;
     struct reign *reign = &self->reign;
     if (reign->before) { /* it may have fallen silent before the first line */
-        reign->from.from_us = reign->from.to_us = earlier(reign->from.from_us, until.from_us);
+        const bool first = reign->from.from_us == reign->from.to_us;
+        reign->from.from_us = earlier(reign->from.from_us, until.from_us);
+        reign->from.to_us = first ? reign->from.from_us : earlier(reign->from.to_us, until.to_us);
         reign->ready = reign->from;
     }
     reign->ending = ending;
@@ -133,13 +127,20 @@ static void go_on(struct term_of_office *self, struct span from, const struct en
                                       .since_us = from.from_us };
 }
 
+static void mind_stopping(struct term_of_office *self, const struct entry *entry) {
+    if (self->stopping == NULL && entry_is_of(entry, self->reign.member) &&
+        entry_means(entry, MEANS(STOPPING)))
+        self->stopping = entry;
+}
+
 /* The lines around its last word say why. */
 static enum ending explain_quit(struct term_of_office *self) {
     struct reign *reign = &self->reign;
     const struct entry *quit = reign->quit;
+    for (const struct entry *e = self->at; e < quit; e++) mind_stopping(self, e);
     enum ending ending = self->stopping != NULL ? ENDING_STOPPED : ENDING_GAVE_WAY;
     reign->reason = self->stopping;
-    if (entry_means(quit, MEANS(FOLLOWS))) reign->other = quit->who;
+    if (entry_means(quit, MEANS(FOLLOWS) | MEANS(NAMES))) reign->other = quit->who;
     if (entry_means(quit, MEANS(STOP))) return ENDING_STOPPED;
     if (entry_means(quit, MEANS(DOWN))) return ENDING_CUT_OFF;
     const struct entry *e = entries_from(self->account, quit->at.from_us - BREAK_US);
@@ -156,71 +157,12 @@ static enum ending explain_quit(struct term_of_office *self) {
             ending = ENDING_RESIGNED;
             reign->reason = e;
         } else if (entry_means(e, MEANS(HEARS) | MEANS(RIVAL)) && before && newer &&
-                   e->who != NODE_NONE) {
+                   (e->who != NODE_NONE || entry_means(e, MEANS(RIVAL)))) {
             reign->other = e->who;
             reign->reason = e;
         }
     }
     return ending;
-}
-
-/* ---- what a silence was ---------------------------------------------------------------------- */
-
-struct verdict {
-    enum ending ending;
-    struct span back;         /* it runs, or is heard, again; TIME_NEVER: not in these logs */
-    const struct entry *line; /* … which this shows; NULL */
-};
-
-/* After t_us: the first line in which it does something or starts; the first in which it is heard.
- */
-static void look_ahead(const struct term_of_office *self, int64_t t_us, const struct entry **own,
-                       const struct entry **heard) {
-    enum { LOOKED_AT = 20000 };
-    const uint32_t says_nothing = MEANS(NOTE) | MEANS(SAME) | MEANS(TIMEOUT) | MEANS(TIMES);
-    const struct entry *first = entries_from(self->account, t_us);
-    *own = *heard = NULL;
-    for (const struct entry *e = first; e < entries_end(self->account) && e < first + LOOKED_AT;
-         e++) {
-        if (*own == NULL && entry_is_of(e, self->reign.member) && (e->means & ~says_nothing) != 0)
-            *own = e;
-        if (*heard == NULL && e >= self->at && entry_hears(e, self->reign.member)) *heard = e;
-        if (*own != NULL && (*heard != NULL || entry_means(e, MEANS(START)))) return;
-    }
-}
-
-/* A log that stops may mean dead, frozen, cut off or just quiet.  Who is cut off complains, who is
- * dead starts anew, and whoever is heard again without a start has lived. */
-static struct verdict judge_silence(const struct term_of_office *self,
-                                    const struct silence *silence, int64_t won_us) {
-    const struct entry *own, *heard;
-    const int64_t after_us = silence->at.to_us + LAST_WORDS_US;
-    const int64_t next_us = member_next_us(self->member, after_us);
-    const int64_t within_us = complains_within_us(self->account);
-    look_ahead(self, after_us, &own, &heard);
-    const int64_t heard_us = heard != NULL ? heard->at.to_us : TIME_NEVER;
-    const struct verdict cut_off = { ENDING_CUT_OFF, { heard_us, heard_us }, heard };
-    struct verdict verdict = { ENDING_FROZEN,
-                               { earlier(next_us, heard_us), earlier(next_us, heard_us) },
-                               heard_us < next_us ? heard : NULL };
-    if (own != NULL && entry_means(own, MEANS(START)))
-        return (struct verdict){ ENDING_DIED, own->at, own };
-    if (self->hearing.complaint[self->reign.member].count > 0) { /* its own watcher misses it */
-        if (verdict.back.to_us == TIME_NEVER || self->member->wrote_count == 0)
-            verdict.ending = silence->closed ? ENDING_DIED : ENDING_SILENT;
-        return verdict;
-    }
-    if (!set_is_empty(self->hearing.missed) && self->account->system->leading == LEADS_WATCHED)
-        return cut_off;
-    if (next_us == TIME_NEVER || (own == NULL && within_us != TIME_NEVER)) {
-        verdict.ending = silence->closed && heard == NULL ? ENDING_DIED : ENDING_SILENT;
-        if (own == NULL) verdict.back = cut_off.back;
-        return verdict;
-    }
-    if (within_us != TIME_NEVER) return next_us - after_us > within_us ? verdict : cut_off;
-    if (next_us < won_us || tells_pauses(self->account->system)) return cut_off;
-    verdict.ending = ENDING_SILENT;
-    return verdict;
 }
 
 /* ---- breaks: it leads on, and nobody else was elected ---------------------------------------- */
@@ -258,18 +200,14 @@ static void mind_missing_beats(struct term_of_office *self, const struct entry *
 /* The majority had lost it, and with this line hears it again. */
 static void mind_return(struct term_of_office *self, const struct hearing *before,
                         const struct entry *entry) {
-    const struct hearing after = self->hearing;
-    struct span measured = self->inquiry->measured;
-    self->hearing = *before;
-    const struct silence silence =
-        hearing_silence(before, self->inquiry, NULL, NULL, entry->at.to_us);
-    const enum ending ending = judge_silence(self, &silence, entry->at.from_us).ending;
+    const struct span measured = self->inquiry->measured;
+    struct silence silence = hearing_silence(before, self->inquiry, NULL, NULL, entry->at.to_us);
+    const enum ending ending = fate_of(self->account, before, &silence, entry, NULL).ending;
     const bool would_know = acts_alone(self) || complains_within_us(self->account) != TIME_NEVER;
     self->inquiry->measured = measured;
     if (entry->at.from_us - silence.at.to_us >= BREAK_US &&
         (ending == ENDING_FROZEN || !would_know))
         take_break(self, ending, &silence, entry);
-    else self->hearing = after;
 }
 
 /* Up to its own last word, or the win of another. */
@@ -277,11 +215,8 @@ static void listen(struct term_of_office *self, const struct entry *end, int64_t
     const int needs = hearing_needs(self->account);
     for (; self->at < end; self->at++) {
         const struct entry *e = self->at;
-        const bool goes_on = e->at.to_us + BREAK_US < end_us;
-        if (entry_is_of(e, self->reign.member) && entry_means(e, MEANS(STOPPING)) &&
-            self->stopping == NULL) {
-            self->stopping = e;
-        }
+        const bool goes_on = e->at.to_us + BREAK_US < end_us || end == entries_end(self->account);
+        mind_stopping(self, e);
         if (is_long_pause(self, e) && goes_on) {
             const struct silence silence =
                 hearing_silence(&self->hearing, self->inquiry, e, NULL, e->at.to_us);
@@ -305,7 +240,8 @@ static const struct claim *find_successor(const struct term_of_office *self,
     const uint32_t term = self->reign.term;
     for (; from < end; from++) {
         const bool older = term != FACT_NO_TERM && from->reign.term < term;
-        if (from->elected && !older && from->reign.began >= self->at) return from;
+        if (from != self->claim && from->elected && !older && from->reign.began >= self->at)
+            return from;
     }
     return NULL;
 }
@@ -322,16 +258,6 @@ static const struct entry *find_pause(const struct term_of_office *self, int64_t
         if (is_long_pause(self, e) && e->at.from_us - e->fact->long_us < end_us) return e;
     }
     return NULL;
-}
-
-static bool is_deserted(const struct term_of_office *self, int64_t end_us) {
-    int64_t last_us = TIME_PAST;
-    for (int i = 0; i < NODES_MAX; i++) {
-        if (self->hearing.complaint[i].count > 0)
-            last_us = later(last_us, self->hearing.complaint[i].last_us);
-    }
-    return hearing_complaints(&self->hearing) >= hearing_needs(self->account) &&
-           last_us > end_us - complaint_lasts_us(self->account);
 }
 
 /* Nobody is elected after it, and it says nothing more.  Have all lost it who can tell? */
@@ -357,89 +283,81 @@ static void finish_by_its_word(struct term_of_office *self) {
     finish(self, ending, self->reign.quit->at);
 }
 
-/* It acts alone, and has not learnt of its successor.  False: it goes on. */
-static bool finish_alone(struct term_of_office *self, struct silence *silence,
-                         struct verdict verdict, int64_t won_us) {
+/* Its own line that it leads no more, in the life in which it led; NULL. */
+static const struct entry *last_word(const struct reign *reign) {
+    return reign->quit != NULL && !entry_means(reign->quit, MEANS(START)) ? reign->quit : NULL;
+}
+
+/* It acts alone, and has not learnt that another has won.  False: it goes on. */
+static bool finish_alone(struct term_of_office *self, struct silence *silence, struct fate fate,
+                         int64_t won_us) {
     struct reign *reign = &self->reign;
-    const struct entry *quit =
-        reign->quit != NULL && !entry_means(reign->quit, MEANS(START)) ? reign->quit : NULL;
+    const struct entry *quit = last_word(reign);
+    const int64_t quit_us = reign->quit != NULL ? reign->quit->at.to_us : TIME_NEVER;
     const int64_t lives_us =
-        quit != NULL ? quit->at.to_us
-                     : member_last_us(self->member,
-                                      reign->quit != NULL ? reign->quit->at.from_us : TIME_NEVER);
-    if (verdict.ending == ENDING_CUT_OFF &&
-        (lives_us >= won_us || self->member->wrote_count == 0)) {
+        quit != NULL ? quit_us : member_last_us(self->member, quit_us - BREAK_US);
+    if (fate.ending == ENDING_REPLACED && silence->at.from_us >= won_us - BREAK_US &&
+        quit != NULL && !reign->hearsay)
+        return false; /* at an order, of which it knows nothing */
+    if (fate.ending == ENDING_CUT_OFF &&
+        (lives_us >= won_us || fate.line != NULL || reign->hearsay)) {
         if (reign->deserted.to_us == 0) reign->deserted = silence->at;
         absence_add(self->inquiry,
-                    (struct absence){
-                        reign->member, ENDING_CUT_OFF, silence->at,
-                        earlier(verdict.back.to_us, quit != NULL ? quit->at.to_us : TIME_NEVER),
-                        silence->sign });
+                    (struct absence){ reign->member, ENDING_CUT_OFF, silence->at,
+                                      earlier(fate.back.to_us, quit_us), silence->sign });
         return false;
     }
-    if (verdict.ending == ENDING_CUT_OFF) { /* its lines end before the other has won */
-        verdict.ending = ENDING_SILENT;
+    if (fate.ending == ENDING_CUT_OFF) { /* but its lines end before the other has won */
+        fate.ending = ENDING_SILENT;
         silence->at = (struct span){ later(silence->at.from_us, lives_us), won_us };
         silence->noticed_us = 0;
     }
-    const bool back = quit != NULL ? verdict.back.to_us + LAST_WORDS_US < quit->at.to_us
-                                   : verdict.back.to_us <= lives_us;
-    const bool knew_nothing = verdict.ending == ENDING_FROZEN || verdict.ending == ENDING_PAUSED ||
-                              (reign->hearsay && verdict.line != NULL &&
-                               self->hearing.complaint[reign->member].count > 0);
-    if (!back || !knew_nothing) {
-        const bool unknown = verdict.ending == ENDING_SILENT || verdict.ending == ENDING_REPLACED;
-        if (unknown && quit != NULL)
-            reign->said = (struct span){ silence->at.from_us, quit->at.to_us };
-        finish_silent(self, verdict.ending, silence, verdict.back.to_us);
-        return true;
-    }
-    reign->quit = NULL;
-    finish_silent(self, verdict.ending, silence, verdict.back.to_us);
-    go_on(self, verdict.back, verdict.line);
-    self->at = entries_from(self->account, verdict.back.from_us);
+    const bool unknown = fate.ending == ENDING_SILENT || fate.ending == ENDING_REPLACED;
+    const bool did_not_run = fate.ending == ENDING_FROZEN || fate.ending == ENDING_PAUSED ||
+                             (unknown && self->hearing.complaint[reign->member].count > 0);
+
+    const bool goes_on = (did_not_run || (unknown && quit != NULL)) &&
+                         time_plus(fate.back.to_us, quit != NULL ? AT_ONCE_US : 0) <= lives_us;
+    if (goes_on) reign->quit = NULL;
+    if (unknown && !did_not_run && quit != NULL)
+        reign->said = (struct span){ silence->at.from_us, goes_on ? fate.back.from_us : quit_us };
+    finish_silent(self, fate.ending, silence, fate.back.to_us);
+    if (!goes_on) return true;
+    go_on(self, fate.back, fate.line);
+    self->at = entries_from(self->account, fate.back.from_us);
     return false;
 }
 
-/* It could act no longer before it said so, if it ever did.  False: it goes on. */
+/* It could act no longer before it said so, if it ever did.  False: it goes on.
+ *   own  its `woke` or `down`; NULL
+ *   end  its last word, its start or the win, whichever comes first; NULL */
 static bool finish_by_silence(struct term_of_office *self, const struct entry *own,
-                              int64_t end_us) {
+                              const struct entry *end) {
     struct reign *reign = &self->reign;
-    const struct entry *quit = reign->quit,
-                       *won = self->next != NULL ? self->next->reign.began : NULL;
-    const int64_t won_us = won != NULL ? won->at.to_us : TIME_NEVER;
-    const bool started =
-        quit != NULL && entry_means(quit, MEANS(START)) && (won == NULL || quit < won);
+    const struct entry *quit = last_word(reign), *start = quit == NULL ? reign->quit : NULL;
+    const struct entry *won = self->next != NULL && end == self->next->reign.began ? end : NULL;
+    const int64_t end_us = end != NULL ? end->at.to_us : self->account->logs.to_us;
     if (self->stopping != NULL) self->hearing.since_us = self->stopping->at.from_us;
-    struct silence silence =
-        hearing_silence(&self->hearing, self->inquiry, own, started ? NULL : won, end_us);
-    if (silence.sign == NULL) silence.sign = quit;
-    struct verdict verdict = judge_silence(self, &silence, won_us);
+    struct silence silence = hearing_silence(&self->hearing, self->inquiry, own, won, end_us);
+    struct fate fate = fate_of(self->account, &self->hearing, &silence, won, start);
+    if (silence.sign == NULL) silence.sign = end;
     if (own != NULL && entry_means(own, MEANS(WOKE)))
-        verdict = (struct verdict){ ENDING_PAUSED, own->at, own };
-    if (verdict.ending == ENDING_DIED || verdict.ending == ENDING_FROZEN) {
-        const int64_t last_us = member_last_us(
-            self->member, earlier(silence.at.to_us, verdict.back.from_us - BREAK_US));
-        if (self->member->wrote_count > 0 && last_us < silence.at.to_us - BREAK_US / 2)
-            silence.at.from_us = later(silence.at.from_us, last_us - LAST_WORDS_US);
-    }
-    if (verdict.ending == ENDING_SILENT && silence.sign == won) verdict.ending = ENDING_REPLACED;
+        fate = (struct fate){ ENDING_PAUSED, own->at, own };
+    else if (own != NULL && own == end && fate.ending != ENDING_FROZEN)
+        fate.ending = ENDING_CUT_OFF;
     if (self->stopping != NULL)
-        verdict = (struct verdict){ ENDING_STOPPED, { TIME_NEVER, TIME_NEVER }, NULL };
-    if (own == quit && own != NULL && own->at.from_us <= won_us && verdict.ending != ENDING_FROZEN)
-        verdict.ending = ENDING_CUT_OFF;
-    reign->reason = verdict.ending == ENDING_PAUSED ? own : self->stopping;
-    if (verdict.ending == ENDING_REPLACED && self->next != NULL)
-        reign->other = self->next->reign.member;
-    const bool knows =
-        quit != NULL && !entry_means(quit, MEANS(START)) && quit->at.from_us <= won_us;
-    if (acts_alone(self) && !knows && won != NULL && !started)
-        return finish_alone(self, &silence, verdict, won_us);
-    const bool said_so = quit != NULL && !entry_means(quit, MEANS(START) | MEANS(DEMOTES));
-    if (said_so && verdict.ending == ENDING_CUT_OFF) reign->said = quit->at;
-    if (said_so && (verdict.ending == ENDING_SILENT || verdict.ending == ENDING_REPLACED))
+        fate = (struct fate){ ENDING_STOPPED, { TIME_NEVER, TIME_NEVER }, NULL };
+    reign->reason = fate.ending == ENDING_PAUSED ? own : self->stopping;
+    if (fate.ending == ENDING_REPLACED) reign->other = self->next->reign.member;
+    if (acts_alone(self) && won != NULL) return finish_alone(self, &silence, fate, end_us);
+    if (acts_alone(self) && end == NULL && fate.ending == ENDING_CUT_OFF) {
+        finish_open(self);
+        return true;
+    }
+    if (quit != NULL && fate.ending == ENDING_CUT_OFF) reign->said = quit->at;
+    if (quit != NULL && (fate.ending == ENDING_SILENT || fate.ending == ENDING_REPLACED))
         reign->said.to_us = quit->at.to_us;
-    finish_silent(self, verdict.ending, &silence, verdict.back.to_us);
+    finish_silent(self, fate.ending, &silence, fate.back.to_us);
     return true;
 }
 
@@ -453,12 +371,19 @@ static bool follow_until_next(struct term_of_office *self) {
         finish_open(self);
         return true;
     }
-    self->hearing =
-        (struct hearing){ .leader = self->reign.member,
-                          .clock = won != NULL ? won->member : self->reign.member,
-                          .since_us = self->reign.before ? TIME_PAST / 2
-                                                         : later(self->reign.from.from_us,
-                                                                 self->hearing.since_us) };
+    self->hearing = (struct hearing){
+        .leader = self->reign.member,
+        .clock = won != NULL ? won->member : self->reign.member,
+        .since_us =
+            later(self->hearing.since_us,
+                  self->reign.from.from_us -
+                      (self->reign.from.from_us == self->reign.from.to_us && self->reign.before
+                           ? 60 * US_PER_S
+                           : 0)),
+        .unlogged = member_next_us(self->member, end_us - 60 * US_PER_S) == TIME_NEVER &&
+                    self->reign.hearsay,
+        .won_before = self->next != NULL && self->next->reign.before
+    };
     listen(self, end != NULL ? end : entries_end(self->account), end_us);
     const struct entry *own = find_pause(self, end_us);
     const bool down = quit != NULL && entry_means(quit, MEANS(DOWN)) &&
@@ -471,9 +396,10 @@ static bool follow_until_next(struct term_of_office *self) {
              won->at.to_us + AT_ONCE_US);
     if (end == NULL && !is_lost_at_the_end(self)) {
         finish_open(self);
-    } else if (knows && own == NULL && !down && (acts_alone(self) || !is_deserted(self, end_us))) {
+    } else if (knows && own == NULL && !down &&
+               (acts_alone(self) || !hearing_is_deserted(&self->hearing, self->account, end_us))) {
         finish_by_its_word(self);
-    } else if (!finish_by_silence(self, own != NULL ? own : down ? quit : NULL, end_us)) {
+    } else if (!finish_by_silence(self, own != NULL ? own : down ? quit : NULL, end)) {
         self->hearing.since_us = end_us;
         return false;
     }
@@ -487,19 +413,25 @@ static void follow_claim(struct inquiry *inquiry, const struct claim *claim) {
                                    .member = &account->member[claim->reign.member],
                                    .reign = claim->reign,
                                    .at = claim->reign.began + 1,
-                                   .next = claim,
+
                                    .claim = claim,
                                    .hearing.since_us = TIME_PAST };
     self.reign.clock = self.reign.member;
-    if (claim->reign.before) self.at = entries_from(account, claim->reign.from.from_us);
-    else find_ready(account, &self.reign);
-    do self.next = find_successor(&self, self.next + 1);
-    while (!follow_until_next(&self) && self.next != NULL && !inquiry->no_memory);
+    const bool first = claim->reign.before && claim->reign.from.from_us == claim->reign.from.to_us;
+    const struct claim *from = first ? inquiry->claims : claim + 1;
+    if (!claim->reign.before) find_ready(account, &self.reign);
+    else
+        self.at = entries_from(account, first ? claim->reign.from.from_us
+                                              : claim->reign.began->at.from_us - 2 * BREAK_US);
+    do {
+        self.next = find_successor(&self, from);
+        if (self.next != NULL) from = self.next + 1;
+    } while (!follow_until_next(&self) && self.next != NULL && !inquiry->no_memory);
 }
 
 static int by_beginning(const void *left, const void *right) {
     const struct reign *a = left, *b = right;
-    const int from = compare(span_middle(a->from), span_middle(b->from));
+    const int from = compare(a->from.to_us, b->from.to_us);
     return from != 0 ? from : compare(a->until.to_us, b->until.to_us);
 }
 

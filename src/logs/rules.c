@@ -61,6 +61,7 @@ static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
 
 static bool read_leading(struct reader *words, enum log_leading *out) {
     if (reader_word(words, "alone")) *out = LEADS_ALONE;
+    else if (reader_word(words, "unattended")) *out = LEADS_UNATTENDED;
     else if (reader_word(words, "watched")) *out = LEADS_WATCHED;
     else if (reader_word(words, "with") && reader_word(words, "a") &&
              reader_word(words, "majority"))
@@ -133,7 +134,7 @@ static size_t meanings_length(struct piece line) {
 
 /* What a rule's meanings need of its pattern and do not get; NULL. */
 static const char *lack_of(const struct log_rule *rule, unsigned fields) {
-    const unsigned longs = PATTERN_HAS(LONG) | PATTERN_HAS(MS) | PATTERN_HAS(S);
+    const unsigned longs = PATTERN_HAS(LONG) | PATTERN_HAS(NS) | PATTERN_HAS(MS) | PATTERN_HAS(S);
     const unsigned names =
         fields & (PATTERN_HAS(ME) | PATTERN_HAS(WHO) | PATTERN_HAS(AS) | PATTERN_HAS(IP));
     if ((rule->means & MEANS(TIMEOUT)) != 0 && (fields & longs) == 0)

@@ -4,6 +4,9 @@
 
 enum { CLOSED_WITHIN_US = 100000, SAID_LONG_WITHIN_US = 300000, FORGOTTEN_US = 30000000 };
 
+/* Lines that show that somebody leads. */
+#define MEANS_WON (MEANS(LEADER) | MEANS(LEADS) | MEANS(NAMES) | MEANS(FOLLOWS) | MEANS(COPIES))
+
 struct span delay_span(const struct account *account, const struct delay *delay) {
     const int64_t least_us = account->timeout.from_us * delay->least.permille / 1000;
     const int64_t most_us = account->timeout.to_us * delay->most.permille / 1000;
@@ -55,11 +58,12 @@ static void take_own(struct hearing *self, const struct account *account,
     else if (entry_means(entry, MEANS(HEARS))) self->complaint[entry->who].count = 0;
 }
 
-static bool is_complaint(const struct entry *entry, uint8_t leader) {
-    const bool named = entry->who == leader, unnamed = entry->fact->who[0] == '\0';
+static bool is_complaint(const struct hearing *self, const struct entry *entry) {
+    const bool named = entry->who == self->leader, unnamed = entry->fact->who[0] == '\0';
     if (entry_means(entry, MEANS(MISSED))) return named || unnamed;
     if (entry_means(entry, MEANS(GONE)))
         return named || (unnamed && entry_means(entry, MEANS(LOST)));
+    if (entry_means(entry, MEANS(LOST))) return self->unlogged && (named || unnamed);
     return entry_means(entry, MEANS(HANDED) | MEANS_STANDS) && !entry->watcher;
 }
 
@@ -69,6 +73,12 @@ bool entry_hears(const struct entry *entry, uint8_t member) {
            (hears || (entry->fact->rule->receives[0] != '\0' && !entry->watcher));
 }
 
+/* Then what the leader had sent before may still be read. */
+static bool is_just_closed(const struct complaint *self, const struct entry *entry) {
+    return self->count > 0 && entry_means(self->sign[0], MEANS(GONE)) &&
+           entry->at.from_us - self->sign[0]->at.to_us < US_PER_S / 2;
+}
+
 void hearing_take(struct hearing *self, const struct account *account, const struct entry *entry) {
     struct complaint *complaint = &self->complaint[entry->member];
     const bool follows = entry_means(entry, MEANS(FOLLOWS)) &&
@@ -76,8 +86,9 @@ void hearing_take(struct hearing *self, const struct account *account, const str
     if (entry_means(entry, MEANS(ELECTED))) self->replaced = true;
     if (entry->member == self->leader && !(entry->watcher && entry->who == self->leader))
         take_own(self, account, entry);
-    else if (is_complaint(entry, self->leader)) complain(complaint, account, entry);
-    else if (follows || entry_hears(entry, self->leader)) complaint->count = 0;
+    else if (is_complaint(self, entry)) complain(complaint, account, entry);
+    else if ((follows && !is_just_closed(complaint, entry)) || entry_hears(entry, self->leader))
+        complaint->count = 0;
 }
 
 int hearing_complaints(const struct hearing *self) {
@@ -91,6 +102,25 @@ int hearing_needs(const struct account *account) {
     for (uint8_t i = 0; i < account->members; i++)
         voters += account->system->leading != LEADS_WATCHED || account->member[i].has_log;
     return (later(voters, 3) + 1) / 2;
+}
+
+bool hearing_is_deserted(const struct hearing *self, const struct account *account,
+                         int64_t now_us) {
+    const int64_t within_us = complains_within_us(account);
+    int64_t last_us = TIME_PAST;
+    for (int i = 0; i < NODES_MAX; i++) {
+        const struct complaint *complaint = &self->complaint[i];
+        if (complaint->count == 0) continue;
+        last_us = later(last_us, complaint->last_us);
+        /* one is enough if the leader, which would have missed it too, has not written since */
+        const int64_t since_us = complaint->sign[0]->at.to_us;
+        const int64_t next_us = member_next_us(&account->member[self->leader], since_us);
+        if (within_us != TIME_NEVER && next_us > later(now_us - US_PER_S, since_us + US_PER_S) &&
+            next_us != TIME_NEVER)
+            return true;
+    }
+    return hearing_complaints(self) >= hearing_needs(account) &&
+           last_us > now_us - complaint_lasts_us(account);
 }
 
 /* ---- signs ----------------------------------------------------------------------------------- */
@@ -118,13 +148,13 @@ static struct delay fixed_delay(int64_t least_us, int64_t most_us) {
 static struct delay delay_of(const struct account *account, const struct entry *entry) {
     const struct delay *own = &entry->fact->rule->delay;
     const int64_t long_us = entry->fact->long_us;
-    if (entry_means(entry,
-                    MEANS(LEADER) | MEANS(LEADS) | MEANS(NAMES) | MEANS(FOLLOWS) | MEANS(COPIES)))
-        return account->system->silence;
+    if (entry_means(entry, MEANS_WON)) return account->system->silence;
     if (long_us >= 0 && own->given)
         return fixed_delay(long_us + own->least.plus_us, long_us + own->most.plus_us);
     if (long_us >= 0) return fixed_delay(long_us - CLOSED_WITHIN_US, long_us + SAID_LONG_WITHIN_US);
     if (own->given) return *own;
+    if (entry->means == MEANS(LOST))
+        return (struct delay){ true, { 0, 0 }, account->system->silence.most };
     return entry_means(entry, MEANS(GONE) | MEANS(HANDED)) ? fixed_delay(0, CLOSED_WITHIN_US)
                                                            : account->system->silence;
 }
@@ -149,7 +179,8 @@ static struct sign sign_of(const struct signs *self, const struct entry *entry) 
     sign.at =
         clocks_carry(self->inquiry, sign.at, entry->member, self->hearing->clock, &sign.assumed);
     if (sign.delay.most.permille > 0 && entry->member != self->hearing->leader &&
-        has_just_come(account, entry, sign.at.from_us)) {
+        (has_just_come(account, entry, sign.at.from_us) ||
+         (self->hearing->won_before && entry_means(entry, MEANS_WON)))) {
         sign.at.from_us = TIME_PAST;
         sign.delay.given = false;
     }
@@ -213,10 +244,11 @@ static void add_fitting(struct signs *self, int deciding, int64_t until_us) {
             if (overlap(sign.at, anchor)) self->sign[self->count++] = sign;
         }
     }
+    if (anchor.from_us == TIME_PAST) return;
     const struct entry *e = entries_from(account, later(anchor.from_us, hearing->since_us));
     for (; e < entries_end(account) && e->at.from_us <= until_us; e++) {
         if (!entry_means(e, MEANS(GONE)) || e->member == hearing->leader) continue;
-        if (e->who != hearing->leader && e->fact->who[0] != '\0') continue;
+        if (e->fact->who[0] != '\0') continue; /* with a name it is a complaint */
         const struct sign sign = sign_of(self, e);
         if (overlap(sign.at, anchor)) self->sign[self->count++] = sign;
         break;
@@ -262,7 +294,7 @@ static void measure_timeout(const struct signs *self) {
 struct silence hearing_silence(const struct hearing *hearing, struct inquiry *inquiry,
                                const struct entry *own, const struct entry *won, int64_t until_us) {
     struct signs self = { .hearing = hearing, .inquiry = inquiry };
-    const bool deserted = hearing_complaints(hearing) >= hearing_needs(inquiry->account);
+    const bool deserted = hearing_is_deserted(hearing, inquiry->account, until_us);
     const bool knows = own != NULL && (entry_means(own, MEANS(WOKE)) ||
                                        (!deserted && own->at.from_us <= until_us));
     const int deciding = knows ? NODE_NONE : deciding_complaint(&self, until_us);
@@ -285,7 +317,10 @@ struct silence hearing_silence(const struct hearing *hearing, struct inquiry *in
         silence.assumed |= counts && s->assumed;
         inquiry->account->timeout_matters |= counts && s->delay.most.permille > 0;
     }
-    silence.at.to_us = earlier(silence.at.to_us, until_us);
+    /* who has missed it may have been cut off itself, for long before the next election */
+    const bool unsure = hearing->won_before && won != NULL && own == NULL && !deserted &&
+                        !silence.closed && hearing->beat == NULL;
+    silence.at.to_us = unsure ? until_us : earlier(silence.at.to_us, until_us);
     if (silence.at.to_us < hearing->since_us) { /* the time-out is shorter than was thought */
         silence.at.to_us = later(until_us, hearing->since_us);
         silence.noticed_us = 0;

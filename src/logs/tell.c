@@ -1,86 +1,10 @@
-#include "logs/tell.h"
-
+/* The story: what came first, who led, whether two did, how the clocks differ. */
 #include <string.h>
 
 #include "base/calendar.h"
-#include "logs/inquiry.h"
-#include "trace/logged.h"
+#include "logs/teller.h"
 
-enum { LINE_BYTES = 480, TENTH_US = 100000, BEFORE_US = 60000000 };
-
-struct teller {
-    const struct account *account;
-    struct listener *to;
-    int64_t day_us; /* of the last time that was told; another day is named */
-    char buffer[LINE_BYTES];
-    struct text line;
-};
-
-#define SAY(self, ...) text_addf(&(self)->line, __VA_ARGS__)
-
-static void teller_init(struct teller *self, const struct account *account, struct listener *to) {
-    *self = (struct teller){ .account = account, .to = to, .day_us = account->logs.from_us };
-    self->line = text_in(self->buffer, sizeof self->buffer);
-}
-
-static void end_line(struct teller *self) {
-    self->to->hear(self->to, self->buffer);
-    self->line = text_in(self->buffer, sizeof self->buffer);
-}
-
-/* ---- names, times, lengths ------------------------------------------------------------------- */
-
-static const char *name_of(const struct teller *self, uint8_t member) {
-    return self->account->member[member].name;
-}
-
-static void say_names(struct teller *self, struct node_set set) {
-    const int count = set_count(set);
-    for (int i = 0; i < count; i++) {
-        SAY(self, "%s%s",
-            i == 0           ? ""
-            : i + 1 == count ? " and "
-                             : ", ",
-            name_of(self, set_first(set)));
-        set = set_without(set, set_first(set));
-    }
-}
-
-static int64_t local_us(const struct teller *self, int64_t t_us) {
-    return t_us + (self->account->zoned ? self->account->zone_s * US_PER_S : 0);
-}
-
-/* With no more digits than are known. */
-static void say_time(struct teller *self, struct span at) {
-    const int64_t wide_us = at.to_us - at.from_us, t_us = local_us(self, span_middle(at));
-    const int64_t day_us = local_us(self, self->day_us);
-    if (wide_us > US_PER_S) SAY(self, "about ");
-    if (t_us - calendar_time_of_day(t_us) != day_us - calendar_time_of_day(day_us)) {
-        calendar_add_date(&self->line, t_us, false);
-        SAY(self, " ");
-    }
-    calendar_add_time(&self->line, t_us, wide_us <= 2 * TENTH_US);
-    self->day_us = span_middle(at);
-}
-
-static void say_moment(struct teller *self, int64_t t_us) {
-    say_time(self, (struct span){ t_us, t_us + US_PER_S / 2 });
-}
-
-static void say_length(struct teller *self, struct length length) {
-    lasting_say((struct lasting){ length.least_us, length.most_us, length.assumed }, &self->line);
-    if (length.assumed) SAY(self, "*");
-}
-
-static void say_duration(struct teller *self, int64_t us) {
-    say_length(self, (struct length){ us, us, false });
-}
-
-static void say_place(struct teller *self, const struct entry *entry) {
-    const char *slash = strrchr(entry->log->path, '/');
-    const bool enough = slash != NULL && text_starts(slash + 1, entry->log->stem);
-    SAY(self, "%s:%lu", enough ? slash + 1 : entry->log->path, (unsigned long)entry->fact->line_no);
-}
+enum { BEFORE_US = 60000000 }; /* what happened so shortly before may be a cause */
 
 /* ---- the head -------------------------------------------------------------------------------- */
 
@@ -99,10 +23,10 @@ static void tell_head(struct teller *self) {
     SAY(self, ": the log%s of ", set_count(with_logs(account)) > 1 ? "s" : "");
     say_names(self, with_logs(account));
     SAY(self, ", ");
-    calendar_add_date(&self->line, local_us(self, account->logs.from_us), account->dated);
+    calendar_add_date(&self->line, teller_local_us(self, account->logs.from_us), account->dated);
     SAY(self, account->zoned ? ", times in " : ", times as logged (no zone)");
     if (account->zoned) calendar_add_zone(&self->line, account->zone_s);
-    end_line(self);
+    teller_end_line(self);
 }
 
 /* ---- reigns ---------------------------------------------------------------------------------- */
@@ -130,10 +54,10 @@ static void say_gave_way(struct teller *self, const struct reign *reign) {
     if (reign->other == NODE_NONE) {
         SAY(self, reign->hearsay ? "was made to follow" : "stepped down");
     } else if (reason == NULL || !entry_means(reason, MEANS(HEARS))) {
-        SAY(self, "gave way to %s", name_of(self, reign->other));
+        SAY(self, "gave way to %s", teller_name(self, reign->other));
     } else {
         SAY(self, "gave way to a higher %s from %s", self->account->system->term,
-            name_of(self, reign->other));
+            teller_name(self, reign->other));
         if (has_come_back(self->account, reign->other, reason))
             SAY(self, ", which had just come back");
     }
@@ -148,7 +72,7 @@ static void say_kind(struct teller *self, enum ending ending) {
         [ENDING_FROZEN] = "probably froze",
         [ENDING_CUT_OFF] = "was probably cut off",
         [ENDING_SILENT] = "probably fell silent",
-        [ENDING_REPLACED] = "probably fell silent",
+        [ENDING_REPLACED] = "was probably replaced",
     };
     SAY(self, "%s", says[ending]);
 }
@@ -163,7 +87,8 @@ static void say_ending(struct teller *self, const struct reign *reign) {
     if (reign->ending == ENDING_GAVE_WAY) {
         say_gave_way(self, reign);
     } else if (reign->ending == ENDING_RESIGNED) {
-        if (reign->other != NODE_NONE) SAY(self, "handed over to %s", name_of(self, reign->other));
+        if (reign->other != NODE_NONE)
+            SAY(self, "handed over to %s", teller_name(self, reign->other));
         else SAY(self, "stepped down (%s)", words);
     } else if (down) {
         SAY(self, "lost contact with %s", words[0] != '\0' ? words : "the majority");
@@ -194,44 +119,57 @@ static const struct gap *gap_behind(const struct account *account, const struct 
 }
 
 static void say_gap(struct teller *self, const struct gap *gap) {
+    if (gap->after == NULL && gap->unsure) {
+        SAY(self, "the logs name no other");
+        return;
+    }
     SAY(self, gap->one_side ? "the others had nobody for "
               : gap->unsure ? "nobody known for "
                             : "nobody for ");
-    if (gap->after == NULL) SAY(self, "the last ");
     say_length(self, gap->length);
-    if (gap->after == NULL) SAY(self, " of the logs");
+    if (gap->after == NULL) SAY(self, ", until the logs end");
+}
+
+static void say_beginning(struct teller *self, const struct reign *reign) {
+    if (reign->hearsay) SAY(self, "Others say that ");
+    SAY(self, "%s %s", teller_name(self, reign->member), reign->again ? "led on" : "led");
+    if (reign->before && reign->ending != ENDING_NONE &&
+        reign->from.from_us <= self->account->logs.from_us)
+        return;
+    SAY(self, reign->before ? " from before " : " from ");
+    say_time(self, reign->before ? reign->began->at : reign->from);
+    if (reign->ready.from_us - reign->from.to_us < US_PER_S) return;
+    SAY(self, " (writes from ");
+    say_time(self, reign->ready);
+    SAY(self, ")");
 }
 
 static void tell_reign(struct teller *self, const struct reign *reign) {
     const struct gap *gap = gap_behind(self->account, reign, false);
-    SAY(self, "%s %s from ", name_of(self, reign->member), reign->again ? "led on" : "led");
-    if (reign->before) SAY(self, "before ");
-    if (reign->before && reign->began != NULL)
-        say_moment(self, earlier(reign->began->at.from_us, reign->until.from_us));
-    else say_time(self, reign->from);
-    if (reign->hearsay) SAY(self, ", others say,");
+    say_beginning(self, reign);
     if (reign->ending == ENDING_NONE) {
-        SAY(self, " to the end of the logs, ");
-        say_moment(self, reign->until.to_us);
+        SAY(self, " until the logs end");
     } else if (reign->ending == ENDING_UNKNOWN) {
         SAY(self, "; after ");
-        say_moment(self, reign->until.to_us);
+        say_moment(self, reign->until.to_us - 1);
         SAY(self, " no log tells who led");
     } else {
-        SAY(self, " to ");
+        SAY(self, " until ");
         say_time(self, reign->until);
         SAY(self, ": it ");
         say_ending(self, reign);
     }
-    if (gap != NULL && (gap->length.most_us >= US_PER_S / 2 || gap->after == NULL)) {
+    if (gap != NULL &&
+        (gap->length.least_us > 0 || gap->length.most_us > US_PER_S || gap->after == NULL)) {
         SAY(self, "; then ");
         say_gap(self, gap);
     } else if ((gap = gap_behind(self->account, reign, true)) != NULL) {
-        SAY(self, "; probably cut off from ");
+        SAY(self, "; probably cut off since ");
         say_time(self, gap->from);
-        SAY(self, ", it led on");
+        SAY(self, ", when ");
+        say_gap(self, gap);
     }
-    end_line(self);
+    teller_end_line(self);
 }
 
 /* One that only goes on beside another is told where two lead. */
@@ -264,7 +202,7 @@ static void tell_rest(struct teller *self, size_t left_out) {
     }
     SAY(self, "%zu more led in between (--all tells them); in all nobody could act for ", left_out);
     say_length(self, sum);
-    end_line(self);
+    teller_end_line(self);
 }
 
 static void tell_reigns(struct teller *self, int lines) {
@@ -313,7 +251,7 @@ static void say_omen(struct teller *self, const struct reign *reign, int64_t inc
            !entry_means(e, MEANS(TROUBLE)))
         e++;
     if (e < entries_end(account) && e->at.from_us <= incident_us) {
-        SAY(self, "%s warned of %s at ", name_of(self, e->member),
+        SAY(self, "%s warned of %s at ", teller_name(self, e->member),
             e->fact->rule->words[0] != '\0' ? e->fact->rule->words : "trouble");
         say_time(self, e->at);
         SAY(self, ", then ");
@@ -324,7 +262,7 @@ static void say_omen(struct teller *self, const struct reign *reign, int64_t inc
         if (a->member == reign->member || span_middle(a->from) > incident_us ||
             a->until_us < incident_us - BEFORE_US / 2)
             continue;
-        SAY(self, "%s ", name_of(self, a->member));
+        SAY(self, "%s ", teller_name(self, a->member));
         say_kind(self, a->kind);
         SAY(self, " at ");
         say_time(self, a->from);
@@ -343,7 +281,7 @@ static void tell_first(struct teller *self, const struct reign *reign, int64_t i
     }
     SAY(self, "First: ");
     say_omen(self, reign, incident_us);
-    SAY(self, "the leader %s ", name_of(self, reign->member));
+    SAY(self, "%s, which led, ", teller_name(self, reign->member));
     if (deserted) say_kind(self, ENDING_CUT_OFF);
     else say_ending(self, reign);
     SAY(self, " at ");
@@ -353,7 +291,7 @@ static void tell_first(struct teller *self, const struct reign *reign, int64_t i
         say_place(self, sign);
         SAY(self, ")");
     }
-    end_line(self);
+    teller_end_line(self);
 }
 
 /* ---- elections without an end ---------------------------------------------------------------- */
@@ -378,14 +316,14 @@ static void tell_attempt(struct teller *self, const struct entry *attempt) {
     for (const struct entry *e = attempt; term == FACT_NO_TERM && e-- > self->account->entries;) {
         if (e->member == attempt->member) term = e->term;
     }
-    SAY(self, "Last: %s %s", name_of(self, attempt->member),
+    SAY(self, "Last: %s %s", teller_name(self, attempt->member),
         entry_means(attempt, MEANS(ELECTED)) ? "was elected to choose a new leader"
                                              : "stood for election");
     if (term != FACT_NO_TERM) SAY(self, " in %s %u", self->account->system->term, term);
     SAY(self, " at ");
     say_moment(self, attempt->last_us);
     SAY(self, "; the outcome is not in these logs");
-    end_line(self);
+    teller_end_line(self);
 }
 
 static void tell_leaderless_beginning(struct teller *self, const struct gap *gap) {
@@ -394,7 +332,7 @@ static void tell_leaderless_beginning(struct teller *self, const struct gap *gap
     SAY(self, " at the latest: ");
     say_gap(self, gap);
     if (gap->after != NULL) SAY(self, " or more");
-    end_line(self);
+    teller_end_line(self);
 }
 
 /* ---- two leaders ----------------------------------------------------------------------------- */
@@ -411,15 +349,15 @@ static void tell_overlaps(struct teller *self) {
     size_t like_it = 0;
     if (account->overlap_count == 0) {
         SAY(self, "These logs show no two leaders at once");
-        end_line(self);
+        teller_end_line(self);
         return;
     }
     for (size_t i = 0; i < account->overlap_count; i++)
         worst = is_worse(&account->overlaps[i], worst) ? &account->overlaps[i] : worst;
     for (size_t i = 0; i < account->overlap_count; i++)
         like_it += account->overlaps[i].can_have_acted == worst->can_have_acted;
-    const char *older = name_of(self, worst->older->member),
-               *newer = name_of(self, worst->newer->member);
+    const char *older = teller_name(self, worst->older->member),
+               *newer = teller_name(self, worst->newer->member);
     const bool sure = worst->length.least_us > 0;
     if (worst->can_have_acted)
         SAY(self, "%s: %s and %s can both have acted from ",
@@ -432,7 +370,7 @@ static void tell_overlaps(struct teller *self) {
     say_length(self, worst->length);
     if (!worst->can_have_acted) SAY(self, ", but could not act");
     if (like_it > 1) SAY(self, "; the longest of %zu such times", like_it);
-    end_line(self);
+    teller_end_line(self);
 }
 
 /* ---- clocks ---------------------------------------------------------------------------------- */
@@ -462,7 +400,7 @@ static void say_offset(struct teller *self, const struct member *member) {
 static void tell_clocks(struct teller *self) {
     const struct account *account = self->account;
     const char *between = ": ";
-    SAY(self, "Times are by %s's clock", name_of(self, account->reference));
+    SAY(self, "Times are by %s's clock", teller_name(self, account->reference));
     for (const struct member *member = account->member; member < account->member + account->members;
          member++) {
         if (has_moved(member)) {
@@ -478,7 +416,7 @@ static void tell_clocks(struct teller *self) {
         say_offset(self, member);
         between = "; ";
     }
-    end_line(self);
+    teller_end_line(self);
 }
 
 /* ---- the story ------------------------------------------------------------------------------- */
@@ -504,108 +442,7 @@ void account_tell(const struct account *account, bool all, struct listener *to) 
         tell_overlaps(&self);
     } else {
         SAY(&self, "No line says who leads");
-        end_line(&self);
+        teller_end_line(&self);
     }
     if (clocks) tell_clocks(&self);
-}
-
-/* ---- what it cannot tell --------------------------------------------------------------------- */
-
-static struct node_set ended_by(const struct account *account, enum ending one, enum ending other) {
-    struct node_set set = SET_EMPTY;
-    for (const struct reign *reign = account->reigns;
-         reign < account->reigns + account->reign_count; reign++) {
-        if (reign->ending == one || reign->ending == other) set = set_with(set, reign->member);
-    }
-    return set;
-}
-
-static void tell_limit(struct teller *self, const char *before, struct node_set who,
-                       const char *after) {
-    if (set_is_empty(who)) return;
-    SAY(self, "- %s", before);
-    say_names(self, who);
-    SAY(self, "%s", after);
-    end_line(self);
-}
-
-static void tell_open_questions(struct teller *self) {
-    const struct account *account = self->account;
-    const bool alone = account->system->leading != LEADS_BY_MAJORITY;
-    struct node_set unheard = SET_EMPTY;
-    bool acted = false, unsure = !set_is_empty(ended_by(account, ENDING_UNKNOWN, ENDING_UNKNOWN));
-    for (uint8_t i = 0; i < account->members; i++) {
-        if (account->member[i].wrote_count == 0 && !account->member[i].only_watches)
-            unheard = set_with(unheard, i);
-    }
-    for (size_t i = 0; i < account->overlap_count; i++)
-        acted |= account->overlaps[i].can_have_acted;
-    for (size_t i = 0; i < account->gap_count; i++)
-        unsure |= account->gaps[i].unsure || account->gaps[i].after == NULL;
-    tell_limit(self, "what ", unheard,
-               set_count(unheard) > 1 ? " did: their own logs would" : " did: its own log would");
-    tell_limit(self, "whether ", ended_by(account, ENDING_SILENT, ENDING_REPLACED),
-               alone ? " died, froze, or was cut off and led on: the machine's journal would"
-                     : " died, froze or was cut off: the machine's journal would");
-    tell_limit(self, "why ", ended_by(account, ENDING_DIED, ENDING_FROZEN),
-               " stopped running: the machine's journal or kernel log would");
-    if (acted)
-        SAY(self, "- whether clients used both leaders, and what is lost: the clients' logs would");
-    if (acted) end_line(self);
-    if (unsure) SAY(self, "- who led where they know of nobody: more of each member's log would");
-    if (unsure) end_line(self);
-    SAY(self,
-        "- what clients saw, who may have needed longer to find a new leader: their logs would");
-    if (!acted && !unsure) end_line(self);
-    self->line = text_in(self->buffer, sizeof self->buffer);
-}
-
-static void tell_assumptions(struct teller *self) {
-    const struct account *account = self->account;
-    if (account_assumes_clocks(account)) {
-        SAY(self,
-            "- whether the clocks agree, as lengths with * assume: the time service's logs would");
-        end_line(self);
-    }
-    if (account->timeout_from != TIMEOUT_ASSUMED || !account->timeout_matters) return;
-    SAY(self, "- %s, taken as ",
-        account->system->timeout_name[0] != '\0' ? account->system->timeout_name : "the time-out");
-    say_length(self, (struct length){ account->timeout.from_us, account->timeout.to_us, false });
-    SAY(self, ": the configuration would; give it as --timeout");
-    end_line(self);
-}
-
-static void tell_others(struct teller *self) {
-    const struct account *account = self->account;
-    if (account->group_count > 0) {
-        SAY(self, "They also tell of %.80s", account->groups[0]);
-        if (account->group_count > 1) SAY(self, " and %d more", account->group_count - 1);
-        SAY(self, ": choose with --group");
-        end_line(self);
-    }
-    if (account->also == NULL) return;
-    SAY(self, "They also tell of %s: --system %s", account->also->title, account->also->name);
-    end_line(self);
-}
-
-static void tell_counts(struct teller *self) {
-    const struct facts *facts = self->account->facts;
-    SAY(self, "Of %lu lines %lu are about this election", (unsigned long)facts->lines,
-        (unsigned long)account_lines(self->account));
-    if (facts->unstamped > 0) SAY(self, "; %lu without a time", (unsigned long)facts->unstamped);
-    if (facts->damaged > 0) SAY(self, "; %lu damaged", (unsigned long)facts->damaged);
-    if (facts->skipped_count > 0) SAY(self, "; no log: %.80s", facts->skipped[0]);
-    if (facts->skipped_count > 1) SAY(self, " and %zu more", facts->skipped_count - 1);
-    end_line(self);
-}
-
-void account_tell_limits(const struct account *account, struct listener *to) {
-    struct teller self;
-    teller_init(&self, account, to);
-    SAY(&self, "These logs cannot tell");
-    end_line(&self);
-    tell_open_questions(&self);
-    tell_assumptions(&self);
-    tell_others(&self);
-    tell_counts(&self);
 }

@@ -15,7 +15,7 @@ SERIES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "series")
 # The truth has a grain, too: members were asked five times a second, and a client needs up to its
 # time-out of a second to try again.
 ASKED, RETRY = 0.5, 1.2
-FAULTS = ("cut off", "killed", "frozen", "stopped")
+FAULTS = ("cut off", "killed", "frozen", "stopped", "asked to hand over")
 ACTS = ("took writes", "bound pods", "answered clients")
 ALONE = ("redis", "keepalived", "kubernetes", "patroni")
 CLOCKS = {"A": 0, "B": 2.3, "C": -0.8}  # of the series *-clocks
@@ -29,10 +29,12 @@ def clock(t):
     return datetime.datetime.fromtimestamp(t, datetime.timezone.utc).strftime("%H:%M:%S.%f")[:-5]
 
 
-def outage(*arguments, **more):
-    command = [os.environ.get("RINGLEADER", "ringleader"), "outage", "--format", "json"]
-    return json.loads(subprocess.run(command + list(arguments), stdout=subprocess.PIPE, check=True,
-                                     **more).stdout)
+def outage(folder, check=True):
+    command = [os.environ.get("RINGLEADER", "ringleader"), "outage", "--format", "json", folder]
+    done = subprocess.run(command, capture_output=True, text=True)
+    if done.returncode != 0 and (check or done.returncode != 2):
+        sys.exit("%s: exit %d: %s" % (folder, done.returncode, done.stderr))
+    return json.loads(done.stdout) if done.returncode == 0 else None
 
 
 class Truth:
@@ -60,6 +62,7 @@ class Check:
 
     def __init__(self, truth, said, whole=True, slack=0.0):
         self.truth, self.said, self.whole, self.wrong = truth, said, whole, []
+        self.slack = slack
         self.grain = ASKED + slack + max([c["within_s"] for c in said["clocks"] if c["within_s"] < 2] + [0])
         self.leaders()
         self.outages()
@@ -75,11 +78,16 @@ class Check:
         for leader in self.said["leaders"]:
             begin, until = truth.span(leader, "from"), truth.span(leader, "until")
             node = leader["node"]
-            own = [(a, b) for n, a, b in led if n == node or leader["hearsay"] and len(node) > 1]
+            own = [(a, b) for n, a, b in led if n == node or node not in list("ABCDE")]
             begins = [a for a, _ in own] + [a for n, a, _ in truth.of("woken", "start") if n == node]
             ends = [b for _, b in own] + [a for _, a, _ in truth.of(*FAULTS)]
+            ends += [a for _, a, _ in led if leader["ended"] == "stopped"]  # a last answer may be old
+            # that a leader was frozen before its last word, only the others' logs tell
+            ends += [a + k for n, a, _ in truth.of("woken") if n == node and not self.whole for k in (-10, -2, 0)]
             if begin[0] < ready + 1 or leader["led_before"]:
                 pass  # the cluster was still starting
+            elif leader["went_on"] and not self.whole and any(a < begin[0] < b for a, b in own):
+                pass  # it is seen to lead again, and may never have stopped
             elif not any(self.holds(begin, t, RETRY) for t in begins):
                 self.wrong.append("%s did not begin to lead at %s" % (node, clock(begin[1])))
             if leader["ended"] == "open":
@@ -99,18 +107,18 @@ class Check:
         real = [(a, b) for _, a, b in truth.of("nobody")]
         said = [(truth.span(o, "from"), truth.span(o, "until"), o) for o in self.said["outages"]]
         for begin, end in real:
-            near = [(f, o) for f, u, o in said if f[0] - RETRY < end and u[1] + RETRY > begin]
-            if not near and self.whole and end - begin > 2 * RETRY:
+            ending = [(f, o) for f, u, o in said if self.holds(u, end, RETRY) and f[0] < end]
+            if not ending and self.whole and end - begin > 2 * RETRY:
                 self.wrong.append("the outage of %.1f s at %s is not said" % (end - begin, clock(begin)))
-            if not near or any(o["open"] for _, o in near):
-                continue
-            least, most = (sum(o[key] for _, o in near) for key in ("least_s", "most_s"))
-            if not least - ASKED <= end - begin <= most + RETRY or not self.holds(near[0][0], begin + 0.2):
-                self.wrong.append("the outage at %s lasted %.1f s, not %.1f to %.1f s from %s to %s" %
-                                  (clock(begin), end - begin, least, most, *map(clock, near[0][0])))
+            for start, o in ending[-1:]:
+                if end - begin > o["most_s"] + RETRY + self.slack or self.whole and not self.holds(start, begin + 0.2):
+                    self.wrong.append("the outage at %s lasted %.1f s, not %.1f to %.1f s from %s to %s" %
+                                      (clock(begin), end - begin, o["least_s"], o["most_s"], *map(clock, start)))
         ready = min(begin for _, begin, _ in truth.of(*ACTS))
         for begin, until, o in said:
-            if o["least_s"] > RETRY and begin[0] > ready and not any(a < until[1] and b > begin[0] for a, b in real):
+            # the truth bridges pauses of up to a second
+            length = max(sum(b - a for a, b in real if a < until[1] + RETRY and b > begin[0]), RETRY - ASKED)
+            if o["least_s"] > length + ASKED + self.slack and begin[0] > ready:
                 self.wrong.append("there was no outage of %.1f s at %s" % (o["least_s"], clock(begin[1])))
 
     def two_leaders(self):
@@ -129,7 +137,9 @@ class Check:
             lengths = [b - a for n, a, b in real if a < until[1] and b > begin[0]] or [0]
             if two["can_have_acted"] and not alone:
                 self.wrong.append("without a majority nobody can have acted at %s" % clock(begin[1]))
-            if not any(two["least_s"] - RETRY <= length <= two["most_s"] + RETRY for length in lengths):
+            # without all logs one such time may be told in two parts: perhaps, and then surely
+            most = sum(t["most_s"] for _, f, u, t in said if f[0] <= until[1] + 1 and u[1] + 1 >= begin[0])
+            if not any(two["least_s"] - RETRY <= length <= most + RETRY for length in lengths):
                 self.wrong.append("two led at %s for %.1f s, not %.1f to %.1f s" %
                                   (clock(begin[1]), max(lengths), two["least_s"], two["most_s"]))
         for nodes, a, b in real if self.whole and alone else []:

@@ -1,0 +1,67 @@
+#include "logs/teller.h"
+
+#include <string.h>
+
+#include "base/calendar.h"
+
+void teller_init(struct teller *self, const struct account *account, struct listener *to) {
+    *self = (struct teller){ .account = account, .to = to, .day_us = account->logs.from_us };
+    self->line = text_in(self->buffer, sizeof self->buffer);
+}
+
+void teller_end_line(struct teller *self) {
+    self->to->hear(self->to, self->buffer);
+    self->line = text_in(self->buffer, sizeof self->buffer);
+}
+
+const char *teller_name(const struct teller *self, uint8_t member) {
+    return self->account->member[member].name;
+}
+
+void say_names(struct teller *self, struct node_set set) {
+    const int count = set_count(set);
+    for (int i = 0; i < count; i++) {
+        SAY(self, "%s%s",
+            i == 0           ? ""
+            : i + 1 == count ? " and "
+                             : ", ",
+            teller_name(self, set_first(set)));
+        set = set_without(set, set_first(set));
+    }
+}
+
+int64_t teller_local_us(const struct teller *self, int64_t t_us) {
+    return t_us + (self->account->zoned ? self->account->zone_s * US_PER_S : 0);
+}
+
+void say_time(struct teller *self, struct span at) {
+    const int64_t wide_us = at.to_us - at.from_us,
+                  t_us = teller_local_us(self, wide_us <= US_PER_MS ? at.from_us : span_middle(at));
+    const int64_t day_us = teller_local_us(self, self->day_us);
+    if (wide_us > US_PER_S) SAY(self, "about ");
+    if (t_us - calendar_time_of_day(t_us) != day_us - calendar_time_of_day(day_us)) {
+        calendar_add_date(&self->line, t_us, false);
+        SAY(self, " ");
+    }
+    calendar_add_time(&self->line, t_us, wide_us <= 2 * TENTH_US);
+    self->day_us = span_middle(at);
+}
+
+void say_moment(struct teller *self, int64_t t_us) {
+    say_time(self, (struct span){ t_us - US_PER_S / 4, t_us + US_PER_S / 4 });
+}
+
+void say_length(struct teller *self, struct length length) {
+    lasting_say((struct lasting){ length.least_us, length.most_us, length.assumed }, &self->line);
+    if (length.assumed) SAY(self, "*");
+}
+
+void say_duration(struct teller *self, int64_t us) {
+    say_length(self, (struct length){ us, us, false });
+}
+
+void say_place(struct teller *self, const struct entry *entry) {
+    const char *slash = strrchr(entry->log->path, '/');
+    const bool enough = slash != NULL && text_starts(slash + 1, entry->log->stem);
+    SAY(self, "%s:%lu", enough ? slash + 1 : entry->log->path, (unsigned long)entry->fact->line_no);
+}

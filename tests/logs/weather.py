@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+"""tests/logs/weather.py [SERIES...] - the same, with logs as people have them.
+
+Logs are missing or end early, clocks are wrong or jump.  Less can be said then, but what is said
+must still be true.  Prints whatever is wrong, and how many cases there were.
+"""
+import gzip
+import os
+import re
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+from truth import CLOCKS, SERIES, Check, Truth, outage
+
+TIME = re.compile(r"(?<![\d:])(\d\d):(\d\d):(\d\d)(?![\d:])")
+
+
+# Where the answer is wrong in some point, and why (assets/manual/logs.md, "Limits").
+KNOWN = {
+    # a leader whose log is missing, and of which the others log nothing
+    "nats, without A", "nats, A ends early",
+    # an old leader that was frozen when its log begins, or whose freeze no other log shows
+    "kubernetes, all begin late", "consul, only C",
+    # a member that was cut off sees a leader come that has led for some time
+    "zookeeper-2, only A", "zookeeper-2, without B",
+    # between a clock's step back and the next election, nobody knows how large the step was
+    "etcd, C jumps -90 s", "rabbitmq-2, C jumps -90 s", "redis, C jumps -90 s",
+    "zookeeper, C jumps -90 s", "zookeeper-2, C jumps -90 s", "zookeeper-clocks, C jumps -90 s",
+}
+
+
+def time_of_day(line):
+    found = TIME.search(line)
+    return None if found is None else int(found[1]) * 3600 + int(found[2]) * 60 + int(found[3])
+
+
+def moved(line, by):
+    def stamp(found):
+        t = time_of_day(found[0]) + by
+        return "%02d:%02d:%02d" % (t // 3600, t // 60 % 60, t % 60)
+    return TIME.sub(stamp, line)
+
+
+def split(lines, at):
+    """The lines before a time of day, and the rest."""
+    first = next((i for i, line in enumerate(lines) if (time_of_day(line) or 0) >= at), len(lines))
+    return lines[:first], lines[first:]
+
+
+def cases(logs, truth, clocks_known, terms):
+    """(what, logs, is nothing missing?, how far whose clock is ahead at the end)"""
+    members = sorted({name[0] for name in logs})
+    faults = [a for _, a, _ in truth.of("killed", "frozen")]
+    quiet = int(faults[0] + faults[1]) // 2 % 86400 - 3  # between two incidents
+
+    def changed(member, change):
+        return {name: change(lines) if name[0] == member else lines for name, lines in logs.items()}
+
+    for member in members[:3]:
+        yield "without " + member, {n: l for n, l in logs.items() if n[0] != member}, False, {}
+        yield "only " + member, {n: l for n, l in logs.items() if n[0] == member}, False, {}
+        yield member + " ends early", changed(member, lambda lines: split(lines, quiet)[0]), False, {}
+    yield "all begin late", {n: split(l, quiet)[1] for n, l in logs.items()}, False, {}
+    for kind in ("sentinel", "server") if any("sentinel" in name for name in logs) else ():
+        yield kind + "s alone", {n: l for n, l in logs.items() if ("sentinel" in n) == (kind == "sentinel")}, False, {}
+    for by in (37, -7200) if clocks_known else ():
+        yield "B %+d s" % by, changed("B", lambda lines: [moved(l, by) for l in lines]), True, {"B": by}
+    for by in (90, -90) if clocks_known and terms else ():
+        def jump(lines):
+            before, after = split(lines, quiet)
+            return before + [moved(line, by) for line in after]
+        yield "C jumps %+d s" % by, changed("C", jump), False, {"C": by}
+
+
+def main():
+    count = wrong = 0
+    for name in sys.argv[1:] or sorted(os.listdir(SERIES)):
+        folder, truth = os.path.join(SERIES, name), Truth(name)
+        logs = {file[:-3]: gzip.open(os.path.join(folder, file), "rt", errors="replace").readlines()
+                for file in sorted(os.listdir(folder)) if file.endswith(".gz")}
+        whole = outage(folder)
+        known = not whole["clocks_unknown"] and all(c["within_s"] < 1 for c in whole["clocks"])
+        base = CLOCKS if name.endswith("-clocks") else {}
+        for what, files, complete, ahead in cases(logs, truth, known, whole["system"] not in ("patroni", "consul")):
+            with tempfile.TemporaryDirectory() as place:
+                for file, lines in files.items():
+                    with open(os.path.join(place, file), "w") as out:
+                        out.writelines(lines)
+                said = outage(place, check=False)
+            if said is None:  # no line is about an election
+                continue
+            check = Check(truth, said, complete, slack=(1 + sum(map(abs, base.values()))) * (not complete))
+            check.clocks({node: base.get(node, 0) + ahead.get(node, 0) for node in "ABCDE"})
+            count += 1
+            case = "%s, %s" % (name, what)
+            wrong += bool(check.wrong) != (case in KNOWN)
+            for line in check.wrong if case not in KNOWN else []:
+                print("%s: %s" % (case, line))
+            if case in KNOWN and not check.wrong:
+                print("%s is right now: take it out of KNOWN" % case)
+    print("%d cases, %d known to be wrong in some point, %d surprises" % (count, len(KNOWN), wrong))
+    return wrong > 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
