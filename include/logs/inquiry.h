@@ -46,6 +46,7 @@ struct era {
 /* A time in which a member took itself for the leader, or others did. */
 struct claim {
     struct reign reign; /* all but how it ends */
+    bool ready;         /* it has said so */
     bool elected;       /* else it went on, or began so: it takes nobody's place */
     int64_t unknown_us; /* no log tells of it after that; TIME_NEVER */
 };
@@ -161,6 +162,7 @@ bool entry_hears(const struct entry *entry, uint8_t member);
 /* After so long a complaint that was not repeated may be about something that is over. */
 int64_t complaint_lasts_us(const struct account *account);
 int hearing_complaints(const struct hearing *self);
+int hearing_witnesses(const struct hearing *self, const struct account *account); /* with logs */
 /* Has it been without a majority for some time? */
 bool hearing_is_deserted(const struct hearing *self, const struct account *account, int64_t now_us);
 /* So many complaints leave a leader without a majority. */

@@ -162,9 +162,10 @@ static void on_own(struct claiming *self, const struct entry *entry) {
     if (lost || entry_means(entry, (MEANS_ROLE & ~leads) | MEANS(START) | MEANS(STOP)))
         quit(self, entry->member, entry);
     struct claim *claim = open_claim(self, entry->member);
-    if (claim != NULL && entry_means(entry, MEANS(READY)) &&
-        claim->reign.ready.to_us == claim->reign.from.to_us)
+    if (claim != NULL && entry_means(entry, MEANS(READY)) && !claim->ready) {
         claim->reign.ready = entry->at;
+        claim->ready = true;
+    }
     if (entry_means(entry, MEANS(START))) {
         speaker->started = true;
         speaker->role = speaker->first_role = NULL;
@@ -266,6 +267,21 @@ static void on_hearsay(struct claiming *self, const struct entry *entry) {
     self->speaker[entry->member].follows = entry->who;
 }
 
+/* Where others have said that they are ready, one that gives up soon without that has never led. */
+static void drop_unready(struct inquiry *self) {
+    bool any = false;
+    size_t kept = 0;
+    for (size_t i = 0; i < self->claim_count; i++) any |= self->claims[i].ready;
+    for (size_t i = 0; i < self->claim_count; i++) {
+        const struct reign *reign = &self->claims[i].reign;
+        const bool soon =
+            reign->quit != NULL && reign->quit->at.from_us - reign->from.to_us < STALE_US;
+        if (!any || self->claims[i].ready || !soon || reign->before || reign->hearsay)
+            self->claims[kept++] = self->claims[i];
+    }
+    self->claim_count = kept;
+}
+
 void claims_find(struct inquiry *inquiry) {
     struct claiming self = { .inquiry = inquiry,
                              .account = inquiry->account,
@@ -292,4 +308,5 @@ void claims_find(struct inquiry *inquiry) {
         if (rule->sends[0] != '\0' && rule->receives[0] != '\0') speaker->voted_us = e->last_us;
         if (entry_means(e, MEANS(FOLLOWS) | MEANS(FOLLOWER))) speaker->followed_us = e->last_us;
     }
+    drop_unready(inquiry);
 }

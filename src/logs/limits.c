@@ -39,6 +39,10 @@ static void tell_open_questions(struct teller *self) {
                      : " died, froze or was cut off: the machine's journal would");
     tell_limit(self, "why ", ended_by(account, ENDING_DIED, ENDING_FROZEN),
                " stopped running: the machine's journal or kernel log would");
+    if (account->system->beat_us > 0)
+        tell_limit(self, "whether the last writes of ",
+                   ended_by(account, ENDING_CUT_OFF, ENDING_CUT_OFF),
+                   ", which was cut off, are lost: the clients' logs would");
     if (account->system->leading == LEADS_UNATTENDED)
         tell_limit(self, "whether what ", ended_by(account, ENDING_DIED, ENDING_PAUSED),
                    " had set up worked on without it, beside the next: the clients' logs would");

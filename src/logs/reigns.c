@@ -263,12 +263,10 @@ static const struct entry *find_pause(const struct term_of_office *self, int64_t
 /* Nobody is elected after it, and it says nothing more.  Have all lost it who can tell? */
 static bool is_lost_at_the_end(const struct term_of_office *self) {
     const int complaints = hearing_complaints(&self->hearing);
-    int witnesses = 0;
-    for (uint8_t i = 0; i < self->account->members; i++)
-        witnesses += i != self->reign.member && self->account->member[i].has_log;
     if (complaints == 0) return false;
     if (complaints >= hearing_needs(self->account) || self->hearing.replaced) return true;
-    return complaints >= witnesses && self->member->wrote_count == 0;
+    return complaints >= hearing_witnesses(&self->hearing, self->account) &&
+           self->member->wrote_count == 0;
 }
 
 static void finish_open(struct term_of_office *self) {

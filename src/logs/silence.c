@@ -97,6 +97,13 @@ int hearing_complaints(const struct hearing *self) {
     return count;
 }
 
+int hearing_witnesses(const struct hearing *self, const struct account *account) {
+    int count = 0;
+    for (uint8_t i = 0; i < account->members; i++)
+        count += i != self->leader && account->member[i].has_log;
+    return count;
+}
+
 int hearing_needs(const struct account *account) {
     int voters = 0;
     for (uint8_t i = 0; i < account->members; i++)
@@ -209,8 +216,8 @@ static void add_complaint(struct signs *self, const struct complaint *complaint)
 }
 
 /* The complaint that cost the leader its majority; of fewer that of its successor, else the last,
- * unless that is of a time long before. */
-static int deciding_complaint(struct signs *self, int64_t until_us) {
+ * unless that is of a time long before, or nobody was elected and some were content. */
+static int deciding_complaint(struct signs *self, bool elected, int64_t until_us) {
     const struct hearing *hearing = self->hearing;
     const struct account *account = self->inquiry->account;
     int64_t end_us[NODES_MAX];
@@ -227,6 +234,8 @@ static int deciding_complaint(struct signs *self, int64_t until_us) {
     const int needs = hearing_needs(account);
     if (count == 0) return NODE_NONE;
     if (count >= needs) return order[needs - 1];
+    if (!elected && !hearing->replaced && count < hearing_witnesses(hearing, account))
+        return NODE_NONE;
     if (hearing->complaint[hearing->clock].count > 0) return hearing->clock;
     const bool recent =
         until_us - hearing->complaint[order[count - 1]].last_us < complaint_lasts_us(account);
@@ -238,13 +247,14 @@ static void add_fitting(struct signs *self, int deciding, int64_t until_us) {
     const struct account *account = self->inquiry->account;
     const struct hearing *hearing = self->hearing;
     const struct span anchor = shared_by(self->sign, self->count);
+    if (anchor.from_us == TIME_PAST) return; /* any would fit */
     for (int i = 0; i < NODES_MAX; i++) {
         for (int k = 0; k < hearing->complaint[i].count && i != deciding; k++) {
             const struct sign sign = sign_of(self, hearing->complaint[i].sign[k]);
             if (overlap(sign.at, anchor)) self->sign[self->count++] = sign;
         }
     }
-    if (anchor.from_us == TIME_PAST) return;
+
     const struct entry *e = entries_from(account, later(anchor.from_us, hearing->since_us));
     for (; e < entries_end(account) && e->at.from_us <= until_us; e++) {
         if (!entry_means(e, MEANS(GONE)) || e->member == hearing->leader) continue;
@@ -297,7 +307,8 @@ struct silence hearing_silence(const struct hearing *hearing, struct inquiry *in
     const bool deserted = hearing_is_deserted(hearing, inquiry->account, until_us);
     const bool knows = own != NULL && (entry_means(own, MEANS(WOKE)) ||
                                        (!deserted && own->at.from_us <= until_us));
-    const int deciding = knows ? NODE_NONE : deciding_complaint(&self, until_us);
+    const int deciding =
+        knows ? NODE_NONE : deciding_complaint(&self, won != NULL || deserted, until_us);
     const struct entry *sign = knows || won == NULL ? own : won;
     if (deciding != NODE_NONE) add_complaint(&self, &hearing->complaint[deciding]);
     else if (sign != NULL) self.sign[self.count++] = sign_of(&self, sign);

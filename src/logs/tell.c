@@ -72,7 +72,7 @@ static void say_kind(struct teller *self, enum ending ending) {
         [ENDING_FROZEN] = "probably froze",
         [ENDING_CUT_OFF] = "was probably cut off",
         [ENDING_SILENT] = "probably fell silent",
-        [ENDING_REPLACED] = "was probably replaced",
+        [ENDING_REPLACED] = "probably fell silent or handed over",
     };
     SAY(self, "%s", says[ending]);
 }
@@ -90,6 +90,9 @@ static void say_ending(struct teller *self, const struct reign *reign) {
         if (reign->other != NODE_NONE)
             SAY(self, "handed over to %s", teller_name(self, reign->other));
         else SAY(self, "stepped down (%s)", words);
+    } else if (reign->ending == ENDING_REPLACED &&
+               self->account->system->leading == LEADS_WATCHED && reign->ended->watcher) {
+        SAY(self, "was replaced, probably on request");
     } else if (down) {
         SAY(self, "lost contact with %s", words[0] != '\0' ? words : "the majority");
     } else {
@@ -133,8 +136,9 @@ static void say_gap(struct teller *self, const struct gap *gap) {
 static void say_beginning(struct teller *self, const struct reign *reign) {
     if (reign->hearsay) SAY(self, "Others say that ");
     SAY(self, "%s %s", teller_name(self, reign->member), reign->again ? "led on" : "led");
-    if (reign->before && reign->ending != ENDING_NONE &&
-        reign->from.from_us <= self->account->logs.from_us)
+    const bool at_once = reign->before && reign->began->at.to_us >= reign->until.from_us;
+    if (reign->ending != ENDING_NONE &&
+        (at_once || (reign->before && reign->from.from_us <= self->account->logs.from_us)))
         return;
     SAY(self, reign->before ? " from before " : " from ");
     say_time(self, reign->before ? reign->began->at : reign->from);
@@ -254,7 +258,7 @@ static void say_omen(struct teller *self, const struct reign *reign, int64_t inc
         SAY(self, "%s warned of %s at ", teller_name(self, e->member),
             e->fact->rule->words[0] != '\0' ? e->fact->rule->words : "trouble");
         say_time(self, e->at);
-        SAY(self, ", then ");
+        SAY(self, "; ");
         return;
     }
     for (const struct absence *a = account->absences;
@@ -266,7 +270,7 @@ static void say_omen(struct teller *self, const struct reign *reign, int64_t inc
         say_kind(self, a->kind);
         SAY(self, " at ");
         say_time(self, a->from);
-        SAY(self, ", then ");
+        SAY(self, "; ");
         return;
     }
 }
@@ -281,11 +285,11 @@ static void tell_first(struct teller *self, const struct reign *reign, int64_t i
     }
     SAY(self, "First: ");
     say_omen(self, reign, incident_us);
-    SAY(self, "%s, which led, ", teller_name(self, reign->member));
+    SAY(self, "at ");
+    say_time(self, deserted ? reign->deserted : reign->until);
+    SAY(self, " the leader, %s, ", teller_name(self, reign->member));
     if (deserted) say_kind(self, ENDING_CUT_OFF);
     else say_ending(self, reign);
-    SAY(self, " at ");
-    say_time(self, deserted ? reign->deserted : reign->until);
     if (sign != NULL) {
         SAY(self, " (see ");
         say_place(self, sign);

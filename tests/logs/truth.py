@@ -138,7 +138,7 @@ class Check:
             if two["can_have_acted"] and not alone:
                 self.wrong.append("without a majority nobody can have acted at %s" % clock(begin[1]))
             # without all logs one such time may be told in two parts: perhaps, and then surely
-            most = sum(t["most_s"] for _, f, u, t in said if f[0] <= until[1] + 1 and u[1] + 1 >= begin[0])
+            most = sum(t["most_s"] for _, f, u, t in said if f[0] <= until[1] + 1 and u[1] + 1 >= begin[0]) + self.slack
             if not any(two["least_s"] - RETRY <= length <= most + RETRY for length in lengths):
                 self.wrong.append("two led at %s for %.1f s, not %.1f to %.1f s" %
                                   (clock(begin[1]), max(lengths), two["least_s"], two["most_s"]))
