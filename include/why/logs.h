@@ -12,7 +12,8 @@ struct situation {
     enum tone tone;
     char says[3][BELIEFS_TEXT_BYTES];
 };
-void logs_situation(const struct view *view, const struct names *names, struct situation *out);
+void logs_situation(const struct view *view, const struct names *names, int64_t now_us,
+                    struct situation *out);
 
 /* What there is to say of a member beside the word for how it stands: "follows b"; may be nothing.
  */

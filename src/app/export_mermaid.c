@@ -162,13 +162,11 @@ static const char *id_of(const struct chart *self, uint8_t node) {
 
 static void add_time(const struct chart *self, struct text *out, int64_t t_us) {
     if (self->header.elect.logs) {
-        struct text time = text_local(64);
         if (!logs_same_day(&self->header.logs, 0, t_us)) {
-            logs_add_date(&self->header.logs, t_us, &time);
-            text_add_char(&time, ' ');
+            logs_add_date(&self->header.logs, t_us, out);
+            text_add_char(out, ' ');
         }
-        logs_add_time(&self->header.logs, t_us, 0, &time);
-        add_label(out, time.at);
+        logs_add_time(&self->header.logs, t_us, 0, out);
         return;
     }
     text_addf(out, "%lu.", (unsigned long)(t_us / US_PER_S));

@@ -154,7 +154,7 @@ static void say_node(const struct view *view, uint8_t node, int64_t t_us, struct
 static void say_logged(const struct export *self, int track, struct text out[DEPTH]) {
     if (track == 0) {
         struct situation situation;
-        logs_situation(&self->view, &self->names, &situation);
+        logs_situation(&self->view, &self->names, self->now_us, &situation);
         text_add(&out[0], situation.says[0]);
         return;
     }

@@ -5,8 +5,13 @@
 
 /* ---- all members ----------------------------------------------------------------------------- */
 
-static void add_since(const struct view *view, bool inferred, int64_t t_us, struct text *out) {
+static void add_since(const struct view *view, bool inferred, int64_t t_us, int64_t now_us,
+                      struct text *out) {
     text_add(out, inferred ? "since about " : "since ");
+    if (!logs_same_day(&view->header.logs, t_us, now_us)) {
+        logs_add_date(&view->header.logs, t_us, out);
+        text_add_char(out, ' ');
+    }
     logs_add_time(&view->header.logs, t_us, 0, out);
 }
 
@@ -20,7 +25,8 @@ static enum tone say_several(const struct view *view, const struct names *names,
     return proven ? TONE_BAD : TONE_WARN;
 }
 
-static enum tone say_one(const struct view *view, const struct names *names, struct text line[3]) {
+static enum tone say_one(const struct view *view, const struct names *names, int64_t now_us,
+                         struct text line[3]) {
     const struct logs_state *logs = &view->state->logs;
     const uint8_t leader = set_first(logs_actors(logs));
     const uint8_t other = set_first(set_without(logs_claimants(logs), leader));
@@ -40,20 +46,22 @@ static enum tone say_one(const struct view *view, const struct names *names, str
                                                                  : "cannot act");
     } else {
         if (term != TERM_NONE) text_addf(&line[1], "%s %u", view->header.logs.term, term);
-        add_since(view, hearsay, member->since_us, &line[line[1].length > 0 ? 2 : 1]);
+        add_since(view, hearsay, member->since_us, now_us, &line[line[1].length > 0 ? 2 : 1]);
         return TONE_CALM;
     }
     return TONE_WARN;
 }
 
-void logs_situation(const struct view *view, const struct names *names, struct situation *out) {
+void logs_situation(const struct view *view, const struct names *names, int64_t now_us,
+                    struct situation *out) {
     const struct logs_state *logs = &view->state->logs;
     const uint8_t actors = set_count(logs_actors(logs));
     struct text line[3];
     for (int i = 0; i < 3; i++) line[i] = text_in(out->says[i], sizeof out->says[i]);
     out->tone = TONE_WARN;
     if (actors > 0) {
-        out->tone = actors > 1 ? say_several(view, names, line) : say_one(view, names, line);
+        out->tone =
+            actors > 1 ? say_several(view, names, line) : say_one(view, names, now_us, line);
     } else if (logs->outage_us == TIME_NEVER && !set_is_empty(logs_claimants(logs))) {
         text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
@@ -64,7 +72,7 @@ void logs_situation(const struct view *view, const struct names *names, struct s
         text_add(&line[1], "for ");
         lasting_say(logs->outage, &line[1]);
         if (logs->outage.most_us != TIME_NEVER) text_add(&line[1], " in all");
-        add_since(view, true, logs->outage_us, &line[2]);
+        add_since(view, true, logs->outage_us, now_us, &line[2]);
     }
 }
 

@@ -138,7 +138,7 @@ static struct rect below(struct rect rect, int rows) {
 
 static void draw_headline(const struct show *show, struct rect rect) {
     struct situation situation;
-    logs_situation(show->view, &show->names, &situation);
+    logs_situation(show->view, &show->names, show->d->now_us, &situation);
     for (int i = 0; i < HEADLINE_LINES && i < rect.rows; i++) {
         const int left = (rect.cols - cells_width(situation.says[i])) / 2;
         draw_text_cut(show->cells, rect, i, left > 0 ? left : 0, rect.cols,
@@ -175,6 +175,13 @@ static void draw_story(const struct show *show, struct rect rect) {
     const struct dashboard *d = show->d;
     const struct story story = scene_story(d);
     const int picked = d->beats.picked ? d->beats.at : -1;
+    if (story.count > 0 && rect.rows > 1 &&
+        !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
+        struct text date = text_local(WORDS_BYTES);
+        logs_add_date(&d->view->header.logs, story.began_us, &date);
+        (void)cells_text(show->cells, rect, 0, 1, STYLE_DIM, date.at);
+        rect = below(rect, 1);
+    }
     int come = 0;
     while (come < story.count && story.beat[come].first < shown_events(d)) come++;
     const int first = come - rect.rows * 2 / 3 > 1 ? come - rect.rows * 2 / 3 : 1;

@@ -144,7 +144,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     struct strip strip = { .separator = " · " };
     struct situation situation;
     struct text words;
-    logs_situation(d->view, &names, &situation);
+    logs_situation(d->view, &names, d->now_us, &situation);
     strip_say(&strip, 20, logs_tone_style(situation.tone), situation.says[0]);
     const bool two = set_count(logs_claimants(&d->view->state->logs)) > 1;
     if (situation.says[1][0] != '\0') strip_say(&strip, 10, STYLE_PLAIN, situation.says[1]);
