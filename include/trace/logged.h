@@ -132,6 +132,7 @@ struct logs_state {
     int64_t outage_us;       /* when the one began that lasts; TIME_NEVER: none does */
     struct lasting outage;   /* of that, in all */
     struct lasting longest;  /* of those that have begun; most_us 0: none has */
+    bool accounted;          /* somebody has led, and the logs tell what became of it */
     struct node_set two_act; /* the last two of whom it is proven that both could act at once */
 };
 

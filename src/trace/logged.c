@@ -104,6 +104,8 @@ void logs_state_event(struct logs_state *self, const struct event *event) {
     member->standing = event->logged.stands;
     member->cut_off = event->logged.cut_off;
     if (member->standing != STANDS_UNKNOWN) member->was = member->standing;
+    if (what == HAPPENS_VANISHES) self->accounted = false;
+    self->accounted |= !set_is_empty(logs_actors(self));
     if (!set_is_empty(set_minus(self->two_act, logs_actors(self)))) self->two_act = SET_EMPTY;
 }
 

@@ -65,8 +65,8 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
     } else if (logs->outage_us == TIME_NEVER && !set_is_empty(logs_claimants(logs))) {
         text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
-        text_add(&line[0], "leader unknown");
-        text_add(&line[1], "the logs do not tell");
+        text_add(&line[0], logs->accounted ? "no leader" : "leader unknown");
+        if (!logs->accounted) text_add(&line[1], "the logs do not tell");
     } else {
         text_add(&line[0], "no leader");
         text_add(&line[1], "for ");

@@ -17,6 +17,7 @@ head -n 60 t.jsonl > cut.jsonl
 "$program" sweep --seeds 1..6 --shard 1/2 --for 1s --format json > sums
 "$program" sweep --seeds 1..6 --shard 2/2 --for 1s --format json >> sums
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
+elects birch birch 3 20 | sed s/03-01/03-04/ > later.log
 mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
 printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
 
@@ -76,6 +77,7 @@ run -q -n 2 --for 20ms --format tap - -- sh node.sh
 sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
 check -q -n 2 --states 200 -- sh node.sh
 verify ash.log birch.log
+snapshot --view space ash.log later.log
 outage --trace o.jsonl - birch.log
 replay --no-terminal --keys /dev/null --follow -
 list properties
