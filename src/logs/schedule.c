@@ -344,7 +344,7 @@ static void add_unknown(struct making *m, uint8_t member) {
         if (entry->who == member && heard && entry->last_us > last_us) last_us = entry->last_us;
     }
     if (last_us >= account->logs.to_us - TOGETHER_US) return;
-    add(m, ITEM_UNKNOWN, HAPPENS_LOG_ENDS, member, instant(last_us + TOGETHER_US));
+    add(m, ITEM_UNKNOWN, HAPPENS_LOG_ENDS, member, (struct span){ last_us, last_us + TOGETHER_US });
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */

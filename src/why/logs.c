@@ -95,7 +95,7 @@ void logs_remark(const struct view *view, const struct names *names, uint8_t nod
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
     const bool unknown = member->standing == STANDS_UNKNOWN;
-    if (unknown && set_has(view->header.logs.unlogged, node)) text_add(out, "no log of its own");
+    if (unknown && set_has(view->header.logs.unlogged, node)) text_add(out, "no line of its own");
     else if (unknown && member->was != STANDS_UNKNOWN)
         text_addf(out, "was: %s", stands_word(member->was));
     else if (remarks[member->standing] != NULL) text_add(out, remarks[member->standing]);
