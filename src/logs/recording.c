@@ -13,6 +13,7 @@ struct known {
     enum standing_of_member reign;  /* by its reign; UNKNOWN: it has none */
     enum standing_of_member absent; /* PAUSED, DEAD, FROZEN or SILENT; UNKNOWN: it is not */
     bool cut_off;
+    bool runs_on; /* behind its reign: a later line of its own shows that */
     uint8_t follows;
     uint32_t term;
 };
@@ -35,6 +36,8 @@ _Static_assert(offsetof(struct log_telling, sink) == 0, "put() finds it from its
 static enum standing_of_member standing_of(const struct known *known) {
     if (known->reign == STANDS_LEADER || known->reign == STANDS_HEARSAY) return known->reign;
     if (known->role == STANDS_STOPPED) return known->role;
+    if (known->absent == STANDS_SILENT && known->reign == STANDS_POWERLESS && known->runs_on)
+        return known->reign;
     if (known->absent != STANDS_UNKNOWN) return known->absent;
     return known->reign != STANDS_UNKNOWN ? known->reign : known->role;
 }
@@ -94,6 +97,7 @@ static void take_reign(struct known *known, const struct item *item) {
     case ITEM_READY: known->reign = leads; return;
     case ITEM_UNTIL:
         known->reign = item->goes_on ? STANDS_POWERLESS : STANDS_UNKNOWN;
+        known->runs_on = item->reign->quit != NULL;
         if (item->what == HAPPENS_STOPS) known->role = STANDS_STOPPED;
         (void)take_absence(known, item->what);
         return;

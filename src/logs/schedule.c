@@ -182,6 +182,13 @@ static const struct overlap *overlap_of(const struct account *account, const str
     return NULL;
 }
 
+/* It can act no sooner than t_us, as far as its spans allow. */
+static void put_off(struct moments *own, const struct reign *reign, int64_t t_us) {
+    const bool at_once = own->ready_us == own->from_us;
+    if (at_once) own->from_us = within(reign->from.to_us, own->from_us, t_us);
+    own->ready_us = at_once ? own->from_us : within(reign->ready.to_us, own->ready_us, t_us);
+}
+
 /* Where the account knows of no overlap, it ends before a later one begins, if its spans allow. */
 static void place_end(struct making *m, size_t i) {
     const struct account *account = m->account;
@@ -196,9 +203,11 @@ static void place_end(struct making *m, size_t i) {
     own->said_us = within(moment_in(m, reign->said, reign->quit), own->until_us, TIME_NEVER);
     for (size_t k = i + 1; k < account->reign_count && m->moments[k].from_us < own->said_us; k++) {
         const struct overlap *overlap = overlap_of(account, reign, &account->reigns[k]);
-        const struct moments *next = &m->moments[k];
-        if (overlap == NULL || !overlap->can_have_acted)
+        struct moments *next = &m->moments[k];
+        if (overlap == NULL || !overlap->can_have_acted) {
+            if (next->ready_us < least_us) put_off(next, &account->reigns[k], least_us);
             own->until_us = within(next->ready_us, least_us, own->until_us);
+        }
         if (account->reigns[k].member == reign->member) own->said_us = next->from_us;
         else if (overlap == NULL)
             own->said_us = within(reign->said.from_us, next->from_us, own->said_us);
