@@ -23,7 +23,8 @@ void teller_end_line(struct teller *self);
 const char *teller_name(const struct teller *self, uint8_t member);
 void say_names(struct teller *self, struct node_set set);         /* "A, B and C" */
 int64_t teller_local_us(const struct teller *self, int64_t t_us); /* in the logs' zone */
-/* With no more digits than are known: "22:03:11.4", "22:03:11", "about 22:03:11". */
+/* With no more digits than are known: "22:03:11.4", "22:03:11", "about 22:03:11", "some time
+ * between …". */
 void say_time(struct teller *self, struct span at);
 void say_moment(struct teller *self, int64_t t_us); /* to the second */
 /* As lasting_say(), and "*" if clocks are assumed to agree. */

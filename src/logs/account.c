@@ -117,7 +117,7 @@ static enum err choose_system(struct account *self, const char *wanted, struct e
                        also->system->name);
     if (best == NULL)
         return err_say(info, ERR_TRACE,
-                       "none of %lu lines is about an election of a known system; for rules of "
+                       "no line (of %lu) is about an election of a known system; for rules of "
                        "your own see ringleader help logs",
                        (unsigned long)self->facts->lines);
     self->system = best->system;

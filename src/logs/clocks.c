@@ -303,9 +303,11 @@ static void settle_eras(struct inquiry *self) {
     }
     for (struct era *era = eras; era <= last; era++) {
         era->from_us = TIME_NEVER;
-        for (uint8_t i = 0; i < count; i++) {
+        const struct era *before = era > eras ? era - 1 : era;
+        for (uint8_t i = 0; i < count; i++) { /* half of a jump lies before the middle of a pause */
+            const int64_t ahead_us = (before->ahead_us[i] + era->ahead_us[i]) / 2;
             if (era->own_us[i] != TIME_NEVER)
-                era->from_us = earlier(era->from_us, time_minus(era->own_us[i], era->ahead_us[i]));
+                era->from_us = earlier(era->from_us, time_minus(era->own_us[i], ahead_us));
         }
     }
     for (uint8_t i = 0; i < account->members; i++) {

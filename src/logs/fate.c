@@ -45,12 +45,14 @@ struct afterwards {
 
 static struct afterwards look_ahead(const struct account *account, uint8_t member, int64_t since_us,
                                     const struct entry *won) {
-    enum { LOOKED_AT = 20000 };
+    enum { LOOKED_AT = 5000 };
     struct afterwards found = { since_us, member_next_us(&account->member[member], since_us), NULL,
                                 NULL };
     const struct entry *first = entries_from(account, since_us);
     for (const struct entry *e = first; e < entries_end(account) && e - first < LOOKED_AT; e++) {
-        if (found.own == NULL && entry_is_of(e, member) && entry_means(e, ~MEANS_NOTHING))
+        const bool trifle = entry_means(e, MEANS(WOKE)) && e->fact->long_us < US_PER_S;
+        if (found.own == NULL && entry_is_of(e, member) && entry_means(e, ~MEANS_NOTHING) &&
+            !trifle)
             found.own = e;
         if (found.heard == NULL && (won == NULL || e >= won) && entry_hears(e, member))
             found.heard = e;

@@ -35,8 +35,8 @@ static void tell_open_questions(struct teller *self) {
     tell_limit(self, "what ", unheard,
                set_count(unheard) > 1 ? " did: their own logs would" : " did: its own log would");
     tell_limit(self, "whether ", ended_by(account, ENDING_SILENT, ENDING_REPLACED),
-               alone ? " died, froze, or was cut off and led on: the machine's journal would"
-                     : " died, froze or was cut off: the machine's journal would");
+               alone ? " died, froze, or lost the network and led on: the machine's journal would"
+                     : " died, froze or lost the network: the machine's journal would");
     tell_limit(self, "why ", ended_by(account, ENDING_DIED, ENDING_FROZEN),
                " stopped running: the machine's journal or kernel log would");
     if (account->system->beat_us > 0)

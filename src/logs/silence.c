@@ -2,7 +2,11 @@
  * delay of its own.  So each is a sign that leaves a span, and the answer is what they share. */
 #include "logs/inquiry.h"
 
-enum { CLOSED_WITHIN_US = 100000, SAID_LONG_WITHIN_US = 300000, FORGOTTEN_US = 30000000 };
+enum {
+    CLOSED_WITHIN_US = 100000,
+    DUE_AFTER_US = 300000, /* a pause is counted from when a timer was due */
+    FORGOTTEN_US = 30000000
+};
 
 /* Lines that show that somebody leads. */
 #define MEANS_WON (MEANS(LEADER) | MEANS(LEADS) | MEANS(NAMES) | MEANS(FOLLOWS) | MEANS(COPIES))
@@ -158,7 +162,9 @@ static struct delay delay_of(const struct account *account, const struct entry *
     if (entry_means(entry, MEANS_WON)) return account->system->silence;
     if (long_us >= 0 && own->given)
         return fixed_delay(long_us + own->least.plus_us, long_us + own->most.plus_us);
-    if (long_us >= 0) return fixed_delay(long_us - CLOSED_WITHIN_US, long_us + SAID_LONG_WITHIN_US);
+    if (long_us >= 0)
+        return fixed_delay(long_us - CLOSED_WITHIN_US,
+                           long_us + (entry_means(entry, MEANS(WOKE)) ? DUE_AFTER_US : 0));
     if (own->given) return *own;
     if (entry->means == MEANS(LOST))
         return (struct delay){ true, { 0, 0 }, account->system->silence.most };

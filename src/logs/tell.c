@@ -18,8 +18,10 @@ static struct node_set with_logs(const struct account *account) {
 
 static void tell_head(struct teller *self) {
     const struct account *account = self->account;
-    SAY(self, "%s", account->system->title);
-    if (account->group[0] != '\0') SAY(self, ", %.80s", account->group);
+    const char *title = account->system->title;
+    const bool named = strncmp(account->group, title, strlen(title)) == 0; /* in the group's name */
+    if (!named) SAY(self, "%s%s", title, account->group[0] != '\0' ? ", " : "");
+    SAY(self, "%.80s", account->group);
     SAY(self, ": the log%s of ", set_count(with_logs(account)) > 1 ? "s" : "");
     say_names(self, with_logs(account));
     SAY(self, ", ");
@@ -193,7 +195,7 @@ static int64_t weight_of(const struct account *account, const struct reign *reig
     if (reign->ending == ENDING_NONE || reign + 1 == account->reigns + account->reign_count)
         return TIME_NEVER - 1;
     const struct gap *gap = gap_behind(account, reign, false);
-    return gap != NULL ? gap->length.least_us + gap->length.most_us : 0;
+    return gap != NULL ? gap->length.least_us + earlier(gap->length.most_us, BEFORE_US) : 0;
 }
 
 static void tell_rest(struct teller *self, size_t left_out) {

@@ -34,17 +34,30 @@ int64_t teller_local_us(const struct teller *self, int64_t t_us) {
     return t_us + (self->account->zoned ? self->account->zone_s * US_PER_S : 0);
 }
 
-void say_time(struct teller *self, struct span at) {
-    const int64_t wide_us = at.to_us - at.from_us,
-                  t_us = teller_local_us(self, wide_us <= US_PER_MS ? at.from_us : span_middle(at));
-    const int64_t day_us = teller_local_us(self, self->day_us);
-    if (wide_us > US_PER_S) SAY(self, "about ");
+static void say_instant(struct teller *self, int64_t utc_us, int digits) {
+    const int64_t t_us = teller_local_us(self, utc_us),
+                  day_us = teller_local_us(self, self->day_us);
     if (t_us - calendar_time_of_day(t_us) != day_us - calendar_time_of_day(day_us)) {
-        calendar_add_date(&self->line, t_us, false);
+        const bool year = calendar_date(t_us).year != calendar_date(day_us).year;
+        calendar_add_date(&self->line, t_us, year && self->account->dated);
         SAY(self, " ");
     }
-    calendar_add_time(&self->line, t_us, wide_us <= 2 * TENTH_US);
-    self->day_us = span_middle(at);
+    calendar_add_time(&self->line, t_us, digits);
+    self->day_us = utc_us;
+}
+
+void say_time(struct teller *self, struct span at) {
+    enum { ABOUT_US = 20000000 }; /* the middle of more than that is no time to name */
+    const int64_t wide_us = at.to_us - at.from_us;
+    if (wide_us > ABOUT_US) {
+        SAY(self, "some time between ");
+        say_instant(self, at.from_us, 0);
+        SAY(self, " and ");
+        say_instant(self, at.to_us, 0);
+        return;
+    }
+    if (wide_us > US_PER_S) SAY(self, "about ");
+    say_instant(self, wide_us <= US_PER_MS ? at.from_us : span_middle(at), wide_us <= 2 * TENTH_US);
 }
 
 void say_moment(struct teller *self, int64_t t_us) {

@@ -3,6 +3,8 @@
 
 Prints a line for each series: how many leaders, outages and times with two leaders were checked,
 and the widest range of an outage.  Whatever is wrong is said below it, and the exit code is 1.
+The `ringleader` that is asked is the one in PATH.
+
 """
 import csv
 import datetime
@@ -30,7 +32,7 @@ def clock(t):
 
 
 def outage(folder, check=True):
-    command = [os.environ.get("RINGLEADER", "ringleader"), "outage", "--format", "json", folder]
+    command = ["ringleader", "outage", "--format", "json", folder]
     done = subprocess.run(command, capture_output=True, text=True)
     if done.returncode != 0 and (check or done.returncode != 2):
         sys.exit("%s: exit %d: %s" % (folder, done.returncode, done.stderr))
