@@ -181,7 +181,7 @@ static void make_event(const struct log_telling *self, const struct item *item, 
     out->logged.inferred = item->inferred;
     out->logged.assumed = item->length.assumed;
     if (item->entry != NULL) put_source(item->entry, out);
-    if (item->is_line) put_line(self->account, item, out);
+    if (item->entry != NULL && item->is_line) put_line(self->account, item, out);
     if (item->kind == ITEM_FROM && !out->logged.own_term) out->term = term_of(item->reign->term);
     if (item->member == NODE_NONE) return;
     const struct known *known = &self->known[item->member];

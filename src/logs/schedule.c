@@ -446,7 +446,7 @@ bool schedule_make(struct schedule *out, const struct account *account, bool liv
                               .began_us = beginning_us(account) };
     struct making m = { account, out, calloc(account->reign_count + 1, sizeof *m.moments),
                         calloc(account->entry_count + 1, sizeof *m.line_us),
-                        calloc(account->entry_count + 1, sizeof *m.told) };
+                        calloc(account->entry_count + 1, sizeof(struct item *)) };
     const bool made =
         out->items != NULL && m.moments != NULL && m.line_us != NULL && m.told != NULL;
     if (made) {

@@ -68,6 +68,7 @@ static const struct fold *fold_at(const struct dashboard *d, int64_t from_us, in
 static void draw_folds(const struct dashboard *d, const struct layout *layout,
                        struct cells *cells) {
     const int64_t span = span_us(d);
+    if (d->playhead.folds.count == 0 || line_cols(layout) <= 0) return;
     for (int at = 0, from = 0; at <= line_cols(layout); at++) {
         if (cells_at(cells, layout->timeline, 0, LINE_COL + at) == '/') continue;
         const struct fold *fold =
