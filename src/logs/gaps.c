@@ -308,7 +308,7 @@ static int absences_by_time(const void *left, const void *right) {
 
 static void find_absences(struct inquiry *self) {
     struct account *account = self->account;
-    struct life life[NODES_MAX] = { { NULL } };
+    struct life life[NODES_MAX] = { { 0 } };
     const struct reign *next = account->reigns, *reign = NULL;
     for (const struct entry *e = account->entries; e < entries_end(account); e++) {
         for (; next < reigns_end(account) && next->from.to_us < e->at.from_us; next++)
