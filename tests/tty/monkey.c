@@ -154,7 +154,7 @@ static void one_key(void) {
 }
 
 /* Out of every dialog, back to the present, at a size where its name is shown. */
-static bool is_itself(void) {
+static bool is_itself(const char *engine) {
     pty_resize(&pty, 24, 80);
     for (int i = 0; i < 4; i++) {
         pty_take(&pty, 60);
@@ -163,7 +163,8 @@ static bool is_itself(void) {
     pty_take(&pty, 500); /* a paste without end falls silent */
     const size_t from = pty.length;
     pty_type(&pty, "\014");
-    return pty_wait_for(&pty, from, "ringleader") && pty_is_alive(&pty);
+    return pty_wait_for(&pty, from, strcmp(engine, "logs") == 0 ? "logs of" : "ringleader") &&
+           pty_is_alive(&pty);
 }
 
 static char logs[2100]; /* a folder of them, for the engine "logs" */
@@ -191,8 +192,8 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
     while (good && pressed < keys) {
         for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++) one_key();
         /* While it is behind, as when ten programs start, a paste without end takes each Esc. */
-        bool itself = is_itself();
-        if (!itself && pty_is_alive(&pty)) itself = is_itself();
+        bool itself = is_itself(engine);
+        if (!itself && pty_is_alive(&pty)) itself = is_itself(engine);
         if (!itself) good = ended_well() && start(engine, nodes);
     }
     ok(good, "%s, %s nodes: survives %d keys and is itself again", engine, nodes, pressed);
