@@ -212,19 +212,19 @@ enum content {
 static bool is_record(const char *line, size_t bytes) {
     static const char *const begins[] = { "{\"type\":\"header\"", "{\"type\":\"event\",\"t_us\"",
                                           "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
-    static const char *const members[] = { "timers_us", "t_us" };
     struct json_member member;
     size_t wrong;
+    int signs = 0; /* an event has two */
     for (size_t i = 0; i < sizeof begins / sizeof begins[0]; i++) {
         const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
         if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0) return true;
     }
     if (!json_check(line, bytes, &wrong)) return false;
     while (json_next(&line, &member)) {
-        if (json_string_is(member.name, members[0]) || json_string_is(member.name, members[1]))
-            return true;
+        if (json_string_is(member.name, "timers_us")) return true;
+        signs += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
     }
-    return false;
+    return signs > 1;
 }
 
 /* By its first line; by the second, too, where that is there: the first may be damaged. */
@@ -307,39 +307,41 @@ const char *recording_name_pipe(const char *path, int number, struct text *out) 
     return out->at;
 }
 
-/* If the first one turns out to be a trace, it is left open in self->lines, and *trace is it. */
-static enum err read_logs(struct recording *self, const struct options *line, const char **trace,
-                          struct err_info *info) {
+/* Operand `at`.  If it is the first and turns out to be a trace, it is left open in self->lines. */
+static enum err read_pipe(struct recording *self, const struct options *line, int at,
+                          const char **trace, struct err_info *info) {
+    const char *path = line->operands[at];
     struct lines *file = &self->lines;
-    enum err err = logs_read(&self->reader, options_text(line, OPTION_RULES), NULL, 0, info);
-    for (int i = 0; err == ERR_NONE && i < line->operand_count; i++) {
-        const char *path = line->operands[i];
-        struct text name = text_local(16);
-        if (!is_pipe(path)) {
-            err = log_reader_path(self->reader, path, info);
-            continue;
-        }
-        err = peek(file, path, info);
-        if (err != ERR_NONE) return err;
-        const enum content content = content_of(file);
-        if (content == CONTENT_TRACE && i > 0)
-            return refuse_both(file->path, line->operands[0], info);
-        if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && line->operand_count == 1 &&
-                                         line->command != APP_OUTAGE)) {
-            *trace = file->path;
-            return ERR_NONE;
-        }
-        if (line->command == APP_REPLAY && text_equal(path, "-") && file->file_bytes == 0 &&
-            isatty(STDERR_FILENO))
-            fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
-        err = log_reader_descriptor(self->reader, recording_name_pipe(path, i + 1, &name), file->fd,
-                                    file->buffer, file->end, info);
-        lines_close(file);
+    struct text name = text_local(16);
+    enum err err = peek(file, path, info);
+    if (err != ERR_NONE) return err;
+    const enum content content = content_of(file);
+    const bool may_be_trace = line->operand_count == 1 && line->command != APP_OUTAGE;
+    if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && may_be_trace)) {
+        *trace = file->path;
+        return at > 0 ? refuse_both(*trace, line->operands[0], info) : ERR_NONE;
     }
-    return err == ERR_NONE ? log_reader_check(self->reader, info) : err;
+    if (line->command == APP_REPLAY && text_equal(path, "-") && file->file_bytes == 0 &&
+        isatty(STDERR_FILENO))
+        fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
+    err = log_reader_descriptor(self->reader, recording_name_pipe(path, at + 1, &name), file->fd,
+                                file->buffer, file->end, info);
+    lines_close(file);
+    return err;
 }
 
-/* Leaves either a reader with logs, or *trace: the operand by which it is known that they are none.
+static enum err read_logs(struct recording *self, const struct options *line, const char **trace,
+                          struct err_info *info) {
+    enum err err = logs_read(&self->reader, options_text(line, OPTION_RULES), NULL, 0, info);
+    for (int i = 0; err == ERR_NONE && *trace == NULL && i < line->operand_count; i++) {
+        const char *path = line->operands[i];
+        err = is_pipe(path) ? read_pipe(self, line, i, trace, info)
+                            : log_reader_path(self->reader, path, info);
+    }
+    return err == ERR_NONE && *trace == NULL ? log_reader_check(self->reader, info) : err;
+}
+
+/* Leaves a reader with logs, or in *trace an operand that is a trace, or neither if all are empty.
  */
 static enum err sort_out(struct recording *self, const struct options *line, const char **trace,
                          struct err_info *info) {
@@ -352,8 +354,7 @@ static enum err sort_out(struct recording *self, const struct options *line, con
         if (content == CONTENT_TRACE) *trace = line->operands[i];
         any |= content != CONTENT_NOTHING;
     }
-    if (*trace == NULL && any) return read_logs(self, line, trace, info);
-    return ERR_NONE;
+    return *trace == NULL && any ? read_logs(self, line, trace, info) : ERR_NONE;
 }
 
 struct account_options recording_options(const struct options *line) {
