@@ -180,7 +180,8 @@ static enum err make_recording(struct follow *self) {
     memset(&self->account, 0, sizeof self->account);
     const struct facts *facts = log_reader_facts(self->reader);
     if (facts == NULL) return ERR_NO_MEMORY;
-    const enum err err = account_open(&self->account, facts, &self->options, &self->why);
+    enum err err = ERR_TRACE;
+    if (facts->log_count > 0) err = account_open(&self->account, facts, &self->options, &self->why);
     if (err == ERR_NO_MEMORY) return err;
     self->waits = err != ERR_NONE;
     if (self->waits) wait_for_election(self, facts);
@@ -291,7 +292,8 @@ static enum engine_answer follow_next(struct engine *engine, int64_t until_us, b
 
 static void say_waiting(const struct follow *self, struct text *out) {
     const uint64_t lines = self->shown.facts->lines;
-    if (lines > 0 && (self->options.system != NULL || self->options.group != NULL)) {
+    const bool chosen = self->options.system != NULL || self->options.group != NULL;
+    if (chosen && self->shown.facts->log_count > 0) {
         text_addf(out, "waiting: %s", self->why.text);
         return;
     }
