@@ -84,7 +84,8 @@ static int count_systems(const struct facts *facts, struct tally tally[SYSTEMS_M
     const uint32_t leading = MEANS(LEADER) | MEANS(LEADS) | MEANS(DOWN) | MEANS_WHO_LEADS;
     int count = 0;
     for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
-        for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
+        for (const struct fact *fact = log->facts;
+             fact != NULL && fact < log->facts + log->fact_count; fact++) {
             if ((fact->rule->means & (MEANS_ROLE | MEANS_WHO_LEADS)) == 0) continue;
             int i = 0;
             while (i < count && tally[i].system != fact->rule->system) i++;
@@ -130,7 +131,8 @@ static void make_entries(struct inquiry *self) {
     for (size_t i = 0; i < account->facts->log_count; i++) {
         const struct log *log = &account->facts->logs[i];
         self->parts[i] = (struct part){ .member = NODE_NONE, .first = account->entry_count };
-        for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
+        for (const struct fact *fact = log->facts;
+             fact != NULL && fact < log->facts + log->fact_count; fact++) {
             if (fact->rule->system != account->system) continue;
             struct entry *entry =
                 inquiry_add(self, &account->entries, &account->entry_count, sizeof *entry);

@@ -56,9 +56,10 @@ def shared_s(*reigns):
 
 
 def nearest(reign, among):
-    """The same node's reign that has most in common with it; None."""
+    """The same node's first reign that has time in common with it, or nearly; None.  Logs may tell
+    one reign in parts."""
     same = [one for one in among if one.node == reign.node and shared_s(one, reign) > -SLACK_S]
-    return max(same, key=lambda one: shared_s(one, reign), default=None)
+    return max(same, key=lambda one: min(shared_s(one, reign), SLACK_S / 3), default=None)
 
 
 def covers(told, least_s, most_s):
@@ -100,8 +101,9 @@ def wrong_overlaps():
     seen = [({one.node, other.node}, shared_s(one, other))
             for i, one in enumerate(run.reigns) for other in run.reigns[:i] if shared_s(one, other) > 0]
     for nodes, length_s in seen:
-        if length_s > SLACK_S and not any(set(one["nodes"]) == nodes and covers(one, length_s, length_s)
-                                          for one in story["two_leaders"]):
+        parts = [one for one in story["two_leaders"] if set(one["nodes"]) == nodes]
+        whole = {key: sum(one[key] for one in parts) for key in ("least_s", "most_s")}
+        if length_s > SLACK_S and not any(covers(one, length_s, length_s) for one in [*parts, whole]):
             yield f"{sorted(nodes)} for {length_s:.1f} s, not {story['two_leaders']}"
     for one in story["two_leaders"]:
         acted = one["can_have_acted"] and one["least_s"] > SLACK_S  # the trace asks who takes writes
