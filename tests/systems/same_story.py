@@ -71,7 +71,9 @@ def wrong_leaders():
     whole = Record(begin=run.ready, until=run.end)
     yield from (f"only in the logs: {one}" for one in reigns
                 if shared_s(one, whole) > SLACK_S and not nearest(one, run.reigns))
-    begins = [nearest(one, reigns).begin for one in run.reigns if nearest(one, reigns)]
+    begins = [min((told.begin for told in reigns if told.node == one.node), default=0)
+              if one.begin <= run.ready else nearest(one, reigns).begin
+              for one in run.reigns if nearest(one, reigns)]
     if begins != sorted(begins):
         yield "in another order"
 

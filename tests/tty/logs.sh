@@ -6,6 +6,7 @@ cd "$(dirname "$0")/../.." || exit 2
 . tests/logs/small.sh
 . tests/tty/lib_tmux.bash
 nights
+tm new-session -d -s spare 'sleep 600' # or the server ends between two cases
 open() { # COMMAND
     tm kill-session -t it 2> /dev/null
     tm new-session -d -s it -x 100 -y 30 "$1; echo \"status \$?\"; sleep 600"
