@@ -263,8 +263,8 @@ static void say_omen(struct teller *self, const struct reign *reign, int64_t inc
         SAY(self, "; ");
         return;
     }
-    for (const struct absence *a = account->absences;
-         a < account->absences + account->absence_count; a++) {
+    for (size_t i = 0; i < account->absence_count; i++) {
+        const struct absence *a = &account->absences[i];
         if (a->member == reign->member || span_middle(a->from) > incident_us ||
             a->until_us < incident_us - BEFORE_US / 2)
             continue;

@@ -195,7 +195,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
         } else if (*at == '$') {
             text_add(out, named ? names->of[event->leader] : unnamed(&event->logged));
         } else if (*at == '#') {
-            text_addf(out, "%s", event->word[0] != '\0' ? event->word : "see its log");
+            text_addf(out, "%s", event->word[0] != '\0' ? event->word : "trouble");
         } else if (*at == '%') {
             lasting_say(logged_lasting(event), out);
         } else if (*at == '*' && event->term != TERM_NONE) {
