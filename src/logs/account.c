@@ -309,6 +309,16 @@ static void find_reigns(struct inquiry *self, int64_t given_us) {
 
 /* ---- the whole ------------------------------------------------------------------------------- */
 
+/* Lists are walked by pointers, so that an empty one has to be somewhere, too. */
+static bool begin_lists(struct account *self) {
+    self->reigns = malloc(sizeof *self->reigns);
+    self->gaps = malloc(sizeof *self->gaps);
+    self->overlaps = malloc(sizeof *self->overlaps);
+    self->absences = malloc(sizeof *self->absences);
+    return self->reigns != NULL && self->gaps != NULL && self->overlaps != NULL &&
+           self->absences != NULL;
+}
+
 enum err account_open(struct account *self, const struct facts *facts,
                       const struct account_options *options, struct err_info *info) {
     *self = (struct account){ .facts = facts, .group = "", .groups = { "", "", "", "" } };
@@ -316,7 +326,7 @@ enum err account_open(struct account *self, const struct facts *facts,
     enum err err = choose_system(self, options->system, info);
     if (err != ERR_NONE) return err;
     inquiry.parts = calloc(facts->log_count, sizeof *inquiry.parts);
-    inquiry.no_memory = inquiry.parts == NULL;
+    inquiry.no_memory = inquiry.parts == NULL || !begin_lists(self);
     if (!inquiry.no_memory) make_entries(&inquiry);
     if (!inquiry.no_memory) err = choose_group(&inquiry, options->group, info);
     if (err == ERR_NONE && !inquiry.no_memory) err = members_find(&inquiry, info);
