@@ -22,7 +22,7 @@ def seconds(stamp):
 
 def read_trace(path):
     """Times are seconds since 1970.  Faults are the times at which a leader was killed or cut off."""
-    run, zero, leading = Record(reigns=[], faults=[], writes=[]), None, {}
+    run, zero, leading, stands = Record(reigns=[], faults=[], writes=[]), None, {}, {}
     for event in map(json.loads, open(path)):
         kind, node = event.get("event"), event.get("node")
         words = event["text"].split() if kind == "command" else [""]
@@ -41,12 +41,15 @@ def read_trace(path):
         if kind == "stop" and node in leading or words[0] == "isolate" and words[1] in leading:
             run.faults.append(now)
         if kind == "role" and event["role"] == "leader" and node not in leading:
-            leading[node] = Record(node=node, begin=now, until=now, answers=True)
+            leading[node] = Record(node=node, begin=now, until=now, answers=True,
+                                   stood=stands.get(node) or now)
             run.reigns.append(leading[node])
         elif kind == "stop" or kind == "role" and event["role"] not in ("leader", "unknown"):
             leading.pop(node, None)
         elif kind == "role" and node in leading:
             leading[node].answers = event["role"] == "leader"
+        if kind == "role":
+            stands[node] = event["role"] == "candidate" and now
     run.reigns = [reign for reign in run.reigns if reign.until > run.ready]
     return run
 
@@ -79,8 +82,10 @@ def wrong_leaders():
 
 
 def wrong_beginnings():
+    """To the trace, who is elected but takes no writes yet may still be a candidate (MongoDB)."""
     for reign in run.reigns:
-        off_s = [one.begin - reign.begin for one in reigns if one.node == reign.node]
+        off_s = [one.begin - min(max(one.begin, reign.stood), reign.begin)
+                 for one in reigns if one.node == reign.node]
         if reign.begin > run.ready and off_s and min(map(abs, off_s)) > SLACK_S:
             yield f"{reign.node} is off by {min(off_s, key=abs):.1f} s"
 

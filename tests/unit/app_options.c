@@ -201,7 +201,7 @@ static void a_line_that_makes_no_sense_is_refused_in_words(void **state) {
         { "run x --seed", "`--seed` needs a value" },
         { "run x -n", "`-n` needs a value" },
         { "run", "something is missing; usage: ringleader run" },
-        { "why a b", "`b` is one word too many; usage: ringleader why" },
+        { "new a b", "`b` is one word too many; usage: ringleader new" },
         { "check a", "`a` is one word too many" },
         { "rnu x", "a command comes first: ringleader run" },
         { "--seed 3 run x", "a command comes first: ringleader run" },
