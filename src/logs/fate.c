@@ -70,7 +70,8 @@ static struct fate heard_again(enum ending ending, const struct entry *heard) {
 static struct fate runs_again(enum ending ending, const struct afterwards *after) {
     if (after->heard != NULL && after->heard->at.to_us < after->next_us)
         return heard_again(ending, after->heard);
-    return (struct fate){ ending, { after->next_us, after->next_us }, NULL };
+    const int64_t stamp_us = after->own != NULL ? after->own->at.to_us - after->own->at.from_us : 0;
+    return (struct fate){ ending, { after->next_us, time_plus(after->next_us, stamp_us) }, NULL };
 }
 
 /* By its own log alone, which goes on. */

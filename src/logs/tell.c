@@ -182,7 +182,8 @@ static void tell_reign(struct teller *self, const struct reign *reign) {
 static bool is_beside_another(const struct account *account, const struct reign *reign) {
     for (const struct reign *other = reign;
          reign->again && other-- > account->reigns && reign - other <= NODES_MAX;) {
-        if (other->member != reign->member && other->until.from_us > reign->until.to_us)
+        if (other->member != reign->member &&
+            (other->ending == ENDING_NONE || other->until.from_us > reign->until.to_us))
             return true;
     }
     return false;
@@ -349,6 +350,13 @@ static bool is_worse(const struct overlap *a, const struct overlap *b) {
                                                     : a->length.most_us > b->length.most_us;
 }
 
+/* One of them may have led all along, and now is seen to. */
+static bool goes_on(const struct overlap *before, const struct overlap *next) {
+    return next->newer->again && next->older == before->newer &&
+           next->newer->member == before->older->member &&
+           next->can_have_acted == before->can_have_acted;
+}
+
 static void tell_overlaps(struct teller *self) {
     const struct account *account = self->account;
     const struct overlap *worst = account->overlaps;
@@ -360,8 +368,11 @@ static void tell_overlaps(struct teller *self) {
     }
     for (size_t i = 0; i < account->overlap_count; i++)
         worst = is_worse(&account->overlaps[i], worst) ? &account->overlaps[i] : worst;
-    for (size_t i = 0; i < account->overlap_count; i++)
-        like_it += account->overlaps[i].can_have_acted == worst->can_have_acted;
+    for (const struct overlap *o = account->overlaps; o < account->overlaps + account->overlap_count;
+         o++) {
+        like_it += o->can_have_acted == worst->can_have_acted &&
+                   (o == account->overlaps || !goes_on(o - 1, o));
+    }
     const char *older = teller_name(self, worst->older->member),
                *newer = teller_name(self, worst->newer->member);
     const bool sure = worst->length.least_us > 0;
