@@ -31,7 +31,7 @@ enum logged_weight {
     X(STOPS, "stops", "✖", MARK, "@ stops", "")                                                    \
     X(PAUSES, "pauses", "‖", MARK, "@ does not run, as it says later", "@ pauses")                 \
     X(WOKE, "woke", "▸", BEAT, "@ says that it was held up", "@ was held up")                      \
-    X(WARNS, "warns", "!", BEAT, "@ warns of #", "@ warns")                                          \
+    X(WARNS, "warns", "!", BEAT, "@ warns of #", "@ warns")                                        \
     X(LEADS, "leads", "★", MARK, "@ leads*", "@ leads")                                            \
     X(ELECTED, "elected", "★", MARK, "@ becomes the leader*", "@ takes over")                      \
     X(READY, "ready", "★", BEAT, "@ can act as the leader", "@ can act")                           \

@@ -368,8 +368,8 @@ static void tell_overlaps(struct teller *self) {
     }
     for (size_t i = 0; i < account->overlap_count; i++)
         worst = is_worse(&account->overlaps[i], worst) ? &account->overlaps[i] : worst;
-    for (const struct overlap *o = account->overlaps; o < account->overlaps + account->overlap_count;
-         o++) {
+    for (const struct overlap *o = account->overlaps;
+         o < account->overlaps + account->overlap_count; o++) {
         like_it += o->can_have_acted == worst->can_have_acted &&
                    (o == account->overlaps || !goes_on(o - 1, o));
     }
