@@ -1,0 +1,172 @@
+/* tests/fuzz/account.c - any bytes as the logs of up to four members: whatever they say, in
+ * whatever order and by whatever clocks, the account keeps the promises of logs/account.h.
+ *
+ * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
+ * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "fuzz/fuzz.h"
+#include "logs/reader.h"
+#include "logs/recording.h"
+#include "logs/tell.h"
+
+enum { MEMBERS = 4, LINES_MAX = 200 };
+
+static const char *const settings[] = { "= leads with a majority\n= news 2s\n",
+                                        "= leads alone\n= beat 10s\n", "= leads unattended\n",
+                                        "= leads watched\n" };
+/* As a rule has it; its line says its number in this list. */
+static const char *const meanings[] = { "leader",
+                                        "leads",
+                                        "ready",
+                                        "down T..2T",
+                                        "resigns",
+                                        "follower",
+                                        "follows",
+                                        "follows names",
+                                        "lost",
+                                        "probes",
+                                        "candidate",
+                                        "handed",
+                                        "names",
+                                        "copies",
+                                        "rival",
+                                        "missed T..2T",
+                                        "gone",
+                                        "hears",
+                                        "start",
+                                        "stopping",
+                                        "stop",
+                                        "woke",
+                                        "trouble",
+                                        ">ask",
+                                        "<ask >yes",
+                                        "<yes",
+                                        "note",
+                                        "watcher names",
+                                        "watcher hears",
+                                        "watcher missed T",
+                                        "watcher elected",
+                                        "watcher demotes" };
+enum { MEANINGS_USED = sizeof meanings / sizeof *meanings };
+
+static void must(bool holds, const char *what) {
+    if (holds) return;
+    fprintf(stderr, "%s\n", what);
+    abort();
+}
+
+static void add_rules(struct log_reader *reader, uint8_t choice) {
+    char text[4096];
+    struct err_info info;
+    int used =
+        snprintf(text, sizeof text, "= timeout 2s\n= silence T..2T\n%s", settings[choice % 4]);
+    for (int i = 0; i < MEANINGS_USED; i++) {
+        used +=
+            snprintf(text + used, sizeof text - (size_t)used, "%s  says %d of {who} in %s{long}\n",
+                     meanings[i], i, choice & 4 ? "{term} " : "{w} ");
+    }
+    must(log_reader_rules(reader, "f.logs", text, (size_t)used, &info) == ERR_NONE, "no rules");
+}
+
+static void add_lines(struct log_reader *reader, const uint8_t *data, size_t size) {
+    static const char *const paths[MEMBERS] = { "a.log", "b.log", "c.log", "d.log" };
+    struct log_input *inputs[MEMBERS] = { 0 };
+    struct err_info info;
+    long now_ms = 12 * 3600 * 1000, ahead_ms[MEMBERS] = { 0 };
+    int term = 1;
+    for (const uint8_t *at = data + 1; at + 3 <= data + size; at += 3) {
+        const int me = at[0] % MEMBERS, step = at[2] % 64;
+        char line[128], fraction[8] = "";
+        term += at[0] >> 7;
+        if (at[1] >= 248) ahead_ms[me] = (at[2] - 128) * 997;
+        else now_ms += step * (at[2] < 128 ? 3 : at[2] < 224 ? 97 : 1499);
+        const long ms = now_ms + ahead_ms[me];
+        if ((data[0] & 8) == 0) (void)snprintf(fraction, sizeof fraction, ".%03ld", ms % 1000);
+        const int length =
+            snprintf(line, sizeof line, "2026-03-04 %02ld:%02ld:%02ld%s says %d of %c in %d %ds\n",
+                     ms / 3600000, ms / 60000 % 60, ms / 1000 % 60, fraction, at[1] % MEANINGS_USED,
+                     'a' + at[0] / 4 % 8, term - (at[0] >> 6 & 1), step);
+        if (inputs[me] == NULL) inputs[me] = log_reader_input(reader, paths[me], NULL);
+        (void)log_input_feed(inputs[me], line, (size_t)length, &info);
+    }
+    for (int i = 0; i < MEMBERS; i++) {
+        if (inputs[i] != NULL) (void)log_input_end(inputs[i], &info);
+    }
+}
+
+static bool is_span(struct span span) {
+    return span.from_us <= span.to_us && span.from_us > 0 && span.to_us < TIME_NEVER / 2;
+}
+
+static bool is_length(struct length length) {
+    return 0 <= length.least_us && length.least_us <= length.most_us &&
+           length.most_us < (int64_t)24 * 3600 * US_PER_S;
+}
+
+static void check_account(const struct account *account) {
+    for (size_t i = 0; i < account->reign_count; i++) {
+        const struct reign *reign = &account->reigns[i];
+        must(reign->member < account->members, "a reign of nobody");
+        must(is_span(reign->from) && is_span(reign->until), "a reign out of time");
+        must(reign->from.from_us <= reign->until.to_us, "a reign that ends before it begins");
+    }
+    for (size_t i = 0; i < account->gap_count; i++) {
+        const struct gap *gap = &account->gaps[i];
+        must(is_span(gap->from) && is_span(gap->until), "an outage out of time");
+        must(is_length(gap->length), "an outage without a length");
+    }
+    for (size_t i = 0; i < account->overlap_count; i++) {
+        const struct overlap *two = &account->overlaps[i];
+        must(two->older->member != two->newer->member, "a leader beside itself");
+        must(is_span(two->from) && is_span(two->until), "two leaders out of time");
+        must(is_length(two->length), "two leaders without a length");
+        must(!two->proven || (two->can_have_acted && !two->length.assumed), "proven by a guess");
+    }
+}
+
+struct counter {
+    struct listener listener;
+    int lines;
+};
+static void count_line(struct listener *self, const char *line) {
+    must(line[0] != '\0', "an empty line");
+    ((struct counter *)self)->lines++;
+}
+
+static void check_telling(const struct account *account) {
+    struct counter counter = { { count_line }, 0 };
+    account_tell(account, false, &counter.listener);
+    must(counter.lines <= STORY_LINES_MAX, "a long story");
+    account_tell(account, true, &counter.listener);
+    account_tell_limits(account, &counter.listener);
+
+    struct log_recording recording;
+    struct event event;
+    int64_t last_us = 0;
+    must(log_recording_open(&recording, account) == ERR_NONE, "no recording");
+    while (log_recording_next(&recording, &event)) {
+        must(event.t_us >= last_us, "events out of order");
+        last_us = event.t_us;
+    }
+    log_recording_close(&recording);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
+    if (size < 4 || size > 1 + 3 * LINES_MAX) return 0;
+    struct log_reader *reader = log_reader_open();
+    struct account account;
+    struct err_info info;
+    add_rules(reader, data[0]);
+    add_lines(reader, data, size);
+    if (account_open(&account, log_reader_facts(reader), &(struct account_options){ 0 }, &info) ==
+        ERR_NONE) {
+        check_account(&account);
+        check_telling(&account);
+    }
+    account_close(&account);
+    log_reader_close(reader);
+    return 0;
+}
