@@ -41,6 +41,7 @@
     X(SAME, "same", true, "{who} and {as} are one member")                                         \
     X(TIMEOUT, "timeout", true, "the time-out T is {long}")                                        \
     X(TIMES, "times", true, "the time-out T is {count} times what `timeout` says")                 \
+    X(FOREIGN, "foreign", true, "it is something else, which these rules would misread")           \
     X(NOTE, "note", true, "nothing but what its fields say")
 
 enum meaning {

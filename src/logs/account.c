@@ -150,6 +150,19 @@ static void make_entries(struct inquiry *self) {
     }
 }
 
+static enum err refuse_foreign(const struct account *self, struct err_info *info) {
+    for (const struct entry *e = self->entries; e < entries_end(self); e++) {
+        if (!entry_means(e, MEANS(FOREIGN))) continue;
+        const char *what = e->fact->rule->words;
+        return err_say(info, ERR_TRACE,
+                       "%.80s:%lu is of %s, which the rules for %s would misread; for rules of "
+                       "your own see ringleader help logs",
+                       e->log->path, (unsigned long)e->fact->line_no,
+                       what[0] != '\0' ? what : "another system", self->system->title);
+    }
+    return ERR_NONE;
+}
+
 /* ---- which election -------------------------------------------------------------------------- */
 
 struct group {
@@ -328,7 +341,8 @@ enum err account_open(struct account *self, const struct facts *facts,
     inquiry.parts = calloc(facts->log_count, sizeof *inquiry.parts);
     inquiry.no_memory = inquiry.parts == NULL || !begin_lists(self);
     if (!inquiry.no_memory) make_entries(&inquiry);
-    if (!inquiry.no_memory) err = choose_group(&inquiry, options->group, info);
+    if (!inquiry.no_memory) err = refuse_foreign(self, info);
+    if (err == ERR_NONE && !inquiry.no_memory) err = choose_group(&inquiry, options->group, info);
     if (err == ERR_NONE && !inquiry.no_memory) err = members_find(&inquiry, info);
     if (err == ERR_NONE && !inquiry.no_memory) clocks_align(&inquiry);
     if (err == ERR_NONE && !inquiry.no_memory) sort_entries(&inquiry);

@@ -307,6 +307,14 @@ static void measure_timeout(const struct signs *self) {
     }
 }
 
+/* Is the time-out shorter than was thought?  If it is only `guessed`, it is enough that most of the
+ * span lies where the leader was still heard. */
+static bool came_too_soon(const struct silence *silence, bool guessed, int64_t heard_us) {
+    const struct span at = silence->at;
+    if (!guessed || at.from_us == TIME_PAST) return at.to_us < heard_us;
+    return at.to_us - (at.to_us - at.from_us) / 4 < heard_us;
+}
+
 struct silence hearing_silence(const struct hearing *hearing, struct inquiry *inquiry,
                                const struct entry *own, const struct entry *won, int64_t until_us) {
     struct signs self = { .hearing = hearing, .inquiry = inquiry };
@@ -324,6 +332,7 @@ struct silence hearing_silence(const struct hearing *hearing, struct inquiry *in
     add_missing_beat(&self, until_us);
     measure_timeout(&self);
     struct silence silence = { .at = shared_by(self.sign, self.count), .sign = sign };
+    bool guessed = inquiry->account->timeout_from == TIMEOUT_ASSUMED;
     for (const struct sign *s = self.sign; s < self.sign + self.count; s++) {
         const bool counts = s->at.from_us == silence.at.from_us || s->at.to_us == silence.at.to_us;
         if (s->entry->member == hearing->clock && s->entry->member != hearing->leader)
@@ -333,12 +342,13 @@ struct silence hearing_silence(const struct hearing *hearing, struct inquiry *in
         silence.closed |= s->at.from_us <= silence.at.to_us && entry_means(s->entry, MEANS(GONE));
         silence.assumed |= counts && s->assumed;
         inquiry->account->timeout_matters |= counts && s->delay.most.permille > 0;
+        guessed &= !counts || s->delay.least.permille > 0;
     }
     /* who has missed it may have been cut off itself, for long before the next election */
     const bool unsure = hearing->won_before && won != NULL && own == NULL && !deserted &&
                         !silence.closed && hearing->beat == NULL;
     silence.at.to_us = unsure ? until_us : earlier(silence.at.to_us, until_us);
-    if (silence.at.to_us < hearing->since_us) { /* the time-out is shorter than was thought */
+    if (came_too_soon(&silence, guessed, hearing->since_us)) {
         silence.at.to_us = later(until_us, hearing->since_us);
         silence.noticed_us = 0;
     }
