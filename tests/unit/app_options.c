@@ -66,7 +66,7 @@ static void each_option_has_its_value(void **state) {
           number(OPTION_SIZE) == 100 && options.value[OPTION_SIZE].second == 30);
     HOLDS("snapshot x", text_is(OPTION_VIEW, "dashboard") && text_is(OPTION_THEME, "dark"));
     HOLDS("tui --theme light", text_is(OPTION_THEME, "light"));
-    HOLDS("why --node c x", number(OPTION_NODE) == 2);
+    HOLDS("why --node c x", text_is(OPTION_NODE, "c"));
     HOLDS("why --seq 7 x", number(OPTION_SEQ) == 7);
     HOLDS("sweep --seeds 3", number(OPTION_SEEDS) == 3 && options.value[OPTION_SEEDS].second == 3);
     HOLDS("sweep --shard 2/8",
