@@ -305,6 +305,7 @@ void claims_find(struct inquiry *inquiry) {
         if (entry_means(e, MEANS(CANDIDATE))) speaker->stood_us = e->at.to_us;
         if (entry_means(e, MEANS(GONE))) speaker->closed_us = e->at.to_us;
         if (entry_means(e, MEANS(LEADER))) speaker->follows = e->member;
+        if (entry_means(e, MEANS(FOLLOWS)) && e->who == NODE_NONE) speaker->follows = NODE_NONE;
         if (rule->sends[0] != '\0' && rule->receives[0] != '\0') speaker->voted_us = e->last_us;
         if (entry_means(e, MEANS(FOLLOWS) | MEANS(FOLLOWER))) speaker->followed_us = e->last_us;
     }

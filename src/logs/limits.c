@@ -85,7 +85,8 @@ static void tell_counts(struct teller *self) {
     const struct facts *facts = self->account->facts;
     SAY(self, "Of %lu lines %lu are about this election", (unsigned long)facts->lines,
         (unsigned long)account_lines(self->account));
-    if (facts->unstamped > 0) SAY(self, "; %lu without a time", (unsigned long)facts->unstamped);
+    if (facts->unstamped > 0)
+        SAY(self, "; %lu have no time stamp", (unsigned long)facts->unstamped);
     if (facts->damaged > 0) SAY(self, "; %lu damaged", (unsigned long)facts->damaged);
     if (facts->skipped_count > 0) SAY(self, "; no log: %.80s", facts->skipped[0]);
     if (facts->skipped_count > 1) SAY(self, " and %zu more", facts->skipped_count - 1);

@@ -79,10 +79,14 @@ static void say_kind(struct teller *self, enum ending ending) {
     SAY(self, "%s", says[ending]);
 }
 
+static bool has_said_down(const struct reign *reign) {
+    return reign->ending == ENDING_CUT_OFF && reign->quit != NULL &&
+           entry_means(reign->quit, MEANS(DOWN));
+}
+
 static void say_ending(struct teller *self, const struct reign *reign) {
     const struct entry *quit = reign->quit, *reason = reign->reason;
-    const bool down =
-        reign->ending == ENDING_CUT_OFF && quit != NULL && entry_means(quit, MEANS(DOWN));
+    const bool down = has_said_down(reign);
     const char *words = down             ? quit->fact->rule->words
                         : reason != NULL ? reason->fact->rule->words
                                          : "";
@@ -150,7 +154,7 @@ static void say_beginning(struct teller *self, const struct reign *reign) {
     SAY(self, ")");
 }
 
-static void tell_reign(struct teller *self, const struct reign *reign) {
+static void say_reign(struct teller *self, const struct reign *reign) {
     const struct gap *gap = gap_behind(self->account, reign, false);
     say_beginning(self, reign);
     if (reign->ending == ENDING_NONE) {
@@ -175,7 +179,6 @@ static void tell_reign(struct teller *self, const struct reign *reign) {
         SAY(self, ", when ");
         say_gap(self, gap);
     }
-    teller_end_line(self);
 }
 
 /* One that only goes on beside another is told where two lead. */
@@ -199,17 +202,18 @@ static int64_t weight_of(const struct account *account, const struct reign *reig
     return gap != NULL ? gap->length.least_us + earlier(gap->length.most_us, BEFORE_US) : 0;
 }
 
-static void tell_rest(struct teller *self, size_t left_out) {
+/* Not of an outage that is still on. */
+static void say_sum(struct teller *self) {
     const struct account *account = self->account;
     struct length sum = { 0 };
+    if (account->gap_count < 2 || account->gaps[account->gap_count - 1].after == NULL) return;
     for (const struct gap *gap = account->gaps; gap < account->gaps + account->gap_count; gap++) {
         sum =
             (struct length){ sum.least_us + gap->length.least_us, sum.most_us + gap->length.most_us,
                              sum.assumed || gap->length.assumed };
     }
-    SAY(self, "%zu more led in between (--all tells them); in all nobody could act for ", left_out);
+    SAY(self, "; in all nobody could act for ");
     say_length(self, sum);
-    teller_end_line(self);
 }
 
 static void tell_reigns(struct teller *self, int lines) {
@@ -234,8 +238,15 @@ static void tell_reigns(struct teller *self, int lines) {
             memmove(&kept[least], &kept[least + 1], (size_t)(--count - least) * sizeof *kept);
         }
     }
-    for (int i = 0; i < count; i++) tell_reign(self, kept[i].reign);
-    if (worth > (size_t)count) tell_rest(self, worth - (size_t)count);
+    for (int i = 0; i < count; i++) {
+        say_reign(self, kept[i].reign);
+        if (i + 1 < count || worth > (size_t)count) teller_end_line(self);
+    }
+    if (worth > (size_t)count)
+        SAY(self, "%zu more led in between (--all tells them)", worth - (size_t)count);
+    if (worth == 0) return;
+    say_sum(self);
+    teller_end_line(self);
 }
 
 /* ---- what came first ------------------------------------------------------------------------- */
@@ -281,6 +292,7 @@ static void say_omen(struct teller *self, const struct reign *reign, int64_t inc
 static void tell_first(struct teller *self, const struct reign *reign, int64_t incident_us) {
     const bool deserted = span_middle(reign->deserted) == incident_us;
     const struct entry *sign = reign->reason != NULL ? reign->reason : reign->ended;
+    if (has_said_down(reign)) sign = reign->quit;
     for (size_t i = self->account->absence_count; deserted && i-- > 0;) {
         const struct absence *absence = &self->account->absences[i];
         if (absence->member == reign->member && span_middle(absence->from) == incident_us)
@@ -452,7 +464,11 @@ void account_tell(const struct account *account, bool all, struct listener *to) 
     tell_head(&self);
     if (opening != NULL) tell_leaderless_beginning(&self, opening);
     else if (first != NULL) tell_first(&self, first, incident_us);
-    for (size_t i = 0; all && i < account->reign_count; i++) tell_reign(&self, &account->reigns[i]);
+    for (size_t i = 0; all && i < account->reign_count; i++) {
+        say_reign(&self, &account->reigns[i]);
+        if (i + 1 == account->reign_count) say_sum(&self);
+        teller_end_line(&self);
+    }
     if (!all) tell_reigns(&self, STORY_LINES_MAX - 3 - clocks - (attempt != NULL));
     if (attempt != NULL) tell_attempt(&self, attempt);
     if (account->reign_count > 0) {
