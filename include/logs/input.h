@@ -17,6 +17,12 @@ struct author {
     struct writer writer;
 };
 
+/* A line by which a copy of its input is known. */
+struct sample {
+    const char *text; /* a name of the reader's pool */
+    int64_t stamp_us; /* from its month on: a year may be guessed, and for a copy otherwise */
+};
+
 struct log_input {
     struct log_reader *reader;
     const char *path, *stem; /* stem: NULL unless it was given */
@@ -30,6 +36,7 @@ struct log_input {
     LIST(char) partial; /* the beginning of a line */
     bool overlong;      /* … of which some has been left out */
     uint64_t line_no, lines, unstamped, damaged;
+    LIST(struct sample) samples; /* of the lines with a stamp the first few, then ever fewer */
     bool has_facts;
     bool needs_facts;    /* its name is not that of a log: without facts it is none */
     const char *refusal; /* it is no log, whatever its lines: "is no text"; NULL */

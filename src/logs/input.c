@@ -122,6 +122,16 @@ static bool hear(void *context, const struct log_rule *rule, const struct patter
     return true;
 }
 
+static bool take_sample(struct log_input *self, const struct log_line *line) {
+    enum { FIRST_LINES = 16 };
+    const uint64_t number = self->lines - self->unstamped;
+    if ((number > FIRST_LINES && (number & (number - 1)) != 0) || line->damaged) return true;
+    const struct stamp *stamp = line->stamps;
+    const struct sample sample = { pool_name(&self->reader->pool, line->text),
+                                   (stamp->month * 31 + stamp->day) * US_PER_DAY + stamp->day_us };
+    return sample.text != NULL && list_add(&self->samples, sample);
+}
+
 static bool take_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
     if (line->kind == LINE_HEADS) self->headed = pool_name(&reader->pool, line->part);
@@ -135,6 +145,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (moved_us != 0) writer_move(&author->writer, moved_us, &self->direction);
     self->lines++;
     self->unstamped += !stamped;
+    if (stamped && !take_sample(self, line)) return false;
     struct hearing hearing = { self, &author->writer, line, 0, false };
     if (!sieve_sift(reader->sieve, line->text, hear, &hearing) && !hearing.halved) return false;
     self->damaged += line->damaged;
@@ -252,6 +263,7 @@ void log_input_free(struct log_input *self) {
     for (size_t i = 0; i < self->authors.count; i++) writer_free(&self->authors.at[i].writer);
     free(self->authors.at);
     free(self->partial.at);
+    free(self->samples.at);
     free(self);
 }
 

@@ -121,6 +121,27 @@ static void order_parts(struct log_reader *self) {
     }
 }
 
+static bool begins_with(const struct log_input *input, const struct log_input *start) {
+    if (start->samples.count == 0 || start->samples.count > input->samples.count) return false;
+    for (size_t i = 0; i < start->samples.count; i++) {
+        const struct sample a = input->samples.at[i], b = start->samples.at[i];
+        if (a.text != b.text || a.stamp_us != b.stamp_us) return false;
+    }
+    return true;
+}
+
+/* Has another input of the same stem all its lines?  Of two that are equal the first counts. */
+static bool is_copy(const struct log_reader *self, const char *const *stems, size_t index) {
+    const struct log_input *input = self->inputs.at[index];
+    for (size_t i = 0; i < self->inputs.count; i++) {
+        const struct log_input *other = self->inputs.at[i];
+        const bool has_more =
+            other->lines != input->lines ? other->lines > input->lines : i < index;
+        if (has_more && stems[i] == stems[index] && begins_with(other, input)) return true;
+    }
+    return false;
+}
+
 /* A log may be rotated within a second: then the facts on both sides narrow each other. */
 static void join_parts(struct log *older, struct log *newer) {
     if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
@@ -199,11 +220,14 @@ const struct facts *log_reader_facts(struct log_reader *self) {
         if (log_input_lack(input) == NULL && input->stem == NULL) stems[count++] = input->path;
     }
     bool good = to_stems(self, stems, count);
-    count = 0;
+    for (size_t i = self->inputs.count; i-- > 0;) { /* each to its input; NULL: that is no log */
+        const struct log_input *input = self->inputs.at[i];
+        if (log_input_lack(input) != NULL) stems[i] = NULL;
+        else stems[i] = input->stem != NULL ? input->stem : stems[--count];
+    }
     for (size_t i = 0; good && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.at[i];
-        if (log_input_lack(input) == NULL)
-            good = add_input(self, input, input->stem != NULL ? input->stem : stems[count++]);
+        if (stems[i] != NULL) good = is_copy(self, stems, i) || add_input(self, input, stems[i]);
         else if (input->ended) good = list_add(&self->skipped, input->path);
     }
     free(stems);

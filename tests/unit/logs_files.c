@@ -131,10 +131,10 @@ static void what_is_no_log_gets_a_sentence(void **state) {
 }
 
 static void a_folder_is_read_to_its_depths_and_each_file_once(void **state) {
-    assert_true(
-        shell("mkdir -p f/a f/b && cp A.log f/a/e.log && cp zstd f/b/e.log.1 && cd f && "
-              "cp ../A.log truth.csv && cp ../A.log b/e.log && tail -c 3000 ../zstd > db && "
-              "ln -s e.log a/link.log && ln -s .. b/up && mkfifo pipe"));
+    assert_true(shell(
+        "mkdir -p f/a f/b && cp A.log f/a/e.log && cp zstd f/b/e.log.1 && cd f && "
+        "cp ../A.log truth.csv && tail -n 9 ../A.log > b/e.log && tail -c 3000 ../zstd > db && "
+        "ln -s e.log a/link.log && ln -s .. b/up && mkfifo pipe"));
     assert_int_equal(read_path("f/"), ERR_NONE);
     const struct facts *facts = log_reader_facts(reader);
     struct text out = text_local(200);
@@ -145,6 +145,15 @@ static void a_folder_is_read_to_its_depths_and_each_file_once(void **state) {
         out.at, "f/a/e.log=a f/b/e.log=b f/b/e.log.1=b -f/b/up -f/db -f/pipe -f/truth.csv ");
 }
 
+static void a_copy_does_not_count_even_if_it_is_shorter(void **state) {
+    assert_true(shell("mkdir c && head -n 700 A.log > c/A.log && cp A.log c/A.txt && "
+                      "cp zstd c/A.zst && cp A.log c/B.log && sed '2,$s/$/ x/' A.log > c/B.x.log"));
+    assert_int_equal(read_path("c"), ERR_NONE);
+    const struct facts *facts = log_reader_facts(reader);
+    assert_true(facts->log_count == 3 && facts->lines == 3 * LINES && facts->skipped_count == 0);
+    assert_string_equal(facts->logs[0].path, "c/A.txt");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(stems_tell_members_apart),
@@ -152,6 +161,7 @@ int main(void) {
         cmocka_unit_test(bytes_that_were_read_already_count),
         cmocka_unit_test(what_is_no_log_gets_a_sentence),
         cmocka_unit_test(a_folder_is_read_to_its_depths_and_each_file_once),
+        cmocka_unit_test(a_copy_does_not_count_even_if_it_is_shorter),
     };
     return cmocka_run_group_tests(tests, enter, leave);
 }
