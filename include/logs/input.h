@@ -35,6 +35,7 @@ struct log_input {
     struct direction direction;
     LIST(char) partial; /* the beginning of a line */
     bool overlong;      /* … of which some has been left out */
+    int64_t first_us;   /* of its first line with a stamp */
     uint64_t line_no, lines, unstamped, damaged;
     LIST(struct sample) samples; /* of the lines with a stamp the first few, then ever fewer */
     bool has_facts;

@@ -145,6 +145,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (moved_us != 0) writer_move(&author->writer, moved_us, &self->direction);
     self->lines++;
     self->unstamped += !stamped;
+    if (stamped && self->samples.count == 0) self->first_us = at.from_us;
     if (stamped && !take_sample(self, line)) return false;
     struct hearing hearing = { self, &author->writer, line, 0, false };
     if (!sieve_sift(reader->sieve, line->text, hear, &hearing) && !hearing.halved) return false;

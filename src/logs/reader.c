@@ -107,16 +107,26 @@ static int64_t last_us_of(const struct log_input *input) {
     return input->authors.count > 0 ? input->authors.at[input->last].dating.last_us : TIME_PAST;
 }
 
-/* Where parts stand together, the older ones come first: that decides between equal times. */
+/* By the seconds in which they end, else by those in which they begin, else by their names. */
+static bool is_older(const struct log_input *a, const struct log_input *b) {
+    const int64_t a_s = last_us_of(a) / US_PER_S, b_s = last_us_of(b) / US_PER_S;
+    if (a_s != b_s) return a_s < b_s;
+    if (a->first_us / US_PER_S != b->first_us / US_PER_S) return a->first_us < b->first_us;
+    return stems_is_older(a->path, b->path);
+}
+
+/* Parts come together, the older ones first: that decides between equal times. */
 static void order_parts(struct log_reader *self) {
     struct log_input **inputs = self->inputs.at;
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
         size_t to = i;
-        for (; to > 0 && input->stem == NULL && last_us_of(input) < last_us_of(inputs[to - 1]) &&
-               stems_are_parts(input->path, inputs[to - 1]->path);
-             to--)
-            inputs[to] = inputs[to - 1];
+        while (to > 0 && !stems_are_parts(input->path, inputs[to - 1]->path)) to--;
+        if (to == 0 || input->stem != NULL) continue;
+        while (to > 0 && stems_are_parts(input->path, inputs[to - 1]->path) &&
+               is_older(input, inputs[to - 1]))
+            to--;
+        for (size_t k = i; k > to; k--) inputs[k] = inputs[k - 1];
         inputs[to] = input;
     }
 }

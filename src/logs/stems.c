@@ -1,5 +1,7 @@
 #include "logs/stems.h"
 
+#include <stdlib.h>
+
 #include "base/text.h"
 
 /* ---- the parts of a path -------------------------------------------------------------------- */
@@ -172,4 +174,20 @@ void stems_find(const char *const *paths, size_t count, struct piece *out) {
 bool stems_are_parts(const char *a, const char *b) {
     return !text_equal(a, b) && piece_equal(folder_of(a), folder_of(b)) &&
            piece_equal(name_of(a), name_of(b));
+}
+
+/* Where the number or the date begins that rotation has added; else the end. */
+static const char *rotation_of(const char *path) {
+    const struct piece name = name_of(path);
+    const char *at = name.at + name.length;
+    while (*at != '\0' && !(is_digit(*at) && !is_letter(at[-1]))) at++;
+    return at;
+}
+
+bool stems_is_older(const char *a, const char *b) {
+    a = rotation_of(a);
+    b = rotation_of(b);
+    if (*a == '\0' || *b == '\0') return *a != '\0';
+    if (is_date(a) && is_date(b)) return strcmp(a, b) < 0;
+    return strtoull(a, NULL, 10) > strtoull(b, NULL, 10);
 }

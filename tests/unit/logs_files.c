@@ -142,7 +142,7 @@ static void a_folder_is_read_to_its_depths_and_each_file_once(void **state) {
         text_addf(&out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
     for (size_t i = 0; i < facts->skipped_count; i++) text_addf(&out, "-%s ", facts->skipped[i]);
     assert_string_equal(
-        out.at, "f/a/e.log=a f/b/e.log=b f/b/e.log.1=b -f/b/up -f/db -f/pipe -f/truth.csv ");
+        out.at, "f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv ");
 }
 
 static void a_copy_does_not_count_even_if_it_is_shorter(void **state) {

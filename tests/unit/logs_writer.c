@@ -176,6 +176,24 @@ static void asking_in_between_changes_nothing(void **state) {
     assert_non_null(strstr(told(log_reader_facts(reader)), " 59000 "));
 }
 
+static void names_order_the_parts_where_stamps_cannot(void **state) {
+    static const char *const paths[] = { "a.log",          "b.log",   "a.log.10.gz",
+                                         "b.log-20240305", "a.log.2", "b.log-20240304.bz2",
+                                         "a.log.1" };
+    struct text order = text_local(200);
+    assert_int_equal(begin_with(RULES), ERR_NONE);
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        input = log_reader_input(reader, paths[i], NULL);
+        feed(text_equal(paths[i], "a.log.1") ? DAY "00 x\n" DAY "01 " : DAY "01 ");
+        feed(paths[i]);
+        feed("\n");
+    }
+    const struct facts *facts = end_file();
+    for (size_t i = 0; i < facts->log_count; i++) text_addf(&order, "%s ", facts->logs[i].path);
+    assert_string_equal(order.at, "a.log.1 a.log.10.gz a.log.2 a.log "
+                                  "b.log-20240304.bz2 b.log-20240305 b.log ");
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(neighbours_narrow_whole_seconds_and_lines_without_a_stamp),
@@ -188,6 +206,7 @@ int main(void) {
         cmocka_unit_test(a_long_log_keeps_only_the_pauses_that_matter),
         cmocka_unit_test(a_log_that_is_rotated_within_a_second_keeps_its_order),
         cmocka_unit_test(asking_in_between_changes_nothing),
+        cmocka_unit_test(names_order_the_parts_where_stamps_cannot),
     };
     return cmocka_run_group_tests(tests, NULL, close_reader);
 }
