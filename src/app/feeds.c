@@ -36,6 +36,9 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
                  : S_ISREG(about.st_mode)  ? FEED_FILE
                                            : FEED_PIPE;
     text_copy(feed->path, sizeof feed->path, path);
+    const bool is_word = strpbrk(path, " \t\n;&|<>()$`'\"\\~") == NULL;
+    if (feed->kind == FEED_COMMAND && is_word && !programs_on_path(path))
+        return err_say(info, ERR_USAGE, "--follow: there is no file and no command %.200s", path);
     return ERR_NONE;
 }
 

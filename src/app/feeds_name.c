@@ -66,26 +66,36 @@ static void set_name(struct feed *self, const char *word) {
     text_add_n(&text, name, address ? strlen(name) : strcspn(name, "."));
 }
 
+/* The last word that names a log, else the last that is no option and not about waiting; "". */
+static const char *last_name(const struct words *words) {
+    const char *name = "";
+    for (int i = 0; i < words->count; i++) {
+        const char *word = words->at[i];
+        if (text_equal(word, "sleep") && *name != '\0') i++;
+        else if (word[0] != '-' && !text_equal(word, "2") && /* 2>&1 */
+                 (strstr(word, ".log") != NULL || strstr(name, ".log") == NULL))
+            name = word;
+    }
+    return name;
+}
+
 static void name_command(struct feed *self) {
     struct words words;
-    split(self->path, " \t\n'\"", &words);
+    split(self->path, " \t\n;&'\"", &words);
     const char *host =
         operand(&words, find(&words, 0, " ssh autossh "), "BbcDEeFIiJLlMmOoPpQRSWw", "");
     const char *word = behind_logs(&words, " kubectl oc ");
     if (word == NULL && host != NULL) word = behind_last(host, '@');
     if (word == NULL) word = behind_logs(&words, " docker podman nerdctl crictl docker-compose ");
-    for (int i = words.count; word == NULL && i-- > 0;) {
-        if (words.at[i][0] != '-' && !text_equal(words.at[i], "2")) word = words.at[i]; /* 2>&1 */
-    }
-    set_name(self, word != NULL ? word : "");
+    set_name(self, word != NULL ? word : last_name(&words));
 }
 
 /* a/etcd.log, b/etcd.log: by the first piece in which it differs from the other. */
 static void tell_apart(struct feed *self, const struct feed *other) {
     struct words own, others;
     int same = 0;
-    split(self->path, " \t\n'\"/", &own);
-    split(other->path, " \t\n'\"/", &others);
+    split(self->path, " \t\n;&'\"/", &own);
+    split(other->path, " \t\n;&'\"/", &others);
     while (same < own.count && same < others.count && text_equal(own.at[same], others.at[same]))
         same++;
     if (same < own.count) set_name(self, own.at[same]);

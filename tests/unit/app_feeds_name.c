@@ -34,6 +34,9 @@ static void a_command_is_called_after_its_pod_host_container_or_file(void **stat
         { "ssh bastion kubectl logs --since=1h redis-0 -f", "redis-0" },
         { "docker compose logs -f zoo3 2>&1 | grep -v DEBUG", "zoo3" },
         { "tail -n +1 -F /var/log/b.sentinel.log 2>/dev/null", "b" },
+        { "cat A.log; sleep 7774", "A" },
+        { "sleep 1 && cat ash&&sleep 5", "ash" },
+        { "tail -F b.log -n 100", "b" },
         { "ssh", "ssh" },
         { "-", "log1" },
     };
