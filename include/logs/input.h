@@ -23,6 +23,12 @@ struct sample {
     int64_t stamp_us; /* from its month on: a year may be guessed, and for a copy otherwise */
 };
 
+/* A line that a container runtime has split, until its last fragment comes. */
+struct split_line {
+    LIST(char) bytes;
+    uint64_t line_no; /* of the first */
+};
+
 struct log_input {
     struct log_reader *reader;
     const char *path, *stem; /* stem: NULL unless it was given */
@@ -33,9 +39,10 @@ struct log_input {
     size_t last;        /* the author of the line before */
     const char *headed; /* what tail's last header has said */
     struct direction direction;
-    LIST(char) partial; /* the beginning of a line */
-    bool overlong;      /* … of which some has been left out */
-    int64_t first_us;   /* of its first line with a stamp */
+    LIST(char) partial;         /* the beginning of a line */
+    bool overlong;              /* … of which some has been left out */
+    struct split_line split[2]; /* of stdout and of stderr */
+    int64_t first_us;           /* of its first line with a stamp */
     uint64_t line_no, lines, unstamped, damaged;
     LIST(struct sample) samples; /* of the lines with a stamp the first few, then ever fewer */
     bool has_facts;

@@ -169,10 +169,9 @@ static bool take_bytes(struct log_input *self, struct piece bytes, bool cut) {
     return true;
 }
 
-/* What stands between two line breaks.  After a power cut NULs stand for what was lost. */
-static bool take_row(struct log_input *self, struct piece row, bool cut) {
+/* After a power cut NULs stand for what was lost. */
+static bool take_whole(struct log_input *self, struct piece row, bool cut) {
     const char *at = row.at, *end = row.at + row.length;
-    self->line_no++;
     while (at < end) {
         const char *nul = memchr(at, '\0', (size_t)(end - at));
         struct piece bytes = piece_between(at, nul != NULL ? nul : end);
@@ -183,6 +182,73 @@ static bool take_row(struct log_input *self, struct piece row, bool cut) {
         while (at < end && *at == '\0') at++;
     }
     return true;
+}
+
+/* ---- lines that a container runtime has split ----------------------------------------------- */
+
+struct fragment {
+    struct piece text; /* the part of the row that the program has written */
+    bool of_stderr, is_last;
+};
+
+/* `STAMP stderr P text`; the last one has F. */
+static bool is_of_cri(struct piece row, struct fragment *out) {
+    enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
+    if (row.length < SECONDS_END + TAG_BYTES || row.at[10] != 'T') return false;
+    const char *end = row.at + row.length, *tag = memchr(row.at, ' ', row.length - TAG_BYTES + 1);
+    if (tag == NULL || tag - row.at > STAMP_BYTES_MAX) return false;
+    out->of_stderr = memcmp(tag, " stderr ", 8) == 0;
+    if (!out->of_stderr && memcmp(tag, " stdout ", 8) != 0) return false;
+    out->is_last = tag[8] != 'P';
+    out->text = piece_between(tag + TAG_BYTES < end ? tag + TAG_BYTES + 1 : end, end);
+    return true;
+}
+
+/* `{"log":"text","stream":"stderr",…`; the last text ends with \n.  Docker splits at 16 KiB: a
+ * shorter one without \n is whole, and has passed a collector that strips it. */
+static bool is_of_docker(const struct log_input *self, struct piece row, struct fragment *out) {
+    enum { SPLIT_BYTES = 16384, START_BYTES = 8 };
+    static const char stream[] = "\",\"stream\":\"std";
+    const bool awaited = self->split[0].bytes.count + self->split[1].bytes.count > 0;
+    if (row.length <= (awaited ? START_BYTES : SPLIT_BYTES) ||
+        memcmp(row.at, "{\"log\":\"", START_BYTES) != 0)
+        return false;
+    const char *text = row.at + START_BYTES;
+    const char *end = piece_find(piece_between(text, row.at + row.length - 1), piece_of(stream));
+    if (end == NULL) return false;
+    out->text = piece_between(text, end);
+    out->of_stderr = end[sizeof stream - 1] == 'e';
+    out->is_last = out->text.length < SPLIT_BYTES || memcmp(end - 2, "\\n", 2) == 0;
+    return true;
+}
+
+static bool take_joined(struct log_input *self, struct split_line *line, bool cut) {
+    if (line->bytes.count == 0) return true;
+    const uint64_t line_no = self->line_no;
+    self->line_no = line->line_no;
+    const bool good = take_whole(self, (struct piece){ line->bytes.at, line->bytes.count }, cut);
+    self->line_no = line_no;
+    line->bytes.count = 0;
+    return good;
+}
+
+/* What stands between two line breaks.  Fragments are joined to one row, which begins as the first
+ * does and ends as the last. */
+static bool take_row(struct log_input *self, struct piece row, bool cut) {
+    struct fragment fragment;
+    self->line_no++;
+    if (!is_of_cri(row, &fragment) && !is_of_docker(self, row, &fragment))
+        return take_whole(self, row, cut);
+    struct split_line *line = &self->split[fragment.of_stderr];
+    const bool is_first = line->bytes.count == 0;
+    if (is_first && fragment.is_last) return take_whole(self, row, cut);
+    if (is_first) line->line_no = self->line_no;
+    const struct piece ending = fragment.is_last ? row : fragment.text;
+    for (const char *at = is_first ? row.at : fragment.text.at;
+         at < ending.at + ending.length && line->bytes.count <= LOG_LINE_BYTES; at++) {
+        if (!list_add(&line->bytes, *at)) return false;
+    }
+    return !fragment.is_last || take_joined(self, line, cut);
 }
 
 /* ---- bytes ---------------------------------------------------------------------------------- */
@@ -231,6 +297,8 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 
 enum err log_input_end(struct log_input *self, struct err_info *info) {
     bool good = self->partial.count == 0 || take_partial(self);
+    good = good && take_joined(self, &self->split[0], true) &&
+           take_joined(self, &self->split[1], true);
     self->ended = true;
     for (size_t i = 0; good && i < self->authors.count; i++)
         good = writer_flush(&self->authors.at[i].writer, &self->direction, &self->reader->pool);
@@ -265,6 +333,8 @@ void log_input_free(struct log_input *self) {
     free(self->authors.at);
     free(self->partial.at);
     free(self->samples.at);
+    free(self->split[0].bytes.at);
+    free(self->split[1].bytes.at);
     free(self);
 }
 

@@ -194,6 +194,37 @@ static void names_order_the_parts_where_stamps_cannot(void **state) {
                                   "b.log-20240304.bz2 b.log-20240305 b.log ");
 }
 
+static void fragments_of_the_kubelet_are_one_line(void **state) {
+    const struct facts *facts = read_text("2024-03-05T07:08:01.1Z stderr P became lea\n"
+                                          "2024-03-05T07:08:01.1Z stdout F x\n"
+                                          "2024-03-05T07:08:01.1Z stderr P der at term 7 since \n"
+                                          "2024-03-05T07:08:01.1Z stderr F 2024-03-05 06:00:00\n"
+                                          "2024-03-05T07:08:01.2Z stderr P begins and is cu\n");
+    const struct log *log = facts->logs;
+    assert_true(facts->lines == 3 && facts->damaged == 1 && facts->log_count == 1);
+    assert_true(log->span_count == 1 && log->fact_count == 2);
+    assert_true(log->facts[0].term == 7 && log->facts[0].line_no == 1 &&
+                log->facts[1].line_no == 5);
+}
+
+static void long_fragments_of_docker_are_one_line(void **state) {
+    static const char end[] = "\",\"stream\":\"stderr\",\"time\":\"2024-03-05T07:08:01.1Z\"}\n";
+    begin_file();
+    feed("{\"log\":\"");
+    for (size_t i = 0; i < 16384 - strlen("became lea"); i++) feed(".");
+    feed("became lea");
+    feed(end);
+    feed("{\"log\":\"der at term 7\\n");
+    for (int i = 0; i < 2; i++) {
+        feed(end);
+        feed("{\"log\":\"short, and so whole");
+    }
+    feed(end);
+    const struct facts *facts = end_file();
+    assert_true(facts->lines == 3 && facts->damaged == 0 && facts->logs->fact_count == 1);
+    assert_int_equal(facts->logs->facts->term, 7);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(neighbours_narrow_whole_seconds_and_lines_without_a_stamp),
@@ -207,6 +238,8 @@ int main(void) {
         cmocka_unit_test(a_log_that_is_rotated_within_a_second_keeps_its_order),
         cmocka_unit_test(asking_in_between_changes_nothing),
         cmocka_unit_test(names_order_the_parts_where_stamps_cannot),
+        cmocka_unit_test(fragments_of_the_kubelet_are_one_line),
+        cmocka_unit_test(long_fragments_of_docker_are_one_line),
     };
     return cmocka_run_group_tests(tests, NULL, close_reader);
 }
