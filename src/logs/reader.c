@@ -140,6 +140,13 @@ static bool begins_with(const struct log_input *input, const struct log_input *s
     return true;
 }
 
+/* What a program repeats within one stamp may be all that a rotated part has. */
+static bool may_repeat(const struct log_input *input, const struct log_input *other) {
+    const struct sample *samples = input->samples.at;
+    return samples[0].stamp_us == samples[input->samples.count - 1].stamp_us &&
+           (stems_is_older(input->path, other->path) || stems_is_older(other->path, input->path));
+}
+
 /* Has another input of the same stem all its lines?  Of two that are equal the first counts. */
 static bool is_copy(const struct log_reader *self, const char *const *stems, size_t index) {
     const struct log_input *input = self->inputs.at[index];
@@ -147,7 +154,9 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
         const struct log_input *other = self->inputs.at[i];
         const bool has_more =
             other->lines != input->lines ? other->lines > input->lines : i < index;
-        if (has_more && stems[i] == stems[index] && begins_with(other, input)) return true;
+        if (has_more && stems[i] == stems[index] && begins_with(other, input) &&
+            !may_repeat(input, other))
+            return true;
     }
     return false;
 }

@@ -184,9 +184,7 @@ static void names_order_the_parts_where_stamps_cannot(void **state) {
     assert_int_equal(begin_with(RULES), ERR_NONE);
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         input = log_reader_input(reader, paths[i], NULL);
-        feed(text_equal(paths[i], "a.log.1") ? DAY "00 x\n" DAY "01 " : DAY "01 ");
-        feed(paths[i]);
-        feed("\n");
+        feed(text_equal(paths[i], "a.log.1") ? DAY "00 x\n" DAY "01 x\n" : DAY "01 x\n");
     }
     const struct facts *facts = end_file();
     for (size_t i = 0; i < facts->log_count; i++) text_addf(&order, "%s ", facts->logs[i].path);
