@@ -144,7 +144,8 @@ struct event {
                                  write */
         };
         struct { /* LOG; `leader` is the other of whom it speaks, `line` that of its file, `to` whom
-                    its node follows after it, `highest` in which term */
+                    its node follows after it, `highest` in which term; `count`: its line ends a
+                    time-out, so many ms later */
             int64_t earliest_us, latest_us; /* it happened between them */
             int64_t least_us, most_us;      /* how long it lasts; TIME_NEVER: beyond the logs */
         };

@@ -39,6 +39,7 @@ enum field_type {
     FIELD_RING,    /* the nodes in their order */
     FIELD_RULES,   /* the names of broken rules */
     FIELD_MEMBERS, /* what logs call the nodes, ["etcd-1","etcd-2"] */
+    FIELD_TIMES,   /* one for each node, [0,-2300,null]; null: TIME_NEVER */
     /* of the verdict alone */
     FIELD_TYPES, /* how many messages of each type, {"ask":12} */
 };

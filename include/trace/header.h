@@ -46,6 +46,8 @@ struct logs_header {
     char name[NODES_MAX][NAME_BYTES]; /* of each member, made visible */
     struct node_set unlogged;         /* of whom only others tell */
     uint8_t clock;                    /* whose clock all times are on */
+    int64_t ahead_us[NODES_MAX];      /* of that each member's clock is, at the end, … */
+    int64_t within_us[NODES_MAX];     /* … give or take; TIME_NEVER: at least, or not known */
     bool majority;                    /* a leader needs one to act */
     bool zoned, dated;                /* the stamps tell a zone; a year */
     int64_t zone_us;                  /* east of UTC */

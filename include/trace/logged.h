@@ -126,12 +126,14 @@ struct logs_state {
     struct logged_member {
         enum standing_of_member standing, was; /* was: the last one that was not UNKNOWN */
         bool cut_off;                          /* probably */
-        int64_t since_us;                      /* it stands so */
+        bool term_told;   /* it has logged its term since it took up its role, or this leader */
+        int64_t since_us; /* it stands so */
         int64_t heard_us; /* it writes, or is heard by another, until then; TIME_PAST: never */
     } member[NODES_MAX];
     int64_t outage_us;       /* when the one began that lasts; TIME_NEVER: none does */
     struct lasting outage;   /* of that, in all */
     struct lasting longest;  /* of those that have begun; most_us 0: none has */
+    uint32_t term;           /* of who became the leader last; TERM_NONE */
     bool accounted;          /* somebody has led, and the logs tell what became of it */
     struct node_set two_act; /* the last two of whom it is proven that both could act at once */
 };

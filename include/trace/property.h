@@ -67,7 +67,7 @@ bool property_applies(enum property property, const struct elect_config *elect);
     X(OVERLAP, "give --overlap")                                                                   \
     X(CLIENT, "give --client")                                                                     \
     X(ALONE, "this system's leaders need no majority")                                             \
-    X(WINNERS, "no leader logs the term that it has won")                                          \
+    X(WINNERS, "no line tells both of a win and of its term")                                      \
     X(UNPROVEN, "two may have led at once, but the logs do not prove it")                          \
     X(LOGS, "logs do not tell enough")                                                             \
     X(UNSTARTED, "the cluster has not started")                                                    \

@@ -146,6 +146,30 @@ static void put_source(const struct entry *entry, struct event *out) {
     out->logged.shifted = shift_us > 0 || entry->at.to_us < fact->at.from_us;
 }
 
+/* One log under two names: another member has the same line, with the same stamp. */
+static bool is_copy(const struct account *account, const struct entry *entry) {
+    enum { NEAR = 1000 }; /* entries */
+    const struct fact *fact = entry->fact;
+    for (const struct entry *other = entry; other > account->entries && entry - other < NEAR;) {
+        other--;
+        if (other->member != entry->member && other->fact->at.from_us == fact->at.from_us &&
+            text_equal(other->fact->text, fact->text))
+            return true;
+    }
+    return false;
+}
+
+/* Somebody has waited in vain, and the item is where that began. */
+static bool is_timed_out(const struct item *item) {
+    const uint32_t waited =
+        MEANS(MISSED) | MEANS(LOST) | MEANS(DOWN) | MEANS(CANDIDATE) | MEANS(PROBES);
+    const uint32_t means = item->entry->means;
+    const bool ends =
+        item->kind == ITEM_UNTIL || item->kind == ITEM_ABSENT || item->kind == ITEM_GAP;
+    return ends && item->inferred && item->entry->at.from_us > item->t_us &&
+           (means & waited) != 0 && (means & (MEANS(GONE) | MEANS(HANDED))) == 0;
+}
+
 /* What the line says beside that. */
 static void put_line(const struct account *account, const struct item *item, struct event *out) {
     const struct entry *entry = item->entry;
@@ -153,7 +177,7 @@ static void put_line(const struct account *account, const struct item *item, str
     out->term = term_of(entry->term);
     out->logged.watcher = entry->watcher && !account->member[entry->member].only_watches;
     out->logged.own_term = (rule->means & MEANS(LEADER)) != 0 && !entry->watcher &&
-                           term_of(entry->fact->term) != TERM_NONE;
+                           term_of(entry->fact->term) != TERM_NONE && !is_copy(account, entry);
     if (rule->receives[0] != '\0') {
         out->logged.caused = entry->cause != NULL;
         out->from = entry->cause != NULL ? entry->cause->member : entry->who;
@@ -181,6 +205,8 @@ static void make_event(const struct log_telling *self, const struct item *item, 
     out->logged.inferred = item->inferred;
     out->logged.assumed = item->length.assumed;
     if (item->entry != NULL) put_source(item->entry, out);
+    if (item->entry != NULL && is_timed_out(item))
+        out->count = (uint32_t)((span_middle(item->entry->at) - item->t_us) / US_PER_MS);
     if (item->entry != NULL && item->is_line) put_line(self->account, item, out);
     if (item->kind == ITEM_FROM && !out->logged.own_term) out->term = term_of(item->reign->term);
     if (item->member == NODE_NONE) return;
@@ -223,6 +249,9 @@ static void make_header(const struct log_telling *telling, struct trace_header *
     for (uint8_t i = 0; i < account->members; i++) {
         struct text name = text_in(logs->name[i], sizeof logs->name[i]);
         text_addf(&name, "%s", account->member[i].name);
+        logs->ahead_us[i] = account->member[i].ahead_us;
+        const int64_t within_us = member_within_us(&account->member[i]);
+        logs->within_us[i] = within_us < TIME_NEVER / 4 ? within_us : TIME_NEVER;
         if (!account->member[i].has_log) logs->unlogged = set_with(logs->unlogged, i);
     }
     logs->clock = account->reference;

@@ -63,7 +63,7 @@ WORD_TABLES(X)
         RANGE("from_us", sent_us, 0, TRACE_TIME_MAX_US, ALWAYS),                                   \
         RANGE("until_us", until_us, 0, TRACE_TIME_MAX_US, ALWAYS)
 
-enum { EVENT_FIELDS_MAX = 26 };
+enum { EVENT_FIELDS_MAX = 27 };
 
 static const struct field events[EVENT_COUNT][EVENT_FIELDS_MAX + 1] = {
     [EVENT_START] = {
@@ -215,6 +215,7 @@ static const struct field events[EVENT_COUNT][EVENT_FIELDS_MAX + 1] = {
         FIELD("inferred", BOOL, logged.inferred, ALWAYS),
         TIME("earliest_us", earliest_us, ALWAYS),
         TIME("latest_us", latest_us, ALWAYS),
+        NUMBER("waited_ms", count, SET),
         FIELD("other", NODE_OR_NULL, leader, ALWAYS),
         FIELD("term", TERM, term, ALWAYS),
         FIELD("own_term", BOOL, logged.own_term, SET),
@@ -345,6 +346,8 @@ static const struct field logs_fields[] = {
     FIELD("majority", BOOL, logs.majority, ALWAYS),
     FIELD("term", TEXT, logs.term, ALWAYS),
     FIELD("clock_of", NODE, logs.clock, ALWAYS),
+    FIELD("ahead_us", TIMES, logs.ahead_us, NEW),
+    FIELD("within_us", TIMES, logs.within_us, NEW),
     TIME("began_us", logs.began_us, ALWAYS),
     RANGE("last_us", logs.last_us, 0, TRACE_TIME_MAX_US, ALWAYS),
     FIELD("zoned", BOOL, logs.zoned, ALWAYS),

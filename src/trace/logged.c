@@ -66,7 +66,7 @@ struct lasting logged_lasting(const struct event *event) {
 /* ---- the fold -------------------------------------------------------------------------------- */
 
 void logs_state_init(struct logs_state *self) {
-    *self = (struct logs_state){ .outage_us = TIME_NEVER };
+    *self = (struct logs_state){ .outage_us = TIME_NEVER, .term = TERM_NONE };
     for (int i = 0; i < NODES_MAX; i++) self->member[i].heard_us = TIME_PAST;
 }
 
@@ -82,6 +82,21 @@ static void on_outage(struct logs_state *self, const struct event *event) {
     if (event->most_us <= self->longest.most_us) return;
     self->longest.most_us = event->most_us;
     self->longest.assumed = event->logged.assumed;
+}
+
+/* Before the member's standing changes. */
+static void on_term(struct logs_state *self, const struct event *event) {
+    struct logged_member *member = &self->member[event->node];
+    const enum standing_of_member stands = event->logged.stands;
+    const bool changes = stands != member->standing;
+    const bool leads =
+        stands == STANDS_ELECTED || stands == STANDS_LEADER || stands == STANDS_HEARSAY;
+    const bool joins =
+        stands == STANDS_STARTED || stands == STANDS_FOLLOWER || stands == STANDS_CANDIDATE;
+    if (changes && leads) self->term = event->highest;
+    if ((changes && joins) || event->logged.what == HAPPENS_FOLLOWS) member->term_told = false;
+    if (leads || (event->term != TERM_NONE && event->term == event->highest))
+        member->term_told = true;
 }
 
 void logs_state_event(struct logs_state *self, const struct event *event) {
@@ -100,6 +115,7 @@ void logs_state_event(struct logs_state *self, const struct event *event) {
     struct logged_member *member = &self->member[event->node];
     if (what == HAPPENS_TWO_ACT && event->leader < NODES_MAX)
         self->two_act = set_with(set_of(event->node), event->leader);
+    on_term(self, event);
     if (member->standing != event->logged.stands) member->since_us = event->t_us;
     member->standing = event->logged.stands;
     member->cut_off = event->logged.cut_off;
@@ -173,7 +189,7 @@ void lasting_say(struct lasting lasting, struct text *out) {
 /* Of whom a line speaks that names nobody. */
 static const char *unnamed(const struct logged *logged) {
     if (logged->what == HAPPENS_MISSES && logged->stands == STANDS_FOLLOWER) return "its leader";
-    return logged->what == HAPPENS_FOLLOWS ? "a leader" : "another";
+    return logged->what == HAPPENS_FOLLOWS ? "a leader" : "one of the others";
 }
 
 void logged_say(const struct trace_header *header, const struct names *names,

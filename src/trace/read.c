@@ -43,6 +43,7 @@ static const struct {
     [FIELD_NODES] = { JSON_LIST, "a list" },
     [FIELD_RING] = { JSON_LIST, "a list" },
     [FIELD_RULES] = { JSON_LIST, "a list" },
+    [FIELD_TIMES] = { JSON_LIST, "a list of times" },
     [FIELD_MEMBERS] = { JSON_LIST, "a list" },
     [FIELD_TYPES] = { JSON_OBJECT, "an object" },
 };
@@ -201,6 +202,16 @@ static void read_members(struct parser *p, const struct field *field, const char
     }
 }
 
+static void read_times(struct parser *p, const struct field *field, const char *list,
+                       int64_t out_us[NODES_MAX]) {
+    struct json_member item;
+    for (int i = 0; i < NODES_MAX && !p->failed && json_next(&list, &item); i++) {
+        out_us[i] = json_type_of(item.value) == JSON_NULL
+                        ? TIME_NEVER
+                        : get_int(p, field, item.value, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US);
+    }
+}
+
 /* ---- what only the verdict has ------------------------------------------------------------- */
 
 static void read_types(struct parser *p, const struct field *field, const char *object,
@@ -316,6 +327,7 @@ static void read_value(struct parser *p, const struct field *field, const char *
     case FIELD_NODES: read_nodes(p, field, value, at); return;
     case FIELD_RING: read_ring(p, field, value, record); return;
     case FIELD_RULES: read_rules(p, field, value, at); return;
+    case FIELD_TIMES: read_times(p, field, value, at); return;
     case FIELD_MEMBERS: read_members(p, field, value, record); return;
     }
 }

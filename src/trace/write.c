@@ -47,7 +47,7 @@ static void add_nodes(struct text *out, const char *before, struct node_set set)
 static void write_list(const struct field *field, const void *record, struct text *out) {
     const void *at = field_of(field, record);
     const struct event *event = record;         /* FIELD_CHANGES */
-    const struct trace_header *header = record; /* FIELD_RING, FIELD_RULES, FIELD_MEMBERS */
+    const struct trace_header *header = record; /* the types of the header alone */
     text_add_char(out, '[');
     if (field->type == FIELD_SET) {
         add_nodes(out, "", *(const struct node_set *)at);
@@ -62,6 +62,13 @@ static void write_list(const struct field *field, const void *record, struct tex
         for (uint8_t i = 0; i < header->elect.nodes; i++) {
             if (i > 0) text_add_char(out, ',');
             add_string(out, header->logs.name[i]);
+        }
+    } else if (field->type == FIELD_TIMES) {
+        const int64_t *times_us = at;
+        for (uint8_t i = 0; i < header->elect.nodes; i++) {
+            if (i > 0) text_add_char(out, ',');
+            if (times_us[i] == TIME_NEVER) text_add(out, "null");
+            else text_add_int(out, times_us[i]);
         }
     } else {
         for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
@@ -137,6 +144,7 @@ static void write_value(const struct field *field, const void *record, bool acti
     case FIELD_NODES:
     case FIELD_RING:
     case FIELD_MEMBERS:
+    case FIELD_TIMES:
     case FIELD_RULES: write_list(field, record, out); return;
     case FIELD_COMMAND: write_command(at, out); return;
     case FIELD_VERSION: text_add_int(out, TRACE_SCHEMA); return;

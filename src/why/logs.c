@@ -52,6 +52,15 @@ static enum tone say_one(const struct view *view, const struct names *names, int
     return TONE_WARN;
 }
 
+static void say_nobody(const struct view *view, const struct names *names, struct text *out) {
+    for (uint8_t node = 0; node < view->nodes; node++) {
+        if (view->state->logs.member[node].standing != STANDS_ELECTED) continue;
+        text_addf(out, "☆ %s cannot act yet", names->of[node]);
+        return;
+    }
+    text_add(out, "no leader");
+}
+
 void logs_situation(const struct view *view, const struct names *names, int64_t now_us,
                     struct situation *out) {
     const struct logs_state *logs = &view->state->logs;
@@ -68,12 +77,41 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
         text_add(&line[0], logs->accounted ? "no leader" : "leader unknown");
         if (!logs->accounted) text_add(&line[1], "the logs do not tell");
     } else {
-        text_add(&line[0], "no leader");
-        text_add(&line[1], "for ");
+        say_nobody(view, names, &line[0]);
+        text_add(&line[1], "this outage: ");
         lasting_say(logs->outage, &line[1]);
-        if (logs->outage.most_us != TIME_NEVER) text_add(&line[1], " in all");
         add_since(view, true, logs->outage_us, now_us, &line[2]);
     }
+}
+
+void logs_add_clocks(const struct trace_header *header, const struct names *names,
+                     struct text *out) {
+    const struct logs_header *logs = &header->logs;
+    const char *between = "; in the end ";
+    text_addf(out, "Times are by the clock of %s", names->of[logs->clock]);
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+        const int64_t ahead_us = logs->ahead_us[node], within_us = logs->within_us[node];
+        const int64_t off_us = ahead_us < 0 ? -ahead_us : ahead_us;
+        const bool open = within_us == TIME_NEVER;
+        if (node == logs->clock || set_has(logs->unlogged, node)) continue;
+        text_addf(out, "%s%s's ", between, names->of[node]);
+        between = ", ";
+        if (ahead_us == TIME_NEVER || (off_us < US_PER_MS && (open || within_us == 0))) {
+            text_add(out, "is taken to agree");
+            continue;
+        }
+        if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
+            text_add(out, "differs by ");
+            lasting_say((struct lasting){ 0, off_us + within_us + US_PER_MS, false }, out);
+            continue;
+        }
+        text_add(out, "is ");
+        lasting_say((struct lasting){ open ? off_us : off_us - within_us,
+                                      open ? TIME_NEVER : off_us + within_us, false },
+                    out);
+        text_add(out, ahead_us > 0 ? " fast" : " slow");
+    }
+    text_add_char(out, '.');
 }
 
 /* ---- one member ------------------------------------------------------------------------------ */
@@ -103,14 +141,23 @@ void logs_remark(const struct view *view, const struct names *names, uint8_t nod
         text_addf(out, "follows %s", names->of[follows]);
 }
 
-void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, struct text *out) {
+uint32_t logs_term(const struct state *state, uint8_t node) {
+    const uint32_t term = state->node[node].term;
+    const bool older = state->logs.term != TERM_NONE && term < state->logs.term;
+    return older && !state->logs.member[node].term_told ? TERM_NONE : term;
+}
+
+void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool live,
+                    struct text *out) {
+    const char *heard = live ? "heard of" : "in logs";
     const int64_t heard_us = view->state->logs.member[node].heard_us;
     const int64_t ago_us = time_minus(now_us, heard_us);
     if (heard_us == TIME_PAST || ago_us < US_PER_S) {
-        text_add(out, heard_us == TIME_PAST ? "not heard of yet" : "heard of just now");
+        if (heard_us == TIME_PAST) text_addf(out, "not %s yet", heard);
+        else text_addf(out, "%s just now", heard);
         return;
     }
-    text_add(out, "last heard of ");
+    text_addf(out, "last %s ", heard);
     if (ago_us < 10 * US_PER_S) text_addf(out, "%d s", (int)(ago_us / US_PER_S));
     else words_add_duration(out, ago_us);
     text_add(out, " ago");
@@ -139,7 +186,7 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
         [STANDS_SILENT] = "is probably dead, frozen or cut off",
     };
     const struct logged_member *member = &view->state->logs.member[node];
-    const uint32_t term = view->state->node[node].term;
+    const uint32_t term = logs_term(view->state, node);
     struct names names;
     struct text text = text_local(WHY_TEXT_BYTES);
     names_fit(&names, &view->header, NAME_BYTES);
@@ -147,9 +194,9 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
     logs_remark(view, &names, node, &text);
     why_say(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->standing],
             text.length > 0 ? ": " : "", text.at, member->cut_off ? "; it is " LOGS_CUT_OFF : "");
-    if (term != TERM_NONE) say_labelled(out, WHY_IS_NOTE, "term", short_term(term).at);
+    if (term != TERM_NONE) why_say(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
     text = text_in(text.at, text.bytes);
-    logs_add_heard(view, node, now_us, &text);
+    logs_add_heard(view, node, now_us, false, &text);
     why_say(out, WHY_IS_NOTE, "%s", text.at);
 }
 
@@ -212,6 +259,12 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     const char *how = how_known(event);
     if (how != NULL) say_labelled(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", how);
     text = text_in(text.at, text.bytes);
+    if (event->count > 0) {
+        logs_add_time(&header->logs, event->t_us + event->count * US_PER_MS, 0, &text);
+        why_so(out, "the line ends a time-out at %s: this moment is that time minus the time-out",
+               text.at);
+        text = text_in(text.at, text.bytes);
+    }
     logged_add_span(&header->logs, event, &text);
     if (text.length > 0) why_say(out, WHY_IS_WHEN, "%s", text.at);
 }

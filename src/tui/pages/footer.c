@@ -15,13 +15,24 @@ static bool is_useful(const struct key_row *row, const struct dashboard *d) {
     return row->useful(d);
 }
 
+/* The greater stays.  Of logs, the list of events matters more than jumps in time. */
+static int rank_of(const struct key_row *row, const struct dashboard *d, int place) {
+    enum { BEHIND_ALL = 100 };
+    if (is_kept(row)) return 1;
+    if (!d->view->header.elect.logs || page_on_top(d) != PAGE_MAIN) return -place;
+    if ((row->function == key_now && !d->live) || row->function == key_beat)
+        return -place - 2 * BEHIND_ALL;
+    const bool jumps = row->function == key_mark_before || row->function == key_mark_after;
+    return jumps ? -place - BEHIND_ALL : -place;
+}
+
 void footer_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct strip strip = { .separator = "  " };
     for (int i = 0; d->keys[i].function != NULL && strip.count < STRIP_ITEMS_MAX; i++) {
         struct key_row row;
         struct text word;
         if (!key_here(d, &d->keys[i], &row) || !is_useful(&row, d)) continue;
-        strip_begin(&strip, is_kept(&row) ? 1 : -i, STYLE_DIM, &word);
+        strip_begin(&strip, rank_of(&row, d, i), STYLE_DIM, &word);
         text_add(&word, row.word);
         strip_key(&strip, d->keys[i].label, (uint32_t)i);
     }

@@ -9,10 +9,10 @@ static const struct {
     { key_pause, NULL, NULL, "play or hold; long quiet is skipped" },
     { key_step, NULL, NULL, "one event forward" },
     { key_now, NULL, "end", "to the end of the logs" },
-    { key_why, NULL, "log line", "the line of the log that an event comes from" },
+    { key_why, NULL, "line", "the line of the log that an event comes from" },
     { key_why_event, NULL, NULL, "the event before or after" },
     { key_space_time, NULL, NULL, "space-time diagram: one row an event, votes as arrows" },
-    { key_beliefs, NULL, "members", "what each member says, and when it was last heard of" },
+    { key_beliefs, NULL, "members", "what each member says, and how its clock differs" },
     { key_prompt, NULL, "", "theme, speed, save-screen and other words of the dashboard" },
     { key_automatic, NULL, NULL, "play at the speed of real time again" },
     { key_faster, NULL, NULL, NULL },
@@ -25,7 +25,8 @@ static const struct {
 
 /* Beside those that act on a ring. */
 static key_function *const meaningless[] = {
-    key_library, key_save, key_worlds, key_elections, key_branches, key_output, key_stretch_acks,
+    key_library,  key_save,   key_worlds,       key_elections,
+    key_branches, key_output, key_stretch_acks, key_read_on,
 };
 
 bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out) {

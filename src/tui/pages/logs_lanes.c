@@ -134,19 +134,35 @@ static void draw_pause(const struct lanes *lanes, int64_t from_us, int64_t to_us
                   lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.at);
 }
 
+/* Below "10:43.687" a coarser "10:43.6" would seem to be earlier.  above: the last that was drawn.
+ */
+static void draw_time(const struct lanes *lanes, const struct event *event, int row,
+                      struct text *above) {
+    struct text time = text_local(LOGGED_TIME_COLS + 1);
+    const struct rect rect = { lanes->rect.row + row, lanes->rect.col, 1, lanes->time_cols };
+    logged_add_time(&lanes->d->view->header.logs, event, &time);
+    const bool coarser = time.length < above->length && (int)time.length < rect.cols &&
+                         text_starts(above->at + 1, time.at + 1);
+    (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~about then" : time.at);
+    if (coarser) return;
+    *above = text_in(above->at, above->bytes);
+    text_add(above, time.at);
+}
+
 static void draw_event(const struct lanes *lanes, const struct state *after,
-                       const struct event *event, size_t number, int row) {
+                       const struct event *event, size_t number, int row, struct text *above) {
     const struct rect rect = lanes->rect;
     const uint8_t nodes = after->elect.nodes;
     cells_begin(lanes->cells, CLICK_EVENT, (uint32_t)number);
-    logs_draw_time(lanes->d, event, (struct rect){ rect.row + row, rect.col, 1, lanes->time_cols },
-                   lanes->cells);
+    draw_time(lanes, event, row, above);
     draw_lanes(lanes, after, row);
+    const bool of_other = event->logged.what == HAPPENS_TWO_SAY;
+    const uint8_t node = of_other ? event->leader : event->node;
     const bool changes =
-        event->node < nodes && after->logs.member[event->node].since_us == event->t_us;
+        node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_BEAT)
-        (void)cells_text(lanes->cells, rect, row, col_of(lanes, event->node),
-                         logs_style(&after->logs.member[event->node]), logged_sign(event));
+        (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
+                         logs_style(&after->logs.member[node]), logged_sign(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);
@@ -164,13 +180,14 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
     const struct dashboard *d = lanes->d;
     const struct history *history = &d->playhead.history;
     const int rows = lanes->rect.rows;
+    struct text above = text_local(LOGGED_TIME_COLS + 1);
     size_t number = cursor, last = cursor;
     (void)walk(d, &number, false, rows - 1 - walk(d, &last, true, rows - 1 - rows / 3));
     history_get(history, number, &event);
     for (int row = 0; row < rows; row++) {
         const struct state *after = history_view(history, &moment, number + 1)->state;
         const int64_t t_us = event.t_us;
-        draw_event(lanes, after, &event, number, row);
+        draw_event(lanes, after, &event, number, row, &above);
         if (number == cursor) cells_mark(lanes->cells, lanes->rect, row, 0, lanes->time_cols, true);
         number = neighbour(d, number, true, &event);
         if (number == history->count) return;

@@ -44,7 +44,7 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
 }
 
 static void add_term(const struct show *show, uint8_t node, struct text *out) {
-    const uint32_t term = show->view->state->node[node].term;
+    const uint32_t term = logs_term(show->view->state, node);
     if (term == TERM_NONE) return;
     text_addf(out, "%s%s ", out->length > 0 ? ", " : "", show->view->header.logs.term);
     words_add_term(out, term);
@@ -56,11 +56,18 @@ static void draw_remark(const struct show *show, uint8_t node, struct rect rect,
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.at);
 }
 
+/* Where it is too long for one member, it is shorter for all. */
 static void draw_heard(const struct show *show, uint8_t node, struct rect rect, int row) {
     static const char last[] = "last ";
     struct text words = text_local(WORDS_BYTES);
-    logs_add_heard(show->view, node, show->d->now_us, &words);
-    const bool shorter = (int)words.length > rect.cols && text_starts(words.at, last);
+    bool shorter = false;
+    for (uint8_t other = 0; other < show->view->nodes; other++) {
+        logs_add_heard(show->view, other, show->d->now_us, show->d->live, &words);
+        shorter |= (int)words.length > rect.cols;
+        words = text_in(words.at, words.bytes);
+    }
+    logs_add_heard(show->view, node, show->d->now_us, show->d->live, &words);
+    shorter &= text_starts(words.at, last);
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM,
                   words.at + (shorter ? sizeof last - 1 : 0));
 }
@@ -268,7 +275,7 @@ void logs_members_draw(struct dashboard *d, const struct layout *layout, struct 
     static struct why why;
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
-    struct text words = text_local(2 * WORDS_BYTES);
+    struct text words = text_local(4 * WORDS_BYTES);
     if (rect.rows > d->view->nodes)
         rect = draw_frame(cells, rect, layout->boxed, STYLE_FRAME, "who says what", "");
     int row = draw_lines_of_members(&show, rect);
@@ -277,8 +284,8 @@ void logs_members_draw(struct dashboard *d, const struct layout *layout, struct 
     text_addf(&words, "%s; %s", why.line[0].text, why.line[why.count - 1].text);
     if (row < rect.rows) row = draw_lines(cells, rect, row, STYLE_TITLE, words.at);
     words = text_in(words.at, words.bytes);
-    text_addf(&words, "? marks what is inferred. Times are by the clock of %s.",
-              show.names.of[d->view->header.logs.clock]);
+    text_add(&words, "? marks what is inferred. ");
+    logs_add_clocks(&d->view->header, &show.names, &words);
     if (row + 1 < rect.rows) (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.at);
 }
 

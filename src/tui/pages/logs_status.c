@@ -131,7 +131,8 @@ static void add_broken_items(const struct view *view, struct strip *strip) {
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (view->property[i].first_us == TIME_PAST) continue;
         strip_begin(strip, 8, STYLE_BAD, &words);
-        text_add(&words, i == PROPERTY_S1 ? "✗ one term won twice at " : "✗ two could act at ");
+        if (i == PROPERTY_S1) text_addf(&words, "✗ one %s won twice at ", view->header.logs.term);
+        else text_add(&words, "✗ two could act at ");
         logs_add_time(&view->header.logs, view->property[i].first_us, 0, &words);
         strip_right(strip);
     }
@@ -139,17 +140,21 @@ static void add_broken_items(const struct view *view, struct strip *strip) {
 
 static void draw_status(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
-    const struct lasting longest = d->view->state->logs.longest;
+    const struct logs_state *logs = &d->view->state->logs;
+    const struct lasting longest = logs->longest;
+    const bool told = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
+                      logs->outage.most_us == longest.most_us;
     const struct names names = logs_names(d);
     struct strip strip = { .separator = " · " };
     struct situation situation;
     struct text words;
     logs_situation(d->view, &names, d->now_us, &situation);
     strip_say(&strip, 20, logs_tone_style(situation.tone), situation.says[0]);
-    const bool two = set_count(logs_claimants(&d->view->state->logs)) > 1;
+    const bool two = set_count(logs_claimants(logs)) > 1 && !set_is_empty(logs_actors(logs));
     if (situation.says[1][0] != '\0') strip_say(&strip, 10, STYLE_PLAIN, situation.says[1]);
     if (two && situation.says[2][0] != '\0') strip_say(&strip, 11, STYLE_PLAIN, situation.says[2]);
-    if (longest.most_us > 0) {
+    if (told && logs->outage.assumed) strip_say(&strip, 1, STYLE_PLAIN, "if clocks agree");
+    if (!told && longest.most_us > 0) {
         strip_begin(&strip, 1, STYLE_PLAIN, &words);
         text_add(&words, "longest outage ");
         lasting_say(longest, &words);

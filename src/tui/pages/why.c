@@ -125,6 +125,7 @@ static void fill_of_logs(const struct dashboard *d) {
         text_add(&heading, playhead_none_before(&d->playhead, none_yet));
     }
     add_row(NULL, STYLE_PLAIN, STYLE_DIM, sheet.heading, (int)heading.length);
+    if (d->asked.standing.count == 0) return;
     add_blank();
     heading = text_in(sheet.shown, sizeof sheet.shown);
     text_add(&heading, "at ");
@@ -246,6 +247,7 @@ static void ask_logged(struct dashboard *d, size_t number) {
         found ? history_get(&d->playhead.history, number, &event)->node : NODE_NONE;
     struct text question = ask_of(d, node < d->view->nodes ? node : d->selected);
     text_add(&question, of_logs);
+    if (found && node >= d->view->nodes) d->asked.standing.count = 0; /* it is nobody's */
     if (found) ask(d, number);
 }
 

@@ -76,6 +76,16 @@ void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     playhead_to(self, folds_real_us(&self->folds, from_us));
 }
 
+/* Of logs, the marks of one moment are one: a death, and the outage that it begins. */
+static size_t last_mark_at(const struct playhead *self, size_t at, int64_t t_us) {
+    static struct event event;
+    for (size_t next = at + 1; next < self->history.count; next++) {
+        if (history_get(&self->history, next, &event)->t_us != t_us) break;
+        if (event.kind == EVENT_LOG && is_mark(&event)) at = next;
+    }
+    return at;
+}
+
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t from_us) {
     static struct event event;
     size_t at = self->past ? self->folded : history_until(&self->history, from_us);
@@ -83,12 +93,15 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t fr
         at = self->past && self->folded == self->mark_end ? self->mark : at - 1;
     }
     const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;
+    const bool whole = to == JUMP_MARK && self->header->elect.logs;
     for (;; at += forward) {
         at = history_find(&self->history, wanted, at, forward, &event);
         if (at == self->history.count) return false;
         if (event.kind == EVENT_VIOLATION && self->header->elect.logs) continue;
+        if (whole && !forward && self->past && event.t_us == self->t_us) continue;
         if (to == JUMP_EVENT || is_mark(&event)) break;
     }
+    if (whole) at = last_mark_at(self, at, event.t_us);
     self->past = true;
     self->playing = false;
     self->t_us = event.t_us;
