@@ -228,22 +228,33 @@ static bool add_input(struct log_reader *self, const struct log_input *input, co
     return good;
 }
 
+/* For each input its stem, or NULL if it is no log; the caller frees them.  NULL: no memory. */
+static const char **stems_of(struct log_reader *self) {
+    const size_t inputs = self->inputs.count;
+    const char **stems = calloc(2 * inputs + 1, sizeof *stems);
+    if (stems == NULL) return NULL;
+    const char **found = stems + inputs;
+    size_t count = 0;
+    for (size_t i = 0; i < inputs; i++) {
+        const struct log_input *input = self->inputs.at[i];
+        if (log_input_lack(input) == NULL && input->stem == NULL) found[count++] = input->path;
+    }
+    if (!to_stems(self, found, count)) {
+        free(stems);
+        return NULL;
+    }
+    for (size_t i = 0; i < inputs; i++) {
+        const struct log_input *input = self->inputs.at[i];
+        if (log_input_lack(input) == NULL) stems[i] = input->stem != NULL ? input->stem : *found++;
+    }
+    return stems;
+}
+
 const struct facts *log_reader_facts(struct log_reader *self) {
     forget_answer(self);
     order_parts(self);
-    const char **stems = malloc((self->inputs.count + 1) * sizeof *stems);
-    if (stems == NULL) return NULL;
-    size_t count = 0;
-    for (size_t i = 0; i < self->inputs.count; i++) {
-        const struct log_input *input = self->inputs.at[i];
-        if (log_input_lack(input) == NULL && input->stem == NULL) stems[count++] = input->path;
-    }
-    bool good = to_stems(self, stems, count);
-    for (size_t i = self->inputs.count; i-- > 0;) { /* each to its input; NULL: that is no log */
-        const struct log_input *input = self->inputs.at[i];
-        if (log_input_lack(input) != NULL) stems[i] = NULL;
-        else stems[i] = input->stem != NULL ? input->stem : stems[--count];
-    }
+    const char **stems = stems_of(self);
+    bool good = stems != NULL;
     for (size_t i = 0; good && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.at[i];
         if (stems[i] != NULL) good = is_copy(self, stems, i) || add_input(self, input, stems[i]);
