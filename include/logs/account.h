@@ -168,7 +168,7 @@ static inline int64_t span_middle(struct span span) {
 }
 /* When the first thing went wrong: the end of the first reign that has one; TIME_NEVER. */
 int64_t account_incident_us(const struct account *self);
-/* Does some length rest on clocks that are only taken to agree? */
+/* Does some length, or the order of two leaders, rest on clocks that are only taken to agree? */
 bool account_assumes_clocks(const struct account *self);
 /* How many lines of the logs its entries stand for. */
 uint64_t account_lines(const struct account *self);

@@ -22,13 +22,24 @@ static void put_time(struct json *json, const char *key, int64_t t_us) {
 }
 
 /* KEY is the best guess, KEY_earliest and KEY_latest what is sure. */
-static void put_span(struct json *json, const char *key, struct span span) {
+static void put_span(struct json *json, const char *key, struct span span, int64_t t_us) {
     struct text earliest = text_local(32), latest = text_local(32);
     text_addf(&earliest, "%s_earliest", key);
     text_addf(&latest, "%s_latest", key);
-    put_time(json, key, span.to_us - span.from_us <= US_PER_MS ? span.from_us : span_middle(span));
+    put_time(json, key, t_us);
     put_time(json, earliest.at, span.from_us);
     put_time(json, latest.at, span.to_us + US_PER_MS - 1);
+}
+
+static int64_t best_guess_us(struct span span) {
+    return span.to_us - span.from_us <= US_PER_MS ? span.from_us : span_middle(span);
+}
+
+/* Where their ranges overlap, the guesses are still in order. */
+static void put_from_until(struct json *json, struct span from, struct span until) {
+    const int64_t from_us = best_guess_us(from) < until.to_us ? best_guess_us(from) : until.to_us;
+    put_span(json, "from", from, from_us);
+    put_span(json, "until", until, best_guess_us(until) > from_us ? best_guess_us(until) : from_us);
 }
 
 static void put_length(struct json *json, struct length length) {
@@ -53,8 +64,7 @@ static void put_leaders(struct json *json, const struct account *account) {
         json_begin(json, NULL, '{');
         json_put_text(json, "node", account->member[reign->member].name);
         if (reign->term != FACT_NO_TERM) json_put(json, "term", reign->term);
-        put_span(json, "from", reign->from);
-        put_span(json, "until", reign->until);
+        put_from_until(json, reign->from, reign->until);
         put_time(json, "said_until", reign->said.to_us);
         json_put(json, "ended", ending_name(reign->ending));
         json_put_truth(json, "inferred", ending_is_inferred(reign->ending));
@@ -73,8 +83,7 @@ static void put_outages(struct json *json, const struct account *account) {
     for (size_t i = 0; i < account->gap_count; i++) {
         const struct gap *gap = &account->gaps[i];
         json_begin(json, NULL, '{');
-        put_span(json, "from", gap->from);
-        put_span(json, "until", gap->until);
+        put_from_until(json, gap->from, gap->until);
         put_length(json, gap->length);
         json_put_truth(json, "one_side", gap->one_side);
         json_put_truth(json, "open", gap->before == NULL || gap->after == NULL);
@@ -92,8 +101,7 @@ static void put_two_leaders(struct json *json, const struct account *account) {
         json_put_text(json, NULL, account->member[overlap->older->member].name);
         json_put_text(json, NULL, account->member[overlap->newer->member].name);
         json_end(json, ']');
-        put_span(json, "from", overlap->from);
-        put_span(json, "until", overlap->until);
+        put_from_until(json, overlap->from, overlap->until);
         put_length(json, overlap->length);
         json_put_truth(json, "can_have_acted", overlap->can_have_acted);
         json_put_truth(json, "proven", overlap->proven);

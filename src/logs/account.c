@@ -366,10 +366,21 @@ void account_close(struct account *self) {
     memset(self, 0, sizeof *self);
 }
 
+/* While a cluster is set up, one may lead for a moment and give up again.  Nothing is wrong. */
+static bool is_of_setting_up(const struct account *self, const struct reign *reign) {
+    enum { MOMENT_US = 2000000, SETTING_UP_US = 10000000 };
+    const struct entry *e = entries_from(self, reign->from.from_us - SETTING_UP_US);
+    bool started = false;
+    if (e != self->entries || reign->until.to_us - reign->from.from_us > MOMENT_US) return false;
+    for (; e < reign->began; e++) started |= entry_means(e, MEANS(START));
+    return started && (reign->ending == ENDING_GAVE_WAY || reign->ending == ENDING_RESIGNED);
+}
+
 int64_t account_incident_us(const struct account *self) {
     int64_t t_us = TIME_NEVER;
     for (size_t i = 0; i < self->reign_count; i++) {
         const struct reign *reign = &self->reigns[i];
+        if (reign->began != NULL && is_of_setting_up(self, reign)) continue;
         if (reign->deserted.to_us != 0) t_us = earlier(t_us, span_middle(reign->deserted));
         if (reign->ending != ENDING_NONE) t_us = earlier(t_us, span_middle(reign->until));
     }
@@ -378,6 +389,12 @@ int64_t account_incident_us(const struct account *self) {
 
 bool account_assumes_clocks(const struct account *self) {
     bool assumes = false;
+    for (size_t i = 1; i < self->reign_count; i++) { /* for who came after whom */
+        const struct member *a = &self->member[self->reigns[i - 1].member],
+                            *b = &self->member[self->reigns[i].member];
+        assumes |= a != b && a->has_log && b->has_log &&
+                   later(member_within_us(a), member_within_us(b)) == TIME_NEVER;
+    }
     for (size_t i = 0; i < self->gap_count; i++) assumes |= self->gaps[i].length.assumed;
     for (size_t i = 0; i < self->overlap_count; i++) assumes |= self->overlaps[i].length.assumed;
     return assumes;

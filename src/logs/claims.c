@@ -205,7 +205,10 @@ static bool is_news(const struct claiming *self, const struct entry *entry) {
     const struct claim *claim = open_claim(self, entry->who);
     const bool lost = entry_means(entry, MEANS(LOST)), rival = entry_means(entry, MEANS(RIVAL));
     const struct speaker *writer = &self->speaker[entry->member];
-    if (speaks_for_itself(self, entry->who, entry->at.from_us)) return false;
+    /* a term that nobody has claimed yet: only a later line of its own would tell */
+    const bool unclaimed = self->term != FACT_NO_TERM && entry->term != FACT_NO_TERM && !lost;
+    if (speaks_for_itself(self, entry->who, entry->at.from_us + (unclaimed ? AT_ONCE_US : 0)))
+        return false;
     /* what a leader had sent may still be read when it is dead */
     if (writer->follows == entry->who && entry->at.from_us - US_PER_S / 2 < writer->closed_us)
         return false;

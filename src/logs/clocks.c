@@ -360,17 +360,28 @@ static void add_span(struct inquiry *self, uint8_t node, struct span span, bool 
     if (!watcher) add_wrote(self, member, span);
 }
 
+/* In one stream of a member and its watcher: are all its facts in this span the watcher's?
+ *   next  the first entry that was not looked at yet */
+static bool is_only_watchers(const struct entry **next, const struct entry *end, struct span span) {
+    bool watchers = false, own = false;
+    for (; *next < end && (*next)->at.from_us <= span.to_us; ++*next) {
+        watchers |= (*next)->watcher;
+        own |= !(*next)->watcher;
+    }
+    return watchers && !own;
+}
+
 static void gather_spans(struct inquiry *self) {
     struct account *account = self->account;
     for (uint8_t i = 0; i < count_clocks(self); i++) account->member[i].logs = SPAN_EMPTY;
     for (size_t i = 0; i < account->facts->log_count; i++) {
         const struct log *log = &account->facts->logs[i];
         const struct part *part = &self->parts[i];
+        const struct entry *next = account->entries + part->first, *end = next + part->count;
         for (size_t k = 0; k < log->span_count && part->member != NODE_NONE; k++) {
-            const struct span span = log->spans[k];
-            add_span(self, part->member,
-                     (struct span){ span.from_us - part->back_us, span.to_us - part->back_us },
-                     part->watcher);
+            const struct span span = { log->spans[k].from_us - part->back_us,
+                                       log->spans[k].to_us - part->back_us };
+            add_span(self, part->member, span, part->watcher || is_only_watchers(&next, end, span));
         }
         for (size_t k = 0; k < part->count && part->member == NODE_NONE; k++) { /* a mixed log */
             const struct entry *e = &account->entries[part->first + k];

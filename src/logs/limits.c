@@ -53,13 +53,33 @@ static void tell_open_questions(struct teller *self) {
     teller_end_line(self);
 }
 
+/* Those whose clock is unknown, and whose log lies beside those of several that agree. */
+static struct node_set apart_from_the_others(const struct account *account) {
+    enum { APART_US = 900000000 }; /* no two zones are nearer to each other */
+    struct node_set alone = SET_EMPTY, together = SET_EMPTY;
+    for (uint8_t i = 0; i < account->members && account->member[i].has_log; i++) {
+        const struct member *member = &account->member[i];
+        int meets = 0;
+        for (uint8_t k = 0; k < account->members && account->member[k].has_log; k++) {
+            const struct span logs = account->member[k].logs;
+            meets += logs.from_us - member->logs.to_us < APART_US &&
+                     member->logs.from_us - logs.to_us < APART_US;
+        }
+        if (meets > 1) together = set_with(together, i);
+        else if (member_within_us(member) == TIME_NEVER) alone = set_with(alone, i);
+    }
+    return set_is_empty(together) || account->zoned ? SET_EMPTY : alone;
+}
+
 static void tell_assumptions(struct teller *self) {
     const struct account *account = self->account;
     if (account_assumes_clocks(account)) {
-        SAY(self,
-            "- whether the clocks agree, as lengths with * assume: the time service's logs would");
+        SAY(self, "- whether the clocks agree, as is assumed (* marks lengths): the time service's "
+                  "logs would");
         teller_end_line(self);
     }
+    tell_limit(self, "whether the log of ", apart_from_the_others(account),
+               " is in another zone, for it lies apart: its machine's settings would");
     if (account->timeout_from != TIMEOUT_ASSUMED || !account->timeout_matters) return;
     if (account->system->timeout_name[0] == '\0') return; /* nobody can set it */
     SAY(self, "- %s, taken as ", account->system->timeout_name);

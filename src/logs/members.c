@@ -61,10 +61,11 @@ static bool is_crowded(const struct roster *self, struct slice host) {
     return false;
 }
 
-/* How sure it is that both are one: 3 the same name, 2 the same host, 1 nearly, 0 not at all. */
+/* How sure it is that both are one: 4 the same name, 3 that of its file, 2 the same host, 1 nearly,
+ * 0 not at all. */
 static int likeness(const struct roster *self, const struct alias *alias, const char *name,
                     struct slice host) {
-    if (alias->name == name || strcasecmp(alias->name, name) == 0) return 3;
+    if (alias->name == name || strcasecmp(alias->name, name) == 0) return alias->of_file ? 3 : 4;
     if (alias->of_file && set_has(self->named, alias->member)) return 0;
     if (is_crowded(self, host) || (alias->watcher && !self->by_watchers)) return 0;
     if (is_same(alias->host, host)) return alias->watcher ? 1 : 2;

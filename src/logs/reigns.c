@@ -133,12 +133,17 @@ static void mind_stopping(struct term_of_office *self, const struct entry *entry
         self->stopping = entry;
 }
 
+/* Up to its last word.  With whole seconds that may stand behind the win of the next. */
+static bool says_stopping(struct term_of_office *self, const struct entry *quit) {
+    for (const struct entry *e = self->at; e < quit; e++) mind_stopping(self, e);
+    return self->stopping != NULL;
+}
+
 /* The lines around its last word say why. */
 static enum ending explain_quit(struct term_of_office *self) {
     struct reign *reign = &self->reign;
     const struct entry *quit = reign->quit;
-    for (const struct entry *e = self->at; e < quit; e++) mind_stopping(self, e);
-    enum ending ending = self->stopping != NULL ? ENDING_STOPPED : ENDING_GAVE_WAY;
+    enum ending ending = says_stopping(self, quit) ? ENDING_STOPPED : ENDING_GAVE_WAY;
     reign->reason = self->stopping;
     if (entry_means(quit, MEANS(FOLLOWS) | MEANS(NAMES))) reign->other = quit->who;
     if (entry_means(quit, MEANS(STOP))) return ENDING_STOPPED;
@@ -392,10 +397,12 @@ static bool follow_until_next(struct term_of_office *self) {
         (end == quit ||
          clocks_carry(self->inquiry, quit->at, quit->member, won->member, &assumed).from_us <=
              won->at.to_us + AT_ONCE_US);
+    const bool stops_late = knows && self->stopping == NULL && says_stopping(self, quit);
     if (end == NULL && !is_lost_at_the_end(self)) {
         finish_open(self);
     } else if (knows && own == NULL && !down &&
-               (acts_alone(self) || !hearing_is_deserted(&self->hearing, self->account, end_us))) {
+               (acts_alone(self) || stops_late ||
+                !hearing_is_deserted(&self->hearing, self->account, end_us))) {
         finish_by_its_word(self);
     } else if (!finish_by_silence(self, own != NULL ? own : down ? quit : NULL, end)) {
         self->hearing.since_us = end_us;

@@ -352,6 +352,9 @@ struct silence hearing_silence(const struct hearing *hearing, struct inquiry *in
         silence.at.to_us = later(until_us, hearing->since_us);
         silence.noticed_us = 0;
     }
+    if (silence.at.from_us < hearing->since_us && hearing->leader != hearing->clock &&
+        inquiry->account->member[hearing->leader].has_log) /* that is by the leader's clock */
+        (void)clocks_carry(inquiry, silence.at, hearing->leader, hearing->clock, &silence.assumed);
     silence.at.from_us = earlier(later(silence.at.from_us, hearing->since_us), silence.at.to_us);
     return silence;
 }
