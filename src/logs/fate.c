@@ -147,14 +147,17 @@ struct fate fate_of(const struct account *account, const struct hearing *hearing
     const struct afterwards after = look_ahead(account, hearing->leader, since_us, won);
     struct fate fate =
         by_all_logs(account, hearing, silence, &after, won != NULL ? won->at.to_us : TIME_NEVER);
+    int64_t by_us = silence->at.to_us;
     if (fate.ending == ENDING_DIED && fate.line != NULL && entry_means(fate.line, MEANS(START))) {
-        const struct span pause = member_pause_before(member, fate.line);
-        silence->at.to_us = later(silence->at.from_us, earlier(silence->at.to_us, pause.to_us));
+        /* lines behind that pause may be of its next life, or it was only quiet then */
+        by_us = earlier(by_us, member_pause_before(member, fate.line).to_us);
+        silence->at.to_us =
+            later(silence->at.from_us, earlier(silence->at.to_us, fate.line->at.to_us));
     }
     if (fate.ending == ENDING_DIED ||
         fate.ending == ENDING_FROZEN) { /* it ran until its last line */
-        const int64_t last_us = member_last_us(member, silence->at.to_us);
-        if (last_us < silence->at.to_us)
+        const int64_t last_us = member_last_us(member, by_us);
+        if (last_us < by_us)
             silence->at.from_us = later(silence->at.from_us, time_minus(last_us, LAST_WORDS_US));
     }
     if (won != NULL && silence->sign == won && fate.ending != ENDING_DIED)
