@@ -18,9 +18,11 @@ static void open_view(struct dashboard *d, const char *view) {
 
 /* Reads all of it, and goes to that moment; false: it cannot be read. */
 static bool read_until(struct dashboard *d, int64_t at_us, FILE *talk) {
-    const struct session *session = d->session;
+    struct session *session = d->session;
     d->playhead.history.bytes_max = SIZE_MAX;
     while (d->reading) take_events(d);
+    if (session->err == ERR_NONE && d->playhead.folds.no_memory)
+        session->err = err_say(&session->info, ERR_NO_MEMORY, "out of memory");
     if (session->err != ERR_NONE) return false;
     if (session->info.text[0] != '\0') print(talk, "ringleader: %s\n", session->info.text);
     const int64_t last_us = d->playhead.last_us;

@@ -22,6 +22,7 @@ struct folds {
     struct fold *fold; /* owned; oldest first */
     size_t count, capacity;
     bool open;       /* the last one lasts until the end, and goes on growing */
+    bool no_memory;  /* some quiet time is not folded for lack of it */
     int64_t mark_us; /* of the last mark */
 };
 

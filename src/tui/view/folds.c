@@ -6,6 +6,7 @@ static bool make_room(struct folds *self) {
     if (self->count < self->capacity) return true;
     const size_t capacity = self->capacity == 0 ? 16 : 2 * self->capacity;
     struct fold *fold = realloc(self->fold, capacity * sizeof *fold);
+    self->no_memory |= fold == NULL;
     if (fold == NULL) return false;
     self->fold = fold;
     self->capacity = capacity;
