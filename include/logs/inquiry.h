@@ -106,9 +106,9 @@ int64_t member_next_us(const struct member *self, int64_t t_us);
 int64_t member_last_us(const struct member *self, int64_t t_us);
 
 /* Gives every part and entry its member, and every name.  ERR_TRACE: there are too many. */
-enum err members_find(struct inquiry *self, struct err_info *info);
+enum err members_find(struct inquiry *inquiry, struct err_info *info);
 
-void causes_find(struct inquiry *self);
+void causes_find(struct inquiry *inquiry);
 /* Pairs causes with effects, and moves the entries and the members' spans to the common clock. */
 void clocks_align(struct inquiry *self);
 /* A span that was read off one member's clock, as it may be on another's.  *assumed is set where
@@ -116,7 +116,7 @@ void clocks_align(struct inquiry *self);
 struct span clocks_carry(const struct inquiry *self, struct span span, uint8_t from, uint8_t to,
                          bool *assumed);
 
-void claims_find(struct inquiry *self);
+void claims_find(struct inquiry *inquiry);
 void reigns_find(struct inquiry *self);
 void absence_add(struct inquiry *self, struct absence absence);
 void gaps_find(struct inquiry *self);
@@ -171,7 +171,7 @@ int hearing_needs(const struct account *account);
  *   own       the leader's `woke` or `down`
  *   won       what shows that another leads
  *   until_us  it has begun by then */
-struct silence hearing_silence(const struct hearing *self, struct inquiry *inquiry,
+struct silence hearing_silence(const struct hearing *hearing, struct inquiry *inquiry,
                                const struct entry *own, const struct entry *won, int64_t until_us);
 /* How long that may be, with T as it is known. */
 struct span delay_span(const struct account *account, const struct delay *delay);

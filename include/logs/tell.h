@@ -16,8 +16,8 @@ struct listener {
 };
 
 /* The story, in STORY_LINES_MAX lines at most unless `all` reigns are wanted. */
-void account_tell(const struct account *self, bool all, struct listener *to);
+void account_tell(const struct account *account, bool all, struct listener *to);
 /* What these logs cannot tell and which further log would, and what was read. */
-void account_tell_limits(const struct account *self, struct listener *to);
+void account_tell_limits(const struct account *account, struct listener *to);
 
 #endif

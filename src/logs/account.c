@@ -86,7 +86,8 @@ static int count_systems(const struct facts *facts, struct tally tally[SYSTEMS_M
     for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
         for (const struct fact *fact = log->facts;
              fact != NULL && fact < log->facts + log->fact_count; fact++) {
-            if ((fact->rule->means & (MEANS_ROLE | MEANS_WHO_LEADS)) == 0) continue;
+            if ((fact->rule->means & MEANS_ROLE) == 0 && (fact->rule->means & MEANS_WHO_LEADS) == 0)
+                continue;
             int i = 0;
             while (i < count && tally[i].system != fact->rule->system) i++;
             if (i == SYSTEMS_MAX) continue;
