@@ -35,14 +35,24 @@ while read -r line; do
 done
 NODE
 
-count=0 status=0
-while read -r command; do
-    input=/dev/null
-    [[ $command != *--merge* ]] || input=sums
-    [[ $command != outage* && $command != *--follow* ]] || input=ash.log
+play() { # NUMBER COMMAND
+    local input=/dev/null verdict=ok
+    [[ $2 != *--merge* ]] || input=sums
+    [[ $2 != outage* && $2 != *--follow* ]] || input=ash.log
     # shellcheck disable=SC2086
-    LD_PRELOAD=$here/fail.so "$program" $command < $input && verdict=ok || verdict='not ok' status=1
-    echo "$verdict $((++count)) - ${command//$traces\//}"
+    LD_PRELOAD=$here/fail.so "$program" $2 < $input || { verdict='not ok'; : > failed; }
+    echo "$verdict $1 - ${2//$traces\//}"
+}
+
+# Those with programs as nodes mostly wait: they come last, and are played side by side.
+count=0
+while read -r command; do
+    count=$((count + 1))
+    if [[ $command == *node.sh ]]; then
+        play $count "$command" > beside.$count 2>&1 &
+    else
+        play $count "$command"
+    fi
 done << COMMANDS
 verify t.jsonl
 verify --format json t.jsonl cut.jsonl
@@ -72,15 +82,17 @@ compare --engine sim --seed 1 first-election
 compare --engine sim --seed 1 --format json first-election
 compare --engine sim --seed 1 --format csv first-election
 tui --no-terminal --engine sim --seed 7 --keys keys
-run -q --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
-run -q -n 2 --for 20ms --format tap - -- sh node.sh
-sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
-check -q -n 2 --states 200 -- sh node.sh
 verify ash.log birch.log
 snapshot --view space ash.log later.log
 outage --trace o.jsonl - birch.log
 replay --no-terminal --keys /dev/null --follow -
 list properties
+run -q --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
+run -q -n 2 --for 20ms --format tap - -- sh node.sh
+sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
+check -q -n 2 --states 200 -- sh node.sh
 COMMANDS
+wait
+cat beside.*
 echo "1..$count"
-exit $status
+[ ! -e failed ]
