@@ -1,6 +1,6 @@
 #!/bin/bash
 # Every allocation of every command may fail: then the program says so and exits with 4, or nobody
-# notices.  Each command is played once for each of its allocations (fail.c, beside).
+# notices.  Each command is played for each place at which it allocates (fail.c, beside).
 set -u
 [ -z "${SAN:-}" ] || { echo "1..0 # SKIP a sanitizer allocates itself"; exit 0; }
 program=$(realpath "${RINGLEADER:-build/ringleader}")
@@ -87,7 +87,7 @@ snapshot --view space ash.log later.log
 outage --trace o.jsonl - birch.log
 replay --no-terminal --keys /dev/null --follow -
 list properties
-run -q --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
+run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --for 20ms --format tap - -- sh node.sh
 sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
 check -q -n 2 --states 200 -- sh node.sh

@@ -2,14 +2,19 @@
  * fails.  Every one must end in exit code 4 and words (1 and words when something was violated
  * before), or do no harm: then all is as if it had not failed.
  *
- *   MEMORY_TRIES  how many allocations fail, spread over all there are (default 500)
- *   MEMORY_FAIL   only this one does, in this process: for a debugger
+ * A place is a chain of calls that allocates.  At each, the first visits fail and the last one
+ * does: the hundreds between them have nothing new to show.
+ *
+ *   MEMORY_VISITS  how many are the first (default 3)
+ *   MEMORY_FAIL    only the allocation of this number fails, in this process: for a debugger
  *
  * Before main() the process forks; each child goes on into main(), the parent judges. */
 #define _GNU_SOURCE
 #include <errno.h>
+#include <execinfo.h>
 #include <stdatomic.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,17 +23,43 @@
 #include <unistd.h>
 
 enum { EXIT_VIOLATED = 1, EXIT_WORDS = 4, SECONDS_MAX = 20, BYTES_MAX = 1 << 17 };
+enum { PLACES_MAX = 4096, CALLS_MAX = 12 };
 
 void *__libc_malloc(size_t bytes);
 void *__libc_calloc(size_t count, size_t bytes);
 void *__libc_realloc(void *old, size_t bytes);
 void *__libc_memalign(size_t alignment, size_t bytes);
 
-static _Atomic long *asked; /* allocations so far; shared with the parent */
-static long fails_at;
+/* What a run has allocated so far; shared with the parent. */
+static struct counts {
+    _Atomic long all, failed; /* the number of the one that failed; 0: none */
+    _Atomic long visits[PLACES_MAX];
+} * counts;
+static _Atomic uintptr_t *places; /* the hash of each one's calls; shared, and kept over all runs */
+static struct fault {
+    long number;       /* the allocation of this number fails; 0: none */
+    long place, visit; /* and so does this visit; 0: none */
+} fault;
+
+static long find_place(void) {
+    void *calls[CALLS_MAX];
+    uintptr_t hash = 0;
+    for (int i = backtrace(calls, CALLS_MAX); i-- > 0;) hash = hash * 1000003 + (uintptr_t)calls[i];
+    hash = hash << 1 | 1;
+    for (unsigned i = 0; i < PLACES_MAX; i++) {
+        const long place = (long)((hash / 2 + i) % PLACES_MAX);
+        uintptr_t there = 0;
+        if (atomic_compare_exchange_strong(&places[place], &there, hash) || there == hash)
+            return place;
+    }
+    abort();
+}
 
 static bool fails(void) {
-    if (asked == NULL || atomic_fetch_add(asked, 1) + 1 != fails_at) return false;
+    if (counts == NULL) return false;
+    const long place = find_place(), number = ++counts->all, visit = ++counts->visits[place];
+    if (number != fault.number && (place != fault.place || visit != fault.visit)) return false;
+    counts->failed = number;
     errno = ENOMEM;
     return true;
 }
@@ -60,7 +91,7 @@ struct result {
 };
 
 /* False in the child, which is to go on into main(). */
-static bool play(long allocation, struct result *out) {
+static bool play(struct fault wanted, struct result *out) {
     static int file[2] = { -1, -1 };
     for (int i = 0; i < 2; i++) {
         if (file[i] < 0) file[i] = memfd_create("said", 0);
@@ -68,13 +99,13 @@ static bool play(long allocation, struct result *out) {
         lseek(file[i], 0, SEEK_SET);
     }
     lseek(STDIN_FILENO, 0, SEEK_SET);
-    atomic_store(asked, 0);
+    memset(counts, 0, sizeof *counts);
     const pid_t child = fork();
     if (child == 0) {
         dup2(file[0], STDOUT_FILENO);
         dup2(file[1], STDERR_FILENO);
         alarm(SECONDS_MAX);
-        fails_at = allocation;
+        fault = wanted;
         return false;
     }
     memset(out, 0, sizeof *out);
@@ -107,29 +138,37 @@ static bool is_good(const struct result *got, const struct result *wanted) {
     return got->status == wanted->status && is_same(got->said[0], wanted->said[0]);
 }
 
+static void *shared(size_t bytes) {
+    void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (at == MAP_FAILED) abort();
+    return at;
+}
+
 __attribute__((constructor)) static void play_all(void) {
     static struct result wanted, got;
-    const char *tries_text = getenv("MEMORY_TRIES"), *one = getenv("MEMORY_FAIL");
-    const long tries = tries_text != NULL ? atol(tries_text) : 500;
+    static struct counts whole;
+    const char *visits = getenv("MEMORY_VISITS"), *one = getenv("MEMORY_FAIL");
+    const long first = visits != NULL ? atol(visits) : 3;
     unsetenv("LD_PRELOAD");
-    asked = mmap(NULL, sizeof *asked, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    if (asked == MAP_FAILED) abort();
-    fails_at = one != NULL ? atol(one) : 0;
-    if (one != NULL || !play(0, &wanted)) return;
-    const long all = atomic_load(asked);
-    int bad = 0, words = 0;
-    for (long i = 0, last = 0; i < tries; i++) {
-        const long allocation = 1 + i * all / tries;
-        if (allocation == last || allocation > all) continue;
-        last = allocation;
-        if (!play(allocation, &got)) return;
-        words += WIFEXITED(got.status) && WEXITSTATUS(got.status) == EXIT_WORDS;
-        if (is_good(&got, &wanted)) continue;
-        if (bad++ < 10) {
-            dprintf(STDOUT_FILENO, "# allocation %ld of %ld: status %d: %.200s\n", allocation, all,
-                    got.status, got.said[1]);
+    places = shared(PLACES_MAX * sizeof *places);
+    (void)backtrace((void *[1]){ NULL }, 1); /* the first one allocates */
+    counts = shared(sizeof *counts);
+    fault.number = one != NULL ? atol(one) : 0;
+    if (one != NULL || !play(fault, &wanted)) return;
+    whole = *counts;
+    int failed = 0, bad = 0, words = 0;
+    for (long place = 0; place < PLACES_MAX; place++) {
+        for (long visit = 1; visit <= whole.visits[place]; visit++) {
+            if (visit > first) visit = whole.visits[place];
+            if (!play((struct fault){ .place = place, .visit = visit }, &got)) return;
+            failed += counts->failed != 0;
+            words += WIFEXITED(got.status) && WEXITSTATUS(got.status) == EXIT_WORDS;
+            if (is_good(&got, &wanted) || bad++ >= 10) continue;
+            dprintf(STDOUT_FILENO, "# allocation %ld of %ld: status %d: %.200s\n", counts->failed,
+                    whole.all, got.status, got.said[1]);
         }
     }
-    dprintf(STDOUT_FILENO, "# %ld allocations, %d ended in words, %d were bad\n", all, words, bad);
-    _exit(bad > 0 || !WIFEXITED(wanted.status));
+    dprintf(STDOUT_FILENO, "# %ld allocations, %d failed, %d ended in words, %d were bad\n",
+            whole.all, failed, words, bad);
+    _exit(bad > 0 || failed == 0 || !WIFEXITED(wanted.status));
 }
