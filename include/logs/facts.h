@@ -42,6 +42,7 @@ struct log {
     const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
     bool resumes;       /* the log before it in the list is of the same file and source, and between
                            them the stamps go back: a clock has jumped, or files were joined */
+    bool echoes;        /* … and it has the last line of that one, too: they were joined */
     bool zoned, dated;  /* its stamps tell a zone; a year (else that is guessed from the file) */
     int32_t zone_s;     /* east of UTC, if zoned */
     bool newest_first;  /* so it was written; here all is oldest first */

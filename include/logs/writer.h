@@ -19,10 +19,12 @@ struct waiting_fact {
 /* A line that waits. */
 struct mark {
     struct span at;
+    uint64_t hash;         /* of its text and a fine stamp; 0: it has none */
     int64_t order_us;      /* what it is sorted by */
     uint32_t number;       /* … and then by this: its place in the queue */
     uint32_t first, facts; /* its waiting facts */
     bool stamped;
+    bool late; /* a later stamp came before it */
 };
 
 /* A fact that later ones may be folded into. */
@@ -36,8 +38,10 @@ enum { FOLDS_MAX = 64 };
 struct stretch {
     LIST(struct fact) facts;
     LIST(struct span) spans;
-    size_t spans_most; /* at so many the short pauses are forgotten; 0: not yet set */
-    bool late;         /* some fact came too late to be sorted in */
+    size_t spans_most;  /* at so many the short pauses are forgotten; 0: not yet set */
+    bool late;          /* some fact came too late to be sorted in */
+    uint64_t last_hash; /* of its last mark that has one */
+    bool echoes;        /* it has that line of the stretch before it, too */
     struct fold folds[FOLDS_MAX];
     int fold_count;
 };
@@ -66,7 +70,7 @@ struct writer {
 /* A line's facts come first, then the line; `at` is NULL if it has no time.
  *   texts  for the facts that are kept */
 struct waiting_fact *writer_fact(struct writer *self); /* to be filled in; NULL */
-bool writer_line(struct writer *self, const struct span *at, size_t facts,
+bool writer_line(struct writer *self, struct piece text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts);
 /* Empties the queue: the file is at its end. */
 bool writer_flush(struct writer *self, struct direction *direction, struct pool *texts);
@@ -84,5 +88,13 @@ void writer_free(struct writer *self);
 bool stretch_add_span(struct stretch *self, struct span at);
 /* `fact` has its time; its text is copied if it is kept. */
 bool stretch_add_fact(struct stretch *self, const struct fact *fact, struct pool *texts);
+/* Is that very line among its newest facts? */
+bool stretch_has_fact(const struct stretch *self, const struct fact *fact);
+
+/* ---- and for the reader ---- */
+
+/* If `later` begins within `earlier` and repeats its lines, it is cut to what follows them; that
+ * may leave it without a span. */
+void stretch_cut_overlap(const struct log *earlier, struct log *later);
 
 #endif

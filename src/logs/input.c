@@ -151,8 +151,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (!sieve_sift(reader->sieve, line->text, hear, &hearing) && !hearing.halved) return false;
     self->damaged += line->damaged;
     self->has_facts |= hearing.facts > 0;
-    return writer_line(&author->writer, stamped ? &at : NULL, hearing.facts, &self->direction,
-                       &reader->pool);
+    return writer_line(&author->writer, line->text, stamped ? &at : NULL, hearing.facts,
+                       &self->direction, &reader->pool);
 }
 
 /* Bytes without a NUL.  Of a line that is cut the last word may be half a one. */

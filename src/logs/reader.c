@@ -161,6 +161,30 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
     return false;
 }
 
+/* Two exports of a journal, or a tail beside the whole; also one behind the other in a file. */
+static void cut_overlaps(struct log_reader *self) {
+    struct log *logs = self->logs.at;
+    size_t kept = 0;
+    for (size_t i = 0; i < self->logs.count; i++) {
+        for (size_t j = 0; j < i && logs[i].span_count > 0; j++) {
+            struct log *a = &logs[j], *b = &logs[i];
+            if (a->stem != b->stem || a->source != b->source || a->span_count == 0) continue;
+            if (a->spans[0].from_us <= b->spans[0].from_us) stretch_cut_overlap(a, b);
+            else stretch_cut_overlap(b, a);
+        }
+    }
+    for (size_t i = 0; i < self->logs.count; i++) {
+        if (logs[i].span_count > 0) {
+            logs[kept++] = logs[i];
+            continue;
+        }
+        if (i + 1 < self->logs.count) logs[i + 1].resumes = false;
+        free(logs[i].facts);
+        free(logs[i].spans);
+    }
+    self->logs.count = kept;
+}
+
 /* A log may be rotated within a second: then the facts on both sides narrow each other. */
 static void join_parts(struct log *older, struct log *newer) {
     if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
@@ -261,6 +285,7 @@ const struct facts *log_reader_facts(struct log_reader *self) {
         else if (input->ended) good = list_add(&self->skipped, input->path);
     }
     free(stems);
+    if (good) cut_overlaps(self);
     for (size_t i = 1; good && i < self->logs.count; i++)
         join_parts(&self->logs.at[i - 1], &self->logs.at[i]);
     self->facts.logs = self->logs.at;

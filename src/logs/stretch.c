@@ -1,4 +1,5 @@
-/* What keeps memory from growing with a log: pauses are forgotten, repetitions are folded. */
+/* What keeps memory from growing with a log: pauses are forgotten, repetitions are folded.
+ * And what two logs of a writer have in common counts once. */
 #include <stdlib.h>
 
 #include "logs/rules.h"
@@ -191,4 +192,82 @@ bool stretch_add_fact(struct stretch *self, const struct fact *fact, struct pool
     const char *text = pool_copy(texts, piece_of(fact->text));
     self->facts.at[fold.fact].text = text;
     return text != NULL;
+}
+
+/* ---- logs that overlap ---------------------------------------------------------------------- */
+
+/* Of a folded fact only the first line's text is left. */
+static bool is_same_line(const struct fact *known, const struct fact *line) {
+    const int64_t to_us = known->at.to_us + (known->last_us - known->at.from_us);
+    return known->at.from_us <= line->at.to_us && line->at.from_us <= to_us &&
+           says_the_same(known, line) && (known->times > 1 || text_equal(known->text, line->text));
+}
+
+bool stretch_has_fact(const struct stretch *self, const struct fact *fact) {
+    enum { NEWEST = 64 };
+    const size_t count = self->facts.count;
+    for (size_t i = count > NEWEST ? count - NEWEST : 0; i < count; i++) {
+        if (is_same_line(&self->facts.at[i], fact)) return true;
+    }
+    return false;
+}
+
+/* Is that line in the log?  `*from` passes what is too old, and so serves facts in their order. */
+static bool has_line(const struct log *log, const struct fact *fact, size_t *from) {
+    while (*from < log->fact_count && log->facts[*from].at.to_us < fact->at.from_us) ++*from;
+    for (size_t i = *from; i < log->fact_count && log->facts[i].at.from_us <= fact->at.to_us; i++) {
+        if (is_same_line(&log->facts[i], fact)) return true;
+    }
+    return false;
+}
+
+/* What is said at a steady pace proves nothing: after a clock went back it is said again, too. */
+static bool repeats(const struct log *earlier, const struct log *later, int64_t end_us) {
+    bool any = later->echoes && later == earlier + 1;
+    for (size_t i = 0, from = 0; i < later->fact_count; i++) {
+        const struct fact *fact = &later->facts[i];
+        if (folds(fact->rule)) continue;
+        if (has_line(earlier, fact, &from)) any = true;
+        else if (fact->at.to_us < end_us - US_PER_S) return false;
+    }
+    return any;
+}
+
+/* Leaves of a folded fact the lines behind that time.  False: there are none. */
+static bool keep_behind(struct fact *fact, int64_t end_us) {
+    if (fact->last_us <= end_us) return false;
+    const int64_t pace_us = (fact->last_us - fact->at.from_us) / (fact->times - 1);
+    const int64_t left = pace_us > 0 ? (fact->last_us - end_us - 1) / pace_us : 0;
+    const int64_t from_us = fact->last_us - left * pace_us;
+    fact->at = (struct span){ from_us, from_us + fact->at.to_us - fact->at.from_us };
+    fact->times = (uint32_t)left + 1;
+    return true;
+}
+
+void stretch_cut_overlap(const struct log *earlier, struct log *later) {
+    const int64_t end_us = earlier->spans[earlier->span_count - 1].to_us;
+    if (later->spans[0].from_us >= end_us || !repeats(earlier, later, end_us)) return;
+    size_t kept = 0;
+    for (size_t i = 0, from = 0; i < later->fact_count; i++) {
+        struct fact fact = later->facts[i];
+        const bool is_new =
+            fact.at.from_us > end_us || (fact.times > 1 ? keep_behind(&fact, end_us)
+                                                        : fact.at.to_us >= end_us - US_PER_S &&
+                                                              !has_line(earlier, &fact, &from));
+        if (!is_new) continue;
+        size_t to = kept++;
+        for (; to > 0 && later->facts[to - 1].at.from_us > fact.at.from_us; to--)
+            later->facts[to] = later->facts[to - 1];
+        later->facts[to] = fact;
+    }
+    later->fact_count = kept;
+    const int64_t from_us =
+        kept > 0 && later->facts[0].at.from_us < end_us ? later->facts[0].at.from_us : end_us + 1;
+    size_t gone = 0;
+    while (gone < later->span_count && later->spans[gone].to_us < from_us) gone++;
+    later->span_count -= gone;
+    memmove(later->spans, later->spans + gone, later->span_count * sizeof *later->spans);
+    if (later->span_count > 0 && later->spans[0].from_us < from_us)
+        later->spans[0].from_us = from_us;
+    later->resumes = later->echoes = false;
 }

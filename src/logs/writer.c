@@ -1,6 +1,7 @@
 #include "logs/writer.h"
 
 #include <stdlib.h>
+#include <xxhash.h>
 
 enum {
     QUEUE_MAX = 1024,
@@ -119,7 +120,12 @@ static bool keep(struct writer *self, const struct mark *mark, struct pool *text
         waiting->fact.at = mark->at;
         waiting->fact.last_us = mark->at.from_us;
         waiting->fact.text = waiting->text;
+        if (mark->late && stretch_has_fact(stretch, &waiting->fact)) continue; /* a short overlap */
         if (!stretch_add_fact(stretch, &waiting->fact, texts)) return false;
+    }
+    if (mark->hash != 0) {
+        stretch->last_hash = mark->hash;
+        stretch->echoes |= self->stretches.count > 1 && stretch[-1].last_hash == mark->hash;
     }
     return !mark->stamped || stretch_add_span(stretch, mark->at);
 }
@@ -127,9 +133,10 @@ static bool keep(struct writer *self, const struct mark *mark, struct pool *text
 /* Follows the stamps from `from` on, up to `to` or a jump; returns where that is. */
 static size_t follow(struct writer *self, size_t from, size_t to) {
     for (size_t i = from; i < to; i++) {
-        const struct mark *mark = &self->marks.at[i];
+        struct mark *mark = &self->marks.at[i];
         if (!mark->stamped) continue;
         if (jumps(self, i)) return i;
+        mark->late = self->settled && mark->at.to_us < self->high_us;
         if (!self->settled || mark->at.from_us > self->high_us) self->high_us = mark->at.from_us;
         self->last = mark->at;
         self->settled = true;
@@ -191,7 +198,7 @@ struct waiting_fact *writer_fact(struct writer *self) {
     return list_grow(&self->waiting) ? &self->waiting.at[self->waiting.count++] : NULL;
 }
 
-bool writer_line(struct writer *self, const struct span *at, size_t facts,
+bool writer_line(struct writer *self, struct piece text, const struct span *at, size_t facts,
                  struct direction *direction, struct pool *texts) {
     if (at == NULL && facts == 0) return true;
     struct mark mark = { .first = (uint32_t)(self->waiting.count - facts),
@@ -201,6 +208,8 @@ bool writer_line(struct writer *self, const struct span *at, size_t facts,
         direction->back += self->stamped && at->to_us < self->newest.from_us;
         mark.at = self->newest = *at;
         mark.stamped = self->stamped = true;
+        if (!is_coarse(*at))
+            mark.hash = XXH3_64bits_withSeed(text.at, text.length, (uint64_t)at->from_us);
     }
     if (!list_add(&self->marks, mark)) return false;
     return self->marks.count < QUEUE_MAX || release(self, QUEUE_MAX - AHEAD, direction, texts);
@@ -288,6 +297,7 @@ void writer_give(struct writer *self, size_t index, const struct direction *dire
     struct stretch *stretch =
         &self->stretches.at[direction->newest_first ? self->stretches.count - 1 - index : index];
     out->resumes = index > 0;
+    out->echoes = stretch->echoes && !direction->newest_first;
     out->newest_first = direction->newest_first;
     out->facts = stretch->facts.at;
     out->fact_count = stretch->facts.count;

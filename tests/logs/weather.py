@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """tests/logs/weather.py [SERIES...] - the same, with logs as people have them.
 
-Logs are missing or end early, clocks are wrong or jump.  Less can be said then, but what is said
+Logs are missing, overlap or end early, clocks are wrong or jump.  Less can be said then, but what is said
 must still be true.  Prints whatever is wrong, and how many cases there were.
 """
 import gzip
@@ -62,6 +62,11 @@ def cases(logs, truth, clocks_known, terms):
         yield "only " + member, {n: l for n, l in logs.items() if n[0] == member}, False, {}
         yield member + " ends early", changed(member, lambda lines: split(lines, quiet)[0]), False, {}
     yield "all begin late", {n: split(l, quiet)[1] for n, l in logs.items()}, False, {}
+    heads = {n + ".1": l[:len(l) * 2 // 3] for n, l in logs.items()}
+    tails = {n: l[len(l) // 3:] for n, l in logs.items()}
+    yield "parts overlap", {**heads, **tails}, True, {}
+    yield "parts overlap in one file", {n: heads[n + ".1"] + tails[n] for n in logs}, True, {}
+    yield "a tail beside the whole", {**logs, **{n[0] + ".tail" + n[1:]: l for n, l in tails.items()}}, True, {}
     for kind in ("sentinel", "server") if any("sentinel" in name for name in logs) else ():
         yield kind + "s alone", {n: l for n, l in logs.items() if ("sentinel" in n) == (kind == "sentinel")}, False, {}
     for by in (37, -7200) if clocks_known else ():

@@ -63,12 +63,42 @@ static void late_lines_are_sorted_in(void **state) {
 static void a_clock_that_goes_back_begins_another_log(void **state) {
     assert_string_equal(told_of("begins", AT(100, 101, 102, 10, 11, 12)),
                         "100000 101000 102000 / 10000 11000 12000");
-    assert_string_equal(told_of("begins", AT(90, 100, 70, 80, 90, 100, 110)),
-                        "90000 100000 / 70000 80000 90000 100000 110000");
+    assert_string_equal(told_of("begins", AT(90, 100, 71, 81, 91, 101, 111)),
+                        "90000 100000 / 71000 81000 91000 101000 111000");
     begin_file();
     for (int i = 0; i < 3000; i++)
         line_at(i * 100 - (i >= 960 ? 9000 : 0), i % 960 == 0 ? "begins" : "x");
     assert_string_equal(told(end_file()), "0 / 87000 183000 279000");
+}
+
+/* Each log as "FIRST-LAST:FACTS" in seconds, of one file with these runs of a line a second; "I
+ * lead" but for every `nth` second. */
+static const char *joined_of(int nth, const char *again, const int *runs) {
+    static char bytes[100];
+    struct text out = text_in(bytes, sizeof bytes);
+    begin_file();
+    for (const int *run = runs; *run >= 0; run += 2) {
+        for (int s = run[0]; s <= run[1]; s++)
+            line_at(s * 1000, s % nth == 0 ? "begins" : run == runs ? "I lead" : again);
+    }
+    const struct facts *facts = end_file();
+    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
+        unsigned lines = 0;
+        for (size_t i = 0; i < log->fact_count; i++) lines += log->facts[i].times;
+        text_addf(&out, " %s%ld-%ld:%u", log->resumes ? "/ " : "",
+                  (long)ms_of(log->spans[0].from_us) / 1000,
+                  (long)ms_of(log->spans[log->span_count - 1].to_us) / 1000, lines);
+    }
+    return bytes + 1;
+}
+
+static void lines_that_come_again_count_once_and_are_no_jump(void **state) {
+    assert_string_equal(joined_of(7, "I lead", AT(0, 60, 30, 90)), "0-60:61 61-90:30");
+    assert_string_equal(joined_of(7, "I lead", AT(0, 60, 30, 50)), "0-60:61");
+    /* where nothing happens meanwhile, only the last line tells it from a jump */
+    assert_string_equal(joined_of(99, "I lead", AT(0, 60, 30, 90)), "0-60:61 61-90:30");
+    assert_string_equal(joined_of(99, "heard b", AT(0, 60, 30, 90)), "0-60:61 / 30-90:61");
+    assert_string_equal(told_of("begins", AT(1, 2, 3, 2, 9)), "1000 2000 3000 9000");
 }
 
 static void shuffled_lines_are_one_log(void **state) {
@@ -228,6 +258,7 @@ int main(void) {
         cmocka_unit_test(neighbours_narrow_whole_seconds_and_lines_without_a_stamp),
         cmocka_unit_test(late_lines_are_sorted_in),
         cmocka_unit_test(a_clock_that_goes_back_begins_another_log),
+        cmocka_unit_test(lines_that_come_again_count_once_and_are_no_jump),
         cmocka_unit_test(shuffled_lines_are_one_log),
         cmocka_unit_test(newest_first_is_turned_round_and_so_are_ties),
         cmocka_unit_test(what_repeats_at_a_steady_pace_is_folded_but_no_pause),
