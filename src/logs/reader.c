@@ -220,6 +220,22 @@ static int64_t better_year_us(const struct log_reader *self, const struct dating
     return 0;
 }
 
+/* A part of a rotated log may have none of the lines that tell the zone of the others.  Then the
+ * dating of a part that has; NULL. */
+static const struct dating *zone_lender(const struct log_reader *self, const char *path,
+                                        const struct author *author) {
+    for (size_t i = 0; !author->dating.zoned && i < self->inputs.count; i++) {
+        const struct log_input *input = self->inputs.at[i];
+        for (size_t a = 0; a < input->authors.count; a++) {
+            const struct author *other = &input->authors.at[a];
+            if (other->dating.knows_bare && other->source == author->source &&
+                stems_are_parts(input->path, path))
+                return &other->dating;
+        }
+    }
+    return NULL;
+}
+
 /* The writer may have lines in its queue and get more: it is a copy that is flushed. */
 static bool add_logs(struct log_reader *self, const struct author *author,
                      struct direction direction, struct log log) {
@@ -227,9 +243,11 @@ static bool add_logs(struct log_reader *self, const struct author *author,
     bool good =
         writer_copy(&copy, &author->writer) && writer_flush(&copy, &direction, &self->texts);
     if (good) writer_move(&copy, better_year_us(self, &author->dating), &direction);
-    log.zoned = author->dating.zoned;
+    const struct dating *lender = zone_lender(self, log.path, author);
+    if (good && lender != NULL) writer_move(&copy, -lender->bare_zone_s * US_PER_S, &direction);
+    log.zoned = author->dating.zoned || lender != NULL;
     log.dated = author->dating.dated;
-    log.zone_s = dating_zone_s(&author->dating);
+    log.zone_s = lender != NULL ? lender->bare_zone_s : dating_zone_s(&author->dating);
     for (size_t i = 0; good && i < copy.stretches.count; i++) {
         good = list_add(&self->logs, log);
         if (good) writer_give(&copy, i, &direction, &self->logs.at[self->logs.count - 1]);

@@ -154,6 +154,16 @@ static void a_copy_does_not_count_even_if_it_is_shorter(void **state) {
     assert_string_equal(facts->logs[0].path, "c/A.txt");
 }
 
+static void a_part_without_a_zone_has_that_of_the_part_before_it(void **state) {
+    assert_true(
+        shell("mkdir zones && cd zones && echo '2024-03-05 02:00:09 x' | tee A.log > B.log && "
+              "printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > A.log.1"));
+    assert_int_equal(read_path("zones"), ERR_NONE);
+    const struct log *logs = log_reader_facts(reader)->logs;
+    assert_true(logs[1].zoned && logs[1].zone_s == 7200 && !logs[2].zoned);
+    assert_int_equal(logs[1].spans[0].from_us, MARCH_5_US + 9 * US_PER_S);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(stems_tell_members_apart),
@@ -162,6 +172,7 @@ int main(void) {
         cmocka_unit_test(what_is_no_log_gets_a_sentence),
         cmocka_unit_test(a_folder_is_read_to_its_depths_and_each_file_once),
         cmocka_unit_test(a_copy_does_not_count_even_if_it_is_shorter),
+        cmocka_unit_test(a_part_without_a_zone_has_that_of_the_part_before_it),
     };
     return cmocka_run_group_tests(tests, enter, leave);
 }
