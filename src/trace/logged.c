@@ -115,12 +115,13 @@ void logs_state_event(struct logs_state *self, const struct event *event) {
     struct logged_member *member = &self->member[event->node];
     if (what == HAPPENS_TWO_ACT && event->leader < NODES_MAX)
         self->two_act = set_with(set_of(event->node), event->leader);
+    const bool loses_sight = what == HAPPENS_LOG_ENDS && set_has(logs_actors(self), event->node);
     on_term(self, event);
     if (member->standing != event->logged.stands) member->since_us = event->t_us;
     member->standing = event->logged.stands;
     member->cut_off = event->logged.cut_off;
     if (member->standing != STANDS_UNKNOWN) member->was = member->standing;
-    if (what == HAPPENS_VANISHES) self->accounted = false;
+    if (what == HAPPENS_VANISHES || loses_sight) self->accounted = false;
     self->accounted |= !set_is_empty(logs_actors(self));
     if (!set_is_empty(set_minus(self->two_act, logs_actors(self)))) self->two_act = SET_EMPTY;
 }
