@@ -24,6 +24,8 @@ struct complaints {
 int setup_say(const struct complaints *self);
 /* The first that is no warning, for somebody who has one line.  Requires one. */
 void setup_why_not(const struct complaints *self, struct text *out);
+/* One more thing that is wrong, at this place of the scenario. */
+void setup_complain(struct complaints *self, uint32_t line, uint32_t column, const char *text);
 
 /* Read a whole scenario file (`-` is stdin) or a built-in one, and parse it.  From malloc, the
  * caller frees; NULL: *wrong says why. */

@@ -10,6 +10,9 @@
  * Two lines more say which programs it is for: `needs WHAT` that only the built-in election has,
  * and `suits WHOM`.  `built-in` before a statement: programs are not held to it.
  *
+ * `program NAME` and `beside SETTINGS` are only kept here: setup_load() in app/setup.h sees to it that
+ * they name nothing but programs of the gallery.
+ *
  * UTF-8, LF or CRLF, `#` starts a comment.  A scenario without timed lines is
  * legal: a run that only starts.
  */
@@ -20,7 +23,11 @@
 #include "scenario/statement.h"
 
 /* Enough for every session that the dashboard records. */
-enum { SCENARIO_LINES_MAX = 2048, NEEDS_BYTES = 100 };
+enum { SCENARIO_LINES_MAX = 2048, NEEDS_BYTES = 100, BESIDE_BYTES = 200 };
+
+#define SCENARIO_ONLY_GALLERY                                                                      \
+    "a file can only name a program of the gallery (ringleader list nodes); any other is chosen "  \
+    "by who starts the run: ringleader ... -- PROGRAM"
 
 struct scenario_line {
     struct duration time; /* since the scenario began, or since the previous line was done */
@@ -36,6 +43,9 @@ struct scenario {
     struct settings header;                      /* its name is the file's where it gives none */
     uint32_t needs_line;                         /* 0: needs nothing */
     char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* "": any nodes; all programs */
+    uint32_t program_column;                     /* of the name behind `program` */
+    uint32_t beside_line, beside_column;         /* of the words behind `beside`; 0: there are none */
+    char beside[BESIDE_BYTES];                   /* the second world, as for --beside */
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };

@@ -144,7 +144,7 @@ enum {
     X(key_why, IN_PAGES, "y", ('y'), "why?", always, false,                                        \
       "why did this happen, and why does this node not lead?")                                     \
     X(key_library, IN_PAGES, "L", ('L', 'P'), "library", in_the_present, false,                    \
-      "lessons and failures to try on this ring")                                                  \
+      "lessons and failures, each on a fresh ring")                                                \
     X(key_space_time, IN_PAGES, "t", ('t'), "time", always, false,                                 \
       "space-time diagram: messages as lines, leases as bars")                                     \
     X(key_beliefs, IN_PAGES, "b", ('b'), "beliefs", always, false,                                 \

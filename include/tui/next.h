@@ -14,6 +14,9 @@ struct next_run {
     char *operand;               /* points to it */
     int number;                  /* 1, and one more for each that begins */
     bool begins;                 /* the dashboard closes, and this run begins */
+    bool again;                  /* the run before it once more: the second world stays */
+    bool from_library;           /* its file's settings count more than the command line's */
+    struct settings chosen;      /* the command line's, with the program that a person chose last */
     bool two_worlds;             /* with these settings beside it */
     struct settings beside;
 
@@ -31,8 +34,8 @@ int next_first(struct next_run *self, const struct options *given);
  * Valid until the next question. */
 const char *next_trace(const struct next_run *self);
 
-/* Begin another scenario in the place of this run, with the seed and the engine of the command
- * line.  False: `why` says why not, and this run goes on. */
+/* Begin another scenario in the place of this run, on a fresh ring.  Only the seed and the engine of
+ * the command line stay, and a person's program, as far as the scenario allows.  False: `why` says why not, and this run goes on. */
 bool next_open(struct dashboard *d, const char *name, char why[ANSWER_BYTES]);
 /* Begin this run anew with the same seed, and with these settings over its own. */
 bool next_again(struct dashboard *d, const struct settings *over, char why[ANSWER_BYTES]);

@@ -49,7 +49,8 @@ static bool find_file(const char *command, struct system_file *out) {
         out->options += strlen(out->builtin->name);
         return true;
     }
-    for (int word = 0; word < 2; word++) {
+    /* a name of the gallery is never a file that happens to lie here */
+    for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
         struct text path = text_local(PATH_MAX);
         struct stat status;
         out->options += strspn(out->options, " ");

@@ -41,6 +41,28 @@ static bool read_whom(struct reader *in, uint32_t line, struct scenario *out) {
     return reader_text(in, out->suits, NEEDS_BYTES) || reader_fail(in);
 }
 
+/* A name and nothing more: no word of it could be a command's argument. */
+static bool read_program(struct reader *in, uint32_t line, struct scenario *out) {
+    struct settings *header = &out->header;
+    header->given |= 1u << SETTING_PROGRAM;
+    header->line[SETTING_PROGRAM] = line;
+    out->program_column = reader_column(in);
+    if (reader_name(in, header->programs.command, NAME_BYTES) && !reader_more(in)) return true;
+    return reader_fail_with(in, SCENARIO_ONLY_GALLERY);
+}
+
+static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
+    const bool program = reader_is(in, "program"), beside = reader_is(in, "beside");
+    if (program && !settings_have(&out->header, SETTING_PROGRAM))
+        return reader_word(in, "program") && read_program(in, line, out);
+    if (!beside) return settings_read(&out->header, in, line);
+    if (out->beside_line > 0) return reader_fail_with(in, "`beside` is given twice");
+    (void)reader_word(in, "beside");
+    out->beside_line = line;
+    out->beside_column = reader_column(in);
+    return reader_text(in, out->beside, sizeof out->beside) || reader_fail(in);
+}
+
 static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     if (out->count > 0 && out->line[out->count - 1].statement.kind == STATEMENT_END) {
         return reader_fail_with(in, "nothing can come after `end`");
@@ -80,7 +102,7 @@ static bool read_line(const char *text, size_t length, uint32_t line, bool *time
     const bool late = *timed_seen;
     struct reader before = in;
     if (read_whom(&in, line, out)) return true; /* may stand anywhere */
-    if (in.failed || !settings_read(&out->header, &in, line)) {
+    if (in.failed || !read_header(&in, line, out)) {
         add_reader_error(errors, line, &in);
     } else if (late) {
         (void)reader_fail_with(&before, "header statements must come before the first timed line");

@@ -30,6 +30,8 @@ bool statement_help(int i, const char **syntax, const char **help) {
                         { "built-in STATEMENT", "programs are not held to this line" },
         { "needs WHAT", "only for the built-in election, which has it" },
         { "suits WHOM", "for which programs it is; said when one fails" },
+        { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
+        { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
         { "2P, 0.5H, 1TH ...",
           "DUR, D: multiples of a timer: d TH H L P E (list timers), R (a round)" },
     };

@@ -71,15 +71,9 @@ void key_read_on(struct dashboard *d, int code) {
 
 /* ---- the menu ---------------------------------------------------------------------------- */
 
-/* What has settings of its own begins a ring of its own; the rest happens to this one. */
 static void choose(struct dashboard *d, int row) {
-    const char *name = builtins[row].name;
     char why[ANSWER_BYTES];
-    struct scenario *scenario = load(name, why);
-    const bool own_ring = scenario != NULL && scenario->header.given != 0;
-    free(scenario);
-    if (!(own_ring ? next_open(d, name, why) : library_play(d, name, why)))
-        answer_refuse(d, "%s", why);
+    if (!next_open(d, builtins[row].name, why)) answer_refuse(d, "%s", why);
 }
 
 void key_library(struct dashboard *d, int code) {

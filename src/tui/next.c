@@ -5,6 +5,11 @@
 
 #include "app/builtin.h"
 #include "app/output.h"
+#include "app/systems.h"
+
+/* Those that say what the nodes run. */
+#define SETTINGS_OF_NODES                                                                          \
+    (1u << SETTING_PROGRAM | 1u << SETTING_NAMES | 1u << SETTING_LEADER_SENDS | SETTINGS_OF_SYSTEMS)
 
 /* ---- the set-up --------------------------------------------------------------------------- */
 
@@ -37,13 +42,49 @@ static struct settings with_visible_hops(const struct settings *given,
     return *given;
 }
 
+/* The second world that its file asks for. */
+static bool prepare_beside(struct next_run *self) {
+    const struct scenario *scenario = self->scenario;
+    struct statement_error error;
+    struct text why_not = text_local(300);
+    if (self->again || self->two_worlds || scenario == NULL || scenario->beside_line == 0)
+        return true;
+    self->two_worlds = settings_parse(&self->beside, scenario->beside, &error);
+    struct beside *beside = beside_open(&self->header, &self->beside, &why_not);
+    const bool opens = beside != NULL;
+    beside_close(beside);
+    if (!opens)
+        setup_complain(&self->wrong, scenario->beside_line, scenario->beside_column, why_not.at);
+    return opens;
+}
+
+/* What is opened from the library has its own settings.  A person's program plays it, unless it is
+ * written for other nodes. */
+static void keep_what_suits(struct next_run *self, const char *source) {
+    const struct scenario *scenario = self->scenario;
+    const struct settings *header = &scenario->header;
+    struct settings *settings = &self->options.settings;
+    struct scenario_error error;
+    const struct elect_config nodes = { .programs = true,
+                                        .system = systems_meant(&settings->programs),
+                                        .clients = true };
+    const bool has_own = settings_have(header, SETTING_PROGRAM) || scenario->beside_line > 0;
+    settings->given &= ~(header->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
+    if ((has_own && builtin_find(source) != NULL) || scenario_suits(scenario, &nodes, &error, 1) > 0) {
+        settings->given &= ~SETTINGS_OF_NODES;
+        settings->programs = (struct programs){ 0 };
+    }
+}
+
 static bool prepare(struct next_run *self) {
     const struct options *options = &self->options;
     const char *source = options->operand_count > 0 ? options->operands[0] : NULL;
     self->scenario = source != NULL ? setup_load(source, &self->wrong) : NULL;
     if (source != NULL && self->scenario == NULL) return false;
+    if (source != NULL && self->from_library && !self->again) keep_what_suits(self, source);
     const struct settings visible = with_visible_hops(&options->settings, self->scenario);
-    return setup_header(&visible, self->scenario, source, &self->header, &self->wrong);
+    return setup_header(&visible, self->scenario, source, &self->header, &self->wrong) &&
+           prepare_beside(self);
 }
 
 const char *next_trace(const struct next_run *self) {
@@ -77,6 +118,7 @@ int next_first(struct next_run *self, const struct options *given) {
     struct err_info info;
     const char *beside = options_text(given, OPTION_BESIDE);
     *self = (struct next_run){ .given = given, .options = *given, .number = 1 };
+    self->chosen = given->settings;
     self->two_worlds = beside != NULL;
     if (beside != NULL && !settings_parse(&self->beside, beside, &error))
         return setup_refuse("--beside `%.100s`: %s", beside, error.message);
@@ -127,7 +169,7 @@ static bool begin(struct dashboard *d, const struct next_run *wanted, char why[A
     *next = *wanted;
     next->number++;
     next->options.value[OPTION_THEME] = (struct option_value){ .given = true, .number = d->theme };
-    next->two_worlds = d->beside != NULL;
+    next->two_worlds = next->again && d->beside != NULL;
     if (next->two_worlds) next->beside = d->beside->over;
     point_to_name(next);
     next->begins = true;
@@ -159,15 +201,14 @@ static bool plays_from_library(const struct dashboard *d) {
 
 bool next_open(struct dashboard *d, const char *name, char why[ANSWER_BYTES]) {
     if (!may_begin(d, why) || !next_is_name(name, why)) return false;
-    const uint32_t kept = 1u << SETTING_SEED | 1u << SETTING_ENGINE | 1u << SETTING_PROGRAM |
-                          1u << SETTING_NAMES | 1u << SETTING_LEADER_SENDS | SETTINGS_OF_SYSTEMS;
     struct next_run next = *d->next;
-    const struct settings *given = &next.given->settings, before = next.options.settings;
+    struct settings kept = next.chosen;
+    kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE | SETTINGS_OF_NODES;
+    if (!settings_run_program(&kept)) kept.given &= ~SETTINGS_OF_NODES;
     settings_init(&next.options.settings);
-    next.options.settings.seed = given->seed;
-    next.options.settings.engine = given->engine;
-    next.options.settings.programs = before.programs; /* maybe chosen from the menu */
-    next.options.settings.given = (given->given | (before.given & 1u << SETTING_PROGRAM)) & kept;
+    settings_lay(&next.options.settings, &kept);
+    next.again = false;
+    next.from_library = true;
     text_copy(next.typed, sizeof next.typed, name);
     return begin(d, &next, why);
 }
@@ -183,6 +224,12 @@ bool next_again(struct dashboard *d, const struct settings *over, char why[ANSWE
         (!settings_run_program(over) || gallery_find(program) != NULL))
         settings->given &= ~SETTINGS_OF_SYSTEMS; /* it is no real system any more */
     settings_lay(settings, over);
+    if (settings_have(over, SETTING_PROGRAM)) {
+        next.chosen.programs = settings->programs;
+        next.chosen.given &= ~SETTINGS_OF_NODES;
+        next.chosen.given |= settings->given & SETTINGS_OF_NODES;
+    }
+    next.again = true;
     if (plays_from_library(d)) text_copy(next.typed, sizeof next.typed, d->played.name);
     if (next.options.operand_count == 0 || strcmp(next.options.operands[0], "-") != 0)
         return begin(d, &next, why);
