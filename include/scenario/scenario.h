@@ -10,8 +10,8 @@
  * Two lines more say which programs it is for: `needs WHAT` that only the built-in election has,
  * and `suits WHOM`.  `built-in` before a statement: programs are not held to it.
  *
- * `program NAME` and `beside SETTINGS` are only kept here: setup_load() in app/setup.h sees to it that
- * they name nothing but programs of the gallery.
+ * `program NAME` and `beside SETTINGS` are only kept here: setup_load() in app/setup.h sees to it
+ * that they name nothing but programs of the gallery.
  *
  * UTF-8, LF or CRLF, `#` starts a comment.  A scenario without timed lines is
  * legal: a run that only starts.
@@ -44,8 +44,8 @@ struct scenario {
     uint32_t needs_line;                         /* 0: needs nothing */
     char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* "": any nodes; all programs */
     uint32_t program_column;                     /* of the name behind `program` */
-    uint32_t beside_line, beside_column;         /* of the words behind `beside`; 0: there are none */
-    char beside[BESIDE_BYTES];                   /* the second world, as for --beside */
+    uint32_t beside_line, beside_column; /* of the words behind `beside`; 0: there are none */
+    char beside[BESIDE_BYTES];           /* the second world, as for --beside */
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };

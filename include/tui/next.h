@@ -34,8 +34,9 @@ int next_first(struct next_run *self, const struct options *given);
  * Valid until the next question. */
 const char *next_trace(const struct next_run *self);
 
-/* Begin another scenario in the place of this run, on a fresh ring.  Only the seed and the engine of
- * the command line stay, and a person's program, as far as the scenario allows.  False: `why` says why not, and this run goes on. */
+/* Begin another scenario in the place of this run, on a fresh ring.  Only the seed and the engine
+ * of the command line stay, and a person's program, as far as the scenario allows.  False: `why`
+ * says why not, and this run goes on. */
 bool next_open(struct dashboard *d, const char *name, char why[ANSWER_BYTES]);
 /* Begin this run anew with the same seed, and with these settings over its own. */
 bool next_again(struct dashboard *d, const struct settings *over, char why[ANSWER_BYTES]);

@@ -70,7 +70,8 @@ static void keep_what_suits(struct next_run *self, const char *source) {
                                         .clients = true };
     const bool has_own = settings_have(header, SETTING_PROGRAM) || scenario->beside_line > 0;
     settings->given &= ~(header->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
-    if ((has_own && builtin_find(source) != NULL) || scenario_suits(scenario, &nodes, &error, 1) > 0) {
+    if ((has_own && builtin_find(source) != NULL) ||
+        scenario_suits(scenario, &nodes, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
     }
