@@ -10,28 +10,39 @@
 #include "trace/event.h"
 #include "trace/header.h"
 
-/* symbol, name, title, what it says */
+/* symbol, name, title, what has happened when it is broken, what it says */
 #define PROPERTIES(X)                                                                              \
-    X(S1, "S1", "election safety", "at most one node becomes leader in a term")                    \
-    X(S2, "S2", "lease exclusivity", "at no instant do two nodes hold an unexpired lease")         \
-    X(S3, "S3", "vote and term",                                                                   \
+    X(S1, "S1", "election safety", "term has 2 leaders",                                           \
+      "at most one node becomes leader in a term")                                                 \
+    X(S2, "S2", "lease exclusivity", "two leases at once",                                         \
+      "at no instant do two nodes hold an unexpired lease")                                        \
+    X(S3, "S3", "vote and term", "wrong vote or term",                                             \
       "a node votes for one leader per term; its term never falls; granted terms rise")            \
-    X(S4, "S4", "certificate", "every lease rests on the votes of a quorum, given in its term")    \
-    X(S5, "S5", "lease within promises", "while a lease runs, a quorum's promises to it run")      \
-    X(S6, "S6", "leader view", "a node only follows a leader that has sent it a heartbeat")        \
-    X(S7, "S7", "channel",                                                                         \
+    X(S4, "S4", "certificate", "lease lacks votes",                                                \
+      "every lease rests on the votes of a quorum, given in its term")                             \
+    X(S5, "S5", "lease within promises", "lease is too long",                                      \
+      "while a lease runs, a quorum's promises to it run")                                         \
+    X(S6, "S6", "leader view", "wrong one followed",                                               \
+      "a node only follows a leader that has sent it a heartbeat")                                 \
+    X(S7, "S7", "channel", "impossible message",                                                   \
       "what arrives was sent, in order, and not across a cut or at a dead node")                   \
-    X(S8, "S8", "fencing",                                                                         \
+    X(S8, "S8", "fencing", "stale write taken",                                                    \
       "a write shows its lease's term; accepted terms never fall, and each has one leader")        \
-    X(L1, "L1", "recovery", "once faults stop, a connected quorum agrees on a leader in time")     \
-    X(L2, "L2", "start", "all start at once: a leader after two rounds of the ring")               \
-    X(L3, "L3", "stability", "a rejoining node or a dead follower does not disturb a leader")      \
-    X(N1, "N1", "program", "a node's program keeps to the protocol and does not exit")             \
-    X(O1, "O1", "outage limit", "with `max-outage`: somebody can act again within that time")      \
-    X(W1, "W1", "durability", "no write that a real system has confirmed is gone")
+    X(L1, "L1", "recovery", "no leader in time",                                                   \
+      "once faults stop, a connected quorum agrees on a leader in time")                           \
+    X(L2, "L2", "start", "start is too slow",                                                      \
+      "all start at once: a leader after two rounds of the ring")                                  \
+    X(L3, "L3", "stability", "leader disturbed",                                                   \
+      "a rejoining node or a dead follower does not disturb a leader")                             \
+    X(N1, "N1", "program", "a program fails",                                                      \
+      "a node's program keeps to the protocol and does not exit")                                  \
+    X(O1, "O1", "outage limit", "outage is too long",                                              \
+      "with `max-outage`: somebody can act again within that time")                                \
+    X(W1, "W1", "durability", "writes are gone",                                                   \
+      "no write that a real system has confirmed is gone")
 
 enum property {
-#define X(symbol, name, title, help) PROPERTY_##symbol,
+#define X(symbol, name, title, breach, help) PROPERTY_##symbol,
     PROPERTIES(X)
 #undef X
     PROPERTY_COUNT
@@ -39,6 +50,7 @@ enum property {
 
 const char *property_name(enum property property);
 const char *property_title(enum property property);
+const char *property_breach(enum property property); /* at most 18 letters */
 const char *property_help(enum property property);
 bool property_is_liveness(enum property property); /* L1..L3 */
 /* PROPERTY_COUNT when there is no such property. */

@@ -10,6 +10,7 @@
 #ifndef TRACE_VIEW_H
 #define TRACE_VIEW_H
 
+#include "trace/sides.h"
 #include "trace/story.h"
 
 enum {
@@ -59,9 +60,10 @@ struct view_type {
 struct view {
     struct trace_header header;
     uint8_t nodes;
-    uint8_t place[NODES_MAX];  /* node -> its place on the ring, 0 first */
-    const struct state *state; /* borrowed: the ring at the same moment */
-    struct story story;        /* of the last incident */
+    uint8_t place[NODES_MAX];    /* node -> its place on the ring, 0 first */
+    const struct state *state;   /* borrowed: the ring at the same moment */
+    struct story story;          /* of the last incident */
+    struct side_clients clients; /* of the last cut */
     struct view_property property[PROPERTY_COUNT];
     uint64_t violations; /* unexpected ones */
     uint32_t end_count;  /* ever; the last VIEW_ENDS_MAX are kept */

@@ -23,7 +23,9 @@
     X(REFUSED, "writes_refused", "writes", "refused", 9)                                           \
     X(OUTAGE, "outage_us", "longest", "outage", 9)                                                 \
     X(NO_WRITES, "write_outage_us", "no", "writes", 9)                                             \
-    X(GONE, "writes_gone", "writes", "gone", 8)
+    X(GONE, "writes_gone", "writes", "gone", 8)                                                    \
+    X(UNABLE, "unable_us", "nobody", "could act", 11)                                              \
+    X(HARM, "harm_us", "two did", "harm", 9)
 
 enum figure {
 #define X(symbol, key, above, below, width) FIGURE_##symbol,
@@ -96,6 +98,8 @@ static int play(const struct scenario *scenario, int64_t for_us, struct world *w
     run->figure[FIGURE_LEADERLESS] = spent.leaderless_us;
     run->figure[FIGURE_OUTAGE] = spent.longest.length_us;
     run->figure[FIGURE_SPLIT] = spent.split_us;
+    run->figure[FIGURE_UNABLE] = spent.unable_us;
+    run->figure[FIGURE_HARM] = spent.harm_us;
     const struct trace_verdict *verdict = &session.ledger.verdict;
     for (int i = 0; i < MESSAGE_COUNT; i++) {
         run->figure[FIGURE_MESSAGES] += (int64_t)verdict->messages[i];
@@ -114,10 +118,14 @@ static int play(const struct scenario *scenario, int64_t for_us, struct world *w
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }
 
-/* The last figures are there only where clients write. */
-static unsigned figure_count(const struct world *worlds, int count) {
+static bool have_clients(const struct world *worlds, int count) {
     while (count > 0 && !worlds[count - 1].header.elect.clients) count--;
-    return count > 0 ? FIGURE_COUNT : FIGURE_NO_WRITES;
+    return count > 0;
+}
+
+/* Some figures are there only where clients write. */
+static bool is_there(unsigned figure, bool clients) {
+    return clients || (figure != FIGURE_NO_WRITES && figure != FIGURE_GONE);
 }
 
 /* ---- the table ---------------------------------------------------------------------- */
@@ -136,20 +144,20 @@ static int64_t median(const struct world *world, unsigned figure) {
 }
 
 /* There they take the place of those that say nothing about a real system. */
-static int width_of(unsigned figure, unsigned shown) {
+static int width_of(unsigned figure, bool clients) {
     const bool replaced = figure == FIGURE_LEADER || figure == FIGURE_ELECTIONS ||
                           figure == FIGURE_MESSAGES || figure == FIGURE_REFUSED;
-    return replaced && shown == FIGURE_COUNT ? 0 : figures[figure].width;
+    return (replaced && clients) || !is_there(figure, clients) ? 0 : figures[figure].width;
 }
 
-static void print_world(const struct world *world, int left, unsigned shown) {
+static void print_world(const struct world *world, int left, bool clients) {
     int holding = 0;
     print(stdout, "%-*s", left, world->label);
-    for (unsigned i = 0; i < shown; i++) {
+    for (unsigned i = 0; i < FIGURE_COUNT; i++) {
         const int64_t value = median(world, i);
-        const bool is_time = i <= FIGURE_SPLIT || i == FIGURE_OUTAGE || i == FIGURE_NO_WRITES;
+        const bool is_time = strstr(figures[i].key, "_us") != NULL;
         struct text cell = text_local(32);
-        if (width_of(i, shown) == 0) continue;
+        if (width_of(i, clients) == 0) continue;
         if (is_time && value != 0) text_add_time(&cell, value);
         else text_add_int(&cell, value);
         print(stdout, "%*s", figures[i].width, cell.at);
@@ -162,7 +170,7 @@ static void print_world(const struct world *world, int left, unsigned shown) {
 
 static void print_text(const struct world *worlds, int count) {
     const int runs = worlds[0].count;
-    const unsigned shown = figure_count(worlds, count);
+    const bool clients = have_clients(worlds, count);
     int left = 0;
     for (int i = 0; i < count; i++) {
         if (text_columns(worlds[i].label) > left) left = text_columns(worlds[i].label);
@@ -173,13 +181,15 @@ static void print_text(const struct world *worlds, int count) {
               worlds[0].run[0].seed, worlds[0].run[runs - 1].seed);
     }
     print(stdout, "\n\n%*s", left, "");
-    for (unsigned i = 0; i < shown; i++)
-        print(stdout, "%*s", width_of(i, shown), width_of(i, shown) > 0 ? figures[i].above : "");
+    for (unsigned i = 0; i < FIGURE_COUNT; i++)
+        print(stdout, "%*s", width_of(i, clients),
+              width_of(i, clients) > 0 ? figures[i].above : "");
     print(stdout, "\n%*s", left, "");
-    for (unsigned i = 0; i < shown; i++)
-        print(stdout, "%*s", width_of(i, shown), width_of(i, shown) > 0 ? figures[i].below : "");
+    for (unsigned i = 0; i < FIGURE_COUNT; i++)
+        print(stdout, "%*s", width_of(i, clients),
+              width_of(i, clients) > 0 ? figures[i].below : "");
     puts("  verdict");
-    for (int i = 0; i < count; i++) print_world(&worlds[i], left, shown);
+    for (int i = 0; i < count; i++) print_world(&worlds[i], left, clients);
 }
 
 /* ---- for other programs: a row a run -------------------------------------------------- */
@@ -194,7 +204,8 @@ static void put_json(const struct world *worlds, int count) {
             json_begin(out, NULL, '{');
             json_put(out, "world", worlds[i].label);
             json_put_seed(out, "seed", run->seed);
-            for (unsigned j = 0; j < figure_count(worlds, count); j++) {
+            for (unsigned j = 0; j < FIGURE_COUNT; j++) {
+                if (!is_there(j, have_clients(worlds, count))) continue;
                 if (run->figure[j] == TIME_NEVER) json_put_text(out, figures[j].key, NULL);
                 else json_put(out, figures[j].key, run->figure[j]);
             }
@@ -219,22 +230,31 @@ static void put_field(const char *string) {
     print(stdout, strpbrk(string, ",\"") != NULL ? "\"%s\"" : "%s", field.at);
 }
 
+/* A row's figures and its verdict; without a run, their names.  Figures that came later stand
+ * behind the verdict, so that every column keeps its number. */
+static void put_columns(const struct run *run, bool clients) {
+    for (unsigned i = 0; i < FIGURE_COUNT; i++) {
+        if (i == FIGURE_UNABLE && run == NULL) fputs(",holds,wrong", stdout);
+        if (i == FIGURE_UNABLE && run != NULL)
+            print(stdout, ",%s,%s", run->holds ? "true" : "false", run->wrong);
+        if (!is_there(i, clients)) continue;
+        if (run == NULL) print(stdout, ",%s", figures[i].key);
+        else if (run->figure[i] == TIME_NEVER) putchar(',');
+        else print(stdout, ",%" PRId64, run->figure[i]);
+    }
+    putchar('\n');
+}
+
 static void put_csv(const struct world *worlds, int count) {
     fputs("scenario,world,seed", stdout);
-    for (unsigned i = 0; i < figure_count(worlds, count); i++) print(stdout, ",%s", figures[i].key);
-    puts(",holds,wrong");
+    put_columns(NULL, have_clients(worlds, count));
     for (int i = 0; i < count; i++) {
         for (const struct run *run = worlds[i].run; run < worlds[i].run + worlds[i].count; run++) {
             put_field(worlds[0].header.scenario);
             putchar(',');
             put_field(worlds[i].label);
             print(stdout, ",%" PRIu64, run->seed);
-            for (unsigned j = 0; j < figure_count(worlds, count); j++) {
-                if (run->figure[j] == TIME_NEVER) putchar(',');
-                else print(stdout, ",%" PRId64, run->figure[j]);
-            }
-            if (run->holds) puts(",true,");
-            else print(stdout, ",false,%s\n", run->wrong);
+            put_columns(run, have_clients(worlds, count));
         }
     }
 }

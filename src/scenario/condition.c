@@ -351,7 +351,7 @@ static const char *const role_words[] = {
 };
 
 static const char *const properties[] = {
-#define X(symbol, name, title, help) [PROPERTY_##symbol] = name,
+#define X(symbol, name, title, breach, help) [PROPERTY_##symbol] = name,
     PROPERTIES(X)
 #undef X
 };

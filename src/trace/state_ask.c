@@ -23,6 +23,30 @@ bool state_leads(const struct state *self, uint8_t node, int64_t now_us) {
     return n->live && n->role == ROLE_LEADER && now_us < n->lease_us;
 }
 
+bool state_needs_majority(const struct state *self, uint8_t leader) {
+    const struct state_node *n = &self->node[leader];
+    if (!self->elect.programs || self->elect.system || self->elect.logs) return false;
+    if (self->minority_elects || n->term == TERM_NONE || n->lease_us != TIME_NEVER) return false;
+    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+        if (i != leader && self->node[i].led && self->node[i].term == n->term) return false;
+    }
+    return true;
+}
+
+struct node_set state_backers(const struct state *self, uint8_t leader) {
+    struct node_set backers = set_and(cuts_mutual(&self->cuts, leader), state_awake(self));
+    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+        const uint32_t term = self->node[i].term;
+        if (term != TERM_NONE && term > self->node[leader].term) backers = set_without(backers, i);
+    }
+    return backers;
+}
+
+bool state_can_commit(const struct state *self, uint8_t leader) {
+    return !state_needs_majority(self, leader) ||
+           2 * set_count(state_backers(self, leader)) > self->elect.nodes;
+}
+
 bool state_lease_comes(const struct state *self, uint8_t node) {
     const struct state_node *n = &self->node[node];
     return n->live && n->role == ROLE_LEADER && n->lease_us == TIME_PAST;

@@ -121,7 +121,7 @@ static void say(const struct voice *voice, const struct beat *beat) {
     case BEAT_TWO_LEADERS:
         text_add(out, set_count(beat->who) > 2 ? "several leaders" : "two leaders");
         return;
-    case BEAT_REFUSED: text_addf(out, "%s's write refused", node); return;
+    case BEAT_REFUSED: text_addf(out, "resource refuses %s", node); return;
     case BEAT_LOST:
         text_addf(out, "%s write%s gone", short_count((uint64_t)beat->amount).at,
                   beat->amount == 1 ? "" : "s");
@@ -130,7 +130,8 @@ static void say(const struct voice *voice, const struct beat *beat) {
     case BEAT_ENDED: say_who(voice, beat, "has ended", "have ended"); return;
     case BEAT_ERROR: say_who(voice, beat, "makes a mistake", "make mistakes"); return;
     case BEAT_VIOLATION:
-        text_addf(out, "%s is broken", property_name((enum property)beat->property));
+        text_add(out, property_breach((enum property)beat->property));
+        if (!voice->brief) text_addf(out, " (%s)", property_name((enum property)beat->property));
         return;
     case BEAT_LOGGED: text_addf(out, "event %lu", (unsigned long)beat->first + 1); return;
     case BEAT_COUNT: break;
@@ -186,7 +187,7 @@ void beat_say(const struct beat *beat, struct text *out) {
         return;
     case BEAT_ENDED: say_who(&voice, beat, "ended by itself", "ended by themselves"); return;
     case BEAT_ERROR: say_who(&voice, beat, "breaks the protocol", "break the protocol"); return;
-    case BEAT_REFUSED: text_addf(out, "%s's write is refused: old term", node); return;
+    case BEAT_REFUSED: text_addf(out, "the resource refuses %s: old term", node); return;
     case BEAT_TWO_LEADERS: say_who(&voice, beat, "leads", "lead at the same time"); return;
     default: say(&voice, beat); return;
     }

@@ -68,9 +68,9 @@ void header_add_system(const struct trace_header *self, struct text *out) {
 }
 
 static const struct {
-    const char *name, *title, *help;
+    const char *name, *title, *breach, *help;
 } properties[] = {
-#define X(symbol, name, title, help) [PROPERTY_##symbol] = { name, title, help },
+#define X(symbol, name, title, breach, help) [PROPERTY_##symbol] = { name, title, breach, help },
     PROPERTIES(X)
 #undef X
 };
@@ -83,6 +83,11 @@ const char *property_name(enum property property) {
 const char *property_title(enum property property) {
     REQUIRE(property < PROPERTY_COUNT);
     return properties[property].title;
+}
+
+const char *property_breach(enum property property) {
+    REQUIRE(property < PROPERTY_COUNT);
+    return properties[property].breach;
 }
 
 const char *property_help(enum property property) {

@@ -308,6 +308,7 @@ void view_event(struct view *self, const struct event *event) {
     note_end(self, event);
     note_violation(self, event);
     story_event(&self->story, self->state, event);
+    side_clients_event(&self->clients, self->state, event);
 }
 
 bool view_any_travels(const struct view *self, int64_t now_us) {

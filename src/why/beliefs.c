@@ -92,10 +92,10 @@ const char *beliefs_case_words(enum beliefs_case is) {
     case BELIEFS_OLD_LEADER:
         return "an old leader whose lease is over: legal, it cannot act and steps down";
     case BELIEFS_ONE_TERM:
-        return "two leaders in one term: S1 broken, somebody voted for both, or too few votes were "
+        return "two leaders in one term (S1): somebody voted for both, or too few votes were "
                "enough";
     case BELIEFS_TWO_LEASES:
-        return "two valid leases at once: S2 broken, both may act (split brain), in one term or "
+        return "two valid leases at once (S2): both may act (split brain), in one term or "
                "two";
     case BELIEFS_AGREED:
     case BELIEFS_DIVIDED:
@@ -111,15 +111,14 @@ static void two_leases(const struct state *state, struct node_set leaders, struc
     out->is = BELIEFS_TWO_LEASES;
     if (state->node[one].lease_term == state->node[other].lease_term) {
         text_addf(says,
-                  "SPLIT BRAIN IN ONE TERM: %s hold valid leases at once, both in term %s: S1 and "
-                  "S2 are broken",
+                  "SPLIT BRAIN IN ONE TERM: %s hold valid leases at once, both in term %s (S1, S2)",
                   why_names(leaders), why_term(state->node[one].lease_term));
         text_add(means, "each may act as the leader, and with one fencing token for both not even "
                         "the fence tells their writes apart");
     } else {
         text_add(says, "SPLIT BRAIN: ");
         words_add_terms(says, state, leaders);
-        text_add(says, " hold valid leases at once, in different terms: S2 is broken");
+        text_add(says, " hold valid leases at once, in different terms (S2)");
         text_add(means, "each may act as the leader; only the fence still orders their writes");
     }
     add_excuse(state, means);
@@ -143,10 +142,9 @@ static bool same_term(const struct state *state, struct node_set claimants, uint
 static void one_term(const struct state *state, uint8_t one, uint8_t other, struct beliefs *out,
                      struct text *says, struct text *means) {
     out->is = BELIEFS_ONE_TERM;
-    text_addf(
-        says,
-        "TWO LEADERS IN ONE TERM: %s and %s both call themselves leader of term %s: S1 is broken",
-        node_name(one), node_name(other), why_term(state->node[one].term));
+    text_addf(says,
+              "TWO LEADERS IN ONE TERM: %s and %s both call themselves leader of term %s (S1)",
+              node_name(one), node_name(other), why_term(state->node[one].term));
     text_add(means, "somebody voted for both in that term, or too few votes were enough");
     add_excuse(state, means);
 }

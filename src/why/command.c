@@ -102,7 +102,8 @@ static void on_drift(const struct state *before, const struct command *command, 
     if (within) {
         why_so(out, "promises still outlast leases");
     } else {
-        why_so(out, "a lease may outlast the promises it rests on: S2 and S5 may break");
+        why_so(out,
+               "a lease may outlast the promises it rests on (S5), and then two may lead (S2)");
     }
     why_if(out, "a run with --drift %d would be made for it, with a longer promise", size);
 }

@@ -98,8 +98,7 @@ static void leading(const struct state *state, uint8_t node, int64_t now_us, str
     guard_signed(state, node, n->signatures, out);
     const bool renews = guard_reach(state, node, out);
     if (!set_is_empty(others)) {
-        why_guard(out, false, "the only leader: %s holds a lease, too (S2 is broken)",
-                  why_names(others));
+        why_guard(out, false, "the only leader: %s holds a lease, too (S2)", why_names(others));
     }
     why_if(out,
            renews ? "no quorum voted again within %s: it would step down (rule 6)"

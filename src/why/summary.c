@@ -25,6 +25,14 @@ static bool votes_outlast_leases(const struct state *state) {
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
 
+/* Why fewer votes are enough than at the start (policy `active`).  False: they are not. */
+static bool say_struck_off(const struct state *state, struct text *says) {
+    if (set_count(state_voters(state)) == state->elect.nodes) return false;
+    text_add(says,
+             "the dead are struck off a list all see at once; not in Raft: --quorum majority");
+    return true;
+}
+
 /* ---- somebody leads ---------------------------------------------------------------------- */
 
 static void say_split(const struct state *state, struct node_set leaders, struct summary *out,
@@ -86,7 +94,7 @@ static void say_in_minority(const struct state *state, uint8_t leader, struct su
         return;
     }
     out->way = way_out(state);
-    text_addf(says, "%s cannot renew its lease: it reaches %u of %u, %u needed", name,
+    text_addf(says, "%s cannot renew its lease: it reaches %u of %u votes, %u needed", name,
               state_votes(state, state_component(state, leader)), set_count(state_voters(state)),
               state_quorum_size(state));
 }
@@ -104,7 +112,7 @@ static void say_leader(const struct state *state, uint8_t leader, int64_t now_us
         if (same) out->tone = TONE_BAD;
         text_addf(says, "%s still calls itself leader of term %s, but its lease is over: %s",
                   node_name(old), why_term(state->node[old].term),
-                  same ? "the same term, S1 is broken" : "it cannot act");
+                  same ? "two leaders in one term" : "it cannot act");
     } else if (node->stalled) {
         out->tone = TONE_WARN;
         out->way = REMEDY_WAKE;
@@ -119,7 +127,7 @@ static void say_leader(const struct state *state, uint8_t leader, int64_t now_us
         if (cuts_any(&state->cuts)) out->way = REMEDY_HEAL;
         text_addf(says, "%s %s not acknowledge %s", why_names(others),
                   set_count(others) > 1 ? "do" : "does", name);
-    } else {
+    } else if (!say_struck_off(state, says)) {
         say_agreed(state, name, says);
     }
 }
@@ -137,7 +145,7 @@ static bool say_no_quorum(const struct state *state, struct summary *out, struct
         return true;
     }
     out->way = way_out(state);
-    text_addf(says, "%u of %u reachable; it takes %u, so that two never lead", together,
+    text_addf(says, "%u of %u votes in reach, %u needed, so that two never lead", together,
               set_count(state_voters(state)), state_quorum_size(state));
     return true;
 }
@@ -155,6 +163,8 @@ static void say_waiting(const struct state *state, struct node_set waiting, int6
     }
     const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
     const int64_t stands_us = time_minus(state_stands_us(state, first), now_us);
+    const bool few = 2 * state_quorum_size(state) <= state->elect.nodes; /* a minority will elect */
+    if (few && say_struck_off(state, says)) return;
     if (bound && votes_outlast_leases(state)) {
         text_add(says, "a vote outlasts the lease that it gives, so two never lead");
     } else if (bound) {
@@ -181,7 +191,7 @@ static void say_asking(const struct state *state, uint8_t node, struct text *say
     } else if (state->elect.policy == QUORUM_NONE) {
         text_addf(says, "%s tells the others, and leads when ◉ is home", name);
     } else if (state_votes(state, state_signers(state, node)) < needed) {
-        text_addf(says, "◉ collects votes: %s needs %u of %u", name, needed,
+        text_addf(says, "◉ goes round: %s needs %u of %u votes", name, needed,
                   set_count(state_voters(state)));
     } else {
         text_addf(says, "%s has enough votes, and leads when ◉ is home", name);

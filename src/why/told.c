@@ -41,18 +41,46 @@ static uint8_t latest(const struct state *state, struct node_set leaders) {
     return best;
 }
 
+/* Why those who lead in an old term do no harm, or can. */
+static void say_late(const struct state *state, struct node_set late, struct text *says) {
+    const uint8_t old = set_first(late);
+    const struct node_set able = set_and(late, state->spent.able);
+    if (!set_is_empty(able)) {
+        text_addf(says, "%s can do harm: %s", why_names(able),
+                  state->minority_elects ? "here a leader needs no majority"
+                                         : "a majority still backs the old term");
+    } else if (set_count(late) > 1) {
+        text_addf(says, "%s do no harm: they reach too few to commit", why_names(late));
+    } else {
+        text_addf(says, "%s does no harm: %u of %u nodes back it, too few to commit",
+                  node_name(old), set_count(state_backers(state, old)), state->elect.nodes);
+    }
+}
+
 static void say_several(const struct state *state, struct node_set leaders, struct text *says) {
     const uint8_t last = latest(state, leaders);
     const struct node_set late = set_without(leaders, last);
+    const char *all = set_count(leaders) > 2 ? "all" : "both";
+    if (told_is_late(state, leaders) && !state->elect.system) {
+        say_late(state, late, says);
+        return;
+    }
     if (told_is_late(state, leaders)) {
         text_addf(says, "%s %s not heard yet that %s leads", why_names(late),
                   set_count(late) > 1 ? "have" : "has", node_name(last));
         add_term(state, last, " ", says);
         return;
     }
-    text_addf(says, "%s %s lead", why_names(leaders), set_count(leaders) > 2 ? "all" : "both");
-    if (state->node[last].lease_us != TIME_NEVER) text_add(says, ", and hold leases at once");
-    else if (!set_has(state_component(state, last), set_first(late)))
+    const bool leases = state->node[last].lease_us != TIME_NEVER;
+    if (!state->elect.system) {
+        text_addf(says, "%s can %s commit: %s", why_names(leaders), all,
+                  leases                                ? "they hold leases at once"
+                  : state->node[last].term == TERM_NONE ? "no term tells old from new"
+                                                        : "no term tells them apart");
+        return;
+    }
+    text_addf(says, "%s %s lead", why_names(leaders), all);
+    if (!set_has(state_component(state, last), set_first(late)))
         text_add(says, ", and cannot hear each other");
 }
 
@@ -81,6 +109,10 @@ static void say_leader(const struct state *state, uint8_t leader, int64_t now_us
         out->tone = TONE_WARN;
         out->way = REMEDY_WAKE;
         text_addf(says, "%s is stalled, and led when it froze", name);
+    } else if (!set_is_empty(far) && !state_can_commit(state, leader)) {
+        out->tone = TONE_WARN;
+        out->way = REMEDY_HEAL;
+        text_addf(says, "%s leads, but reaches too few to commit", name);
     } else if (!set_is_empty(far)) {
         out->way = REMEDY_HEAL;
         text_addf(says, "%s %s cut off from %s", why_names(far), set_count(far) > 1 ? "are" : "is",
@@ -159,7 +191,8 @@ void told_summary(const struct state *state, int64_t now_us, struct summary *out
         text_add(&says, "starting: ready when every member answers and just one leads");
     } else if (set_count(leaders) > 1) {
         const bool late = told_is_late(state, leaders);
-        out->tone = late ? TONE_WARN : TONE_BAD;
+        const bool harmless = state->elect.system || set_count(state->spent.able) < 2;
+        out->tone = late && harmless ? TONE_WARN : TONE_BAD;
         out->way = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
         say_several(state, leaders, &says);
     } else if (!set_is_empty(leaders)) {
@@ -181,7 +214,8 @@ void told_beliefs(const struct state *state, int64_t now_us, struct beliefs *out
         out->is = late ? BELIEFS_OLD_LEADER : BELIEFS_TWO_LEASES;
         text_addf(&says, "%s lead at once", why_names(leaders));
         text_add(&means, summary.says);
-        if (late && !state->elect.system) text_add(&means, "; that is no mistake");
+        if (summary.tone == TONE_WARN && !state->elect.system)
+            text_add(&means, "; that is no mistake");
     } else if (!set_is_empty(leaders)) {
         const uint8_t leader = set_first(leaders);
         out->is = set_is_empty(unaware(state, leader, now_us)) ? BELIEFS_AGREED : BELIEFS_DIVIDED;

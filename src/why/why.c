@@ -84,7 +84,7 @@ static void on_duty(const struct state *before, const struct event *event, struc
         why_if(out, "%s later, without a renewal, it would not have acted", why_time(left_us));
     } else {
         why_guard(out, false, "its lease runs: as events tell it, it does not");
-        why_if(out, "with its lease over it must not act: see properties S2, S8");
+        why_if(out, "with its lease over it must not act: lease exclusivity (S2), fencing (S8)");
     }
     why_source(out, "src/election/duty.c");
 }
@@ -102,7 +102,7 @@ static void on_write(const struct event *event, struct why *out) {
         why_if(out, "without the fence a leader that dozed off between test and write would "
                     "overwrite its successor's work");
     }
-    why_source(out, "ringleader list properties: S8; src/election/duty.c");
+    why_source(out, "ringleader list properties: fencing (S8); src/election/duty.c");
 }
 
 /* ---- what is done to the ring ------------------------------------------------------------ */

@@ -28,7 +28,7 @@ int main(void) {
     after("Nobody was told of the death", "\r");
     when("choose two-worlds", "L");
     when("what shall happen?", "\033");
-    when("nodes that run agree", "q");
+    when("not in Raft", "q");
     const int status = pty_end(&pty);
     ok(status == 0, "q leaves with 0 (%#x)", (unsigned)status);
     ok(pty_modes_restored(&pty), "the terminal is as it was");

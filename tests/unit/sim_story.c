@@ -172,11 +172,11 @@ static void a_split_brain_heals(void **unused) {
     then("partition A B | C D E", 2 * US_PER_S);
     told(
         "cut: AB | CDE; promises over; CDE stand; C tells the others; C leads term 2; two leaders; "
-        "A's write refused");
+        "resource refuses A");
     assert_false(story.over);
     then("heal", 2 * US_PER_S);
     told_and_over("cut: AB | CDE; promises over; CDE stand; C tells the others; C leads term 2; "
-                  "two leaders; A's write refused; links are healed; CDE follow A");
+                  "two leaders; resource refuses A; links are healed; CDE follow A");
 }
 
 /* ---- random faults ---------------------------------------------------------------------- */

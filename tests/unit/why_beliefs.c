@@ -40,12 +40,12 @@ static void without_a_quorum_it_says_how_many_and_what_helps(void **state) {
     says("the nodes wait for their common start", REMEDY_NONE);
     scene_start_all(&s);
     scene_command(&s, "partition A B | C D | E");
-    says("2 of 5 reachable; it takes 3, so that two never lead", REMEDY_HEAL);
+    says("2 of 5 votes in reach, 3 needed, so that two never lead", REMEDY_HEAL);
     scene_command(&s, "heal");
     for (uint8_t i = 0; i < 3; i++) scene_tell(&s, scene_event(EVENT_STALL, i));
-    says("2 of 5 reachable; it takes 3, so that two never lead", REMEDY_WAKE);
+    says("2 of 5 votes in reach, 3 needed, so that two never lead", REMEDY_WAKE);
     for (uint8_t i = 0; i < 3; i++) scene_kill(&s, i);
-    says("2 of 5 reachable; it takes 3, so that two never lead", REMEDY_REVIVE);
+    says("2 of 5 votes in reach, 3 needed, so that two never lead", REMEDY_REVIVE);
 }
 
 static void a_leader_in_the_minority_is_foretold(void **state) {
@@ -55,7 +55,7 @@ static void a_leader_in_the_minority_is_foretold(void **state) {
     scene_command(&s, "partition A B | C D E");
     says("others can be elected only after A's lease, so two never lead", REMEDY_NONE);
     s.state.drift_ppm[C] = 2 * DRIFT_PPM_DEFAULT; /* then nobody can promise that */
-    says("A cannot renew its lease: it reaches 2 of 5, 3 needed", REMEDY_HEAL);
+    says("A cannot renew its lease: it reaches 2 of 5 votes, 3 needed", REMEDY_HEAL);
     s.state.drift_ppm[C] = 0;
     scene_command(&s, "partition A B C | D E");
     says("D and E are cut off, and 2 of 5 votes elect nobody", REMEDY_HEAL);
@@ -72,7 +72,7 @@ static void an_election_is_told_step_by_step(void **state) {
     (void)scene_stand(&s, A);
     says("◇ asks: is there a better candidate than A?", REMEDY_NONE);
     scene_role(&s, A, ROLE_ELECTED, 1, WHY_TOKEN_HOME);
-    says("◉ collects votes: A needs 2 of 3", REMEDY_NONE);
+    says("◉ goes round: A needs 2 of 3 votes", REMEDY_NONE);
     scene_sign(&s, A, A, 1);
     scene_sign(&s, B, A, 1);
     says("A has enough votes, and leads when ◉ is home", REMEDY_NONE);
@@ -164,13 +164,13 @@ static void the_three_cases_are_told_apart(void **state) {
     assert_string_equal(beliefs.groups, "C D E: 3 of 5, a quorum; A B: 2 of 5, no quorum");
     s.state.node[A].term = 2;
     believe(BELIEFS_ONE_TERM,
-            "TWO LEADERS IN ONE TERM: A and C both call themselves leader of term 2: S1 is broken");
+            "TWO LEADERS IN ONE TERM: A and C both call themselves leader of term 2 (S1)");
     s.state.node[A].lease_us = s.state.node[C].lease_us;
     believe(BELIEFS_TWO_LEASES, "SPLIT BRAIN: A (term 1) and C (term 2) hold valid leases at once, "
-                                "in different terms: S2 is broken");
+                                "in different terms (S2)");
     s.state.node[A].lease_term = 2;
     believe(BELIEFS_TWO_LEASES, "SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, both "
-                                "in term 2: S1 and S2 are broken");
+                                "in term 2 (S1, S2)");
     assert_non_null(strstr(beliefs.means, "not even the fence"));
     for (int i = 0; i < BELIEFS_CASES; i++) {
         assert_int_equal(beliefs_case_words((enum beliefs_case)i)[0] != '\0',

@@ -138,10 +138,29 @@ static void an_old_leader_that_has_not_heard_is_no_split_brain(void **state) {
     const struct node_set both = told_leaders(view.state, now_us);
     assert_int_equal(set_count(both), 2);
     assert_true(told_is_late(view.state, both));
-    summary("A has not heard yet that B leads term 2");
+    summary("A does no harm: 1 of 3 nodes back it, too few to commit");
     told("cut: A | BC; B is a candidate; B leads term 2; two leaders");
     role(2, "leader", 2);
     assert_false(told_is_late(view.state, told_leaders(view.state, now_us)));
+}
+
+static void an_old_leader_does_harm_until_a_majority_knows_the_new_term(void **state) {
+    role(1, "leader", 2);
+    summary("A can do harm: a majority still backs the old term");
+    now_us += 1000;
+    role(2, "follower", 2);
+    summary("A does no harm: 1 of 3 nodes back it, too few to commit");
+    assert_int_equal(state_spent(&ring, now_us + 5000).harm_us, 1000);
+    assert_int_equal(state_spent(&ring, now_us + 5000).split_us, 6000);
+}
+
+static void who_is_elected_by_a_minority_needs_no_majority_to_do_harm(void **state) {
+    command("partition A B | C");
+    now_us += 1000;
+    role(2, "candidate", 2);
+    role(2, "leader", 2);
+    summary("A can do harm: here a leader needs no majority");
+    assert_int_equal(state_spent(&ring, now_us + 5000).harm_us, 5000);
 }
 
 static void who_is_stalled_leads_nobody_beside_another(void **state) {
@@ -203,6 +222,8 @@ int main(void) {
     struct CMUnitTest tests[] = {
         cmocka_unit_test(an_election_is_told_by_roles_alone),
         cmocka_unit_test(an_old_leader_that_has_not_heard_is_no_split_brain),
+        cmocka_unit_test(an_old_leader_does_harm_until_a_majority_knows_the_new_term),
+        cmocka_unit_test(who_is_elected_by_a_minority_needs_no_majority_to_do_harm),
         cmocka_unit_test(who_is_stalled_leads_nobody_beside_another),
         cmocka_unit_test(an_end_is_one_beat),
         cmocka_unit_test(only_what_a_steady_node_repeats_is_routine),

@@ -35,8 +35,10 @@ struct story scene_story(const struct dashboard *d);
 
 /* Place of a node on the stage, clockwise from the top. */
 int scene_place(const struct scene *self, uint8_t node);
-/* Votes that a candidate has, of those it needs: never more. */
+/* Votes that a candidate has. */
 uint8_t scene_votes(const struct scene *self, uint8_t node);
+/* "2 of 5 votes": wherever the screen counts votes, it is of all who may vote. */
+void scene_add_count(const struct scene *self, uint8_t votes, struct text *out);
 /* The side that a node is on. */
 uint8_t scene_side(const struct scene *self, uint8_t node);
 /* Who runs on this side; in the dialog about groups all of its nodes. */
@@ -72,6 +74,10 @@ int story_beat_at(const struct story *story, int picked, int rows, int row);
 /* What a real system has confirmed: of all nodes, in `writes`; of one, in a row. */
 void writes_draw(const struct scene *self, struct cells *cells);
 void writes_bar_draw(const struct scene *self, uint8_t node, struct rect rect, struct cells *cells);
+/* Below one of two worlds: what its clients were told, how long nobody could act and two did harm.
+ * costs_rows(): how many of the world's rows that takes. */
+int costs_rows(const struct elect_config *elect, int rows);
+void costs_draw(const struct scene *self, struct rect rect, struct cells *cells);
 /* "695 confirmed, 194 gone" */
 void add_write_counts(struct text *out, uint64_t confirmed, uint64_t gone);
 

@@ -153,7 +153,7 @@ static void help_first(const struct dashboard *d, struct help *help) {
         SIGN("◇ ◆", STYLE_ELECTED, "candidate", ": stands for election, then asks for votes"),
         SIGN("✖ ‖", STYLE_BAD, "dead, stalled", " like a paused process"),
         SIGN("◇ B", STYLE_TOKEN_ELECTION, "B stands for election", ": may it ask for votes?"),
-        SIGN("◉ B ●●○", STYLE_TOKEN_LEADER, "B asks for votes", " and has 2 of the 3 it needs"),
+        SIGN("◉ B ●●○", STYLE_TOKEN_LEADER, "B asks for votes", ": it has 2, and needs 3"),
         SIGN("♥ A ●●●", STYLE_TOKEN_LEADER, "heartbeat of leader A", ": its votes renew the lease"),
         SIGN("✗ ✂", STYLE_CUT, "lost here; a cut link", ""),
         SIGN("", STYLE_PLAIN, "", ""),

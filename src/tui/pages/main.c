@@ -47,9 +47,21 @@ static void scene_draw(const struct scene *scene, struct cells *cells) {
     else tokens_draw(scene, cells);
 }
 
-/* Two worlds: the same run under two settings, side by side. */
-static void worlds_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+/* One of two worlds, and below it what it has cost. */
+static void world_draw(struct dashboard *d, bool second, struct rect rect, struct cells *cells) {
     static struct scene scene;
+    const struct view *view = second ? beside_view(d->beside, d->now_us) : d->view;
+    struct rect costs = rect;
+    costs.rows = costs_rows(&d->view->header.elect, rect.rows);
+    rect.rows -= costs.rows;
+    costs.row += rect.rows;
+    scene_compute(d, view, second ? beside_us(d->beside, d->now_us) : d->now_us, rect, &scene);
+    scene_draw(&scene, cells);
+    costs_draw(&scene, costs, cells);
+}
+
+/* Two worlds: the same faults under two elections, side by side. */
+static void worlds_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const int half = (layout->body.cols - 5) / 4 * 2, between = (layout->body.cols - 1) / 2;
     const int first = beside_is_left(d->beside) ? layout->body.cols - 1 - half : 1;
     const int second = layout->body.cols - half - first;
@@ -58,26 +70,10 @@ static void worlds_draw(struct dashboard *d, const struct layout *layout, struct
     for (int world = 0; world < 2; world++) {
         const struct view *view = world == 0 ? d->view : beside_view(d->beside, d->now_us);
         const int col = world == 0 ? first : second;
-        struct rect rect = { layout->status.row, col - 1, 1, half + 2 };
-        world_status_draw(d, view, world != 0, rect, cells);
-        rect = (struct rect){ layout->body.row, col, layout->body.rows - 1, half };
-        scene_compute(d, view, world == 0 ? d->now_us : beside_us(d->beside, d->now_us), rect,
-                      &scene);
-        scene_draw(&scene, cells);
-        struct text sums = text_local(80);
-        const struct writes *writes = &view->state->writes;
-        if (view->header.elect.clients) {
-            add_write_counts(&sums, writes->confirmed, writes->gone);
-        } else {
-            text_add(&sums, "two leaders ");
-            add_tenths(&sums, scene.spent.split_us);
-            text_add(&sums, " · outage ");
-            add_tenths(&sums, scene.spent.longest.length_us);
-        }
-        rect.row = last;
-        rect.rows = 1;
-        draw_text_cut(cells, rect, 0, 0, half, scene.spent.split_us > 0 ? STYLE_BAD : STYLE_PLAIN,
-                      sums.at);
+        world_status_draw(d, view, world != 0,
+                          (struct rect){ layout->status.row, col - 1, 1, half + 2 }, cells);
+        world_draw(d, world != 0, (struct rect){ layout->body.row, col, layout->body.rows, half },
+                   cells);
     }
     for (int row = layout->status.row; row <= last; row++) {
         cells_put(cells, (struct rect){ row, between, 1, 1 }, 0, 0, 0x2502, STYLE_FRAME);

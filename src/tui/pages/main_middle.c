@@ -30,10 +30,9 @@ static void say_leader(const struct scene *self, uint8_t leader, struct text lin
         text_add(&line[0], " for ");
         add_tenths(&line[0], node->lease_us - self->now_us);
         text_add(&line[0], " more");
-        text_addf(&line[1], "it reaches %u of %u",
-                  state_votes(state, state_component(state, leader)),
-                  set_count(state_voters(state)));
-        text_addf(&line[2], "and needs %u votes", self->need);
+        text_add(&line[1], "it reaches ");
+        scene_add_count(self, state_votes(state, state_component(state, leader)), &line[1]);
+        text_addf(&line[2], "and needs %u", self->need);
         return;
     }
     text_add(&line[1], "term ");
@@ -67,11 +66,11 @@ static void say_candidate(const struct scene *self, uint8_t candidate,
         text_add(&line[1], "no votes yet");
         return;
     }
-    const uint8_t votes = scene_votes(self, candidate);
     text_addf(&line[0], self->need > 0 ? "◆ %s asks for votes" : "◆ %s tells the others",
               node_name(candidate));
-    add_votes(&line[1], votes, self->need);
-    if (self->need > 0) text_addf(&line[1], " %u of %u", votes, self->need);
+    if (self->need == 0) return;
+    scene_add_count(self, scene_votes(self, candidate), &line[1]);
+    text_addf(&line[1], ", %u needed", self->need);
 }
 
 /* How long nobody can be elected yet: not before enough promises are over.  0: now. */

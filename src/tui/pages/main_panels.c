@@ -58,19 +58,13 @@ void panel_put_lease(const struct panel *panel, int row) {
     panel_put(panel, row, "lease", style, left_us, whole_us, STYLE_PLAIN, figure.at);
 }
 
+/* "2 of 5 votes  ●●○": a dot for each that it needs, where there is room. */
 static void put_votes(const struct panel *panel, int row) {
-    const uint8_t need = panel->scene->need;
     const uint8_t votes = scene_votes(panel->scene, panel->node);
-    char label[48], figure[16];
-    struct text left = text_in(label, sizeof label), right = text_in(figure, sizeof figure);
-    text_addf(&right, "%u of %u", votes, need);
-    text_add(&left, "votes ");
-    add_votes(&left, votes, need);
-    if (cells_width(label) + 1 + cells_width(figure) > panel->inside.cols) {
-        left = text_in(label, sizeof label);
-        text_add(&left, "votes");
-    }
-    panel_put(panel, row, label, STYLE_BAR, 0, 0, STYLE_PLAIN, figure);
+    struct text count = text_local(24), dots = text_local(48);
+    scene_add_count(panel->scene, votes, &count);
+    add_votes(&dots, votes, panel->scene->need);
+    panel_put(panel, row, count.at, STYLE_BAR, 0, 0, STYLE_PLAIN, dots.at);
 }
 
 static void put_promise(const struct panel *panel, int row) {

@@ -119,7 +119,7 @@ static void label_of(const struct scene *self, const struct token *token, bool b
     text_addf(out, " %s", node_name(flight->origin));
     if (!asks || self->need == 0) return;
     text_add_char(out, ' ');
-    if (brief) text_addf(out, "%u/%u", votes < self->need ? votes : self->need, self->need);
+    if (brief) text_addf(out, "%u/%u", votes, set_count(state_voters(self->view->state)));
     else add_votes(out, votes, self->need);
 }
 

@@ -16,8 +16,11 @@ int scene_place(const struct scene *self, uint8_t node) {
 
 uint8_t scene_votes(const struct scene *self, uint8_t node) {
     const struct state *state = self->view->state;
-    const uint8_t votes = state_votes(state, state_signers(state, node));
-    return votes < self->need ? votes : self->need;
+    return state_votes(state, state_signers(state, node));
+}
+
+void scene_add_count(const struct scene *self, uint8_t votes, struct text *out) {
+    text_addf(out, "%u of %u votes", votes, set_count(state_voters(self->view->state)));
 }
 
 uint8_t scene_side(const struct scene *self, uint8_t node) {

@@ -229,7 +229,8 @@ static void draw_across(const struct pen *pen, const struct stretch_mark *mark) 
     if (mark->kind == EVENT_COMMAND) {
         command_print(&event.command, &text);
     } else if (mark->kind == EVENT_VIOLATION) {
-        text_addf(&text, "%s%s", property_name((enum property)event.property),
+        text_addf(&text, "%s: %s%s", property_breach((enum property)event.property),
+                  property_name((enum property)event.property),
                   event.expected ? " broken, as expected" : " BROKEN");
     } else {
         text_addf(&text, "not met: %s", event.text);

@@ -243,7 +243,9 @@ static void add_votes_item(const struct view *view, struct strip *strip) {
     else if (view->header.elect.policy == QUORUM_NONE) text_add(&words, "no votes needed");
     else if (voters == 0) text_add(&words, "nobody may vote"); /* the active list is empty */
     else text_addf(&words, "%u of %u votes needed", state_quorum_size(view->state), voters);
-    strip_begin(strip, 9, STYLE_PLAIN, &words);
+    if (voters > 0 && voters < view->nodes)
+        strip_say(strip, 9, STYLE_PLAIN, "the dead are struck off");
+    strip_begin(strip, 8, STYLE_PLAIN, &words);
     text_addf(&words, "%u live", set_count(state_live(view->state)));
 }
 
@@ -276,13 +278,17 @@ static int count_broken(const struct view *view, enum property *first) {
     return count;
 }
 
-/* "safe ✓", or "S2 not judged".  Before anybody leads nobody can know. */
+/* "safe ✓", or what the programs do not tell: "leases not judged".  Before anybody leads nobody can
+ * know. */
 static void add_safe_item(const struct ledger *ledger, int64_t now_us, struct strip *strip) {
     const struct unjudged unjudged = judge_unjudged(&ledger->judge, &ledger->state, now_us);
+    static const char *const about[PROPERTY_L1] = {
+        [PROPERTY_S1] = "terms", [PROPERTY_S2] = "leases", [PROPERTY_S6] = "followers"
+    }; /* S3 goes with S1, the others are always judged */
     struct text names = text_local(40), words;
     for (unsigned i = 0; i < PROPERTY_L1; i++) {
-        if (unjudged.why[i] == UNJUDGED_NOT) continue;
-        text_addf(&names, "%s%s", names.length > 0 ? ", " : "", property_name((enum property)i));
+        if (unjudged.why[i] == UNJUDGED_NOT || about[i] == NULL) continue;
+        text_addf(&names, "%s%s", names.length > 0 ? ", " : "", about[i]);
     }
     strip_begin(strip, 15, names.length > 0 ? STYLE_PLAIN : STYLE_GOOD, &words);
     if (names.length == 0) text_add(&words, "safe ✓");
