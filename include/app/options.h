@@ -209,8 +209,8 @@ enum theme {
     X(ASCII, "ascii", 0, "", ON_SCREEN, FLAG, "draw with ASCII only")                              \
     X(THEME, "theme", 0, "NAME", ON_SCREEN, WORD(THEMES(THEME_WORD)),                              \
       "colours (list themes; default: dark)")                                                      \
-    X(BESIDE, "beside", 0, "SETTINGS", ON_DASHBOARD, TEXT,                                         \
-      "two worlds: the same run with other settings next to it")                                   \
+    X(BESIDE, "beside", 0, "WORLD", ON_DASHBOARD, TEXT,                                            \
+      "a second world: settings, a program, a system or built-in")                                 \
     X(READONLY, "readonly", 0, "", ON_DASHBOARD, FLAG, "keys that act on the cluster do nothing")  \
     X(QUIET, "quiet", 'q', "", ON_JUDGING | ON_SWEEP | ON_CHECK, FLAG,                             \
       "only failures and the verdict")                                                             \

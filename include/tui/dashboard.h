@@ -53,6 +53,7 @@ struct dashboard {
     struct branch_list branches;
     struct until until;
     struct beside *beside; /* owned: the second world (tui/worlds.h); NULL: there is one */
+    struct beside *hidden; /* owned: a real second cluster that runs on while it is not shown */
     int64_t present_us;    /* cluster time now, wherever the screen is looking */
     bool up_to_date;       /* all that happened by then is in the history */
     char words[NODES_MAX][EVENT_TEXT_BYTES]; /* each program's last line on stderr, as of ... */

@@ -175,7 +175,9 @@ enum {
     X(key_save, IN_PAGES, "w", ('w'), "save", in_the_present, false,                               \
       "save what was done so far as a scenario (:save NAME)")                                      \
     X(key_worlds, IN_PAGES, "W", ('W'), "two worlds", a_quorum_counts, false,                      \
-      "the same run without a quorum next to this one, or back to one run")                        \
+      "a second world with the same faults (at first: no quorum), or back to one")                 \
+    X(key_worlds_choose, IN_PAGES, "V", ('V'), "", always, false,                                  \
+      "choose the second world: another quorum, algorithm or system")                              \
     X(key_elections, IN_PAGES, "A", ('A'), "", in_the_present, false,                              \
       "the same ring with another algorithm: the gallery's, or the built-in one")                  \
     X(key_branches, IN_PAGES, "B", ('B'), "branches", it_can_branch, false,                        \

@@ -18,7 +18,7 @@ struct next_run {
     bool from_library;           /* its file's settings count more than the command line's */
     struct settings chosen;      /* the command line's, with the program that a person chose last */
     bool two_worlds;             /* with these settings beside it */
-    struct settings beside;
+    struct settings beside; /* or, without two worlds, what was chosen last; none given: nothing */
 
     /* read and checked before the run before it ends */
     struct complaints wrong;    /* if it cannot begin; else warnings */

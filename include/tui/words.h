@@ -11,8 +11,8 @@
       "begin a scenario on a ring of its own, in the place of this one")                           \
     X("restart", word_restart, no_name, "restart [SETTINGS]",                                      \
       "begin anew with the same seed; so does a setting alone: quorum none, nodes 7, lease 2s")    \
-    X("beside", word_beside, no_name, "beside SETTINGS | off",                                     \
-      "the same run with other settings next to this one: quorum none")                            \
+    X("beside", word_beside, worlds_name, "beside [WORLD | off]",                                  \
+      "a second world with the same faults: quorum none, raft, python3 node.py, built-in")         \
     X("exec", exec_open, no_name, "exec NODE COMMAND",                                             \
       "run a command inside a node of a real system: exec B redis-cli role")                       \
     X("stop", word_stop, no_name, "stop", "end what is played; what it did stays")                 \

@@ -12,6 +12,52 @@ enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };
 
 /* ---- its settings --------------------------------------------------------------------- */
 
+static const char built_in[] = "built-in";
+
+/* Is the first word that of a setting, or a slip for one rather than a program's name? */
+static bool means_settings(const char *words) {
+    const char *known[SETTING_COUNT];
+    struct text word = text_local(NAME_BYTES);
+    const size_t length = strcspn(words, " =,+");
+    text_add_n(&word, words, length);
+    for (unsigned i = 0; i < SETTING_COUNT; i++) {
+        known[i] = setting_word((enum setting)i);
+        if (text_equal(known[i], word.at)) return true;
+    }
+    if (length == 0) return true;
+    if (gallery_find(words) != NULL || system_find(words) != NULL) return false;
+    return strpbrk(word.at, "/.") == NULL && !programs_on_path(word.at) &&
+           text_nearest(word.at, known, SETTING_COUNT) != NULL;
+}
+
+bool beside_parse(struct settings *over, const char *words, struct statement_error *error) {
+    const char *rest = words + strspn(words, " ");
+    const bool own = text_starts(rest, built_in) && strcspn(rest, " ,") == sizeof built_in - 1;
+    if (own) rest += sizeof built_in - 1;
+    if (!own && !means_settings(rest)) {
+        settings_init(over);
+        return settings_set_program(over, rest, error);
+    }
+    if (!settings_parse(over, rest, error)) {
+        error->column += (uint32_t)(rest - words);
+        return false;
+    }
+    if (own) over->given |= 1u << SETTING_PROGRAM;
+    return true;
+}
+
+/* What says how to run the first world's nodes, and does not suit these. */
+static uint32_t not_inherited(const struct trace_header *first, const struct settings *all) {
+    const uint32_t how_to_talk = 1u << SETTING_NAMES | 1u << SETTING_LEADER_SENDS;
+    const struct builtin *system = system_find(all->programs.command);
+    if (!settings_run_program(all)) return how_to_talk | SETTINGS_OF_SYSTEMS;
+    if (system != NULL && system != system_find(first->programs.command))
+        return 1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_FAILOVER |
+               1u << SETTING_OVERLAP;
+    /* Programs have rules of their own; who asks for ours all the same is told so. */
+    return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
+}
+
 /* Those of the first run, but for what is set otherwise.  The timers stay, so that nothing else
  * differs; where they do not fit (another hop, more nodes) those that follow from others are
  * derived anew.
@@ -25,9 +71,12 @@ static void lay_over(const struct trace_header *first, const struct settings *ov
     if (derived > 1) timers->heartbeat_us = 0;
     if (settings_have(over, SETTING_NODES)) out->ring.count = 0;
     settings_lay(out, over);
-    if (!systems_meant(&out->programs)) out->given &= ~(SETTINGS_OF_SYSTEMS & ~over->given);
-    /* Programs have rules of their own; who asks for ours all the same is told so. */
-    if (settings_run_program(out)) out->given &= ~(SETTINGS_OF_ELECTION & ~over->given);
+    out->given &= ~(not_inherited(first, out) & ~over->given);
+}
+
+static bool refuse(struct text *why_not, const char *why) {
+    text_add(why_not, why);
+    return false;
 }
 
 static bool make_header(struct beside *self, struct text *why_not) {
@@ -35,19 +84,15 @@ static bool make_header(struct beside *self, struct text *why_not) {
     for (int derived = 0; derived < 3; derived++) {
         struct settings all;
         lay_over(&self->first, &self->over, derived, &all);
+        if (systems_meant(&all.programs) != self->first.elect.system)
+            return refuse(why_not,
+                          "a real system runs only beside a real one; see ringleader compare");
         if (!setup_header(&all, NULL, NULL, &self->header, &wrong)) continue;
         text_copy(self->header.scenario, sizeof self->header.scenario, self->first.scenario);
         if (!self->header.elect.system) self->header.engine = ENGINE_SIM;
-        if (self->header.elect.system == self->first.elect.system) return true;
-        text_add(why_not, "a real system runs only beside a real one; see ringleader compare");
-        return false;
+        return true;
     }
     setup_why_not(&wrong, why_not);
-    return false;
-}
-
-static bool refuse(struct text *why_not, const char *why) {
-    text_add(why_not, why);
     return false;
 }
 
@@ -82,6 +127,9 @@ static bool begin(struct beside *self) {
     const struct session_options opening = { .header = &self->header, .interactive = true };
     end(self);
     self->followed = 0;
+    self->paired_us = TIME_PAST;
+    self->impaired = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) self->partners.of[i] = i;
     if (!history_open(&self->history, &self->header)) return false;
     programs_watched(true);
     const enum err err = session_open(&self->session, &opening);
@@ -108,6 +156,9 @@ struct beside *beside_open(const struct trace_header *first, const struct settin
     self->sink.put = hear;
     self->first = *first;
     self->over = *over;
+    /* `quorum none` beside a program: only the built-in election has that */
+    if (first->elect.programs && !first->elect.system && (over->given & SETTINGS_OF_ELECTION) != 0)
+        self->over.given |= 1u << SETTING_PROGRAM;
     if (can_be(self, why_not) && make_header(self, why_not)) {
         if (begin(self)) return self;
         text_add(why_not, why_session(self));
@@ -120,6 +171,83 @@ void beside_close(struct beside *self) {
     if (self == NULL) return;
     end(self);
     free(self);
+}
+
+/* ---- partners ------------------------------------------------------------------------------ */
+
+/* Has the same been done to both, so that nothing changes if they swap partners? */
+static bool are_alike(const struct beside *self, const struct state *state, uint8_t x, uint8_t y) {
+    const struct node_set free = set_minus(state_awake(state), self->impaired);
+    if (!set_has(free, x) || !set_has(free, y)) return false;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const uint8_t swapped = i == x ? y : i == y ? x : i;
+        if (state_reaches(state, x, i) != state_reaches(state, y, swapped) ||
+            state_reaches(state, i, x) != state_reaches(state, swapped, y))
+            return false;
+    }
+    return true;
+}
+
+static void pair(const struct beside *self, const struct state *second, uint8_t node,
+                 uint8_t partner, struct partners *partners) {
+    uint8_t other = 0;
+    if (!are_alike(self, second, partners->of[node], partner)) return;
+    while (partners->of[other] != partner) other++;
+    partners->of[other] = partners->of[node];
+    partners->of[node] = partner;
+}
+
+/* Namesakes where that can be, then leader with leader. */
+struct partners beside_partners(const struct beside *self, const struct state *first,
+                                const struct state *second, int64_t now_us) {
+    struct partners partners = self->partners;
+    const int64_t its_us = beside_us(self, now_us);
+    const uint8_t leader = state_leader(first, now_us), its_leader = state_leader(second, its_us);
+    for (uint8_t i = 0; i < second->elect.nodes; i++) pair(self, second, i, i, &partners);
+    if (leader != NODE_NONE && its_leader != NODE_NONE &&
+        !state_leads(second, partners.of[leader], its_us))
+        pair(self, second, leader, its_leader, &partners);
+    return partners;
+}
+
+static struct node_set partners_of(const struct partners *self, struct node_set nodes) {
+    struct node_set partners = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(nodes, i)) partners = set_with(partners, self->of[i]);
+    }
+    return partners;
+}
+
+void partners_apply(const struct partners *self, struct command *command) {
+    command->who = partners_of(self, command->who);
+    if (command->x < NODES_MAX) command->x = self->of[command->x];
+    if (command->y < NODES_MAX) command->y = self->of[command->y];
+    for (uint8_t i = 0; i < command->group_count; i++)
+        command->group[i] = partners_of(self, command->group[i]);
+}
+
+static void note_impaired(struct beside *self, const struct command *command) {
+    struct node_set who = command->who;
+    const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
+                       command->ppm != 0 || command->drift_ppm != 0;
+    if (command_is_of_links(command->kind) && command->x < NODES_MAX && command->y < NODES_MAX) {
+        if (fault) who = set_with(set_of(command->x), command->y);
+    } else if (command->kind != COMMAND_DISK && command->kind != COMMAND_DRIFT) {
+        return;
+    }
+    self->impaired = fault ? set_or(self->impaired, who) : set_minus(self->impaired, who);
+}
+
+/* The command at self->followed.  Those of one instant have the same partners. */
+static void carry_out(struct beside *self, const struct history *first, struct event *did) {
+    if (did->t_us != self->paired_us) {
+        const struct view *then = history_view(first, &self->of_first, self->followed);
+        self->partners = beside_partners(self, then->state, &self->session.ledger.state, did->t_us);
+        self->paired_us = did->t_us;
+    }
+    partners_apply(&self->partners, &did->command);
+    note_impaired(self, &did->command);
+    session_submit(&self->session, &did->command, 1);
 }
 
 /* ---- following --------------------------------------------------------------------------- */
@@ -153,7 +281,7 @@ static bool live_through(struct beside *self, const struct history *first, int64
     int events = self->header.elect.programs ? PROGRAM_EVENTS_PER_TURN : EVENTS_PER_TURN;
     while (next_command(self, first, to_us, &did)) {
         if (!run_to(self, did.t_us, &events)) return false;
-        session_submit(&self->session, &did.command, 1);
+        carry_out(self, first, &did);
         self->followed++;
     }
     return run_to(self, to_us, &events);
@@ -167,7 +295,7 @@ static bool keep_up(struct beside *self, const struct history *first, int64_t to
     self->behind_us = to_us - engine->ops->now_us(engine);
     while (writes_ready(&self->session.ledger.state.writes) &&
            next_command(self, first, to_us, &did)) {
-        if (did.command.kind != COMMAND_NOTE) session_submit(&self->session, &did.command, 1);
+        if (did.command.kind != COMMAND_NOTE) carry_out(self, first, &did);
         self->followed++;
     }
     return run_to(self, TIME_NEVER, &events);
@@ -214,13 +342,20 @@ void beside_say(const struct beside *self, bool second, struct text *out) {
     struct settings all;
     settings_of_run(second ? &self->header : &self->first, &all);
     all.mended = all.broken.bits == 0; /* "break none" */
-    for (unsigned i = 0, said = 0; i < SETTING_COUNT; i++) {
-        if (!settings_have(&self->over, (enum setting)i)) continue;
-        if (i == SETTING_NAME || i == SETTING_UNSAFE || i == SETTING_ENGINE) continue;
-        text_add(out, said++ > 0 ? ", " : "");
-        if (i == SETTING_PROGRAM && !settings_run_program(&all))
-            text_add(out, "the built-in election");
-        else setting_print(&all, (enum setting)i, out);
+    const bool program = settings_run_program(&all);
+    uint32_t said =
+        self->over.given & ~(1u << SETTING_NAME | 1u << SETTING_UNSAFE | 1u << SETTING_ENGINE);
+    if (program) said &= ~SETTINGS_OF_ELECTION;
+    const char *before = "";
+    if (settings_have(&self->over, SETTING_PROGRAM)) {
+        text_addf(out, "%s", program ? all.programs.command : built_in);
+        before = ", ";
+    }
+    for (unsigned i = 0; i < SETTING_COUNT; i++) {
+        if ((said >> i & 1) == 0 || i == SETTING_PROGRAM) continue;
+        text_add(out, before);
+        setting_print(&all, (enum setting)i, out);
+        before = ", ";
     }
 }
 

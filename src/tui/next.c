@@ -49,7 +49,7 @@ static bool prepare_beside(struct next_run *self) {
     struct text why_not = text_local(300);
     if (self->again || self->two_worlds || scenario == NULL || scenario->beside_line == 0)
         return true;
-    self->two_worlds = settings_parse(&self->beside, scenario->beside, &error);
+    self->two_worlds = beside_parse(&self->beside, scenario->beside, &error);
     struct beside *beside = beside_open(&self->header, &self->beside, &why_not);
     const bool opens = beside != NULL;
     beside_close(beside);
@@ -121,7 +121,7 @@ int next_first(struct next_run *self, const struct options *given) {
     *self = (struct next_run){ .given = given, .options = *given, .number = 1 };
     self->chosen = given->settings;
     self->two_worlds = beside != NULL;
-    if (beside != NULL && !settings_parse(&self->beside, beside, &error))
+    if (beside != NULL && !beside_parse(&self->beside, beside, &error))
         return setup_refuse("--beside `%.100s`: %s", beside, error.message);
     if (given->command == APP_REPLAY || !prepare(self)) return EXIT_HOLDS;
     return setup_fail(open_logs(self, &info), &info);
@@ -172,6 +172,7 @@ static bool begin(struct dashboard *d, const struct next_run *wanted, char why[A
     next->options.value[OPTION_THEME] = (struct option_value){ .given = true, .number = d->theme };
     next->two_worlds = next->again && d->beside != NULL;
     if (next->two_worlds) next->beside = d->beside->over;
+    if (!next->again) settings_init(&next->beside);
     point_to_name(next);
     next->begins = true;
     if (can_begin(next, why)) {

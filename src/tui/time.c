@@ -1,6 +1,8 @@
 /* Keys of the clock and of the playhead. */
 #include "tui/dashboard.h"
 #include "tui/time.h"
+
+#include "tui/worlds.h"
 #include "tui/view/pace.h"
 
 /* A change that is told ahead is told anew, when it has moved, no sooner than this before it: every
@@ -128,7 +130,7 @@ void set_paused(struct dashboard *d, bool paused) {
     }
     d->paused = paused;
     d->session->engine->ops->pause(d->session->engine, paused);
-    if (d->beside != NULL) beside_pause(d->beside, paused);
+    if (worlds_second(d) != NULL) beside_pause(worlds_second(d), paused);
 }
 
 void key_pause(struct dashboard *d, int code) {

@@ -75,13 +75,12 @@ static void word_restart(struct dashboard *d, const char *rest) {
 static void word_beside(struct dashboard *d, const char *rest) {
     char why[ANSWER_BYTES];
     struct settings over;
-    if (is_word(rest, "off")) {
-        worlds_close(d);
-    } else if (*rest == '\0') {
-        refuse_rest(d, rest, "expected settings, as quorum none, or off");
-    } else if (read_settings(d, rest, &over) && !worlds_open(d, &over, why)) {
-        refuse_rest(d, rest, why);
-    }
+    struct statement_error error;
+    if (is_word(rest, "off")) worlds_close(d);
+    else if (*rest == '\0') key_worlds_choose(d, 0);
+    else if (!beside_parse(&over, rest, &error))
+        refuse_rest(d, rest + error.column - 1, error.message);
+    else if (!worlds_choose(d, &over, why)) refuse_rest(d, rest, why);
 }
 
 bool words_settings(struct dashboard *d, const char *line) {
@@ -228,7 +227,10 @@ void words_complete(const struct line *line, uint8_t nodes, struct candidates *o
             return;
         }
         if (own->function == word_beside || own->function == word_restart) {
-            settings_complete(rest, cursor - out->start, out);
+            const size_t typed = cursor - out->start;
+            settings_complete(rest, typed, out);
+            for (int i = 0; out->start == 0 && typed > 0 && own->name(i) != NULL; i++)
+                candidates_offer(out, own->name(i), rest, typed);
             out->start += from;
             return;
         }

@@ -58,6 +58,9 @@ void menu_open(struct dashboard *d, const char *title,
 void menu_add(struct dashboard *d, const char *name, const char *help);
 /* A row that only says more about the one above it. */
 void menu_add_note(struct dashboard *d, const char *name, const char *help);
+
+/* Open the `:` line with this in it. */
+void prompt_begin(struct dashboard *d, const char *typed);
 /* What the dialog about groups or about one link would do.  Returns how many commands. */
 enum { LINK_COMMANDS_MAX = 2 };
 int links_commands(const struct dashboard *d, enum page dialog,

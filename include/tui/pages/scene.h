@@ -23,8 +23,9 @@ struct scene {
     struct cuts cuts; /* as they are, or as the dialog on the screen would make them */
     struct node_set side[NODES_MAX]; /* that still reach each other then; [0, sides) */
     uint8_t sides;
-    struct story story; /* of the last incident */
-    int picked;         /* the beat under the cursor; -1: none */
+    struct story story;          /* of the last incident */
+    uint8_t in_first[NODES_MAX]; /* keys act on the first world: each node's partner there */
+    int picked;                  /* the beat under the cursor; -1: none */
 };
 
 void scene_compute(const struct dashboard *d, const struct view *view, int64_t now_us,

@@ -25,7 +25,7 @@ static const struct {
 
 /* Beside those that act on a ring. */
 static key_function *const meaningless[] = {
-    key_library,  key_save,   key_worlds,       key_elections,
+    key_library,  key_save,   key_worlds,       key_worlds_choose, key_elections,
     key_branches, key_output, key_stretch_acks, key_read_on,
 };
 

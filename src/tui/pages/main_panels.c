@@ -174,14 +174,14 @@ static enum style frame_style(const struct panel *panel) {
     }
     if (panel->status == STATUS_DOWN) return STYLE_DOWN;
     if (scene->sides > 1) return scene_side_style(scene_side(scene, panel->node));
-    return scene->d->selected == panel->node ? STYLE_SELECTED : STYLE_LINK;
+    return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
 /* "▸A ★ leader" from column 1 on; "▸A n0 ★ leader" where programs have names of their own. */
 static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
     const struct scene *scene = panel->scene;
     const enum style style = status_style(panel->status);
-    const bool selected = scene->d->selected == panel->node;
+    const bool selected = scene->d->selected == scene->in_first[panel->node];
     struct cells *cells = panel->cells;
     cells_put(cells, outer, 0, 1, selected ? 0x25b8 : ' ', selected ? STYLE_KEY : frame);
     (void)cells_text(cells, outer, 0, 2, selected ? STYLE_SELECTED : style, node_name(panel->node));
@@ -207,7 +207,7 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
 static void add_side(const struct scene *self, uint8_t side, bool brief, struct text *out) {
     const struct node_set members = scene_members(self, side);
     if (page_on_top(self->d) == PAGE_PARTITION) { /* as its key has it */
-        text_addf(out, "%u: ", self->d->group[set_first(members)] + 1u);
+        text_addf(out, "%u: ", self->d->group[self->in_first[set_first(members)]] + 1u);
     }
     text_add_set(out, members, NULL);
     const struct node_set voters = state_voters(self->view->state);
@@ -260,7 +260,7 @@ static void draw_panel(const struct scene *self, uint8_t node, struct cells *cel
     const struct rect inside = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     const struct panel panel = panel_of(self, node, inside, cells);
     const enum style frame = frame_style(&panel);
-    cells_begin(cells, CLICK_NODE, node);
+    cells_begin(cells, CLICK_NODE, self->in_first[node]);
     draw_erase(cells, outer);
     (void)draw_frame(cells, outer, true, frame, "", "");
     if (panel.status == STATUS_DOWN) dash(&panel, outer, frame);
@@ -289,7 +289,7 @@ void panel_line_draw(const struct scene *self, uint8_t node, struct rect rect,
                      struct cells *cells) {
     enum { HEAD = 16, TERM = 16, BOND = 24, GAP = 2, WORDS = 25 };
     struct panel panel = panel_of(self, node, rect, cells);
-    cells_begin(cells, CLICK_NODE, node);
+    cells_begin(cells, CLICK_NODE, self->in_first[node]);
     put_head(&panel, rect, STYLE_PLAIN);
     int left = rect.cols - HEAD - 1;
     const bool program = self->view->header.elect.programs;

@@ -71,7 +71,7 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         [SIDE_UNCONFIRMED] = { "·", "write not confirmed", "no answer", STYLE_WARN },
         [SIDE_CONFIRMED] = { "✓", "write confirmed by ", "confirmed", STYLE_GOOD },
         [SIDE_KEPT] = { "✓", "confirmed write kept", "kept", STYLE_GOOD },
-        [SIDE_GONE] = { "✗", "confirmed write GONE", "GONE", STYLE_BAD },
+        [SIDE_GONE] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
     };
     struct text side = text_local(NODES_MAX + 1), words = text_local(80);
     if (set_is_empty(client->side)) return;

@@ -5,6 +5,7 @@
 
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
+#include "tui/worlds.h"
 
 enum {
     TAIL_BYTES = 32768,
@@ -157,7 +158,7 @@ void key_output(struct dashboard *d, int code) {
 
 static const char *why_no_exec(const struct dashboard *d) {
     if (!d->view->header.elect.system) return "only the nodes of a real system can be entered";
-    if (d->beside != NULL) return "two clusters run: first :beside off";
+    if (worlds_second(d) != NULL) return "two clusters run: first :beside off";
     if (!d->live) return "this is a recording: nothing runs";
     return d->paused ? "all members are frozen: first let the clock run" : why_not_act(d);
 }

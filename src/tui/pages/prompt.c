@@ -127,12 +127,16 @@ void key_history(struct dashboard *d, int code) {
 
 /* ---- carrying a statement out ---------------------------------------------------------------- */
 
-void key_prompt(struct dashboard *d, int code) {
-    (void)code;
-    line_set(&d->prompt.line, "");
+void prompt_begin(struct dashboard *d, const char *typed) {
+    line_set(&d->prompt.line, typed);
     d->prompt.history_at = d->prompt.history_count;
     page_open(d, PAGE_PROMPT);
     line_changed(d);
+}
+
+void key_prompt(struct dashboard *d, int code) {
+    (void)code;
+    prompt_begin(d, "");
 }
 
 /* Ending every node is not done by a slip. */

@@ -63,6 +63,24 @@ static int64_t glance_of(const struct dashboard *d, const struct view *view) {
     return glance_us < 2 * hop_us ? glance_us : 2 * hop_us;
 }
 
+/* Whom keys would hit in this world, and the cuts that an open dialog would make there. */
+static void place_keys(struct scene *self) {
+    const struct dashboard *d = self->d;
+    struct partners partners;
+    struct command does[LINK_COMMANDS_MAX];
+    for (uint8_t i = 0; i < NODES_MAX; i++) partners.of[i] = i;
+    if (d->beside != NULL && self->view != d->view)
+        partners = beside_partners(d->beside, d->view->state, self->view->state, d->now_us);
+    for (uint8_t i = 0; i < NODES_MAX; i++) self->in_first[partners.of[i]] = i;
+    self->cuts = self->view->state->cuts;
+    const int count = links_commands(d, page_on_top(d), does);
+    for (int i = 0; i < count; i++) {
+        partners_apply(&partners, &does[i]);
+        (void)cuts_command(&self->cuts, &does[i]);
+    }
+    self->sides = cuts_sides(&self->cuts, self->side);
+}
+
 void scene_compute(const struct dashboard *d, const struct view *view, int64_t now_us,
                    struct rect rect, struct scene *out) {
     out->d = d;
@@ -78,11 +96,7 @@ void scene_compute(const struct dashboard *d, const struct view *view, int64_t n
     out->writes =
         (struct rect){ rect.row + out->rect.rows, rect.col, rect.rows - out->rect.rows, rect.cols };
     out->spent = state_spent(view->state, now_us);
-    out->cuts = view->state->cuts;
-    struct command does[LINK_COMMANDS_MAX];
-    const int count = links_commands(d, page_on_top(d), does);
-    for (int i = 0; i < count; i++) (void)cuts_command(&out->cuts, &does[i]);
-    out->sides = cuts_sides(&out->cuts, out->side);
+    place_keys(out);
     out->picked = view == d->view && d->beats.picked ? d->beats.at : -1;
     out->story = view == d->view ? scene_story(d) : view->story;
     if (view != d->view) story_time(&out->story, view->state, now_us);
