@@ -62,6 +62,7 @@ static const char *const lines[] = {
     "restart",
     "beside lease 4s",
     "beside nodes 7",
+    "beside built-in, quorum none",
     "expect leader within 1s",
     "expect stable for 1s",
     "note monkeys",
