@@ -6,9 +6,7 @@
 #include "tui/dashboard.h"
 
 /* The second world, shown or not; NULL: none runs. */
-static inline struct beside *worlds_second(const struct dashboard *d) {
-    return d->beside != NULL ? d->beside : d->hidden;
-}
+struct beside *worlds_second(const struct dashboard *d);
 
 /* What was beside the run before this one, or what the command line wants. */
 void worlds_begin(struct dashboard *d);

@@ -5,6 +5,10 @@
 #include "tui/next.h"
 #include "tui/pages/pages.h"
 
+struct beside *worlds_second(const struct dashboard *d) {
+    return d->beside != NULL ? d->beside : d->hidden;
+}
+
 /* A real system cannot live through what has happened already. */
 static bool is_too_late(const struct dashboard *d) {
     return d->session->header.elect.system && (!d->live || d->paused || d->recorder->count > 0);
