@@ -100,6 +100,8 @@ void session_words(const struct session *self, uint8_t node, struct text *last, 
  * False: why_not says why, and nothing has changed. */
 bool session_play(struct session *self, const struct scenario *scenario, struct text *why_not);
 void session_stop_playing(struct session *self);
+/* It is a new branch of `from`, whose lesson comes along: see player_detour(). */
+void session_detour(struct session *self, const struct session *from);
 /* Judge this expectation from now on, beside what plays.  The answer is an `expect` event whose
  * line is 0.  False: why_not says why not. */
 bool session_expect(struct session *self, const struct statement *statement, struct text *why_not);

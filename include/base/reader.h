@@ -32,6 +32,8 @@ struct statement_error {
     X(RHO, "a number of ppm from 0 to 500000")                                                     \
     X(TERM, "a term from 1 to 4294967295")                                                         \
     X(NODES, "a number from 2 to 10")                                                              \
+    X(CHOICE, "the number of a choice, from 1 to 4")                                               \
+    X(FACTOR, "a factor from 1 to 100")                                                            \
     X(SEED, "a number, decimal or 0x...")                                                          \
     X(NAME, "a word without `/` or `%`")                                                           \
     X(TEXT, "a text")                                                                              \

@@ -36,9 +36,10 @@ enum player_stage {
     STAGE_NEXT,   /* the line waits for its time, or for the page before it to be read */
     STAGE_LEADER, /* whom the line means is not yet known */
     STAGE_EFFECT, /* submitted; its events are awaited */
-    STAGE_WATCH,  /* `expect` and `wait`: does it hold? */
+    STAGE_WATCH,  /* `expect`, `wait` and `riddle`: does it hold? */
     STAGE_ASK,    /* the reader is to do it */
     STAGE_KEY,    /* the reader is to press it */
+    STAGE_CHOICE, /* the reader is to guess */
 };
 
 struct player {
@@ -66,6 +67,14 @@ struct player {
     bool read, turned;    /* that page; and the scenario had to wait for it */
     bool watched;         /* something has come true since a key was pressed */
     int said;             /* lines that player_said() has looked at */
+    int question, guess;  /* the line of its first choice; the reader's, from 1, or 0 */
+    bool detour;          /* see player_detour() */
+    struct {              /* until the next page */
+        bool pauses;
+        int slower; /* times; 0: as ever */
+        bool amiss; /* the remark tells of something that went wrong */
+        char remark[EVENT_TEXT_BYTES];
+    } here;
 };
 
 /* Plays lines[0..count) from now on; count 0: player_next() always answers DONE.  A real system has
@@ -83,6 +92,11 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
  * is being watched. */
 void player_end(struct player *self, int64_t now_us, struct player_action *out);
 
+/* When the line at hand is to be reached. */
+int64_t player_due_us(const struct player *self);
+/* Does it go on only when the reader has turned the page? */
+bool player_waits_for_turning(const struct player *self);
+
 /* The next line that was said since this was last asked; NULL: none. */
 const char *player_said(struct player *self);
 
@@ -94,14 +108,18 @@ enum page_wants {
     PAGE_KEY,     /* text: its name, as in `Enter`, `Space` or `b` */
     PAGE_DEED,    /* text: the command that is to be given, as it can be typed at the prompt */
     PAGE_EVENT,   /* text: what is to come true, and how things stand: "leader B (nobody leads)" */
+    PAGE_GUESS,   /* the number of a choice */
+    PAGE_RIDDLE,  /* whatever solves it */
 };
 
-enum { PAGE_LINES_MAX = 12 }; /* what is more is the next page */
+
 
 struct player_page {
     int step, steps; /* 1-based; a step is a page or, where nothing is said, a line */
     int line_count;
     const char *line[PAGE_LINES_MAX]; /* to be read; borrowed from the scenario; "" parts them */
+    int choice_count;
+    const char *choice[CHOICES_MAX]; /* GUESS; borrowed */
     enum page_wants wants;
     char text[EVENT_TEXT_BYTES];
     int64_t due_us; /* TIME_NEVER: when something has come true */
@@ -109,6 +127,18 @@ struct player_page {
 
 /* What is to be seen of the scenario now.  False: none plays. */
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out);
+/* Does the page at hand ask for this key, now or before? */
+bool player_page_has_key(const struct player *self, const char *name);
+/* The commands that the reader is asked for now, and how many; 0: none. */
+int player_asked(const struct player *self, struct command out[STATEMENT_COMMANDS_MAX]);
+/* Does the page reckon with this command of the reader's: is it a step to what is asked for, or
+ * does a `wait` leave the ring to the reader? */
+bool player_allows(const struct player *self, const struct command *command);
+/* A copy of `from` for another ring, on which the reader does what the page does not allow.  It
+ * stays on that page; only a riddle is still watched, and once that is solved it is no detour. */
+void player_detour(struct player *self, const struct player *from, const struct state *state,
+                   int64_t now_us);
+
 /* The reader has pressed a key.  True: the scenario waited for it.  Enter turns the page, does what
  * is asked for, and ends a `wait`.  No page is turned without a key: what was asked for, awaited or
  * expected below it is to be seen with its text until then. */

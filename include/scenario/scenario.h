@@ -71,8 +71,14 @@ int scenario_check(const struct scenario *self, uint8_t nodes, struct scenario_e
 int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
                    struct scenario_error *errors, int max);
 
-/* Do both say something, without a line between them or a time? */
-bool scenario_same_page(const struct scenario_line *line, const struct scenario_line *next);
+enum { PAGE_LINES_MAX = 12 }; /* what is more is the next page */
+/* How many lines the page has that begins at lines[from]: those that say something, without a line
+ * between them or a time. */
+int scenario_page_lines(const struct scenario_line *lines, int count, int from);
+/* How many lines in a row are choices, from lines[from] on. */
+int scenario_choices(const struct scenario_line *lines, int count, int from);
+/* The line at which the solution of this riddle ends: the next `expect` of the same; -1: none. */
+int scenario_solution(const struct scenario_line *lines, int count, int riddle);
 
 /* Bit per property: those whose violation the scenario asks for; it then fails no run. */
 uint32_t scenario_expected(const struct scenario *self);

@@ -27,7 +27,16 @@
     X(WAIT, "wait", "wait CONDITION [for D]",                                                      \
       "waits until the condition is true, or has been for D; never fails")                         \
     X(KEY, "wait", "wait key [KEY]", "waits for this key (default: Enter); `run` skips it")        \
+    X(CHOICE, "choice", "choice TEXT",                                                             \
+      "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number")       \
+    X(ANSWER, "answer", "answer N", "the N-th choice of the last question was right")              \
+    X(RIDDLE, "riddle", "riddle CONDITION",                                                        \
+      "the reader tries to make this true; the solution follows, up to an `expect` of the same")   \
+    X(PAUSE, "pause", "pause", "on this page the clock stands while the reader is waited for")     \
+    X(SLOW, "slow", "slow N", "on this page the clock runs at least N times slower")               \
     X(END, "end", "end", "the scenario ends here; not needed after the last line")
+
+enum { CHOICES_MAX = 4 };
 
 enum statement_kind {
     STATEMENT_COMMAND,
@@ -41,9 +50,10 @@ enum statement_kind {
 /* Fixed size, no pointers.  Only what the kind needs means anything; the rest is 0. */
 struct statement {
     enum statement_kind kind;
-    struct command command;     /* COMMAND, ASK; its note: the text of SAY, the name of a KEY */
+    struct command command;     /* COMMAND, ASK; its note: the text of SAY and CHOICE, a KEY */
     struct said said;           /* what is open of it */
-    struct condition condition; /* EXPECT, WAIT; else CONDITION_NONE */
+    struct condition condition; /* EXPECT, WAIT, RIDDLE; else CONDITION_NONE */
+    int number; /* ANSWER, SLOW */
     uint16_t name_column[NODES_MAX]; /* 1-based column where a node is first named, 0: nowhere */
 };
 

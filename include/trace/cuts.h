@@ -28,6 +28,8 @@ struct node_set cuts_mutual(const struct cuts *self, uint8_t x);
 struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t x);
 /* All nodes in such groups, that of the first node first.  Returns how many groups there are. */
 uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
+/* Is every link as in `from` or as in `to`? */
+bool cuts_are_between(const struct cuts *self, const struct cuts *from, const struct cuts *to);
 bool cuts_any(const struct cuts *self);
 /* Is every pair of nodes connected both ways or not at all, and whoever is connected to one
  * node connected to all it is connected to?  Else the ring is half-connected. */

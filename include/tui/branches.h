@@ -39,5 +39,10 @@ bool branch_open(struct playhead *playhead, struct recorder **recorder,
 void branches_leave(struct dashboard *d);
 /* Show this one; it goes on from where it was left. */
 void branch_show(struct dashboard *d, int to);
+/* Branch at the moment that is shown, because `did` is to be done there, and show that branch; it
+ * stands still if that moment did.  False: the answer says why not. */
+bool branch_here(struct dashboard *d, const struct command *did);
+/* Show branch `to`, and keep only the first `count`, among which it is. */
+void branches_go_back(struct dashboard *d, int to, int count);
 
 #endif

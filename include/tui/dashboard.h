@@ -18,6 +18,7 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/theme.h"
 #include "tui/keys.h"
+#include "tui/lesson.h"
 #include "tui/line.h"
 #include "tui/script.h"
 #include "tui/terminal/term.h"
@@ -52,6 +53,7 @@ struct dashboard {
     struct recorder *recorder; /* what was done so far; owned */
     struct branch_list branches;
     struct until until;
+    struct lesson lesson;
     struct beside *beside; /* owned: the second world (tui/worlds.h); NULL: there is one */
     struct beside *hidden; /* owned: a real second cluster that runs on while it is not shown */
     int64_t present_us;    /* cluster time now, wherever the screen is looking */
@@ -240,12 +242,6 @@ const char *page_title(enum page page);
 bool key_is_told(const struct key_row *row, enum page page);
 /* Lines a key scrolls, or rows a cursor moves; < 0: up. */
 int lines_of(const struct dashboard *d, int code);
-
-/* Is there a page of a scenario to be read, or something to be done? */
-bool is_reading(const struct dashboard *d);
-/* A heading, the text, and what is waited for; the same for each page, so that nothing below
- * moves.  0: there is nothing to read. */
-int reader_rows(const struct dashboard *d);
 
 /* ---- pages */
 

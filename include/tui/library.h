@@ -14,7 +14,6 @@ const char *library_name(int i);
 bool library_play(struct dashboard *d, const char *name, char why[ANSWER_BYTES]);
 void library_stop(struct dashboard *d);
 
-/* A key was pressed.  True: the scenario waited for it. */
-bool library_key(struct dashboard *d, int code);
+
 
 #endif

@@ -224,6 +224,14 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     return true;
 }
 
+void session_detour(struct session *self, const struct session *from) {
+    player_detour(&self->player, &from->player, &self->ledger.state, self->now_us);
+    self->scenario = from->scenario;
+    self->replaced_us = 0;
+    self->ledger.expected = from->ledger.expected;
+    self->ledger.may_end = from->ledger.may_end;
+}
+
 void session_stop_playing(struct session *self) {
     if (self->replaced_us == TIME_NEVER) self->replaced_us = self->now_us;
     player_begin(&self->player, NULL, 0, &self->ledger.state, self->now_us);

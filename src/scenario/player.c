@@ -6,8 +6,6 @@
 
 enum { WAIT_PROMISES = 20 }; /* so long a `wait` that nobody reads takes at most */
 
-static const char page_key[] = "Enter"; /* turns the page */
-
 static const struct scenario_line *current(const struct player *self) {
     return &self->line[self->index];
 }
@@ -41,6 +39,14 @@ static int64_t deadline(const struct player *self) {
     if (statement->kind == STATEMENT_EXPECT) return end_us;
     if (self->reader) return TIME_NEVER - 1;
     return end_us + WAIT_PROMISES * self->state->elect.timers.promise_us;
+}
+
+static bool is_riddle(const struct player *self) {
+    return self->stage == STAGE_WATCH && current(self)->statement.kind == STATEMENT_RIDDLE;
+}
+
+static bool stands_aside(const struct player *self) {
+    return self->detour && !is_riddle(self);
 }
 
 static void watch(struct player *self, int64_t now_us) {
@@ -110,17 +116,38 @@ static bool is_done(const struct player *self, const struct event *event) {
     return count > 0;
 }
 
+int player_asked(const struct player *self, struct command out[STATEMENT_COMMANDS_MAX]) {
+    return self->stage == STAGE_ASK ? commands_of(self, self->asked_leader, out) : 0;
+}
+
+bool player_allows(const struct player *self, const struct command *command) {
+    struct command asked[STATEMENT_COMMANDS_MAX];
+    if (command->kind == COMMAND_NOTE || command->kind == COMMAND_READ) return true;
+    if (self->stage == STAGE_WATCH) return current(self)->statement.kind == STATEMENT_WAIT;
+    const int count = player_asked(self, asked);
+    struct cuts given = self->state->cuts, wanted = given;
+    for (int i = 0; i < count; i++) {
+        struct command part = asked[i]; /* for some of the nodes */
+        part.who = set_and(part.who, command->who);
+        if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command)) return true;
+    }
+    return count > 0 && cuts_command(&given, command) &&
+           cuts_are_between(&given, &self->state->cuts, &wanted);
+}
+
 static void watch_reader(struct player *self, const struct event *event) {
     if (self->stage != STAGE_ASK || self->held_us != TIME_NEVER || !is_done(self, event)) return;
     self->held_us = event->t_us;
 }
 
 void player_time(struct player *self, int64_t now_us) {
+    if (stands_aside(self)) return;
     watch(self, now_us);
     watch_leader(self, now_us);
 }
 
 void player_event(struct player *self, const struct event *event) {
+    if (stands_aside(self)) return;
     if (event->kind == EVENT_READY) {
         self->began_us = self->done_us = event->t_us;
         condition_forget_outages(&self->watch, event->t_us);
@@ -161,6 +188,11 @@ static void line_done(struct player *self, int64_t now_us) {
     self->done_us = now_us;
 }
 
+static struct text remark(struct player *self, bool amiss) {
+    self->here.amiss = amiss;
+    return text_in(self->here.remark, sizeof self->here.remark);
+}
+
 static void report(struct player *self, bool met, int64_t now_us, int64_t done_us,
                    struct player_action *out) {
     const struct scenario_line *line = current(self);
@@ -171,6 +203,11 @@ static void report(struct player *self, bool met, int64_t now_us, int64_t done_u
     statement_print(&line->statement, &text);
     (met ? condition_remark : condition_explain)(&line->statement.condition, &self->watch,
                                                  self->state, now_us, &text);
+    if (!met) {
+        text = remark(self, true);
+        text_addf(&text, "not so: %s", out->text);
+        self->watched = true;
+    }
     self->watch.refused = self->state->refused;
     if (line->statement.condition.kind == CONDITION_OUTAGE)
         condition_forget_outages(&self->watch, now_us);
@@ -193,6 +230,14 @@ static bool is_hopeless(const struct player *self) {
            set_is_empty(state_live(self->state));
 }
 
+static void pass_over_solution(struct player *self) {
+    struct text text = remark(self, false);
+    text_add(&text, "solved!");
+    self->index = scenario_solution(self->line, self->count, self->index);
+    self->detour = false;
+    self->watched = true;
+}
+
 /* Events at the very deadline still count, so a line fails only after it; but what is to be so all
  * the time fails at once.  A `wait` ends without a word. */
 static bool judge(struct player *self, int64_t now_us, struct player_action *out) {
@@ -209,6 +254,7 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     }
     const int64_t done_us = met ? self->held_us : now_us <= end_us ? now_us : end_us;
     self->watched = !self->pressed && (self->watched || done_us > self->start_us);
+    if (met && is_riddle(self)) pass_over_solution(self);
     if (expects) report(self, met, now_us, done_us, out);
     else line_done(self, done_us);
     return expects;
@@ -275,23 +321,12 @@ static bool is_at_once(const struct scenario_line *line) {
     return line->relative && line->time.amount == 0;
 }
 
-/* How many lines the page has that begins at this one. */
-static int page_length(const struct player *self, int from) {
-    int count = 1;
-    while (from + count < self->count && count < PAGE_LINES_MAX &&
-           scenario_same_page(&self->line[from + count - 1], &self->line[from + count])) {
-        count++;
-    }
-    return count;
-}
-
 /* What is asked for and what is to come true stands below the page before it: only then may the
  * scenario go on while somebody still reads. */
 static bool is_of_page(const struct player *self) {
     if (self->index == self->count || !is_at_once(current(self))) return false;
     const enum statement_kind kind = current(self)->statement.kind;
-    return kind == STATEMENT_ASK || kind == STATEMENT_KEY || kind == STATEMENT_WAIT ||
-           kind == STATEMENT_EXPECT;
+    return kind != STATEMENT_COMMAND && kind != STATEMENT_SAY && kind != STATEMENT_END;
 }
 
 /* Is the text at hand the last thing before another takes its place? */
@@ -301,7 +336,7 @@ static bool ends_the_page(const struct player *self) {
     return kind == STATEMENT_SAY || kind == STATEMENT_END;
 }
 
-static bool waits_for_turning(const struct player *self) {
+bool player_waits_for_turning(const struct player *self) {
     if (self->stage != STAGE_NEXT || !self->reader || self->page_lines == 0) return false;
     return (!self->read && !is_of_page(self)) || (self->watched && ends_the_page(self));
 }
@@ -340,20 +375,56 @@ static bool judge_reader(struct player *self, int64_t now_us, struct player_acti
         submit(self, now_us, out);
         return true;
     }
+    if (self->stage == STAGE_CHOICE)
+        self->index += scenario_choices(self->line, self->count, self->index) - 1;
     line_done(self, now_us);
     return false;
 }
 
+static void judge_guess(struct player *self, int right) {
+    if (self->guess == 0) return;
+    struct text text = remark(self, self->guess != right);
+    const char *guess = self->line[self->question + self->guess - 1].statement.command.note;
+    text_addf(&text, self->guess == right ? "you were right: %s" : "you had guessed: %s", guess);
+}
+
+/* A line that is for the reader, and takes no time of the ring's. */
+static void tell_reader(struct player *self, int64_t now_us) {
+    const struct statement *statement = &current(self)->statement;
+    switch ((int)statement->kind) {
+    case STATEMENT_SAY:
+        self->page = self->index;
+        self->page_lines = scenario_page_lines(self->line, self->count, self->index);
+        self->read = self->watched = false;
+        self->index += self->page_lines - 1;
+        memset(&self->here, 0, sizeof self->here);
+        break;
+    case STATEMENT_CHOICE:
+        self->question = self->index;
+        self->guess = 0; /* fall through */
+    case STATEMENT_KEY:
+        self->stage = statement->kind == STATEMENT_KEY ? STAGE_KEY : STAGE_CHOICE;
+        self->held_us = self->reader ? TIME_NEVER : now_us;
+        self->pressed = false;
+        return;
+    case STATEMENT_ANSWER: judge_guess(self, statement->number); break;
+    case STATEMENT_PAUSE: self->here.pauses = true; break;
+    case STATEMENT_SLOW: self->here.slower = statement->number; break;
+    default: break;
+    }
+    line_done(self, now_us);
+}
+
 /* ---- line by line ------------------------------------------------------------------------- */
 
-static int64_t due(const struct player *self) {
+int64_t player_due_us(const struct player *self) {
     const struct scenario_line *line = current(self);
     return (line->relative ? self->done_us : self->began_us) + length_of(self, line->time);
 }
 
 /* Reach the line at hand, if its time has come. */
 static bool reach(struct player *self, int64_t now_us, struct player_action *out) {
-    if (waits_for_turning(self)) return wait_until(TIME_NEVER, out);
+    if (player_waits_for_turning(self)) return wait_until(TIME_NEVER, out);
     leave_page(self, now_us);
     if (self->index == self->count) {
         out->kind = PLAYER_DONE;
@@ -362,39 +433,26 @@ static bool reach(struct player *self, int64_t now_us, struct player_action *out
     if (current(self)->built_in && self->state->elect.programs) {
         if (self->state->elect.system && !is_at_once(current(self))) {
             /* It gives a fault its time, and a real system takes a failover to notice one. */
-            const int64_t over_us = due(self) + self->state->elect.timers.promise_us;
+            const int64_t over_us = player_due_us(self) + self->state->elect.timers.promise_us;
             if (now_us < over_us) return wait_until(over_us, out);
             self->done_us = now_us;
         }
         self->index++;
         return false;
     }
-    if (now_us < due(self)) {
+    if (now_us < player_due_us(self)) {
         self->watched = self->watched || !ends_the_page(self);
-        return wait_until(due(self), out);
+        return wait_until(player_due_us(self), out);
     }
     self->start_us = now_us;
-    switch (current(self)->statement.kind) {
-    case STATEMENT_COMMAND: submit(self, now_us, out); return true;
-    case STATEMENT_EXPECT: return begin_expect(self, now_us, out);
-    case STATEMENT_WAIT: return begin_watch(self, now_us, out);
-    case STATEMENT_ASK: return ask(self, now_us, out);
-    case STATEMENT_SAY:
-        self->page = self->index;
-        self->page_lines = page_length(self, self->index);
-        self->read = self->watched = false;
-        self->index += self->page_lines - 1;
-        line_done(self, now_us);
-        return false;
-    case STATEMENT_KEY:
-        self->stage = STAGE_KEY;
-        self->held_us = self->reader ? TIME_NEVER : now_us;
-        self->pressed = false;
-        return false;
-    case STATEMENT_END: line_done(self, now_us); return false;
-    case STATEMENT_KIND_COUNT: break;
-    }
-    UNREACHABLE();
+    const enum statement_kind kind = current(self)->statement.kind;
+    if (kind == STATEMENT_EXPECT) return begin_expect(self, now_us, out);
+    if (kind == STATEMENT_ASK) return ask(self, now_us, out);
+    if (kind == STATEMENT_WAIT || (kind == STATEMENT_RIDDLE && self->reader))
+        return begin_watch(self, now_us, out);
+    if (kind == STATEMENT_COMMAND) submit(self, now_us, out);
+    else tell_reader(self, now_us);
+    return kind == STATEMENT_COMMAND;
 }
 
 /* True when *out is set; false: the line was done without a word, ask again. */
@@ -404,6 +462,7 @@ static bool step(struct player *self, int64_t now_us, struct player_action *out)
     case STAGE_LEADER: submit(self, now_us, out); return true;
     case STAGE_WATCH: return judge(self, now_us, out);
     case STAGE_ASK:
+    case STAGE_CHOICE:
     case STAGE_KEY: return judge_reader(self, now_us, out);
     case STAGE_EFFECT:
         if (self->untold > 0 || !set_is_empty(self->awaited)) return wait_until(TIME_NEVER, out);
@@ -414,7 +473,7 @@ static bool step(struct player *self, int64_t now_us, struct player_action *out)
 }
 
 void player_next(struct player *self, int64_t now_us, struct player_action *out) {
-    if (!writes_ready(&self->state->writes)) (void)wait_until(TIME_NEVER, out);
+    if (!writes_ready(&self->state->writes) || stands_aside(self)) (void)wait_until(TIME_NEVER, out);
     else
         while (!step(self, now_us, out)) continue;
 }
@@ -429,87 +488,20 @@ void player_begin(struct player *self, const struct scenario_line *lines, int co
     condition_watch(&self->watch, state);
 }
 
+void player_detour(struct player *self, const struct player *from, const struct state *state,
+                   int64_t now_us) {
+    *self = *from;
+    self->state = state;
+    self->detour = true;
+    self->start_us = now_us;
+    condition_next(&self->watch);
+}
+
 const char *player_said(struct player *self) {
     while (self->said < self->index) {
         const struct statement *statement = &self->line[self->said++].statement;
-        if (statement->kind == STATEMENT_SAY) return statement->command.note;
+        if (statement->kind == STATEMENT_SAY || statement->kind == STATEMENT_CHOICE)
+            return statement->command.note;
     }
     return NULL;
-}
-
-/* ---- the page ------------------------------------------------------------------------------ */
-
-static void count_steps(const struct player *self, struct player_page *out) {
-    for (int i = 0; i < self->count; i++) {
-        if (self->line[i].statement.kind != STATEMENT_SAY) continue;
-        out->steps++;
-        if (i < self->index) out->step++;
-        i += page_length(self, i) - 1;
-    }
-    if (out->steps == 0) {
-        out->steps = self->count;
-        out->step = self->index + 1;
-    }
-    if (out->step == 0) out->step = 1; /* not yet at the first page */
-}
-
-bool player_page(const struct player *self, int64_t now_us, struct player_page *out) {
-    const bool turning = waits_for_turning(self);
-    if (self->index == self->count && !turning) return false;
-    *out = (struct player_page){ .due_us = TIME_NEVER };
-    struct text text = text_in(out->text, sizeof out->text);
-    count_steps(self, out);
-    for (int i = 0; i < self->page_lines; i++) {
-        out->line[out->line_count++] = self->line[self->page + i].statement.command.note;
-    }
-    if (turning) {
-        out->wants = PAGE_KEY;
-        text_add(&text, page_key);
-        return true;
-    }
-    const struct statement *statement = &current(self)->statement;
-    switch (self->stage) {
-    case STAGE_NEXT: out->due_us = due(self); return true;
-    case STAGE_EFFECT: return true;
-    case STAGE_ASK:
-        out->wants = PAGE_DEED;
-        command_print_said(&statement->command, &statement->said, &text);
-        return true;
-    case STAGE_KEY:
-        out->wants = PAGE_KEY;
-        text_add(&text, statement->command.note);
-        return true;
-    case STAGE_WATCH:
-        out->wants = PAGE_EVENT;
-        condition_print(&statement->condition, &text);
-        break;
-    case STAGE_LEADER:
-        out->wants = PAGE_EVENT;
-        text_add(&text, "leader");
-        break;
-    }
-    condition_explain(&statement->condition, &self->watch, self->state, now_us, &text);
-    return true;
-}
-
-bool player_key(struct player *self, const char *name) {
-    const bool enter = text_equal(name, page_key);
-    switch (self->stage) {
-    case STAGE_NEXT:
-        if (!enter || !waits_for_turning(self)) return false;
-        self->turned = self->read = true;
-        self->watched = false;
-        return true;
-    case STAGE_WATCH:
-        if (!enter || current(self)->statement.kind != STATEMENT_WAIT) return false;
-        self->pressed = self->read = true;
-        return true;
-    case STAGE_ASK: self->pressed = enter; return enter;
-    case STAGE_KEY:
-        self->pressed = enter || text_equal(name, current(self)->statement.command.note);
-        return self->pressed;
-    case STAGE_LEADER:
-    case STAGE_EFFECT: return false;
-    }
-    UNREACHABLE();
 }

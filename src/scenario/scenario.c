@@ -111,6 +111,57 @@ static bool read_line(const char *text, size_t length, uint32_t line, bool *time
     return true;
 }
 
+/* ---- questions and riddles --------------------------------------------------------- */
+
+int scenario_choices(const struct scenario_line *lines, int count, int from) {
+    int end = from;
+    while (end < count && lines[end].statement.kind == STATEMENT_CHOICE) end++;
+    return end - from;
+}
+
+int scenario_solution(const struct scenario_line *lines, int count, int riddle) {
+    struct text wanted = text_local(EVENT_TEXT_BYTES);
+    condition_print(&lines[riddle].statement.condition, &wanted);
+    for (int i = riddle + 1; i < count; i++) {
+        if (lines[i].statement.kind != STATEMENT_EXPECT) continue;
+        struct text expected = text_local(EVENT_TEXT_BYTES);
+        condition_print(&lines[i].statement.condition, &expected);
+        if (text_equal(wanted.at, expected.at)) return i;
+    }
+    return -1;
+}
+
+/* What is wrong with line i among the others; NULL: nothing.  choices: of the last question. */
+static const char *why_astray(const struct scenario *self, int i, bool said, int choices) {
+    const struct statement *statement = &self->line[i].statement;
+    switch ((int)statement->kind) {
+    case STATEMENT_CHOICE:
+        if (!said) return "a `say` has to ask the question first";
+        return choices < 2 || choices > CHOICES_MAX ? "a question has 2 to 4 choices" : NULL;
+    case STATEMENT_ANSWER:
+        if (choices == 0) return "there is no question above: `say` it, and give each `choice`";
+        return statement->number > choices ? "the last question has not so many choices" : NULL;
+    case STATEMENT_RIDDLE:
+        if (!said) return "a `say` has to tell the riddle first";
+        if (scenario_solution(self->line, self->count, i) >= 0) return NULL;
+        return "a riddle needs its solution below, ending with an `expect` of the same condition";
+    default: return NULL;
+    }
+}
+
+static void check_questions(const struct scenario *self, struct errors *errors) {
+    bool said = false;
+    for (int i = 0, choices = 0; i < self->count; i++) {
+        const struct scenario_line *line = &self->line[i];
+        const int here = scenario_choices(self->line, self->count, i);
+        if (here > 0) choices = here;
+        said |= line->statement.kind == STATEMENT_SAY;
+        const char *why = why_astray(self, i, said, choices);
+        if (why != NULL) add_error(errors, line->line, line->column, why);
+        if (here > 0) i += here - 1;
+    }
+}
+
 /* ---- the file ---------------------------------------------------------------------- */
 
 /* What a name taken from a file's name may not hold becomes `_`. */
@@ -147,6 +198,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         at = end + 1;
         line++;
     }
+    if (errors.count == 0) check_questions(out, &errors);
     return errors.count;
 }
 
@@ -188,9 +240,16 @@ int scenario_suits(const struct scenario *self, const struct elect_config *nodes
     return errors.count;
 }
 
-bool scenario_same_page(const struct scenario_line *line, const struct scenario_line *next) {
+static bool is_same_page(const struct scenario_line *line, const struct scenario_line *next) {
     return line->statement.kind == STATEMENT_SAY && next->statement.kind == STATEMENT_SAY &&
            next->relative && next->time.amount == 0 && next->line == line->line + 1;
+}
+
+int scenario_page_lines(const struct scenario_line *lines, int count, int from) {
+    int end = from + 1;
+    while (end < count && end - from < PAGE_LINES_MAX && is_same_page(&lines[end - 1], &lines[end]))
+        end++;
+    return end - from;
 }
 
 uint32_t scenario_expected(const struct scenario *self) {

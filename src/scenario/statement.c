@@ -55,6 +55,13 @@ static bool read_key(struct reader *in, struct statement *out) {
     return true;
 }
 
+static bool read_number(struct reader *in, enum want want, int most, struct statement *out) {
+    int64_t number;
+    if (!reader_int(in, want, 1, most, &number)) return reader_fail(in);
+    out->number = (int)number;
+    return true;
+}
+
 static bool read_for_reader(struct reader *in, enum statement_kind kind, struct statement *out) {
     out->kind = kind;
     switch (kind) {
@@ -63,6 +70,11 @@ static bool read_for_reader(struct reader *in, enum statement_kind kind, struct 
     case STATEMENT_WAIT:
         return reader_word(in, "key") ? read_key(in, out)
                                       : condition_read(in, false, &out->condition);
+    case STATEMENT_CHOICE: return read_text(in, out);
+    case STATEMENT_ANSWER: return read_number(in, WANT_CHOICE, CHOICES_MAX, out);
+    case STATEMENT_RIDDLE: return condition_read(in, false, &out->condition);
+    case STATEMENT_SLOW: return read_number(in, WANT_FACTOR, 100, out);
+    case STATEMENT_PAUSE:
     case STATEMENT_END: return true;
     case STATEMENT_KEY: /* begins with `wait` */
     case STATEMENT_COMMAND:
@@ -123,7 +135,8 @@ void statement_print(const struct statement *self, struct text *out) {
         text_add_counted(out, self->condition.span);
         return;
     case STATEMENT_SAY:
-        text_add(out, self->command.note[0] == '\0' ? "say" : "say ");
+    case STATEMENT_CHOICE:
+        text_addf(out, "%s%s", reader_words[self->kind], self->command.note[0] == '\0' ? "" : " ");
         text_add(out, self->command.note);
         return;
     case STATEMENT_ASK:
@@ -131,14 +144,18 @@ void statement_print(const struct statement *self, struct text *out) {
         command_print_said(&self->command, &self->said, out);
         return;
     case STATEMENT_WAIT:
-        text_add(out, "wait ");
+    case STATEMENT_RIDDLE:
+        text_addf(out, "%s ", reader_words[self->kind]);
         condition_print(&self->condition, out);
         return;
     case STATEMENT_KEY:
         text_add(out, "wait key ");
         text_add(out, self->command.note);
         return;
-    case STATEMENT_END: text_add(out, "end"); return;
+    case STATEMENT_ANSWER:
+    case STATEMENT_SLOW: text_addf(out, "%s %d", reader_words[self->kind], self->number); return;
+    case STATEMENT_PAUSE:
+    case STATEMENT_END: text_add(out, reader_words[self->kind]); return;
     case STATEMENT_KIND_COUNT: break;
     }
     UNREACHABLE();

@@ -19,16 +19,18 @@ static void keep_place(struct dashboard *d) {
     };
 }
 
+static void close_place(struct branch_place *place) {
+    playhead_close(&place->playhead);
+    free(place->recorder);
+    free(place->played.scenario);
+}
+
 void branches_leave(struct dashboard *d) {
     struct branches *branches = &d->branches.branches;
     keep_place(d);
     session_stop_playing(branches->branch[0].session);
     branches->branch[0].session->to = NULL;
-    for (int i = 0; i < branches->count; i++) {
-        playhead_close(&d->branches.place[i].playhead);
-        free(d->branches.place[i].recorder);
-        free(d->branches.place[i].played.scenario);
-    }
+    for (int i = 0; i < branches->count; i++) close_place(&d->branches.place[i]);
     branches_close(branches);
 }
 
@@ -69,45 +71,58 @@ void branch_show(struct dashboard *d, int to) {
 }
 
 static bool copy_past(struct branch_place *place, const struct playhead *from,
+                      size_t count,
                       const struct trace_header *header) {
     static struct event event;
     struct playhead *to = &place->playhead;
     if (!branch_open(to, &place->recorder, header, false)) return false;
     to->history.bytes_max = from->history.bytes_max;
-    for (size_t i = 0; i < from->folded; i++) {
+    for (size_t i = 0; i < count; i++) {
         playhead_add(to, history_get(&from->history, i, &event));
         recorder_event(place->recorder, &event, history_newest(&to->history));
     }
     return true;
 }
 
-/* Branch where the playhead is, because `did` is to be done there, and show that branch; it
- * stands still if the past did. */
-static bool branch_here(struct dashboard *d, const struct command *did) {
+void branches_go_back(struct dashboard *d, int to, int count) {
     struct branches *branches = &d->branches.branches;
-    const struct playhead *past = &d->playhead;
+    branch_show(d, to);
+    while (branches->count > count) {
+        close_place(&d->branches.place[branches->count - 1]);
+        branches_drop(branches);
+    }
+}
+
+bool branch_here(struct dashboard *d, const struct command *did) {
+    struct branches *branches = &d->branches.branches;
+    const struct playhead *from = &d->playhead;
+    const size_t count = shown_events(d);
     struct err_info info = { "" };
-    REQUIRE(past->past);
-    const int to = branches_fork(branches, &past->history, past->folded, past->t_us, did, &info);
+    const int to = branches_fork(branches, &from->history, count, d->now_us, did, &info);
     if (to < 0) {
         answer_refuse(d, "%s", info.text);
         return false;
     }
     struct branch_place *place = &d->branches.place[to];
-    *place = (struct branch_place){ .paused = !past->playing, .speed_permille = d->speed_permille };
-    if (!copy_past(place, past, &branches->branch[to].session->header)) {
+    *place = (struct branch_place){ .paused = from->past ? !from->playing : d->paused,
+                                    .speed_permille = d->speed_permille };
+    if (!copy_past(place, from, count, &branches->branch[to].session->header)) {
         branches_drop(branches);
         answer_refuse(d, "no branch: out of memory");
         return false;
     }
     follow_session(d, &place->playhead, branches->branch[to].session);
     branch_show(d, to);
+    return true;
+}
+
+static void say_branch(struct dashboard *d, const struct command *did) {
+    const struct branches *branches = &d->branches.branches;
     struct text words = answer_begin(d, false);
     text_addf(&words, "branch %d: ", branches->count);
     command_print(did, &words);
     text_addf(&words, "; %s%s lists all", d->paused ? "Space lets it run, " : "",
               key_label(d, key_branches));
-    return true;
 }
 
 /* ---- one command ------------------------------------------------------------------------ */
@@ -121,7 +136,12 @@ static void echo(struct dashboard *d, const struct command *command) {
 }
 
 bool act_on_ring(struct dashboard *d, const struct command *commands, int count) {
-    if (d->playhead.past && !branch_here(d, &commands[0])) return false;
+    if (is_reading(d)) {
+        if (!lesson_before_act(d, commands, count)) return false;
+    } else if (d->playhead.past) {
+        if (!branch_here(d, &commands[0])) return false;
+        say_branch(d, &commands[0]);
+    }
     session_submit(d->session, commands, count);
     echo(d, &commands[0]);
     take_events(d); /* what a key did is to be seen by the next one: `K` twice, `k` then `r` */

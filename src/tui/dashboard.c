@@ -63,7 +63,6 @@ const char *why_no_branch(const struct dashboard *d) {
     if (d->session->header.elect.logs) return "logs can only be looked at: ? lists their keys";
     if (!d->live && !d->playhead.past) return "this is a picture"; /* see snapshot.c */
     if (d->session->header.elect.system) return "the past of a real system cannot be changed";
-    if (is_reading(d)) return "a lesson does not branch";
     if (d->session->header.engine == ENGINE_CHECK)
         return "cannot branch: the simulator cannot continue a trace from `check`";
     if (d->playhead.history.first > 0)
@@ -101,18 +100,6 @@ size_t shown_events(const struct dashboard *d) {
 void show_moment(struct dashboard *d) {
     d->view = d->playhead.past ? playhead_view(&d->playhead) : present_view(d);
     d->now_us = d->playhead.past ? d->playhead.t_us : d->present_us;
-}
-
-bool is_reading(const struct dashboard *d) {
-    struct player_page page;
-    return player_page(&d->session->player, d->present_us, &page) && page.line_count > 0;
-}
-
-int reader_rows(const struct dashboard *d) {
-    enum { LINES = 3, LINE_COLS = 76 }; /* which is how scenarios are written */
-    const int cols = d->cols > 3 ? d->cols - 2 : 1;
-    if (!is_reading(d)) return 0;
-    return 2 + (cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols);
 }
 
 void layout_of(const struct dashboard *d, struct layout *out) {

@@ -116,6 +116,7 @@ void take_events(struct dashboard *d) {
     for (int i = 0; i < EVENTS_PER_TURN && take_next(d); i++) continue;
     hold_log_still(d);
     take_time(d);
+    lesson_follow(d);
     if (!d->ended && !d->playhead.recorded) keep_pace(d);
     show_moment(d);
     if (!d->ended && !d->playhead.past &&

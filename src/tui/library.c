@@ -57,12 +57,6 @@ void library_stop(struct dashboard *d) {
 
 /* ---- reading along ----------------------------------------------------------------------- */
 
-bool library_key(struct dashboard *d, int code) {
-    if (d->on_top_count > 0 || !player_key(&d->session->player, code_name(code))) return false;
-    take_events(d); /* so that the next key finds the scenario there */
-    return true;
-}
-
 void key_read_on(struct dashboard *d, int code) {
     (void)code; /* a page that waited for Enter has been turned: see press() in press.c */
     answer_refuse(d, is_reading(d) ? "this continues when it is done" : "nothing waits for Enter");

@@ -35,7 +35,7 @@ static bool the_past_stands(const struct dashboard *d) {
     return d->playhead.past && !d->playhead.playing;
 }
 static bool the_clock_stands(const struct dashboard *d) {
-    return !d->playhead.past && d->paused;
+    return !d->playhead.past && d->paused && !d->lesson.holds;
 }
 static bool the_clock_runs(const struct dashboard *d) {
     return !d->playhead.past && !d->paused;
@@ -154,21 +154,19 @@ static void refuse_unknown(struct dashboard *d, int code) {
     else answer_refuse(d, "no such key: ? lists them");
 }
 
-/* The lesson that is read may wait for just this key.  Enter is then its alone, and does what the
- * key that it asks for would do. */
-static void press(struct dashboard *d, const struct key_row *row, int code) {
-    struct player_page page;
-    const bool asks = player_page(&d->session->player, d->present_us, &page) &&
-                      page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
-    if (library_key(d, code) && code == CODE_ENTER) {
-        code = asks ? code_by_name(page.text, strlen(page.text)) : CODE_NONE;
-        row = find(page_on_top(d), code, code);
-    }
+static void call(struct dashboard *d, const struct key_row *row, int code) {
     struct key_row here;
     if (row == NULL) return;
     if (key_here(d, row, &here)) here.function(d, code);
     else if (d->view->header.elect.logs) answer_refuse(d, "%s", why_no_branch(d));
     else refuse_unknown(d, code);
+}
+
+/* The lesson that is read may wait for just this key. */
+static void press(struct dashboard *d, const struct key_row *row, int code) {
+    const bool taken = lesson_key(d, &code);
+    call(d, taken ? find(page_on_top(d), code, code) : row, code);
+    if (taken) lesson_keyed(d);
 }
 
 /* A click does what a key would. */

@@ -22,7 +22,7 @@ static bool runs_in_real_time(const struct dashboard *d) {
     return d->session->header.elect.system || d->session->header.elect.logs;
 }
 
-static struct pace wanted_pace(const struct dashboard *d) {
+static struct pace pace_of_story(const struct dashboard *d) {
     if (runs_in_real_time(d)) return (struct pace){ 1000, TIME_NEVER, 1000 };
     if (d->speed_permille != 0)
         return (struct pace){ d->speed_permille, TIME_NEVER, d->speed_permille };
@@ -35,6 +35,16 @@ static struct pace wanted_pace(const struct dashboard *d) {
     const struct pace other = pace_of(view->state, d->present_us, simulated);
     if (other.permille < pace.permille) return other;
     if (other.permille == pace.permille && other.change_us < pace.change_us) return other;
+    return pace;
+}
+
+/* A page of a lesson may want it slower than the story does. */
+static struct pace wanted_pace(const struct dashboard *d) {
+    struct pace pace = pace_of_story(d);
+    if (d->speed_permille != 0 || runs_in_real_time(d)) return pace;
+    const uint32_t most = lesson_permille(d);
+    if (pace.permille > most) pace.permille = most;
+    if (pace.then > most) pace.then = most;
     return pace;
 }
 
@@ -139,6 +149,8 @@ void key_pause(struct dashboard *d, int code) {
         playhead_play(&d->playhead);
         d->played_us = d->real_us;
         show_moment(d);
+    } else if (d->lesson.holds) {
+        lesson_refuse_clock(d);
     } else if (session_follows(d->session) || may_use_clock(d)) {
         set_paused(d, !d->paused);
         if (d->paused && d->session->header.elect.system)
@@ -168,12 +180,13 @@ static int64_t step_us(const struct dashboard *d) {
 }
 
 void key_step(struct dashboard *d, int code) {
-    (void)code;
     if (d->playhead.past) {
         jump(d, JUMP_EVENT, true);
     } else if (d->session->header.elect.system) {
         answer_refuse(d, "a real system has steps only in its past: %s goes back",
                       key_label(d, key_back));
+    } else if (d->lesson.holds && !player_page_has_key(&d->session->player, code_name(code))) {
+        lesson_refuse_clock(d);
     } else if (!d->paused) {
         if (may_use_clock(d))
             answer_refuse(d, "the clock runs: Space stops it, then %s steps",

@@ -26,7 +26,7 @@ static inline void scenario_print(const struct scenario *self, struct text *out)
         /* an empty line is what parts two pages */
         const bool says = i > 0 && line[-1].statement.kind == STATEMENT_SAY &&
                           line->statement.kind == STATEMENT_SAY;
-        if (says && !scenario_same_page(&line[-1], line)) text_add_char(out, '\n');
+        if (says && scenario_page_lines(&line[-1], 2, 0) == 1) text_add_char(out, '\n');
         print_line(line, out);
     }
 }

@@ -48,6 +48,10 @@ static void add_branch(struct dashboard *d, int i) {
 void key_branches(struct dashboard *d, int code) {
     const struct branches *branches = &d->branches.branches;
     (void)code;
+    if (d->session->player.detour) {
+        answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
+        return;
+    }
     menu_open(d, "branches (choose where to continue)", branch_show);
     for (int i = 0; i < branches->count; i++) add_branch(d, i);
     d->menu.at = branches->at;

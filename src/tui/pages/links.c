@@ -98,9 +98,9 @@ void cut_draw(struct dashboard *d, const struct layout *layout, struct cells *ce
 /* ---- keys of the groups ---------------------------------------------------------------------- */
 
 /* As the links are now.  Returns how many groups that makes. */
-static uint8_t group_by_links(struct dashboard *d) {
+static uint8_t group_by_links(struct dashboard *d, const struct cuts *cuts) {
     struct node_set side[NODES_MAX];
-    const uint8_t groups = cuts_sides(&d->view->state->cuts, side);
+    const uint8_t groups = cuts_sides(cuts, side);
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         for (d->group[node] = 0; !set_has(side[d->group[node]], node);) d->group[node]++;
     }
@@ -129,7 +129,11 @@ static void group_minority(struct dashboard *d) {
 void key_partition(struct dashboard *d, int code) {
     (void)code;
     if (!may_act(d)) return;
-    if (group_by_links(d) == 1) group_minority(d);
+    struct cuts cuts = d->view->state->cuts;
+    struct command asked[STATEMENT_COMMANDS_MAX]; /* by a lesson: that is what is proposed */
+    if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
+        (void)cuts_command(&cuts, &asked[0]);
+    if (group_by_links(d, &cuts) == 1) group_minority(d);
     page_open(d, PAGE_PARTITION);
 }
 

@@ -1,40 +1,9 @@
 /* Above every page, while a scenario plays: what there is to read, and what it waits for. */
-#include <string.h>
-
 #include "tui/draw/parts.h"
 #include "tui/moved.h"
 #include "tui/pages/pages.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
-
-/* Words that run on from line to line, as the text of a page does where it is too narrow. */
-static void draw_words(struct cells *cells, struct rect rect, const struct player_page *page) {
-    int row = 0, col = 0;
-    for (int i = 0; i < page->line_count; i++) {
-        for (const char *at = page->line[i]; *at != '\0'; at += strspn(at, " ")) {
-            const size_t length = strcspn(at, " ");
-            struct text word = text_local(EVENT_TEXT_BYTES);
-            text_add_n(&word, at, length);
-            at += length;
-            if (col > 0 && col + cells_width(word.at) > rect.cols) {
-                row++;
-                col = 0;
-            }
-            col += cells_text(cells, rect, row, col, STYLE_PLAIN, word.at) + 1;
-        }
-    }
-}
-
-static void draw_page(struct cells *cells, struct rect rect, const struct player_page *page) {
-    bool fits = true;
-    for (int i = 0; i < page->line_count; i++) {
-        if (cells_width(page->line[i]) > rect.cols) fits = false;
-    }
-    if (!fits) draw_words(cells, rect, page);
-    for (int i = 0; fits && i < page->line_count; i++) {
-        (void)cells_text(cells, rect, i, 0, STYLE_PLAIN, page->line[i]);
-    }
-}
 
 #define BY_ENTER "  (Enter does it for you)"
 
@@ -49,7 +18,31 @@ static void add_wants(const struct player_page *page, struct text *out) {
         return;
     case PAGE_DEED: text_addf(out, "now you: %s" BY_ENTER, page->text); return;
     case PAGE_EVENT: text_addf(out, "until: %s", page->text); return;
+    case PAGE_GUESS:
+        text_addf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
+                  page->choice_count == 2 ? "or" : "to", page->choice_count);
+        return;
+    case PAGE_RIDDLE: text_add(out, "now you, with any keys  (Enter gives you help)"); return;
     }
+}
+
+/* The last row: what is to be done, and what there is to remark on. */
+static void draw_wants(const struct dashboard *d, const struct player_page *page,
+                       struct cells *cells, struct rect rect) {
+    const struct player *player = &d->session->player;
+    const int row = rect.rows - 1;
+    struct text text = text_local(TEXT_BYTES);
+    const bool astray = lesson_say_astray(d, &text);
+    const enum style style = astray ? STYLE_WARN : STYLE_KEY;
+    if (!astray) add_wants(page, &text);
+    (void)cells_text(cells, rect, row, 1, style, "▸");
+    draw_text_cut(cells, rect, row, 3, rect.cols - 4, style, text.at);
+    const bool remarks = player->here.remark[0] != '\0';
+    const int col = 6 + cells_width(text.at);
+    if (astray || col >= rect.cols - 2 || !(remarks || d->lesson.differs)) return;
+    draw_text_cut(cells, rect, row, col, rect.cols - col - 1,
+                  remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN,
+                  remarks ? player->here.remark : "you changed the ring: the text may be off");
 }
 
 void reader_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -66,9 +59,7 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
         rect = draw_frame(cells, rect, false, STYLE_FRAME, plays->header.name, buffer);
     }
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
-    draw_page(cells, words, &page);
-    text = text_in(buffer, sizeof buffer);
-    add_wants(&page, &text);
-    (void)cells_text(cells, rect, rect.rows - 1, 1, STYLE_KEY, "▸");
-    draw_text_cut(cells, rect, rect.rows - 1, 3, rect.cols - 4, STYLE_KEY, buffer);
+    if (lesson_words(&page, cells, words) > words.rows && words.rows > 0)
+        (void)cells_text(cells, rect, words.rows - 1, rect.cols - 1, STYLE_WARN, "…");
+    draw_wants(d, &page, cells, rect);
 }
