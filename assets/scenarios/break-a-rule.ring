@@ -13,23 +13,22 @@ say First, C must be free to vote.
 say Press 3 and i to cut it off, and wait until it stands for election.
 ask isolate C
 +0s  expect role C standing within 20s
+pause
 
 say The lease of A now rests on the vote of B alone. The rest must happen within
-say one lease, so press Space to stop the clock.
-wait key Space
-
-say Press 2 k r: B dies, returns, and has forgotten what it promised.
+say that lease, so the clock is stopped.
+say Press 2 and k, then r: B dies, returns, and has forgotten what it promised.
+pause
 ask kill B
 ask revive B
 +0s  expect violation S5 within 10s
 
-say Now let B and C find each other, without A: type :partition A | B C and
-say press Enter. Then press Space, and watch.
+say Now let B and C find each other, without A: press p and then Enter, and
+say watch.
+pause
 ask partition A | B C
-wait key Space
 +0s  expect violation S2 within 10s
 
 say Two leaders. Behind each rule there is a failure like this one: ringleader
 say list rules names them, and ringleader check finds them.
-+0s  heal
-+0s  expect agreement within 10s
+pause

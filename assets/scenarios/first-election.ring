@@ -1,34 +1,49 @@
-# The first lesson: what a leader is, and what happens when it dies
+# What a leader is, and what happens when it dies
 nodes 3
+quorum majority
 hop 20ms
 
-say Three nodes form a ring, and know only what messages tell them.
-say They want one of them to lead: one, and never two.
+say Each box is a node: a computer that knows only what messages tell it. The
+say three want one of them to lead and decide for all: one, and never two.
+say They have just started. Press Enter, and watch them elect.
+pause
+wait key
 +0s  expect agreement within 10s
 
-say The node with the star leads. A majority voted for it, and each voter
-say promised to vote for nobody else for a while. That gives the leader its
-say lease.
+say The node with the star leads. For that it needs a majority: the votes of
+say more than half of the nodes. Each voter has promised to vote for nobody
+say else for a while. The bar behind "vote: A" shows for how long.
 
-say A lease ends soon. So the leader sends a heartbeat round the ring, again and
-say again: ♥. The votes that it brings back renew the lease.
-say Press Space to stop the clock.
-wait key Space
+say So for a while A can be sure that nobody else leads. That time is called
+say its lease. To renew it, A sends a message round the ring again and again,
+say and collects new promises with it. That is the heartbeat: ♥.
+slow 10
 
-say Press the full stop a few times: the heartbeat travels one hop each time.
-say Press Space to let the clock run again.
+say The clock is stopped. Press the full stop three times or more: each time
+say the heartbeat ♥ goes one hop, to the next node, and fills the bar there.
+pause
 wait key .
-wait key Space
+wait key .
+wait key .
+wait key
 
-say Nobody watches over the leader, and no successor has been chosen.
-say Press K (Shift and k) to kill it, and watch the ring: ◇ B means that B
-say stands for election, ◉ B that it asks for votes.
+say A is about to die. How will B and C learn of it?
+choice A says goodbye
+choice a watcher tells them
+choice the heartbeats stop
+
+say Press K (Shift and k) to kill the leader. Watch the bars of B and C, and
+say then the ring: ◇ B means that B stands for election, ◉ B that it asks
+say for votes.
+slow 5
 ask kill leader
 +0s  expect leader in others within 10s
 
-say Nobody was told of the death. The heartbeats stopped, the promises to the
-say old leader ran out, and then the best candidate left got the votes.
+say Nobody was told. The heartbeats stopped, and the promises to A ran out.
+say Then B stood, for names rank by the alphabet, and got two of three votes.
+answer 3
 
-say That is an election. Why does it take the votes of a majority? Press L and
-say choose two-worlds to see, or choose what should go wrong next.
+say That is an election. Try any key at any time: y says why something is so,
+say the comma steps back in time, and Enter always returns to the lesson.
+say Next: the number behind "term", which has gone from 1 to 2.
 +0s  expect agreement within 10s

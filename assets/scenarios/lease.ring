@@ -1,32 +1,59 @@
-# Why a lease counts from the moment its heartbeat was sent
+# A lease makes a leader stop before another can begin
 nodes 3
 quorum majority
 hop 50ms
 hop-timeout 600ms   # a link may become slow, and still nobody is skipped
 heartbeat 750ms
+lease 3s
+promise 3500ms
 
-say Whoever votes promises, from that moment, to vote for nobody else for a
-say while. When the votes are back, the leader has its lease. From which moment
-say does that count?
+say A leader that is cut off cannot be told to stop: no message reaches it. So
+say it must stop by itself. That is what the lease is for: a leader may lead
+say only until it ends, unless a majority renews it.
 +0s  expect leader A within 10s
-
-say From when it asked for them: the travel time is already gone. Make the trip
-say longer: type :delay 250ms and press Enter.
-ask delay 250ms
-+2H  expect leader A within 0s
-
-say Each new lease is shorter now. Counted from when the votes came back it
-say would be as long as ever, and would outlast the promises on which it rests.
-
-say Press 1 and i to cut A off. Its lease will end before the promises to it do.
-ask isolate A
-+0s  expect no leader in A within 10s
-+0s  expect leader in B C within 10s
-
-say Count what you may do from the earliest moment, and what you owe from the
-say latest. Then a slow heartbeat makes a lease short, but never wrong.
-+0s  heal
-+0s  delay 0ms
 +0s  expect agreement within 10s
+
+say A will be cut off from both others. Which ends first?
+choice the lease of A
+choice the promises of B and C
+
+say Press 1 and i to isolate A, and watch the three bars run out.
+slow 2
+pause
+ask isolate A
++0s  expect no leader within 10s
+
+say The clock is stopped. A has just ceased to lead, and nobody told it to. B
+say and C still have some of their promise left, so no other can lead yet.
+say A short time without a leader, and therefore never one with two.
+pause
+answer 1
+
+say Press Enter to let the promises end, and then h to heal the links.
+pause
+wait key
++0s  expect leader B within 10s
+ask heal
++0s  expect agreement within 20s
+
+say A heartbeat takes time to go round. From which moment does the lease count?
+choice from when the heartbeat was sent
+choice from when it is back with the votes
+
+say Make the trip long: type :delay 150ms and press Enter. A lease is 3 s here;
+say watch how much of that B has each time a heartbeat is back.
+slow 3
+ask delay 150ms
++0s  expect stable for 3H
+
+say No more than 2.4 s: the 0.6 s of the trip are gone already. A voter's
+say promise began somewhere on the way, and the lease must not outlast it. So a
+say slow heartbeat makes a lease short, but never wrong.
+slow 3
+answer 1
+
+say A lease ends before the promises on which it rests, though every node counts
+say on a clock of its own.
+say Next: what if one of these clocks is wrong?
 
 needs leases: a leader that reaches too few must stop by itself

@@ -6,27 +6,46 @@ heartbeat 250ms
 lease 2s
 
 say Nodes never compare clocks. But a lease runs on the clock of the leader, and
-say the promises to it run on others. All must run at the same speed.
+say the promises to it run on the clocks of the others.
 +0s  expect leader A within 10s
++0s  expect agreement within 10s
 
-say A clock that shows the wrong time does no harm, one that runs slowly does.
-say Type :drift A -600000 and press Enter: A's clock runs at 40 % of its speed.
+say Which fault of the leader's clock is dangerous?
+choice it is an hour off
+choice it runs too fast
+choice it runs too slowly
+
+say Type :drift A -600000 and press Enter. Of every million ticks, A's clock
+say then misses 600000: it runs at 40 % of its speed.
 ask drift A -600000
 +0s  expect violation S5 within 10s
 
-say The lease of A now outlasts the promises to it: that breaks S5. Nobody
-say notices as long as A renews it in time.
-say Press 1 and i to cut A off.
+say By true time, A's lease now lasts longer than the promises to it. No node
+say notices; only this screen, which sees them all, calls it unsafe.
+say Press 1 and i to isolate A.
 ask isolate A
 +0s  expect violation S2 within 10s
+pause
 
-say The others waited long enough by their clocks, and A still leads by its own.
-say Two leaders: that breaks S2. The protocol kept its word, the clock did not.
+say A split brain, in spite of the majority. B and C waited long enough by their
+say clocks, and A still leads by its own. A wrong hour does no harm, for only
+say lengths of time count; and a fast clock only ends a lease early.
+pause
+answer 3
+
+say Both write to a shared resource, say a disk. Can it tell old from new?
+choice no, it has no better clock
+choice yes, by their terms
+pause
+
+say Press Enter, and read in the line below what becomes of A's next write.
+slow 4
+pause
+wait key
 +0s  expect write refused within 10s
 
-say The resource that they share knows nothing of clocks. It has seen the term
-say of the new leader, and refuses the writes of the old one. So use both:
-say leases, and terms on every write.
-+0s  heal
-+0s  drift A 0
-+0s  expect agreement within 10s
+say Each write carries its leader's term. The resource has seen term 2, so it
+say refuses term 1. That is called fencing, and needs no clock. Use both:
+say leases, and terms on every write. Next: Raft, an election without leases.
+pause
+answer 2

@@ -5,25 +5,45 @@ hop 80ms
 
 say A node that dies loses its memory. On its disk it finds its term, and whom
 say it voted for. It cannot know for how long it had promised that vote.
-+0s  expect leader A within 10s
++0s    expect leader A within 10s
++0s    expect agreement within 10s
 
-say Press 2 k r: B dies, and is back at once.
+say Press 2 and k, then r: B dies, and is back at once.
+pause
 ask kill B
 ask revive B
-+0s  expect agreement within 10s
 
-say B behaves as if it had promised just now: for a while it votes for nobody
-say but A, for whom it voted last. So A keeps leading, and nobody notices.
+say B behaves as if it had promised just now: its bar is full. For so long it
+say votes for nobody but A, for whom it voted last. So A keeps leading.
+pause
 
-say But it does delay a change.
-say Press 2 k r again, and then K at once.
-ask kill B
-ask revive B
+say But it can delay a change. Press K to kill A. The clock stops when the
+say promises are half over.
+slow 2
+pause
 ask kill leader
-+0s  expect leader in B C within 10s
++0.5P  pause
 
-say They waited for a promise that B perhaps never gave. But if A had only been
-say cut off, a B that voted for C at once would have made two leaders.
-+0s  expect agreement within 10s
+say Press 2 and k, then r once more, and compare the bars of B and C.
+pause
+ask kill B
+ask revive B
+
+say B's wait has begun anew. Press Enter, and watch C.
+slow 2
+pause
+wait key
++0s    expect role C standing within 10s
+
+say C is free, and stands. But it needs the vote of B, whose bar still runs:
+say that is the delay. Press Enter to see it out.
+pause
+wait key
++0s    expect leader in B C within 10s
+
+say They waited for a promise that was over, as B could not know. But had A only
+say been cut off, a B that voted for C at once would have made two leaders. The
+say lesson break-a-rule lets you try that.
++0s    expect agreement within 10s
 
 needs ranks: the best name that can lead does

@@ -4,29 +4,44 @@ quorum majority
 hop 60ms
 
 say Five nodes have just started, and each would like to lead. So each stands
-say for election, and its name goes round the ring: ◇ A, ◇ B and so on.
-+0s  expect role all standing within 10s
+say for election, and sends its name round the ring: ◇ A, ◇ B and so on. The
+say clock is stopped as they set out.
++0s    expect role all standing within 10s
++0.5d  pause
 
-say The better name wins, A before B. Whoever meets the name of a worse
-say candidate stops it, so only the best one's comes back.
-+0s  expect leader A within 10s
+say Names rank by the alphabet. A node passes on a better name than its own, and
+say stops a worse one. Press Enter, and watch ◇ E, whose next node is A.
+pause
+wait key
++0.7d  pause
 
-say Until then nobody had voted. The candidate that was left then asked for
-say votes, ◉ A, and a majority made it leader.
-say Press < to go back and look at it again.
+say ✗ E: there it was stopped. The other four went on to their next node.
+say Press Enter, and watch D, C and B end in the same place, one after another.
+pause
+wait key
++3d    pause
+
+say Only ◇ A is left, and nobody has voted yet. Press Enter: when its name is
+say back, A asks for votes, ◉ A, and a majority makes it the leader.
+pause
+wait key
++0s    expect leader A within 10s
++0s    expect agreement within 10s
+
+say Press < to go back to that moment.
 wait key <
 
 say The comma goes one event back, the full stop one forward.
 say Press n to return to now.
 wait key n
 
-say Alone, a candidate needs one round. Five at once, in this order, need three
-say times as many messages. So worse names wait a little before they stand.
+say Alone, a name needs five hops. Five at once, in this order, needed fifteen.
+say So after a death, worse names wait a little before they stand.
 
 say Press K to kill the leader, and watch who stands now.
 ask kill leader
-+0s  expect leader B within 10s
-+0s  expect agreement within 10s
-+0s  expect stable for 1s
++0s    expect leader B within 10s
++0s    expect agreement within 10s
++0s    expect stable for 1s
 
 needs ranks: the best name that can lead does

@@ -1,36 +1,59 @@
-# Why terms: they number the leaders, so that old messages do no harm
+# Terms number the leaders, so that old news does no harm
 nodes 3
 quorum majority
-hop 20ms
+hop 40ms
 
-say Each leader leads in a term. Terms are numbers that only rise, and in one
-say term a node votes for one leader, never for two. All are in term 1 now.
+say Leaders are numbered, and the number is called a term. It only rises, and in
+say one term a node votes for one leader, never for two. A is elected first, so
+say it leads term 1.
 +0s  expect leader A within 10s
++0s  expect agreement within 10s
 
-say Press K to kill the leader, and watch the terms.
+say Press K to kill the leader, and watch the terms in the boxes.
 ask kill leader
 +0s  expect leader B within 10s
-+0s  expect term B C >= 2 within 10s
-
-say B took the next number, and C voted for it. A message of term 1 that is
-say still on its way can do no harm: everybody sees that it is old.
-
-say A is the better name. Will it take over when it returns?
-say Press 1 and r to bring it back.
-ask revive A
 +0s  expect agreement within 10s
-+0s  expect stable for 1s
++0s  expect term B C >= 2 within 0s
 
-say No. A got the heartbeat of term 2, and voted for its leader. A better name
-say counts among candidates, never against a leader.
+say B took the next number, and C voted for it. Every message carries its
+say sender's term. If one of term 1 turned up now, B and C would see that it
+say is old, and ignore it.
 
-say Press K once more, and see who leads, and in which term.
+say A has the better name, and led before. What happens when it returns?
+choice A takes over again
+choice A follows B
+
+say Press 1 and r to bring A back. It knows only what it had on its disk, so it
+say wakes up in term 1.
+pause
+ask revive A
+
+say Press Enter, and watch A's box. First its bar runs out: whoever returns sits
+say out the promise that it may have given last. Then it heeds B's heartbeat.
+slow 3
+pause
+wait key
++0s  expect term A >= 2 within 10s
++0s  expect agreement within 10s
+
+say A saw a higher term than its own, took it over, and voted for B. A better
+say name counts among candidates, never against a leader.
+answer 2
++0s  expect leader B within 0s
+
+say Now B will die. Who leads next, and in which term?
+choice A, in term 1 again
+choice A, in term 3
+
+say Press K to kill the leader.
 ask kill leader
 +0s  expect leader A within 10s
 +0s  expect term A >= 3 within 0s
 
-say No two leaders share a term, and the later one has the higher. That is all a
-say term is, and it needs no clock.
+say No number is used twice, so of two leaders the later has the higher term.
+say That is all a term is, and it needs no clock.
+say Next: how many votes does a leader need, and why so many?
+answer 2
 +0s  expect agreement within 10s
 
 needs ranks: the best name that can lead does

@@ -1,32 +1,51 @@
-# Heartbeats and timeouts: what silence can and cannot tell you
+# Time-outs: what silence can and cannot tell you
 nodes 3
 quorum majority
-hop 20ms
+hop 40ms
 
-say The leader sends heartbeats round the ring, again and again. They show that
-say it is alive, and the votes that they bring back renew its lease.
+say A node learns of a death only by waiting in vain. Giving up after a set time
+say is called a time-out. Each node has one running: the bar of its promise,
+say which every heartbeat fills again.
 +0s  expect leader A within 10s
-
-say Press 3 and s: C freezes, like a process that gets no CPU time.
-ask stall C
-+3H  expect leader A within 0s
-
-say Each hop must be acknowledged. C does not answer in time, so the heartbeat
-say skips it. From outside, a frozen node looks like a dead one, or like one
-say behind a cut cable.
-
-say A timeout is a guess, so nothing that must never happen may depend on it.
-say Press s again to wake C.
-ask wake C
 +0s  expect agreement within 10s
 
-say Now the leader itself falls silent.
-say Press K, and watch how long the votes of the others stay promised to it.
-ask kill leader
+say A will freeze for a while, like a closed laptop. What will B and C do?
+choice wait, for A is not dead
+choice take A for dead, and elect
+
+say Press 1 and s to freeze A: it is stalled. Watch the bars of B and C run out,
+say in slow motion.
+slow 5
+pause
+ask stall A
++0s  expect role B standing within 10s
+
+say The clock is stopped at the time-out: B has waited long enough, and stands.
+say All this time B and C saw nothing but silence, just as when A was dead.
+say Press Enter to see what comes of it.
+pause
+wait key
 +0s  expect leader B within 10s
-
-say Shorter timers find a dead leader sooner, and suspect a living one more
-say often. A wrong guess costs time here, never safety.
 +0s  expect agreement within 10s
+
+say From outside, a frozen node looks like a dead one, or like one behind a cut
+say cable. A time-out is a guess, and this one was wrong: A is alive.
+answer 2
+
+say A froze as the leader, and knows of nothing since. What if it wakes?
+choice two lead for a moment
+choice A does not lead
+
+say Press 1 and s to wake A.
+slow 4
+ask wake A
++0s  expect no leader in A for 1H
++0s  expect agreement within 10s
+
+say A looked at its clock, saw that its lease was over, and then followed B.
+say Short time-outs find the dead sooner, and mistake the living more often.
+say Here a wrong guess costs time, never safety. Next: how the lease does that.
+answer 2
++0s  expect leader B within 0s
 
 needs ranks: the best name that can lead does

@@ -7,30 +7,50 @@ say Why should a leader need the votes of a majority? Cut a ring that asks for
 say them, and one that does not, and compare.
 +0s  expect agreement within 10s
 
-say Press W (Shift and w). On the right is this ring. On the left is the same
-say one, but nobody counts votes there: whoever gets its own name back leads.
+say Press W (Shift and w) to see both at once.
 wait key W
 
-say What you do now happens to both. Press p, look at the two groups, and press
-say Enter: the links between them are cut. Then watch A, the leader in the
-say smaller group, on both sides.
+say Each line is a node. On the right is the ring that you know, now with five
+say nodes. On the left is the same one without a quorum: a node leads as soon as
+say those that it can reach agree. What you do now happens to both.
+
+say A and B will be cut off from C, D and E. How many lead then on the left?
+choice none
+choice one
+choice two
+
+say Press p and then Enter to cut both rings, and watch A on both sides.
 ask partition minority | majority
 +0s  built-in expect no leader in minority within 20P
 +0s  expect leader in majority within 20P
++0s  expect agreement in majority within 20P
++0s  expect leader in majority for 1P
 
-say On the right, A's heartbeats brought back two votes, and it needs three: its
-say lease ran out, and then the others elected. On the left, A never stopped:
-say two lead, and both write.
+say On the right, A got two votes where it needs three: it stopped, and then the
+say others elected. On the left, A never stopped, and C was elected as well. Two
+say leaders at once are called a split brain.
+answer 3
 
-say Below each ring are the seconds with two leaders, and with none. The right
-say has a short gap, the left two leaders for as long as the cut lasts.
+say A client is somebody who uses the ring. On each side of the cut one has
+say asked for a write, say a booking. Look at the lines with ✓: on the left
+say both were confirmed. On the right, the client of A and B is kept waiting.
+
+say The cut will heal. What becomes of the two confirmed writes on the left?
+choice both are kept
+choice one is gone
+
 say Press h to heal the links.
 ask heal
 +0s  expect agreement within 20P
++0s  expect stable for 3P
 
-say One leader again on both sides. A gap can be waited out; what two leaders
-say have written cannot be taken back. That is what a majority is for.
-say Press W for one ring again, and L for what else can happen to it.
-+0s  expect stable for 1P
+say On the left one leader had to give way, and what it had confirmed is GONE:
+say a booking that was promised, and is not there. On the right a client had to
+say wait, and nothing is lost. That is what a majority is for.
+answer 2
+
+say The last line of each side counts the seconds in which nobody could act, and
+say those in which two did harm. A gap can be waited out; harm cannot be undone.
+say Next: how does a node notice that a leader is gone at all?
 
 suits elections that count votes

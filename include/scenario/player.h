@@ -112,8 +112,6 @@ enum page_wants {
     PAGE_RIDDLE,  /* whatever solves it */
 };
 
-
-
 struct player_page {
     int step, steps; /* 1-based; a step is a page or, where nothing is said, a line */
     int line_count;
@@ -121,6 +119,7 @@ struct player_page {
     int choice_count;
     const char *choice[CHOICES_MAX]; /* GUESS; borrowed */
     enum page_wants wants;
+    bool by_itself; /* EVENT: it is expected, and the reader has only to watch */
     char text[EVENT_TEXT_BYTES];
     int64_t due_us; /* TIME_NEVER: when something has come true */
 };

@@ -50,10 +50,10 @@ enum statement_kind {
 /* Fixed size, no pointers.  Only what the kind needs means anything; the rest is 0. */
 struct statement {
     enum statement_kind kind;
-    struct command command;     /* COMMAND, ASK; its note: the text of SAY and CHOICE, a KEY */
-    struct said said;           /* what is open of it */
-    struct condition condition; /* EXPECT, WAIT, RIDDLE; else CONDITION_NONE */
-    int number; /* ANSWER, SLOW */
+    struct command command;          /* COMMAND, ASK; its note: the text of SAY and CHOICE, a KEY */
+    struct said said;                /* what is open of it */
+    struct condition condition;      /* EXPECT, WAIT, RIDDLE; else CONDITION_NONE */
+    int number;                      /* ANSWER, SLOW */
     uint16_t name_column[NODES_MAX]; /* 1-based column where a node is first named, 0: nowhere */
 };
 

@@ -41,7 +41,8 @@ uint32_t lesson_permille(const struct dashboard *d);
 bool lesson_before_act(struct dashboard *d, const struct command *commands, int count);
 
 /* A key was pressed.  True: the lesson takes it, and *code is what is still to be done: the key
- * that the page asks for, also in the place of Enter, or CODE_NONE.  lesson_keyed() follows that. */
+ * that the page asks for, also in the place of Enter, or CODE_NONE.  lesson_keyed() follows that.
+ */
 bool lesson_key(struct dashboard *d, int *code);
 void lesson_keyed(struct dashboard *d);
 /* How the screen differs from the lesson's, and what Enter does then.  False: it does not. */
@@ -53,6 +54,7 @@ void lesson_refuse_clock(struct dashboard *d);
  * nothing above moves.  0: there is nothing to read. */
 int reader_rows(const struct dashboard *d);
 /* Draws text and choices into rect, unless cells is NULL.  Returns the rows that they need. */
-int lesson_words(const struct player_page *page, struct cells *cells, struct rect rect);
+int lesson_words(const struct player_page *page, struct cells *cells, struct rect rect,
+                 enum style style);
 
 #endif

@@ -14,6 +14,4 @@ const char *library_name(int i);
 bool library_play(struct dashboard *d, const char *name, char why[ANSWER_BYTES]);
 void library_stop(struct dashboard *d);
 
-
-
 #endif

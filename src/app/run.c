@@ -133,7 +133,8 @@ static void play_session(struct session *session, const struct job *job, struct 
     static struct event event;
     /* Our lessons explain our election, which these nodes do not hold. */
     const bool tells_of_ours = job->header.elect.programs && builtin_find(job->source) != NULL &&
-                               access(job->source, F_OK) != 0;
+                               access(job->source, F_OK) != 0 &&
+                               !settings_run_program(&job->scenario->header);
     while (!session->ended) {
         if (ferror(talk->out)) session_end(session, 0);
         hint_at_simulator(job, hint_us);

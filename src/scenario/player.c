@@ -324,8 +324,9 @@ static bool is_at_once(const struct scenario_line *line) {
 /* What is asked for and what is to come true stands below the page before it: only then may the
  * scenario go on while somebody still reads. */
 static bool is_of_page(const struct player *self) {
-    if (self->index == self->count || !is_at_once(current(self))) return false;
+    if (self->index == self->count) return false;
     const enum statement_kind kind = current(self)->statement.kind;
+    if (!is_at_once(current(self))) return kind == STATEMENT_PAUSE || kind == STATEMENT_SLOW;
     return kind != STATEMENT_COMMAND && kind != STATEMENT_SAY && kind != STATEMENT_END;
 }
 
@@ -399,9 +400,7 @@ static void tell_reader(struct player *self, int64_t now_us) {
         self->index += self->page_lines - 1;
         memset(&self->here, 0, sizeof self->here);
         break;
-    case STATEMENT_CHOICE:
-        self->question = self->index;
-        self->guess = 0; /* fall through */
+    case STATEMENT_CHOICE: self->question = self->index; self->guess = 0; /* fall through */
     case STATEMENT_KEY:
         self->stage = statement->kind == STATEMENT_KEY ? STAGE_KEY : STAGE_CHOICE;
         self->held_us = self->reader ? TIME_NEVER : now_us;
@@ -473,7 +472,8 @@ static bool step(struct player *self, int64_t now_us, struct player_action *out)
 }
 
 void player_next(struct player *self, int64_t now_us, struct player_action *out) {
-    if (!writes_ready(&self->state->writes) || stands_aside(self)) (void)wait_until(TIME_NEVER, out);
+    if (!writes_ready(&self->state->writes) || stands_aside(self))
+        (void)wait_until(TIME_NEVER, out);
     else
         while (!step(self, now_us, out)) continue;
 }
@@ -500,8 +500,7 @@ void player_detour(struct player *self, const struct player *from, const struct 
 const char *player_said(struct player *self) {
     while (self->said < self->index) {
         const struct statement *statement = &self->line[self->said++].statement;
-        if (statement->kind == STATEMENT_SAY || statement->kind == STATEMENT_CHOICE)
-            return statement->command.note;
+        if (statement->kind == STATEMENT_SAY) return statement->command.note;
     }
     return NULL;
 }

@@ -53,6 +53,7 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         return true;
     case STAGE_WATCH:
         out->wants = statement->kind == STATEMENT_RIDDLE ? PAGE_RIDDLE : PAGE_EVENT;
+        out->by_itself = statement->kind == STATEMENT_EXPECT;
         condition_print(&statement->condition, &text);
         break;
     case STAGE_LEADER:

@@ -70,8 +70,7 @@ void branch_show(struct dashboard *d, int to) {
     show_moment(d);
 }
 
-static bool copy_past(struct branch_place *place, const struct playhead *from,
-                      size_t count,
+static bool copy_past(struct branch_place *place, const struct playhead *from, size_t count,
                       const struct trace_header *header) {
     static struct event event;
     struct playhead *to = &place->playhead;

@@ -254,28 +254,29 @@ static void write_words(struct pen *pen, enum style style, const char *at) {
 }
 
 /* Each in a row of its own, if there are rows for that. */
-static void write_choices(struct pen *pen, const struct player_page *page) {
+static void write_choices(struct pen *pen, enum style style, const struct player_page *page) {
     const bool below = pen->row + page->choice_count <= pen->rect.rows;
     for (int i = 0; i < page->choice_count; i++) {
         if (below || pen->col + 4 + cells_width(page->choice[i]) > pen->rect.cols) new_line(pen);
         pen->col += 2;
         write_words(pen, STYLE_KEY, (const char[]){ (char)('1' + i), '\0' });
-        write_words(pen, STYLE_PLAIN, page->choice[i]);
+        write_words(pen, style, page->choice[i]);
     }
     new_line(pen);
 }
 
-int lesson_words(const struct player_page *page, struct cells *cells, struct rect rect) {
+int lesson_words(const struct player_page *page, struct cells *cells, struct rect rect,
+                 enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
     bool fits = true;
     for (int i = 0; i < page->line_count; i++) fits &= cells_width(page->line[i]) <= rect.cols;
     for (int i = 0; i < page->line_count; i++) {
-        if (fits && cells != NULL) (void)cells_text(cells, rect, i, 0, STYLE_PLAIN, page->line[i]);
+        if (fits && cells != NULL) (void)cells_text(cells, rect, i, 0, style, page->line[i]);
         if (fits) pen.row++;
-        else write_words(&pen, STYLE_PLAIN, page->line[i]);
+        else write_words(&pen, style, page->line[i]);
     }
     new_line(&pen);
-    write_choices(&pen, page);
+    write_choices(&pen, style, page);
     return pen.row;
 }
 
@@ -285,6 +286,6 @@ int reader_rows(const struct dashboard *d) {
     struct player_page page;
     if (!page_of(d, &page)) return 0;
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    const int needed = lesson_words(&page, NULL, (struct rect){ 0, 0, usual, cols });
+    const int needed = lesson_words(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
     return 2 + (needed > usual ? needed : usual);
 }

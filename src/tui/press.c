@@ -56,7 +56,8 @@ static bool it_can_resign(const struct dashboard *d) {
     return somebody_leads(d) && it_is_no_system(d);
 }
 static bool it_can_step(const struct dashboard *d) {
-    return the_clock_stands(d) && it_is_no_system(d);
+    const bool asked = d->lesson.holds && player_page_has_key(&d->session->player, ".");
+    return (the_clock_stands(d) || asked) && it_is_no_system(d);
 }
 static bool it_has_stderr(const struct dashboard *d) {
     return nodes_are_programs(d) && it_is_no_system(d);

@@ -171,12 +171,27 @@ static void jump(struct dashboard *d, enum jump to, bool forward) {
     show_moment(d);
 }
 
-/* One hop; where nobody leads and nothing happens, until shortly before somebody stands. */
+/* Until the leader's next heartbeat is half a hop on its way; 0: something else may come first. */
+static int64_t quiet_us(const struct dashboard *d, int64_t hop_us) {
+    const struct state *state = d->view->state;
+    const uint8_t leader = state_leader(state, d->now_us);
+    if (state->elect.programs || leader == NODE_NONE) return 0;
+    for (int i = 0; i < state->flight_count; i++) { /* one that is back within the hop is over */
+        const struct state_flight *flight = &state->flight[i];
+        if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us) continue;
+        if (flight->to != leader || flight->due_us > d->now_us + hop_us) return 0;
+    }
+    return state->node[leader].beat_us + state->elect.timers.heartbeat_us + hop_us / 2 - d->now_us;
+}
+
+/* One hop; where nobody leads and nothing happens, until shortly before somebody stands.  A lesson
+ * that asks for steps has none in which nothing is seen. */
 static int64_t step_us(const struct dashboard *d) {
     const int64_t hop_us = d->view->header.elect.timers.hop_us;
     const struct pace pace = pace_of(d->view->state, d->now_us, true);
-    const int64_t wait_us = time_minus(pace.change_us, d->now_us);
-    return pace.permille > 1000 && wait_us > hop_us ? wait_us : hop_us;
+    int64_t wait_us = d->lesson.holds ? quiet_us(d, hop_us) : 0;
+    if (pace.permille > 1000) wait_us = time_minus(pace.change_us, d->now_us);
+    return wait_us > hop_us ? wait_us : hop_us;
 }
 
 void key_step(struct dashboard *d, int code) {

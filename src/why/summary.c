@@ -50,6 +50,12 @@ static void say_split(const struct state *state, struct node_set leaders, struct
     }
     if (one_term) text_add(says, why_names(leaders));
     else words_add_terms(says, state, leaders);
+    for (uint8_t i = 0; i < state->elect.nodes && !one_term; i++) {
+        if (!set_has(leaders, i) || state->node[i].refused == 0) continue;
+        text_addf(says, " lead; the resource has refused a write of %s", node_name(i));
+        out->way = REMEDY_NONE;
+        return;
+    }
     text_add(says, " hold valid leases at once");
     if (one_term) {
         text_addf(says, ", %s in term %s", set_count(leaders) > 2 ? "all" : "both", why_term(term));

@@ -18,17 +18,20 @@ static void after(const char *page, const char *keys) {
 int main(void) {
     pty_start(&pty, &(struct pty_setting){ 0 },
               (const char *const[]){ "tui", "first-election", NULL });
-    after("Three nodes form a ring", "\r");
+    after("Each box is a node", "\r");
+    ok(pty_shows(&pty, "watch ..."), "the election is watched");
+    when("Enter to continue", "\r");
     after("The node with the star leads", "\r");
-    when("Press Space to stop the clock", " ");
-    when("the heartbeat travels one hop", "..");
-    when("Space to continue", " ");
+    after("That is the heartbeat", "\r");
+    when("now you: press .", "...");
+    when("Enter to continue", "\r");
+    when("what do you think?", "K"); /* too early */
+    when("Enter returns to the lesson's ring", "\r");
+    when("what do you think?", "3");
     when("now you: kill leader", "K");
     after("Press K (Shift and k)", "\r"); /* it stands until the others have elected one */
-    after("Nobody was told of the death", "\r");
-    when("choose two-worlds", "L");
-    when("what shall happen?", "\033");
-    when("not in Raft", "q");
+    after("you were right", "\r");
+    when("That is an election", "q");
     const int status = pty_end(&pty);
     ok(status == 0, "q leaves with 0 (%#x)", (unsigned)status);
     ok(pty_modes_restored(&pty), "the terminal is as it was");

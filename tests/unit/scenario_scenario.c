@@ -177,7 +177,8 @@ static void a_bad_file_is_told_line_column_and_what_was_expected(void **state) {
         "0s  kil A", 1, 5,
         "unknown word `kil`; did you mean `kill`? expected one of kill, revive, stall, wake, "
         "resign, tell, partition, isolate, heal, cut, delay, loss, duplicate, reorder, drift, "
-        "disk, shutdown, read, note, hang, free, expect, say, ask, wait or end");
+        "disk, shutdown, read, note, hang, free, expect, say, ask, wait, choice, answer, riddle, "
+        "pause, slow or end");
     expect_bad("5 kill A", 1, 1, "`5` needs a unit: us, ms, s or m");
     expect_bad("+5 kill A", 1, 1, "`+5` needs a unit: us, ms, s or m");
     expect_bad("+ 5s kill A", 1, 1, "expected a time such as 2s, +200ms or +2P, not `+`");

@@ -319,7 +319,8 @@ static void a_ring_too_small_for_what_is_named_is_refused(void **state) {
 #define ALL_WORDS                                                                                  \
     "one of kill, revive, stall, wake, resign, tell, partition, isolate, heal, cut, delay, loss, " \
     "duplicate, "                                                                                  \
-    "reorder, drift, disk, shutdown, read, note, hang, free, expect, say, ask, wait or end"
+    "reorder, drift, disk, shutdown, read, note, hang, free, expect, say, ask, wait, choice, "     \
+    "answer, riddle, pause, slow or end"
 #define WHO "one of a node (A to E), leader, next, others, minority, majority or all"
 #define CONDITIONS_BUT_ONE "leader, no leader, agreement, stable, role, term, lease, violation"
 #define CONDITION_WORDS                                                                            \
@@ -532,7 +533,8 @@ static void expect_candidates(const char *text, const char *joined) {
 static void what_can_stand_at_the_cursor_is_known(void **state) {
     expect_candidates(
         "", "kill,revive,stall,wake,resign,tell,partition,isolate,heal,cut,delay,loss,duplicate,"
-            "reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,end");
+            "reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,choice,answer,"
+            "riddle,pause,slow,end");
     expect_candidates("d", "delay,duplicate,drift,disk");
     expect_candidates("kill", "kill");
     expect_candidates("kill ", "A,B,C,leader,next,others,minority,majority,all");

@@ -12,12 +12,16 @@ static void add_wants(const struct player_page *page, struct text *out) {
     switch (page->wants) {
     case PAGE_NOTHING: text_add(out, "..."); return;
     case PAGE_KEY:
-        text_addf(out, "%s to continue",
+        text_addf(out,
+                  text_equal(page->text, code_name(CODE_ENTER)) ? "%s to continue"
+                                                                : "now you: press %s" BY_ENTER,
                   code_name(key_place(code_by_name(page->text, text_length(page->text)))));
-        if (!text_equal(page->text, code_name(CODE_ENTER))) text_add(out, BY_ENTER);
         return;
     case PAGE_DEED: text_addf(out, "now you: %s" BY_ENTER, page->text); return;
-    case PAGE_EVENT: text_addf(out, "until: %s", page->text); return;
+    case PAGE_EVENT:
+        if (page->line_count > 0 && page->by_itself) text_add(out, "watch ...");
+        else text_addf(out, "until: %s", page->text);
+        return;
     case PAGE_GUESS:
         text_addf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
                   page->choice_count == 2 ? "or" : "to", page->choice_count);
@@ -59,7 +63,9 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
         rect = draw_frame(cells, rect, false, STYLE_FRAME, plays->header.name, buffer);
     }
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
-    if (lesson_words(&page, cells, words) > words.rows && words.rows > 0)
+    const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
+    if (lesson_words(&page, cells, words, aside ? STYLE_DIM : STYLE_PLAIN) > words.rows &&
+        words.rows > 0)
         (void)cells_text(cells, rect, words.rows - 1, rect.cols - 1, STYLE_WARN, "…");
     draw_wants(d, &page, cells, rect);
 }
