@@ -9,7 +9,7 @@ fail() {
     exit 1
 }
 
-# bytes NAME FILE, for each; then row NAME TITLE [NAME OF THE BYTES]
+# bytes NAME FILE, for each; then row NAME TITLE [NAME OF THE BYTES [SECTION]]
 bytes() {
     printf 'static const unsigned char bytes_%s[] = {\n' "$(echo "$1" | tr -- '-.' '__')"
     od -An -v -tu1 "$2" | sed 's/  */,/g; s/^,//; s/$/,/'
@@ -18,10 +18,11 @@ bytes() {
 row() {
     bytes=bytes_$(echo "${3:-$1}" | tr -- '-.' '__')
     title=$(printf '%s' "$2" | sed 's/[\\"]/\\&/g')
-    printf '    { "%s", "%s", (const char *)%s, sizeof %s - 1 },\n' "$1" "$title" "$bytes" "$bytes"
+    printf '    { "%s", "%s", (const char *)%s, sizeof %s - 1, "%s" },\n' \
+        "$1" "$title" "$bytes" "$bytes" "${4:-}"
 }
 end() {
-    echo '    { NULL, NULL, NULL, 0 },'
+    echo '    { NULL, NULL, NULL, 0, NULL },'
     echo '};'
     echo "const int $2 = (int)(sizeof $1 / sizeof $1[0]) - 1;"
 }
@@ -29,7 +30,7 @@ end() {
 echo '#include "app/builtin.h"'
 
 folder=$1
-names=$(sed 's/#.*//' "$folder/menu.txt")
+names=$(sed 's/#.*//; /^\[/d' "$folder/menu.txt")
 for file in "$folder"/*.ring; do
     name=$(basename "$file" .ring)
     printf '%s\n' "$names" | grep -qx -- "$name" || fail "$name is missing"
@@ -39,10 +40,15 @@ for name in $names; do
     bytes "$name" "$folder/$name.ring"
 done
 echo 'const struct builtin builtins[] = {'
-for name in $names; do
-    row "$name" "$(sed -n '1s/^# *//p' "$folder/$name.ring")"
+sed 's/#.*//' "$folder/menu.txt" | while read -r line; do
+    case $line in
+    '') ;;
+    \[*) section=$(echo "$line" | tr -d '[]') ;;
+    *) row "$line" "$(sed -n '1s/^# *//p' "$folder/$line.ring")" "$line" "$section" ;;
+    esac
 done
 end builtins builtin_count
+echo "const int course_count = $(awk '/^\[/ { n++ } n == 1 && /^[a-z]/' "$folder/menu.txt" | wc -l);"
 
 # A program's title is the first line of its first comment; its name has no .py.
 folder=$2

@@ -9,15 +9,18 @@
 #include <stddef.h>
 
 struct builtin {
-    const char *name;  /* the file's name without .ring, .py or .md */
-    const char *title; /* its first line, a comment: what one will see; a page's heading */
-    const char *bytes; /* its text, also NUL-terminated */
-    size_t length;     /* without the NUL */
+    const char *name;    /* the file's name without .ring, .py or .md */
+    const char *title;   /* its first line, a comment: what one will see; a page's heading */
+    const char *bytes;   /* its text, also NUL-terminated */
+    size_t length;       /* without the NUL */
+    const char *section; /* of a scenario, as menu.txt has it; else "" */
 };
 
 /* builtin_count of them in the order of menu.txt, then a row of NULLs. */
 extern const struct builtin builtins[];
 extern const int builtin_count;
+extern const int course_count; /* the first so many are the course */
+#define COURSE_WORD "course"   /* stands for its next lesson, on the dashboard's command line */
 
 /* The programs, in the order of their menu.txt; the last one is the beginning of a new one. */
 extern const struct builtin gallery[];

@@ -19,7 +19,8 @@
 
 /* symbol, name, syntax (its last word says how many operands there may be), help */
 #define APP_COMMANDS(X)                                                                            \
-    X(TUI, "tui", "[OPTIONS] [SCENARIO]", "the dashboard (the default)")                           \
+    X(TUI, "tui", "[OPTIONS] [SCENARIO...]",                                                       \
+      "the dashboard (the default); to learn: ringleader course")                                  \
     X(RUN, "run", "[OPTIONS] SCENARIO...", "play scenarios headless, judge them; - is stdin")      \
     X(SWEEP, "sweep", "[OPTIONS]", "many seeds of random faults in virtual time")                  \
     X(COMPARE, "compare", "[OPTIONS] SCENARIO", "a scenario in several worlds, side by side")      \
@@ -211,6 +212,12 @@ enum theme {
       "colours (list themes; default: dark)")                                                      \
     X(BESIDE, "beside", 0, "WORLD", ON_DASHBOARD, TEXT,                                            \
       "a second world: settings, a program, a system or built-in")                                 \
+    X(PROJECTOR, "projector", 0, "", ON_DASHBOARD, FLAG,                                           \
+      "for the last row: large tokens, slow votes, no small print")                                \
+    X(NOTES, "notes", 0, "FILE", ON_TUI, TEXT,                                                     \
+      "write the speaker's notes of each page there: a file, or another terminal")                 \
+    X(PROGRESS, "progress", 0, "FILE", ON_TUI, TEXT,                                               \
+      "which lessons are done (default ~/.local/state/ringleader/done)")                           \
     X(READONLY, "readonly", 0, "", ON_DASHBOARD, FLAG, "keys that act on the cluster do nothing")  \
     X(QUIET, "quiet", 'q', "", ON_JUDGING | ON_SWEEP | ON_CHECK, FLAG,                             \
       "only failures and the verdict")                                                             \

@@ -12,7 +12,9 @@
     X(TRACE, "trace", "{\"type\":\"header\",")                                                     \
     X(RECORDING, "recording of a screen", "{\"version\": 2, ")                                     \
     X(PICTURE, "picture", "<svg xmlns=")                                                           \
-    X(FOUND, "scenario that a sweep wrote", "# found by a sweep: ")
+    X(FOUND, "scenario that a sweep wrote", "# found by a sweep: ")                                \
+    X(NOTES, "file of speaker's notes", OUTPUT_NOTES_BEGIN)
+#define OUTPUT_NOTES_BEGIN "=== "
 
 enum output_kind {
 #define X(symbol, name, begins) OUTPUT_##symbol,

@@ -27,6 +27,8 @@ void setup_why_not(const struct complaints *self, struct text *out);
 /* One more thing that is wrong, at this place of the scenario. */
 void setup_complain(struct complaints *self, uint32_t line, uint32_t column, const char *text);
 
+/* Is there a file of this name?  It goes before what is built in; a folder does not. */
+bool setup_is_file(const char *path);
 /* Read a whole scenario file (`-` is stdin) or a built-in one, and parse it.  From malloc, the
  * caller frees; NULL: *wrong says why. */
 struct scenario *setup_load(const char *path, struct complaints *wrong);

@@ -38,6 +38,13 @@ struct scenario_line {
     struct statement statement;
 };
 
+/* `speaker TEXT`: no line of the play, and not for the audience. */
+enum { SPEAKER_NOTES_MAX = 256 };
+struct speaker_note {
+    int below; /* so many of the scenario's lines */
+    char text[EVENT_TEXT_BYTES];
+};
+
 /* Large (some 700 kB): keep it static or on the heap. */
 struct scenario {
     struct settings header;                      /* its name is the file's where it gives none */
@@ -46,6 +53,8 @@ struct scenario {
     uint32_t program_column;                     /* of the name behind `program` */
     uint32_t beside_line, beside_column; /* of the words behind `beside`; 0: there are none */
     char beside[BESIDE_BYTES];           /* the second world, as for --beside */
+    int note_count;
+    struct speaker_note note[SPEAKER_NOTES_MAX];
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };

@@ -33,15 +33,17 @@ enum { ANSWER_BYTES = 200, HISTORY_LINES_MAX = 50, MENU_ROWS_MAX = 96 };
 
 /* A list to choose from; its rows are filled by whoever opens it. */
 struct menu_row {
-    char name[36];
+    char name[40];
     char help[116];
-    bool note; /* says something about the row above; the cursor passes it */
+    bool note;    /* says something about the row above; the cursor passes it */
+    bool heading; /* such a note, but about the rows below */
 };
 
 struct menu {
     const char *title;
     void (*choose)(struct dashboard *d, int row);
-    int count, at; /* at: the row under the cursor */
+    void (*fill)(struct dashboard *d); /* anew, with what d->search finds; NULL: no search */
+    int count, at;                     /* at: the row under the cursor */
     struct menu_row row[MENU_ROWS_MAX];
 };
 
@@ -157,7 +159,9 @@ struct dashboard {
     int code;
     struct next_run *next; /* this run, and what begins in its place (tui/next.h); NULL: nothing */
     struct played played;
-    struct script *script; /* keys from a file; NULL: none, or over */
+    bool act_done;                     /* the last page of this ring's own scenario was reached */
+    const struct scenario_line *noted; /* the page whose notes were written last; NULL */
+    struct script *script;             /* keys from a file; NULL: none, or over */
     bool script_failed;
     struct cast *cast; /* NULL: nothing is recorded */
     FILE *out;
@@ -174,6 +178,8 @@ struct dashboard {
         int history_count, history_at;                /* at == count: the draft */
         struct line draft;
     } prompt;
+    bool projector; /* for the last row of a hall */
+    bool rehearsal; /* the speaker's notes are on the screen */
 };
 
 /* How all stands now, wherever the screen is looking. */

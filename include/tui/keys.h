@@ -25,7 +25,7 @@
     X(FILTER, "While you type a filter")                                                           \
     X(CONFIRM, "When asked")                                                                       \
     X(HELP, "In this help")                                                                        \
-    X(SEARCH, "While you search the help")
+    X(SEARCH, "While you search")
 
 enum page {
 #define X(symbol, title) PAGE_##symbol,
@@ -70,6 +70,7 @@ enum {
       "back to the present; of a recording: to its end")                                           \
     /* the pages' own */                                                                           \
     X(key_beat_go, IN_MAIN, "Enter", (CODE_ENTER), "go there", a_moment_is_picked, false, "")      \
+    X(key_read_on, IN_MAIN, "Enter", (CODE_ENTER), "begins the next", acts_wait, false, "")        \
     X(key_event_pick, IN_SPACE_TIME, "Up Down", (CODE_UP, CODE_DOWN), "pick", always, false,       \
       "the event before or after, on the selected node's line")                                    \
     X(key_event_go, IN_SPACE_TIME, "Enter", (CODE_ENTER), "go there", an_event_is_picked, false,   \
@@ -108,6 +109,10 @@ enum {
       (CODE_UP, CODE_DOWN, CODE_TAB, CODE_BACKTAB, CODE_PAGE_UP, CODE_PAGE_DOWN, CODE_HOME,        \
        CODE_END, 'k', 'j', CODE_WHEEL_UP, CODE_WHEEL_DOWN),                                        \
       "move", always, false, "from row to row")                                                    \
+    X(key_menu_move, IN_SEARCH, "Up Down", (CODE_UP, CODE_DOWN), "move", menu_is_searched, false,  \
+      "")                                                                                          \
+    X(key_menu_search, IN_MENU, "/", ('/'), "search", it_has_a_search, false,                      \
+      "library: show only rows that contain a text")                                               \
     X(key_apply, IN_PARTITION | IN_CUT, "Enter", (CODE_ENTER), "do it", always, true, "do it")     \
     X(key_group, IN_PARTITION, "1-9", (DIGITS), "to group", always, true,                          \
       "put the selected node into this group")                                                     \
@@ -210,6 +215,15 @@ enum {
     X(key_click, IN_ALL, "click", (CODE_MOUSE), "", always, false,                                 \
       "select the node, pick the message, press the key, go to the time under the mouse")          \
     X(key_read_on, IN_PAGES, "Enter", (CODE_ENTER), "", always, false, "lesson: continue")         \
+    X(key_continue, IN_MAIN | IN_BELIEFS, "PgDn", (CODE_PAGE_DOWN), "", always, false,             \
+      "lesson: continue, as Enter does; for a presenter's clicker")                                \
+    X(key_act_again, IN_MAIN | IN_BELIEFS, "PgUp", (CODE_PAGE_UP), "", always, false,              \
+      "this act or lesson from its beginning; there: the one before it")                           \
+    X(key_act_before, IN_PAGES, "[", ('['), "", always, false, "the previous act or lesson")       \
+    X(key_act_next, IN_PAGES, "]", (']'), "", always, false, "the next act or lesson")             \
+    X(key_act_first, IN_MAIN | IN_BELIEFS, "Home", (CODE_HOME), "", always, false,                 \
+      "the first act or lesson")                                                                   \
+    X(key_notes, IN_PAGES, "N", ('N'), "", always, false, "show or hide the speaker's notes")      \
     X(key_leave, IN_DIALOGS, "Esc", (CODE_ESC, CONTROL('G')), "cancel", always, false,             \
       "one step back, and nothing changes")                                                        \
     X(key_leave, IN_CONFIRM, "n", ('n'), "no", always, false,                                      \

@@ -1,7 +1,7 @@
 /* tui/library.h - the scenarios that can be played on this ring or begun on one of their own.
  *
- * One menu for all: lessons, accidents, whole runs.  The session plays them (app/session.h); here
- * is what a person chooses, reads and presses meanwhile.
+ * One menu for all, in the sections of menu.txt, and the files of this folder.  The session plays
+ * them (app/session.h); here is what a person chooses, reads and presses meanwhile.
  */
 #ifndef TUI_LIBRARY_H
 #define TUI_LIBRARY_H

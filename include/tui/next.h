@@ -12,6 +12,7 @@ struct next_run {
     struct options options;      /* the same of this run: its scenario and settings */
     char typed[TYPED_BYTES];     /* that scenario's name, if a person typed it */
     char *operand;               /* points to it */
+    int act;                     /* of the command line's scenarios: this one, or the last */
     int number;                  /* 1, and one more for each that begins */
     bool begins;                 /* the dashboard closes, and this run begins */
     bool again;                  /* the run before it once more: the second world stays */
@@ -30,6 +31,11 @@ struct next_run {
  * with its scenario is left in self->wrong. */
 int next_first(struct next_run *self, const struct options *given);
 
+/* Does the command line name several scenarios? */
+bool next_is_lecture(const struct next_run *self);
+/* Its scenario, as setup_load() takes it; NULL: none. */
+const char *next_source(const struct next_run *self);
+
 /* Where its trace goes: NAME, of the second run NAME-2 and so on; NULL: no trace is written.
  * Valid until the next question. */
 const char *next_trace(const struct next_run *self);
@@ -38,6 +44,8 @@ const char *next_trace(const struct next_run *self);
  * of the command line stay, and a person's program, as far as the scenario allows.  False: `why`
  * says why not, and this run goes on. */
 bool next_open(struct dashboard *d, const char *name, char why[ANSWER_BYTES]);
+/* The same of the command line's scenario with this index, with all settings given there. */
+bool next_act(struct dashboard *d, int act, char why[ANSWER_BYTES]);
 /* Begin this run anew with the same seed, and with these settings over its own. */
 bool next_again(struct dashboard *d, const struct settings *over, char why[ANSWER_BYTES]);
 

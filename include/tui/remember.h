@@ -7,6 +7,7 @@
 #ifndef TUI_REMEMBER_H
 #define TUI_REMEMBER_H
 
+#include "app/builtin.h"
 #include "tui/choices.h"
 #include "tui/dashboard.h"
 
@@ -17,6 +18,19 @@ void remembered(struct choices *out, char wrong[ANSWER_BYTES]);
 /* Remember what is chosen now, or (nothing) forget all of it.  The answer says where.  False: `why`
  * says why not, and the file is as it was. */
 bool remember(struct dashboard *d, bool nothing, char why[ANSWER_BYTES]);
+
+/* ---- which built-in scenarios were played to their last page
+ *
+ * Their names, a line each, in $XDG_STATE_HOME/ringleader/done or the file of --progress; other
+ * lines stay.  With --keys there is no file but that of --progress.  One that cannot be read or
+ * written is left alone: what is done is then known until the program ends. */
+
+/* Reads it; before any of the others. */
+void remembered_done(const struct options *options);
+bool is_done(const struct builtin *scenario);
+void remember_done(const struct builtin *scenario);
+/* Nothing is done.  The answer says so, or why the file stays as it is. */
+void forget_done(struct dashboard *d);
 
 /* Who asks for `list keys` is told his own; whatever else tells keys, as the man page, is the same
  * for everybody. */

@@ -28,6 +28,9 @@
       "these two change places: key x K; the same again undoes it")                                \
     X("remember", word_remember, name_of_nothing, "remember [nothing]",                            \
       "begin with this theme, speed and these keys from now on; or forget them")                   \
+    X("forget", word_forget, no_name, "forget", "forget which lessons are done")                   \
+    X("projector", word_projector, no_name, "projector",                                           \
+      "large tokens, slow votes and no small print; again: as usual")                              \
     X("help", help_open, no_name, "help [TEXT]",                                                   \
       "every key, symbol and statement; only lines that contain a text")                           \
     X("pause", word_key, no_name, "pause", "stop the clock, or let it run")                        \

@@ -30,7 +30,8 @@ static const char *nodes_of(const struct builtin *builtin) {
 
 static void list_scenarios(struct manual *out) {
     for (int i = 0; i < builtin_count; i++)
-        manual_row(out, builtins[i].name, nodes_of(&builtins[i]), builtins[i].title);
+        manual_row(out, builtins[i].name, nodes_of(&builtins[i]), builtins[i].section,
+                   builtins[i].title);
 }
 
 static void list_nodes(struct manual *out) {
@@ -111,7 +112,7 @@ static const struct {
     void (*print)(struct manual *out); /* NULL: the dashboard's, which app may not know */
 } lists[] = {
     { "scenarios", "built-in scenarios, run by name, and whether nodes can be programs",
-      AS({ "name", 32 }, { "nodes", 9 }, { "help", 0 }), list_scenarios },
+      AS({ "name", 32 }, { "nodes", 9 }, { "section", 14 }, { "help", 0 }), list_scenarios },
     { "nodes", "programs that nodes can run: ringleader -- NAME", NAME_AND_HELP(32), list_nodes },
     { "systems", "real systems for ringleader -- NAME, and how to install them",
       AS({ "name", 15 }, { "help", 0 }, { "version", COLUMN_BELOW }, { "install", COLUMN_BELOW }),

@@ -11,6 +11,9 @@ const char manual_title[] = "a leader election you can watch, break and prove, i
 
 /* What options do not say, below them. */
 static const char *const notes[APP_COMMAND_COUNT] = {
+    [APP_TUI] =
+        "Several scenarios are the acts of a lecture; `course` opens the first lesson that is\n"
+        "not done yet (ringleader help teaching).\n",
     [APP_SWEEP] =
         "Each seed switches some kinds of faults on; when they stop, a leader must emerge in "
         "time.\n"

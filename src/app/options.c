@@ -451,7 +451,9 @@ static enum err check_command(const struct options *self, struct err_info *info)
                        word, more, word, more);
     for (int i = 0; i < APP_COMMAND_COUNT; i++) names[i] = command_rows[i].name;
     const char *nearest = text_nearest(word, names, APP_COMMAND_COUNT);
-    if (nearest == NULL || builtin_find(word) != NULL || access(word, F_OK) == 0) return ERR_NONE;
+    if (nearest == NULL || builtin_find(word) != NULL || strcmp(word, COURSE_WORD) == 0 ||
+        access(word, F_OK) == 0)
+        return ERR_NONE;
     return err_say(info, ERR_USAGE,
                    "there is no scenario `%.60s`; a command comes first: ringleader %s", word,
                    nearest);

@@ -41,6 +41,17 @@ static bool read_whom(struct reader *in, uint32_t line, struct scenario *out) {
     return reader_text(in, out->suits, NEEDS_BYTES) || reader_fail(in);
 }
 
+/* False: it is no note, or wrong. */
+static bool read_note(struct reader *in, struct scenario *out) {
+    if (!reader_is(in, "speaker")) return false;
+    if (out->note_count == SPEAKER_NOTES_MAX)
+        return reader_fail_with(in, "too many notes: a scenario holds at most 256");
+    struct speaker_note *note = &out->note[out->note_count++];
+    note->below = out->count;
+    (void)reader_word(in, "speaker");
+    return !reader_more(in) || reader_text(in, note->text, sizeof note->text);
+}
+
 /* A name and nothing more: no word of it could be a command's argument. */
 static bool read_program(struct reader *in, uint32_t line, struct scenario *out) {
     struct settings *header = &out->header;
@@ -101,7 +112,7 @@ static bool read_line(const char *text, size_t length, uint32_t line, bool *time
     }
     const bool late = *timed_seen;
     struct reader before = in;
-    if (read_whom(&in, line, out)) return true; /* may stand anywhere */
+    if (read_note(&in, out) || read_whom(&in, line, out)) return true; /* may stand anywhere */
     if (in.failed || !read_header(&in, line, out)) {
         add_reader_error(errors, line, &in);
     } else if (late) {

@@ -30,6 +30,7 @@ bool statement_help(int i, const char **syntax, const char **help) {
                         { "built-in STATEMENT", "programs are not held to this line" },
         { "needs WHAT", "only for the built-in election, which has it" },
         { "suits WHOM", "for which programs it is; said when one fails" },
+        { "speaker TEXT", "a note on the page above it, which the audience does not see" },
         { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
         { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
         { "2P, 0.5H, 1TH ...",

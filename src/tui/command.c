@@ -13,6 +13,7 @@
 #include "app/trace_file.h"
 #include "tui/draw/picture.h"
 #include "tui/next.h"
+#include "tui/notes.h"
 #include "tui/remember.h"
 #include "tui/terminal/tty.h"
 #include "tui/tui.h"
@@ -213,7 +214,9 @@ int tui_main(const struct options *options) {
     } else if (alone) {
         code = setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
     }
+    remembered_done(options);
     if (code == EXIT_HOLDS) code = next_first(&next, options);
+    if (code == EXIT_HOLDS) code = notes_open(options);
     if (code == EXIT_HOLDS && keys == NULL) remembered(&beginning.choices, beginning.wrong);
     next.begins = code == EXIT_HOLDS;
     while (next.begins) { /* with --strict one run may violate, and the next begins all the same */
@@ -223,6 +226,7 @@ int tui_main(const struct options *options) {
         next.begins = next.begins && shown <= EXIT_VIOLATED;
     }
     free(next.scenario); /* of a run that did not begin after all */
+    notes_close();
     if (code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const int closed = setup_fail(cast_close(&cast, record, &info), &info);

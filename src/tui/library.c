@@ -1,12 +1,16 @@
 #include "tui/library.h"
 
+#include <glob.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "app/builtin.h"
 #include "app/setup.h"
+#include "tui/acts.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
+#include "tui/remember.h"
 
 const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
@@ -59,21 +63,93 @@ void library_stop(struct dashboard *d) {
 
 void key_read_on(struct dashboard *d, int code) {
     (void)code; /* a page that waited for Enter has been turned: see press() in press.c */
+    if (acts_wait(d)) {
+        key_act_next(d, code);
+        return;
+    }
     answer_refuse(d, is_reading(d) ? "this continues when it is done" : "nothing waits for Enter");
     d->answer_echo = true; /* soon something may */
 }
 
 /* ---- the menu ---------------------------------------------------------------------------- */
 
+/* What each row of the menu opens. */
+static char sources[MENU_ROWS_MAX][TYPED_BYTES];
+
 static void choose(struct dashboard *d, int row) {
     char why[ANSWER_BYTES];
-    if (!next_open(d, builtins[row].name, why)) answer_refuse(d, "%s", why);
+    if (!next_open(d, sources[row], why)) answer_refuse(d, "%s", why);
+}
+
+static bool is_found(const struct dashboard *d, const char *text) {
+    return text_find(text, strlen(text), d->search.text) >= 0;
+}
+
+/* A row, if the search finds it.  *above: the section of the row above it.  False: no room. */
+static bool add_row(struct dashboard *d, const struct builtin *it, const char *mark,
+                    const char **above) {
+    const bool found = d->search.length == 0 || is_found(d, it->name) || is_found(d, it->title) ||
+                       is_found(d, it->section);
+    if (!found) return true;
+    if (d->menu.count + 3 > MENU_ROWS_MAX) return false;
+    if (!text_equal(*above, it->section)) menu_add_heading(d, it->section);
+    *above = it->section;
+    struct text name = text_local(TYPED_BYTES + 8);
+    text_addf(&name, "%s %s", mark, it->name);
+    text_copy(sources[d->menu.count], TYPED_BYTES, it->name);
+    menu_add(d, name.at, it->title);
+    return true;
+}
+
+/* Its first line, if that is a comment.  False: this is no file to read. */
+static bool read_title(const char *path, struct text *out) {
+    char line[sizeof(struct menu_row)] = "";
+    struct stat status;
+    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
+    if (file == NULL) return false;
+    if (fgets(line, sizeof line, file) == NULL) line[0] = '\0';
+    fclose(file);
+    line[strcspn(line, "\r\n")] = '\0';
+    if (line[0] == '#') text_addf(out, "%s", line + strspn(line, "# "));
+    return true;
+}
+
+static void add_own_files(struct dashboard *d) {
+    const char *above = "";
+    glob_t files;
+    if (glob("*.ring", 0, NULL, &files) != 0) return;
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        struct text title = text_local(sizeof(struct menu_row));
+        const struct builtin it = { files.gl_pathv[i], title.at, .section = "your files" };
+        if (strlen(it.name) >= TYPED_BYTES || !read_title(it.name, &title)) continue;
+        if (add_row(d, &it, " ", &above)) continue;
+        menu_add_note(d, "  and more: / finds them", "");
+        break;
+    }
+    globfree(&files);
+}
+
+/* The cursor is on the next lesson: of the course, then any that is not done. */
+static void fill(struct dashboard *d) {
+    const char *above = "";
+    const int next = acts_next_lesson();
+    int at = 0;
+    for (int i = 0; i < builtin_count; i++) {
+        const bool done = is_done(&builtins[i]);
+        (void)add_row(d, &builtins[i], done ? "✓" : i == next ? "▸" : " ", &above);
+        if (at == 0 && !done && d->search.length == 0) at = d->menu.count - 1;
+    }
+    add_own_files(d);
+    if (d->menu.count == 0) menu_add_note(d, "nothing has this text", "");
+    d->menu.at = at > 0 ? at : d->menu.count > 1;
 }
 
 void key_library(struct dashboard *d, int code) {
     (void)code;
-    menu_open(d, "library: what shall happen?", choose);
-    for (int i = 0; i < builtin_count; i++) menu_add(d, builtins[i].name, builtins[i].title);
+    menu_open(d, "library: ✓ done, ▸ next", choose);
+    d->menu.fill = fill;
+    line_set(&d->search, "");
+    menu_refill(d);
 }
 
 /* ---- other elections --------------------------------------------------------------------- */

@@ -5,7 +5,9 @@
 
 #include "app/builtin.h"
 #include "app/output.h"
+#include "app/report.h"
 #include "app/systems.h"
+#include "tui/acts.h"
 
 /* Those that say what the nodes run. */
 #define SETTINGS_OF_NODES                                                                          \
@@ -68,18 +70,29 @@ static void keep_what_suits(struct next_run *self, const char *source) {
     const struct elect_config nodes = { .programs = true,
                                         .system = systems_meant(&settings->programs),
                                         .clients = true };
-    const bool has_own = settings_have(header, SETTING_PROGRAM) || scenario->beside_line > 0;
+    const struct builtin *builtin = builtin_find(source);
+    const bool has_own =
+        builtin != NULL && (builtin - builtins < course_count ||
+                            settings_have(header, SETTING_PROGRAM) || scenario->beside_line > 0);
     settings->given &= ~(header->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
-    if ((has_own && builtin_find(source) != NULL) ||
-        scenario_suits(scenario, &nodes, &error, 1) > 0) {
+    if (has_own || scenario_suits(scenario, &nodes, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
     }
 }
 
+bool next_is_lecture(const struct next_run *self) {
+    return self->given->command == APP_TUI && self->given->operand_count > 1;
+}
+
+const char *next_source(const struct next_run *self) {
+    if (self->typed[0] != '\0') return self->typed;
+    return self->given->operand_count > 0 ? self->given->operands[self->act] : NULL;
+}
+
 static bool prepare(struct next_run *self) {
     const struct options *options = &self->options;
-    const char *source = options->operand_count > 0 ? options->operands[0] : NULL;
+    const char *source = next_source(self);
     self->scenario = source != NULL ? setup_load(source, &self->wrong) : NULL;
     if (source != NULL && self->scenario == NULL) return false;
     if (source != NULL && self->from_library && !self->again) keep_what_suits(self, source);
@@ -114,16 +127,71 @@ static enum err open_logs(struct next_run *self, struct err_info *info) {
     return output_open_logs(&options, NULL, &self->header, info);
 }
 
+/* A copy has its own. */
+static void point_to_name(struct next_run *self) {
+    if (self->typed[0] == '\0') return;
+    self->operand = self->typed;
+    self->options.operands = &self->operand;
+    self->options.operand_count = 1;
+}
+
+/* One of the command line's scenarios, as that asks for it.  False: *error is about --beside. */
+static bool want_act(struct next_run *self, int act, struct statement_error *error) {
+    const char *beside = options_text(self->given, OPTION_BESIDE);
+    self->options = *self->given;
+    self->act = act;
+    self->typed[0] = '\0';
+    self->again = self->from_library = false;
+    self->two_worlds = beside != NULL;
+    settings_init(&self->beside);
+    return beside == NULL || beside_parse(&self->beside, beside, error);
+}
+
+static void want_from_library(struct next_run *self, const char *name) {
+    struct settings kept = self->chosen;
+    kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE | SETTINGS_OF_NODES;
+    if (!settings_run_program(&kept)) kept.given &= ~SETTINGS_OF_NODES;
+    settings_init(&self->options.settings);
+    settings_lay(&self->options.settings, &kept);
+    self->again = self->two_worlds = false;
+    settings_init(&self->beside);
+    self->from_library = true;
+    text_copy(self->typed, sizeof self->typed, name);
+    point_to_name(self);
+}
+
+/* No mistake is to show only in front of the audience. */
+static int check_acts(const struct next_run *first) {
+    static struct next_run act;
+    int code = EXIT_HOLDS;
+    for (int i = 0; i < first->given->operand_count; i++) {
+        act = *first;
+        act.act = i;
+        if (strcmp(next_source(&act), "-") == 0)
+            return setup_refuse("an act cannot come from stdin: it could not be read again");
+        if (!prepare(&act)) {
+            code = outcome_worse(code, setup_say(&act.wrong));
+            if (act.wrong.complaint[0].line == 0 && act.scenario != NULL)
+                (void)setup_refuse("that is about act %d, %s", i + 1, next_source(&act));
+        }
+        free(act.scenario);
+    }
+    return code;
+}
+
 int next_first(struct next_run *self, const struct options *given) {
     struct statement_error error;
     struct err_info info;
-    const char *beside = options_text(given, OPTION_BESIDE);
-    *self = (struct next_run){ .given = given, .options = *given, .number = 1 };
-    self->chosen = given->settings;
-    self->two_worlds = beside != NULL;
-    if (beside != NULL && !beside_parse(&self->beside, beside, &error))
-        return setup_refuse("--beside `%.100s`: %s", beside, error.message);
-    if (given->command == APP_REPLAY || !prepare(self)) return EXIT_HOLDS;
+    *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
+    if (!want_act(self, 0, &error))
+        return setup_refuse("--beside `%.100s`: %s", options_text(given, OPTION_BESIDE),
+                            error.message);
+    if (given->command == APP_REPLAY) return EXIT_HOLDS;
+    const int code = next_is_lecture(self) ? check_acts(self) : EXIT_HOLDS;
+    if (given->operand_count == 1 && strcmp(next_source(self), COURSE_WORD) == 0 &&
+        !setup_is_file(COURSE_WORD))
+        want_from_library(self, builtins[acts_next_lesson() < 0 ? 0 : acts_next_lesson()].name);
+    if (code != EXIT_HOLDS || !prepare(self)) return code;
     return setup_fail(open_logs(self, &info), &info);
 }
 
@@ -134,14 +202,6 @@ bool next_is_name(const char *name, char why[ANSWER_BYTES]) {
     if (*name != '\0' && strcmp(name, "-") != 0) return true;
     text_copy(why, ANSWER_BYTES, "expected the name of a scenario (L lists them), or a file");
     return false;
-}
-
-/* A copy has its own. */
-static void point_to_name(struct next_run *self) {
-    if (self->typed[0] == '\0') return;
-    self->operand = self->typed;
-    self->options.operands = &self->operand;
-    self->options.operand_count = 1;
 }
 
 /* Everything is tried before this run ends. */
@@ -170,9 +230,6 @@ static bool begin(struct dashboard *d, const struct next_run *wanted, char why[A
     *next = *wanted;
     next->number++;
     next->options.value[OPTION_THEME] = (struct option_value){ .given = true, .number = d->theme };
-    next->two_worlds = next->again && d->beside != NULL;
-    if (next->two_worlds) next->beside = d->beside->over;
-    if (!next->again) settings_init(&next->beside);
     point_to_name(next);
     next->begins = true;
     if (can_begin(next, why)) {
@@ -204,14 +261,14 @@ static bool plays_from_library(const struct dashboard *d) {
 bool next_open(struct dashboard *d, const char *name, char why[ANSWER_BYTES]) {
     if (!may_begin(d, why) || !next_is_name(name, why)) return false;
     struct next_run next = *d->next;
-    struct settings kept = next.chosen;
-    kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE | SETTINGS_OF_NODES;
-    if (!settings_run_program(&kept)) kept.given &= ~SETTINGS_OF_NODES;
-    settings_init(&next.options.settings);
-    settings_lay(&next.options.settings, &kept);
-    next.again = false;
-    next.from_library = true;
-    text_copy(next.typed, sizeof next.typed, name);
+    want_from_library(&next, name);
+    return begin(d, &next, why);
+}
+
+bool next_act(struct dashboard *d, int act, char why[ANSWER_BYTES]) {
+    struct statement_error error;
+    struct next_run next = *d->next;
+    (void)want_act(&next, act, &error); /* as it was for the first */
     return begin(d, &next, why);
 }
 
@@ -232,8 +289,10 @@ bool next_again(struct dashboard *d, const struct settings *over, char why[ANSWE
         next.chosen.given |= settings->given & SETTINGS_OF_NODES;
     }
     next.again = true;
+    next.two_worlds = d->beside != NULL;
+    if (next.two_worlds) next.beside = d->beside->over;
     if (plays_from_library(d)) text_copy(next.typed, sizeof next.typed, d->played.name);
-    if (next.options.operand_count == 0 || strcmp(next.options.operands[0], "-") != 0)
+    if (next_source(&next) == NULL || strcmp(next_source(&next), "-") != 0)
         return begin(d, &next, why);
     text_copy(why, ANSWER_BYTES, "the scenario came from stdin: it cannot be read again");
     return false;

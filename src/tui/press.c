@@ -4,6 +4,7 @@
 
 #include "app/print.h"
 #include "base/check.h"
+#include "tui/acts.h"
 #include "tui/draw/strip.h"
 #include "tui/library.h"
 #include "tui/moved.h"
@@ -82,6 +83,9 @@ static bool its_disk_works(const struct dashboard *d) {
 }
 static bool it_runs(const struct dashboard *d) {
     return !d->playhead.past && selected_node(d)->live && !selected_node(d)->frozen;
+}
+static bool it_has_a_search(const struct dashboard *d) {
+    return d->menu.fill != NULL;
 }
 static bool it_can_branch(const struct dashboard *d) {
     return why_no_branch(d) == NULL;
@@ -165,9 +169,17 @@ static void call(struct dashboard *d, const struct key_row *row, int code) {
 
 /* The lesson that is read may wait for just this key. */
 static void press(struct dashboard *d, const struct key_row *row, int code) {
+    if (code == CODE_ENTER && acts_enter(d)) return;
     const bool taken = lesson_key(d, &code);
     call(d, taken ? find(page_on_top(d), code, code) : row, code);
     if (taken) lesson_keyed(d);
+}
+
+/* Enter, but only ever for the scenario. */
+void key_continue(struct dashboard *d, int code) {
+    (void)code;
+    page_home(d);
+    press(d, &(struct key_row){ .function = key_read_on, .where = IN_PAGES }, CODE_ENTER);
 }
 
 /* A click does what a key would. */
@@ -212,7 +224,9 @@ void key_press(struct dashboard *d, const struct term_key *key) {
     if (key->code != CODE_RESIZE) d->first_start = false;
     d->changed = true;
     if (paste_takes(d, key->code)) return;
-    const struct key_row *row = key_find(page, key->code);
+    const bool clicks =
+        (key->code == CODE_PAGE_UP || key->code == CODE_PAGE_DOWN) && acts_have_clicker(d);
+    const struct key_row *row = key_find(clicks ? PAGE_MAIN : page, key->code);
     /* to a question every key says no but one */
     if (row == NULL && page == PAGE_CONFIRM && is_text(key->code)) row = find(page, 'n', 'n');
     if (row == NULL || row->function != key_redraw) (void)answer_begin(d, false);

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/check.h"
 #include "tui/moved.h"
 #include "tui/next.h"
 
@@ -23,19 +24,23 @@ struct file {
 
 /* ---- where it is ------------------------------------------------------------------------ */
 
-/* False: nowhere. */
-static bool find_file(struct file *self) {
-    const char *config = getenv("XDG_CONFIG_HOME"), *home = getenv("HOME");
+/* `name` in the folder that `variable` names, else in `usual` at home.  False: nowhere. */
+static bool find_in(struct file *self, const char *variable, const char *usual, const char *name) {
+    const char *folder = getenv(variable), *home = getenv("HOME");
     struct text path = text_in(self->path, sizeof self->path);
     struct text shown = text_in(self->shown, sizeof self->shown);
-    const bool given = config != NULL && *config == '/'; /* others are to be ignored */
+    const bool given = folder != NULL && *folder == '/'; /* others are to be ignored */
     if (!given && (home == NULL || *home != '/')) return false;
-    text_add(&path, given ? config : home);
-    text_add(&path, given ? "/ringleader/config" : "/.config/ringleader/config");
+    text_add(&path, given ? folder : home);
+    text_addf(&path, "%s/ringleader/%s", given ? "" : usual, name);
     const size_t length = home != NULL ? strlen(home) : 0;
     const bool below = length > 1 && strncmp(path.at, home, length) == 0 && path.at[length] == '/';
     text_addf(&shown, "%s%s", below ? "~" : "", path.at + (below ? length : 0));
     return !path.cut;
+}
+
+static bool find_file(struct file *self) {
+    return find_in(self, "XDG_CONFIG_HOME", "/.config", "config");
 }
 
 /* ---- reading ---------------------------------------------------------------------------- */
@@ -221,4 +226,71 @@ bool remember(struct dashboard *d, bool nothing, char why[ANSWER_BYTES]) {
     else if (chosen.length == 0) answer_with(d, "everything is at its default; nothing to save");
     else answer_with(d, "remembered in %s: %s", file.shown, chosen.at);
     return true;
+}
+
+/* ---- what is done ------------------------------------------------------------------------ */
+
+static struct file progress; /* without a path: there is none */
+static bool done[MENU_ROWS_MAX];
+
+static const struct builtin *named_by(const char *line, size_t length) {
+    struct text name = text_local(NAME_BYTES);
+    text_add_n(&name, line, length);
+    return builtin_find(name.at);
+}
+
+void remembered_done(const struct options *options) {
+    const char *given = options_text(options, OPTION_PROGRESS);
+    REQUIRE(builtin_count <= MENU_ROWS_MAX);
+    if (given != NULL) {
+        text_copy(progress.path, sizeof progress.path, given);
+        text_copy(progress.shown, sizeof progress.shown, given);
+    } else if (options_has(options, OPTION_KEYS) ||
+               !find_in(&progress, "XDG_STATE_HOME", "/.local/state", "done")) {
+        progress.path[0] = '\0';
+    }
+    if (progress.path[0] == '\0' || read_file(&progress) != NULL) return;
+    for (size_t at = 0, length; at < progress.length;) {
+        const char *line = next_line(&progress, &at, &length);
+        const struct builtin *scenario = named_by(line, length);
+        if (scenario != NULL) done[scenario - builtins] = true;
+    }
+}
+
+bool is_done(const struct builtin *scenario) {
+    return done[scenario - builtins];
+}
+
+/* One more name in the file as it is now, for another dashboard may have written it; NULL: no name
+ * stays.  Returns NULL, or why it cannot be written. */
+static const char *write_done(const struct builtin *added) {
+    static char bytes[2 * FILE_BYTES_MAX];
+    struct text out = text_in(bytes, sizeof bytes);
+    if (progress.path[0] == '\0') return NULL;
+    const char *unread = read_file(&progress);
+    if (unread != NULL) return unread;
+    for (size_t at = 0, length; at < progress.length;) {
+        const char *line = next_line(&progress, &at, &length);
+        const struct builtin *scenario = named_by(line, length);
+        if (scenario != NULL && (added == NULL || scenario == added)) continue;
+        text_add_n(&out, line, length);
+        text_add(&out, "\n");
+    }
+    if (added != NULL) {
+        text_add(&out, added->name);
+        text_add(&out, "\n");
+    }
+    return replace(&progress, &out) ? NULL : strerror(errno);
+}
+
+void remember_done(const struct builtin *scenario) {
+    if (!is_done(scenario)) (void)write_done(scenario);
+    done[scenario - builtins] = true;
+}
+
+void forget_done(struct dashboard *d) {
+    const char *unwritten = write_done(NULL);
+    memset(done, 0, sizeof done);
+    if (unwritten == NULL) answer_with(d, "forgotten: no lesson is done");
+    else answer_refuse(d, "cannot write %s: %s", progress.shown, unwritten);
 }

@@ -32,6 +32,7 @@ static void draw_page(struct dashboard *d, const struct layout *layout, struct c
     status_draw(d, layout, cells);
     reader_draw(d, layout, cells);
     pages[d->page](d, layout, cells);
+    notes_draw(d, layout, cells);
 }
 
 /* "needs at least 30x8" */

@@ -172,6 +172,20 @@ static void word_remember(struct dashboard *d, const char *rest) {
     else if (!remember(d, nothing, why)) refuse_rest(d, rest, why);
 }
 
+static void word_forget(struct dashboard *d, const char *rest) {
+    if (*rest != '\0') refuse_rest(d, rest, "expected nothing more: forget");
+    else forget_done(d);
+}
+
+static void word_projector(struct dashboard *d, const char *rest) {
+    if (*rest != '\0') {
+        refuse_rest(d, rest, "expected nothing more: projector");
+        return;
+    }
+    d->projector = !d->projector;
+    tell_pace(d);
+}
+
 /* What a key does, too. */
 static void word_key(struct dashboard *d, const char *rest) {
     const char *word = d->prompt.line.text + strspn(d->prompt.line.text, " ");

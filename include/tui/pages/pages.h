@@ -27,7 +27,7 @@ void log_draw(const struct dashboard *d, const struct view *view, const char *fi
 bool log_matches(const char *line, const char *filter, uint8_t nodes);
 
 /* ---- around every page */
-page_function title_draw, status_draw, reader_draw, timeline_draw, footer_draw;
+page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw, footer_draw;
 
 /* What distinguishes a world of two, and whether it is safe; in one row. */
 void world_status_draw(struct dashboard *d, const struct view *view, bool second, struct rect rect,
@@ -58,6 +58,11 @@ void menu_open(struct dashboard *d, const char *title,
 void menu_add(struct dashboard *d, const char *name, const char *help);
 /* A row that only says more about the one above it. */
 void menu_add_note(struct dashboard *d, const char *name, const char *help);
+void menu_add_heading(struct dashboard *d, const char *name);
+/* The search has changed.  Nothing happens unless it is that of a menu. */
+void menu_refill(struct dashboard *d);
+/* Is a menu being searched? */
+bool menu_is_searched(const struct dashboard *d);
 
 /* Open the `:` line with this in it. */
 void prompt_begin(struct dashboard *d, const char *typed);

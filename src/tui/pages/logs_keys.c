@@ -25,8 +25,9 @@ static const struct {
 
 /* Beside those that act on a ring. */
 static key_function *const meaningless[] = {
-    key_library,  key_save,   key_worlds,       key_worlds_choose, key_elections,
-    key_branches, key_output, key_stretch_acks, key_read_on,
+    key_library,      key_save,    key_worlds,      key_elections,     key_branches,   key_output,
+    key_stretch_acks, key_read_on, key_continue,    key_act_again,     key_act_before, key_act_next,
+    key_act_first,    key_notes,   key_menu_search, key_worlds_choose,
 };
 
 bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out) {

@@ -301,7 +301,7 @@ static bool first_steps_draw(const struct scene *self, struct rect rect, struct 
     } lines[] = {
         { key_kill_leader, "kill the leader" },
         { key_partition, "cut the ring in two" },
-        { key_library, "lessons" },
+        { key_library, "begin the course" },
         { key_help, "every key" },
     };
     enum { LINES = sizeof lines / sizeof lines[0] };

@@ -52,12 +52,17 @@ static int detail_rows(const struct menu *menu, const struct places *places, int
 }
 
 static struct places places_of(const struct menu *menu, const struct layout *layout) {
-    struct places out = { .outer = draw_narrowed(layout->body, MENU_COLS) };
+    struct rect room = layout->body;
+    if (menu->fill != NULL) { /* a long one: all that is between the title and the answers */
+        room.row = layout->status.row;
+        room.rows = layout->message.row - room.row;
+    }
+    struct places out = { .outer = draw_narrowed(room, MENU_COLS) };
     place_columns(menu, out.outer.cols - 2, &out);
     out.detail_rows = detail_rows(menu, &out, out.outer.cols - 2);
     out.line_rows = out.detail_rows > 0 && out.outer.rows - 2 >= LINE_ROWS_MIN ? 1 : 0;
     const int wanted = menu->count + out.line_rows + out.detail_rows + 2;
-    if (out.outer.rows > wanted) {
+    if (out.outer.rows > wanted && menu->fill == NULL) {
         out.outer.row += (out.outer.rows - wanted) / 2;
         out.outer.rows = wanted;
     }
@@ -68,9 +73,10 @@ static struct places places_of(const struct menu *menu, const struct layout *lay
     return out;
 }
 
-/* The row that is drawn first, so that the cursor is in sight. */
+/* The row that is drawn first, so that the cursor is in sight, and a little of what follows. */
 static int first_row(const struct menu *menu, int rows) {
-    return menu->at < rows ? 0 : menu->at - rows + 1;
+    const int ahead = menu->at + rows / 4, last = ahead < menu->count ? ahead : menu->count - 1;
+    return last < rows ? 0 : last - rows + 1;
 }
 
 static void draw_list(const struct menu *menu, const struct places *places, struct rect rect,
@@ -80,7 +86,8 @@ static void draw_list(const struct menu *menu, const struct places *places, stru
         const struct menu_row *row = &menu->row[first + i];
         const bool here = first + i == menu->at;
         cells_begin(cells, row->note ? CLICK_NOTHING : CLICK_ROW, (uint32_t)(first + i));
-        const enum style name = here ? STYLE_KEY : row->note ? STYLE_DIM : STYLE_PLAIN;
+        enum style name = here ? STYLE_KEY : row->note ? STYLE_DIM : STYLE_PLAIN;
+        if (row->heading) name = STYLE_TITLE;
         draw_text_cut(cells, rect, i, 1, places->name_cols, name, row->name);
         if (places->help_cols > 0) {
             draw_text_cut(cells, rect, i, 3 + places->name_cols, places->help_cols,
@@ -118,7 +125,13 @@ static void draw_detail(const struct menu *menu, const struct places *places, st
 void menu_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct menu *menu = &d->menu;
     const struct places places = places_of(menu, layout);
-    const struct rect rect = draw_sheet(cells, places.outer, menu->title, "");
+    const bool searched = menu_is_searched(d);
+    const int below = menu->count - first_row(menu, places.list_rows) - places.list_rows;
+    struct text title = text_local(TYPED_BYTES + 32), more = text_local(32);
+    text_addf(&title, "%s%s", searched ? "search /" : menu->title, searched ? d->search.text : "");
+    if (below > 0) text_add(&more, "more ↓");
+    const struct rect rect = draw_sheet(cells, places.outer, title.at, more.at);
+    if (searched) cells_mark(cells, places.outer, 0, 11 + d->search.cursor, 1, true);
     draw_list(menu, &places, rect, cells);
     if (places.detail_rows > 0 && menu->at < menu->count) draw_detail(menu, &places, rect, cells);
 }
@@ -129,6 +142,7 @@ void menu_open(struct dashboard *d, const char *title,
                void (*choose)(struct dashboard *d, int row)) {
     d->menu.title = title;
     d->menu.choose = choose;
+    d->menu.fill = NULL;
     d->menu.count = d->menu.at = 0;
     page_open(d, PAGE_MENU);
 }
@@ -138,12 +152,27 @@ void menu_add(struct dashboard *d, const char *name, const char *help) {
     struct menu_row *row = &d->menu.row[d->menu.count++];
     text_copy(row->name, sizeof row->name, name);
     text_copy(row->help, sizeof row->help, help);
-    row->note = false;
+    row->note = row->heading = false;
 }
 
 void menu_add_note(struct dashboard *d, const char *name, const char *help) {
     menu_add(d, name, help);
     d->menu.row[d->menu.count - 1].note = true;
+}
+
+void menu_add_heading(struct dashboard *d, const char *name) {
+    menu_add_note(d, name, "");
+    d->menu.row[d->menu.count - 1].heading = true;
+}
+
+bool menu_is_searched(const struct dashboard *d) {
+    return page_on_top(d) == PAGE_SEARCH && d->on_top[d->on_top_count - 2] == PAGE_MENU;
+}
+
+void menu_refill(struct dashboard *d) {
+    if (page_on_top(d) != PAGE_MENU && !menu_is_searched(d)) return;
+    d->menu.count = 0;
+    d->menu.fill(d);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */
@@ -157,6 +186,7 @@ void key_menu_move(struct dashboard *d, int code) {
     struct menu *menu = &d->menu;
     const int rows = lines_of(d, code), step = rows < 0 ? -1 : 1;
     int at = menu->at + rows;
+    if (page_on_top(d) != PAGE_MENU && !menu_is_searched(d)) return;
     if (at >= menu->count) at = menu->count - 1;
     if (at < 0) at = 0;
     int to = at;
@@ -172,4 +202,11 @@ void key_menu_choose(struct dashboard *d, int code) {
     (void)code;
     page_home(d);
     if (is_choice(&d->menu, d->menu.at)) d->menu.choose(d, d->menu.at);
+}
+
+void key_menu_search(struct dashboard *d, int code) {
+    (void)code;
+    line_set(&d->search, "");
+    if (d->menu.fill != NULL) page_open(d, PAGE_SEARCH);
+    else answer_refuse(d, "this menu is too short for a search");
 }

@@ -49,6 +49,7 @@ static void line_changed(struct dashboard *d) {
     struct candidates candidates;
     if (page_on_top(d) != PAGE_PROMPT) {
         d->log_scroll = d->scroll = 0;
+        menu_refill(d);
         return;
     }
     d->prompt.completed_next = -1;
@@ -227,7 +228,10 @@ static void accept_statement(struct dashboard *d) {
 }
 
 void key_accept(struct dashboard *d, int code) {
-    (void)code;
+    if (menu_is_searched(d)) {
+        if (!d->menu.row[d->menu.at].note) key_menu_choose(d, code);
+        return;
+    }
     const char *text = d->prompt.line.text, *word = text + strspn(text, " ");
     if (page_on_top(d) != PAGE_PROMPT || *word == '\0') { /* a filter stays in force */
         page_close(d);
@@ -270,6 +274,7 @@ void key_edit(struct dashboard *d, int code) {
 void line_leave(struct dashboard *d) {
     line_set(typed_line(d), "");
     d->scroll = 0;
+    menu_refill(d);
     page_close(d);
 }
 

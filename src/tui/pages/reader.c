@@ -1,6 +1,10 @@
 /* Above every page, while a scenario plays: what there is to read, and what it waits for. */
+#include <string.h>
+
+#include "tui/acts.h"
 #include "tui/draw/parts.h"
 #include "tui/moved.h"
+#include "tui/notes.h"
 #include "tui/pages/pages.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
@@ -38,7 +42,7 @@ static void draw_wants(const struct dashboard *d, const struct player_page *page
     struct text text = text_local(TEXT_BYTES);
     const bool astray = lesson_say_astray(d, &text);
     const enum style style = astray ? STYLE_WARN : STYLE_KEY;
-    if (!astray) add_wants(page, &text);
+    if (!astray && !acts_say_last_page(d, &text)) add_wants(page, &text);
     (void)cells_text(cells, rect, row, 1, style, "▸");
     draw_text_cut(cells, rect, row, 3, rect.cols - 4, style, text.at);
     const bool remarks = player->here.remark[0] != '\0';
@@ -60,7 +64,10 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (rect.rows == reader_rows(d)) { /* else the words need its row */
         text = text_in(buffer, sizeof buffer);
         text_addf(&text, "%d of %d, Esc ends it", page.step, page.steps);
-        rect = draw_frame(cells, rect, false, STYLE_FRAME, plays->header.name, buffer);
+        struct text title = text_local(TEXT_BYTES);
+        if (d->played.scenario == NULL && rect.cols >= 60) acts_say_place(d, &title);
+        text_addf(&title, "%s%s", title.length > 0 ? ": " : "", plays->header.name);
+        rect = draw_frame(cells, rect, false, STYLE_FRAME, title.at, buffer);
     }
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
@@ -68,4 +75,21 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
         words.rows > 0)
         (void)cells_text(cells, rect, words.rows - 1, rect.cols - 1, STYLE_WARN, "…");
     draw_wants(d, &page, cells, rect);
+}
+
+/* For rehearsing: over the upper part of the page, while all keys work as ever. */
+void notes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    struct text notes = text_local(NOTES_BYTES);
+    if (!d->rehearsal) return;
+    notes_say(d, &notes);
+    if (notes.length == 0) text_add(&notes, "none here: `speaker TEXT` below a page is one");
+    struct rect rect = layout->body;
+    for (char *end = notes.at; (end = strchr(end, '\n')) != NULL;) *end = ' ';
+    int rows = 2;
+    for (const char *at = notes.at; *at != '\0'; rows++) (void)draw_wrap(at, rect.cols - 4, &at);
+    if (rows < rect.rows) rect.rows = rows;
+    struct text hide = text_local(32);
+    text_addf(&hide, "%s hides them", key_label(d, key_notes));
+    rect = draw_sheet(cells, rect, "speaker's notes", hide.at);
+    (void)draw_lines(cells, rect, 0, STYLE_PLAIN, notes.at);
 }

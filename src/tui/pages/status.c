@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "election/rules.h"
+#include "tui/acts.h"
 #include "tui/draw/parts.h"
 #include "tui/draw/strip.h"
 #include "tui/pages/pages.h"
@@ -170,6 +171,9 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     add_program_item(d, &strip, style);
     if (!system) strip_say(&strip, 1, style, engine_name(d->view->header.engine));
     strip_say(&strip, 2, style, d->view->header.scenario);
+    struct text place = text_local(48);
+    acts_say_place(d, &place);
+    strip_say(&strip, 7, style, place.at);
     if (d->readonly) {
         strip_say(&strip, 7, style, "read-only");
         strip_right(&strip);
