@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #define PACER_GAP_NS INT64_C(250000000)
-enum { PACER_PERMILLE_MIN = 10, PACER_PERMILLE_MAX = 10000 };
+enum { PACER_PERMILLE_MIN = 4, PACER_PERMILLE_MAX = 10000 };
 
 struct pacer {
     bool paused;

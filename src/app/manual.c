@@ -236,7 +236,7 @@ static void put_command(struct manual *self, int command) {
 
 static void put_overview(struct manual *self) {
     const struct column wide[] = { { "command", 32 }, { "help", 0 } };
-    const struct column narrow[] = { { "command", 23 }, { "help", 0 } };
+    const struct column narrow[] = { { "command", 24 }, { "help", 0 } };
     struct text left = text_local(80);
     print(self->out, "ringleader - %s\n", manual_title);
     self->begun = true;

@@ -161,21 +161,22 @@ void key_act_first(struct dashboard *d, int code) {
     if (has_acts(d)) (void)begin_act(d, 0);
 }
 
+/* Has its first page been turned, or was it stopped? */
+static bool is_under_way(const struct dashboard *d) {
+    const struct player *player = &d->session->player;
+    const struct scenario *scenario = d->session->scenario;
+    struct player_page page;
+    if (player_page(player, d->present_us, &page)) return page.line_count > 0 && page.step > 1;
+    return player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
+}
+
 /* As with the tracks of a record: to the beginning of this one, from there to the one before. */
 void key_act_again(struct dashboard *d, int code) {
     const struct acts acts = acts_of(d);
-    struct player_page page;
-    const bool reads =
-        player_page(&d->session->player, d->present_us, &page) && page.line_count > 0;
-    const bool has_pages = d->session->player.page_lines > 0;
     struct settings same;
     char why[ANSWER_BYTES];
     settings_init(&same);
-    if (acts.count == 0 && reads) {
-        if (!next_again(d, &same, why)) answer_refuse(d, "%s", why);
-    } else if (acts.count > 0 && has_pages && !(reads && page.step == 1)) {
-        (void)begin_act(d, acts.at);
-    } else {
-        key_act_before(d, code);
-    }
+    if (acts.count > 0 && is_under_way(d)) (void)begin_act(d, acts.at);
+    else if (acts.count > 0 || !is_reading(d)) key_act_before(d, code);
+    else if (!next_again(d, &same, why)) answer_refuse(d, "%s", why);
 }

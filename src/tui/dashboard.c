@@ -104,6 +104,10 @@ void show_moment(struct dashboard *d) {
 
 void layout_of(const struct dashboard *d, struct layout *out) {
     layout_compute(d->rows, d->cols, d->view->nodes, reader_rows(d), out);
+    if (!d->projector) return;
+    out->body.rows += out->timeline.rows;
+    out->reader.row += out->timeline.rows;
+    out->timeline.rows = 0;
 }
 
 /* ---- keys in words ---------------------------------------------------------------------- */

@@ -80,6 +80,18 @@ static void to_ascii(struct cells *cells) {
     }
 }
 
+/* A projector loses what is grey: that becomes plain, and what is plain becomes bold. */
+static void brighten(struct cells *cells) {
+    for (int row = 0; row < cells->rows; row++) {
+        for (int col = 0; col < cells->cols; col++) {
+            uint8_t *style = &cells->cell[row][col].style;
+            if (*style == STYLE_PLAIN) *style = STYLE_SELECTED;
+            else if (*style == STYLE_DIM || *style == STYLE_LINK || *style == STYLE_FRAME)
+                *style = STYLE_PLAIN;
+        }
+    }
+}
+
 void screen_draw(struct dashboard *d) {
     struct layout layout;
     struct cells *cells = &d->cells;
@@ -97,5 +109,6 @@ void screen_draw(struct dashboard *d) {
             if (pages[d->on_top[i]] != NULL) pages[d->on_top[i]](d, &layout, cells);
         }
     }
+    if (d->projector) brighten(cells);
     if (d->ascii) to_ascii(cells);
 }

@@ -22,17 +22,21 @@ static bool runs_in_real_time(const struct dashboard *d) {
     return d->session->header.elect.system || d->session->header.elect.logs;
 }
 
+static int64_t hop_shown_us(const struct dashboard *d) {
+    return d->projector ? PACE_PROJECTOR_HOP_US : PACE_HOP_US;
+}
+
 static struct pace pace_of_story(const struct dashboard *d) {
     if (runs_in_real_time(d)) return (struct pace){ 1000, TIME_NEVER, 1000 };
     if (d->speed_permille != 0)
         return (struct pace){ d->speed_permille, TIME_NEVER, d->speed_permille };
     if (d->session->engine->own_clocks) return (struct pace){ 1000, TIME_NEVER, 1000 };
     const bool simulated = d->session->header.engine == ENGINE_SIM;
-    struct pace pace = pace_of(present_view(d)->state, d->present_us, simulated);
+    struct pace pace = pace_of(present_view(d)->state, d->present_us, simulated, hop_shown_us(d));
     if (d->beside == NULL) return pace;
     /* of two worlds the one in which more happens */
     const struct view *view = history_newest(&d->beside->history);
-    const struct pace other = pace_of(view->state, d->present_us, simulated);
+    const struct pace other = pace_of(view->state, d->present_us, simulated, hop_shown_us(d));
     if (other.permille < pace.permille) return other;
     if (other.permille == pace.permille && other.change_us < pace.change_us) return other;
     return pace;
@@ -92,7 +96,7 @@ uint32_t speed_now(const struct dashboard *d) {
     if (!d->playhead.past) return d->pace.permille;
     if (d->past_speed_permille != 0) return d->past_speed_permille;
     if (runs_in_real_time(d)) return 1000;
-    return pace_of(d->view->state, d->now_us, true).permille;
+    return pace_of(d->view->state, d->now_us, true, hop_shown_us(d)).permille;
 }
 
 void add_speed_words(const struct dashboard *d, struct text *out) {
@@ -102,6 +106,7 @@ void add_speed_words(const struct dashboard *d, struct text *out) {
     if (permille % 1000 != 0) {
         text_addf(out, ".%u", permille % 1000 / 100);
         if (permille % 100 != 0) text_add_uint(out, permille % 100 / 10);
+        if (permille < SPEED_MIN_PERMILLE) text_add_uint(out, permille);
     }
     text_add(out, "×");
 }
@@ -188,7 +193,7 @@ static int64_t quiet_us(const struct dashboard *d, int64_t hop_us) {
  * that asks for steps has none in which nothing is seen. */
 static int64_t step_us(const struct dashboard *d) {
     const int64_t hop_us = d->view->header.elect.timers.hop_us;
-    const struct pace pace = pace_of(d->view->state, d->now_us, true);
+    const struct pace pace = pace_of(d->view->state, d->now_us, true, hop_shown_us(d));
     int64_t wait_us = d->lesson.holds ? quiet_us(d, hop_us) : 0;
     if (pace.permille > 1000) wait_us = time_minus(pace.change_us, d->now_us);
     return wait_us > hop_us ? wait_us : hop_us;

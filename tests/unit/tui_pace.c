@@ -70,7 +70,7 @@ static int64_t watch(const char *story, int64_t from_us, int64_t rest_us) {
     int64_t took_us = 0, now_us = 0;
     bool stands = false, told = false, led = false;
     state_init(&ring, &scene.sim.ring.config);
-    struct pace pace = pace_of(&ring, 0, simulated);
+    struct pace pace = pace_of(&ring, 0, simulated, PACE_HOP_US);
     for (int i = 0; i + 1 < scene.told.count; i++) {
         const struct event *event = &scene.told.event[i];
         const int64_t next_us = event[1].t_us;
@@ -84,8 +84,8 @@ static int64_t watch(const char *story, int64_t from_us, int64_t rest_us) {
         const bool elects = is_election(i);
         if (elects && stands && !told && now_us < pace.change_us && pace.permille != slowly())
             complain(story, "the election was not expected", now_us);
-        pace = pace_of(&ring, now_us, simulated);
-        const struct pace late = pace_of(&ring, next_us - 1, simulated);
+        pace = pace_of(&ring, now_us, simulated, PACE_HOP_US);
+        const struct pace late = pace_of(&ring, next_us - 1, simulated, PACE_HOP_US);
         if (elects && (pace.permille != slowly() || late.permille != slowly()))
             complain(story, "an election is not shown", now_us);
         if (more_votes_come(now_us) && pace.permille != slowly())
@@ -168,7 +168,7 @@ static void random_accidents_are_no_exception(void **state) {
 }
 
 static bool is_slow(int64_t now_us) {
-    return pace_of(&ring, now_us, true).permille == slowly();
+    return pace_of(&ring, now_us, true, PACE_HOP_US).permille == slowly();
 }
 
 /* Everything that was told, up to and with the last event of this kind. */
@@ -228,7 +228,8 @@ static void a_new_leader_takes_some_seconds(void **state) {
         const uint8_t nodes = (uint8_t)(3 + i / 4);
         simulated = i % 2 == 0;
         open_ring(nodes, i % 4 < 2 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
-        assert_int_equal(pace_of(&ring, 0, simulated).permille, slowly()); /* before anything */
+        assert_int_equal(pace_of(&ring, 0, simulated, PACE_HOP_US).permille,
+                         slowly()); /* before anything */
         scene_run(&scene, 5 * US_PER_S);
         scene_do(&scene, "kill A");
         scene_run(&scene, 15 * US_PER_S);
@@ -263,17 +264,18 @@ static void a_missing_leader_of_programs_is_waited_for_slowly(void **unused) {
     };
     state_init(&ring, &config);
     for (uint8_t node = 0; node < 3; node++) happens(EVENT_START, 0, node, ROLE_FOLLOWER);
-    assert_int_equal(pace_of(&ring, 0, true).permille, 8 * slowly());
+    assert_int_equal(pace_of(&ring, 0, true, PACE_HOP_US).permille, 8 * slowly());
     happens(EVENT_ROLE, 200000, 0, ROLE_ELECTED);
     happens(EVENT_SEND, 200000, 0, ROLE_FOLLOWER);
-    assert_int_equal(pace_of(&ring, 201000, true).permille, slowly());
+    assert_int_equal(pace_of(&ring, 201000, true, PACE_HOP_US).permille, slowly());
     happens(EVENT_DELIVER, 205000, 2, ROLE_FOLLOWER);
     happens(EVENT_ROLE, 205000, 0, ROLE_LEADER);
     happens(EVENT_LEASE, 205000, 0, ROLE_LEADER);
-    assert_int_equal(pace_of(&ring, 206000, true).permille, 1000);
+    assert_int_equal(pace_of(&ring, 206000, true, PACE_HOP_US).permille, 1000);
     happens(EVENT_STOP, 7000000, 0, ROLE_FOLLOWER); /* by itself: nobody has done anything */
-    assert_int_equal(pace_of(&ring, 7000000, true).permille, 8 * slowly());
-    assert_int_equal(pace_of(&ring, 17000000, true).permille, 1000); /* and not for ever */
+    assert_int_equal(pace_of(&ring, 7000000, true, PACE_HOP_US).permille, 8 * slowly());
+    assert_int_equal(pace_of(&ring, 17000000, true, PACE_HOP_US).permille,
+                     1000); /* and not for ever */
 }
 
 int main(void) {

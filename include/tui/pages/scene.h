@@ -48,6 +48,10 @@ enum style scene_side_style(int side);
 enum style scene_token_style(const struct state_flight *flight);
 /* The same of a program's message, by what its sender is. */
 enum style scene_message_style(const struct scene *self, const struct state_flight *flight);
+/* For a projector: a message's label, which is drawn already, becomes a solid block of up to three
+ * rows.  label: within the stage */
+void scene_enlarge(const struct scene *self, struct rect label, enum style style,
+                   struct cells *cells);
 
 /* "0.2 s", from 10 s on "12 s": calm, and as wide as its neighbours. */
 void add_tenths(struct text *out, int64_t us);

@@ -13,7 +13,7 @@
 
 #include "trace/state.h"
 
-enum { PACE_HOP_US = 400000, PACE_WAIT_US = 500000 };
+enum { PACE_HOP_US = 400000, PACE_PROJECTOR_HOP_US = 1000000, PACE_WAIT_US = 500000 };
 
 struct pace {
     uint32_t permille; /* now */
@@ -22,7 +22,8 @@ struct pace {
 };
 
 /* hurries: may time pass twice as fast while, for PACE_WAIT_US or more, nobody leads and nothing
- * happens?  Not for real threads: the machine's delays would be doubled, too. */
-struct pace pace_of(const struct state *state, int64_t now_us, bool hurries);
+ * happens?  Not for real threads: the machine's delays would be doubled, too.
+ * shown_us: the real time of a hop, PACE_HOP_US to PACE_PROJECTOR_HOP_US */
+struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us);
 
 #endif

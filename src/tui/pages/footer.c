@@ -12,6 +12,9 @@ static bool is_kept(const struct key_row *row) {
 static bool is_useful(const struct key_row *row, const struct dashboard *d) {
     if (row->word[0] == '\0' || (row->where >> page_on_top(d) & 1u) == 0) return false;
     if (row->acts && why_not_act(d) != NULL) return false;
+    if (d->projector && page_on_top(d) == PAGE_MAIN && !is_kept(row) &&
+        row->function != key_read_on)
+        return false;
     return row->useful(d);
 }
 

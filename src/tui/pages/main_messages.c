@@ -176,6 +176,8 @@ static void draw_label(const struct scene *self, const struct spoken *spoken, st
         const int col = at.col - cols / 2 + (off % 2 == 0 ? off / 2 : -(off + 1) / 2);
         if (!has_room(self, at.row, col - margin, cols + 2 * margin, cells)) continue;
         (void)cells_text(cells, self->rect, at.row, col, style, text.at);
+        if (!spoken->died && !spoken->routine)
+            scene_enlarge(self, (struct rect){ at.row, col, 1, cols }, style, cells);
         return;
     }
     if (has_room(self, at.row, at.col - 1, 3, cells)) /* beside a label it would seem part of it */

@@ -325,7 +325,7 @@ void middle_draw(const struct scene *self, struct cells *cells) {
     const struct rect story = on_screen(self, self->stage.story);
     draw_headline(self, on_screen(self, self->stage.headline), cells);
     if (!first_steps_draw(self, story, cells)) story_draw(self, story, cells);
-    if (self->stage.events.rows > 0) {
+    if (self->stage.events.rows > 0 && !self->d->projector) {
         log_draw(self->d, self->view, "", 0, on_screen(self, self->stage.events), cells);
     }
 }

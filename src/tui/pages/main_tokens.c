@@ -192,6 +192,8 @@ static void draw_token(const struct scene *self, const struct token *token, stru
     if (is_covered(self, at.row, col, cols, cells)) return;
     const struct rect clip = { self->rect.row, self->rect.col + from, self->rect.rows, to - from };
     (void)cells_text(cells, clip, at.row, col - from, style, text.at);
+    if (!token->died && !is_heartbeat(self, &token->flight))
+        scene_enlarge(self, (struct rect){ at.row, col, 1, cols }, style, cells);
 }
 
 /* ---- all of them ----------------------------------------------------------------------------- */

@@ -112,6 +112,38 @@ enum style scene_message_style(const struct scene *self, const struct state_flig
     return status_style(state_status(state, flight->from, self->now_us));
 }
 
+/* Only lines and the dots of a trail may be covered; panels stay as they are. */
+static bool has_words(const struct scene *self, struct rect part, const struct cells *cells) {
+    for (int col = part.col; col < part.col + part.cols; col++) {
+        const uint32_t rune = cells_at(cells, self->rect, part.row, col);
+        const bool line = rune == 0x00b7 || (rune >= 0x2500 && rune < 0x2580);
+        if (rune != ' ' && !line && !stage_is_panel(&self->stage, part.row, col)) return true;
+    }
+    return false;
+}
+
+static void fill(const struct scene *self, struct rect part, enum style style,
+                 struct cells *cells) {
+    if (has_words(self, part, cells)) return;
+    for (int col = part.col; col < part.col + part.cols; col++) {
+        if (stage_is_panel(&self->stage, part.row, col)) continue;
+        cells_put(cells, self->rect, part.row, col, ' ', style);
+        cells_mark(cells, self->rect, part.row, col, 1, true);
+    }
+}
+
+void scene_enlarge(const struct scene *self, struct rect label, enum style style,
+                   struct cells *cells) {
+    if (!self->d->projector) return;
+    cells_mark(cells, self->rect, label.row, label.col, label.cols, true);
+    for (int side = -1; side <= 1; side += 2) {
+        const int beside = side < 0 ? label.col - 1 : label.col + label.cols;
+        fill(self, (struct rect){ label.row, beside, 1, 1 }, style, cells);
+        fill(self, (struct rect){ label.row + side, label.col - 1, 1, label.cols + 2 }, style,
+             cells);
+    }
+}
+
 /* ---- figures ----------------------------------------------------------------------------- */
 
 void add_tenths(struct text *out, int64_t us) {

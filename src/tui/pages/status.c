@@ -164,12 +164,12 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     add_setup_items(d, &strip, elsewhere ? style : STYLE_TITLE);
     strip_begin(&strip, 4, style, &words);
     text_addf(&words, "%u nodes", d->view->nodes);
-    if (!system) {
+    if (!system && !d->projector) {
         strip_begin(&strip, 3, style, &words);
         text_addf(&words, "seed %" PRIu64, d->view->header.seed);
     }
     add_program_item(d, &strip, style);
-    if (!system) strip_say(&strip, 1, style, engine_name(d->view->header.engine));
+    if (!system && !d->projector) strip_say(&strip, 1, style, engine_name(d->view->header.engine));
     strip_say(&strip, 2, style, d->view->header.scenario);
     struct text place = text_local(48);
     acts_say_place(d, &place);

@@ -2,9 +2,10 @@
 
 enum { AT_REST = 1000, HURRIED = 2000, SLOWEST = 10 };
 
-static uint32_t slow(const struct timers *timers) {
-    const int64_t permille = timers->hop_us * AT_REST / PACE_HOP_US;
-    if (permille < SLOWEST) return SLOWEST;
+static uint32_t slow(const struct timers *timers, int64_t shown_us) {
+    const int64_t permille = timers->hop_us * AT_REST / shown_us;
+    const int64_t slowest = SLOWEST * PACE_HOP_US / shown_us;
+    if (permille < slowest) return (uint32_t)slowest;
     return permille < AT_REST ? (uint32_t)permille : AT_REST;
 }
 
@@ -106,9 +107,8 @@ static bool elects(const struct state *state, const struct state_flight *flight,
 
 /* When somebody will stand only its program knows: while a leader is missing time passes so slowly
  * that it is seen in time. */
-static struct pace pace_of_programs(const struct state *state, int64_t now_us) {
+static struct pace pace_of_programs(const struct state *state, int64_t now_us, uint32_t slowly) {
     enum { WAITING = 8 };
-    const uint32_t slowly = slow(&state->elect.timers);
     const bool misses = misses_leader(state, now_us);
     uint32_t permille = misses ? WAITING * slowly : AT_REST;
     for (int i = 0; i < state->flight_count; i++) {
@@ -119,9 +119,9 @@ static struct pace pace_of_programs(const struct state *state, int64_t now_us) {
     return (struct pace){ .permille = permille, .change_us = TIME_NEVER, .then = permille };
 }
 
-struct pace pace_of(const struct state *state, int64_t now_us, bool hurries) {
-    if (state->elect.programs) return pace_of_programs(state, now_us);
-    const uint32_t slowly = slow(&state->elect.timers);
+struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us) {
+    const uint32_t slowly = slow(&state->elect.timers, shown_us);
+    if (state->elect.programs) return pace_of_programs(state, now_us, slowly);
     struct pace pace = { .permille = slowly, .change_us = TIME_NEVER, .then = slowly };
     /* all start at once, and stand */
     if (state->events == 0 || is_election(state, now_us)) return pace;
