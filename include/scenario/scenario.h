@@ -10,6 +10,8 @@
  * Two lines more say which programs it is for: `needs WHAT` that only the built-in election has,
  * and `suits WHOM`.  `built-in` before a statement: programs are not held to it.
  *
+ * `speaker TEXT` may stand anywhere: a note on the page above it.
+ *
  * `program NAME` and `beside SETTINGS` are only kept here: setup_load() in app/setup.h sees to it
  * that they name nothing but programs of the gallery.
  *
