@@ -32,6 +32,8 @@ bool setup_is_file(const char *path);
 /* Read a whole scenario file (`-` is stdin) or a built-in one, and parse it.  From malloc, the
  * caller frees; NULL: *wrong says why. */
 struct scenario *setup_load(const char *path, struct complaints *wrong);
+/* The same, but what is built in goes before a file of its name. */
+struct scenario *setup_load_builtin(const char *name, struct complaints *wrong);
 
 /* The scenario's header (NULL: the defaults) with the command line's settings over it; timers are
  * derived and held against their inequalities.  False: *wrong says why not; else it may warn.

@@ -93,7 +93,9 @@ const char *next_source(const struct next_run *self) {
 static bool prepare(struct next_run *self) {
     const struct options *options = &self->options;
     const char *source = next_source(self);
-    self->scenario = source != NULL ? setup_load(source, &self->wrong) : NULL;
+    self->scenario = source == NULL       ? NULL
+                     : self->from_library ? setup_load_builtin(source, &self->wrong)
+                                          : setup_load(source, &self->wrong);
     if (source != NULL && self->scenario == NULL) return false;
     if (source != NULL && self->from_library && !self->again) keep_what_suits(self, source);
     const struct settings visible = with_visible_hops(&options->settings, self->scenario);

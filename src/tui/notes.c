@@ -58,7 +58,8 @@ void key_notes(struct dashboard *d, int code) {
 
 static bool is_our_screen(int fd) {
     struct stat ours, other;
-    if (!isatty(fd) || fstat(fd, &other) != 0 || fstat(STDOUT_FILENO, &ours) != 0) return false;
+    if (fd < 0 || !isatty(fd) || fstat(fd, &other) != 0 || fstat(STDOUT_FILENO, &ours) != 0)
+        return false;
     return ours.st_rdev == other.st_rdev || (tcgetpgrp(fd) >= 0 && isatty(STDOUT_FILENO));
 }
 
