@@ -186,7 +186,10 @@ void key_menu_move(struct dashboard *d, int code) {
     struct menu *menu = &d->menu;
     const int rows = lines_of(d, code), step = rows < 0 ? -1 : 1;
     int at = menu->at + rows;
-    if (page_on_top(d) != PAGE_MENU && !menu_is_searched(d)) return;
+    if (page_on_top(d) != PAGE_MENU && !menu_is_searched(d)) { /* the help is searched */
+        key_scroll(d, code);
+        return;
+    }
     if (at >= menu->count) at = menu->count - 1;
     if (at < 0) at = 0;
     int to = at;
