@@ -87,6 +87,7 @@ static enum completion offer_operands(const struct line *self) {
     const int count = self->command == APP_LIST ? list_names(lists, 40) : 0;
     for (int i = 0; i < count; i++) offer(self, "", lists[i], "");
     if (strstr(syntax, "SCENARIO") != NULL) offer_builtins(self, builtins, builtin_count);
+    if (self->command == APP_TUI) offer(self, "", COURSE_WORD, "the next lesson of the course");
     const bool file = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
                       strstr(syntax, "FILE") != NULL || strstr(syntax, "LOG") != NULL;
     return file ? COMPLETION_FILES : COMPLETION_ALL;

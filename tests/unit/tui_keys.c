@@ -69,7 +69,7 @@ static const struct {
     [PAGE_HELP] = { "?", { CODE_RIGHT, CODE_PAGE_DOWN } },
     [PAGE_EVENTS] = { ":note 1\n:note 2\n:note 3\n:note 4\n:note 5\n:note 6\n:note 7\ne",
                       { CODE_UP } },
-    [PAGE_SEARCH] = { "?/a link", { CODE_LEFT } },
+    [PAGE_SEARCH] = { "L/a le", { CODE_LEFT, CODE_DOWN } },
 };
 
 static void go_to_page(enum page page) {
