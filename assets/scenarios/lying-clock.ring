@@ -38,14 +38,13 @@ choice no, it has no better clock
 choice yes, by their terms
 pause
 
-say Press Enter, and read in the line below what becomes of A's next write.
-slow 4
-pause
-wait key
-+0s  expect write refused within 10s
-
 say Each write carries its leader's term. The resource has seen term 2, so it
-say refuses term 1. That is called fencing, and needs no clock. Use both:
-say leases, and terms on every write. Next: Raft, an election without leases.
+say refuses term 1: see the line below. That is called fencing, and needs no
+say clock. So use both: leases, and terms on every write.
+slow 2
++0s  expect write refused within 10s
 pause
 answer 2
+
+say Next: Raft, an election that has terms and majorities, but no leases at all.
+pause

@@ -38,14 +38,13 @@ wait key
 
 say Each has voted for itself, and has no vote left for another: one vote each,
 say where two are needed. That is a split vote, and this term gets no leader.
-say Press Enter: all draw new time-outs, and try again in the next term.
 pause
 answer 2
-wait key
-+0s  expect agreement within 10s
 
-say Chance broke the tie. That is what the random time-outs are for. They cost a
-say term now and then, and need no ranks.
+say So all wait for a new random time, and try again in the next term, until one
+say of them is alone in asking. Chance breaks the tie: that is what the random
+say time-outs are for.
++0s  expect agreement within 10s
 
 say Raft has no lease. What does a leader do that is cut off from all others?
 choice it stops after a while

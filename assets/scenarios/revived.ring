@@ -36,14 +36,13 @@ wait key
 +0s    expect role C standing within 10s
 
 say C is free, and stands. But it needs the vote of B, whose bar still runs:
-say that is the delay. Press Enter to see it out.
+say that is the delay.
 pause
-wait key
-+0s    expect leader in B C within 10s
 
-say They waited for a promise that was over, as B could not know. But had A only
-say been cut off, a B that voted for C at once would have made two leaders. The
+say They wait for a promise that is over, as B cannot know. But had A only been
+say cut off, a B that voted for C at once would have made two leaders. The
 say lesson break-a-rule lets you try that.
++0s    expect leader in B C within 10s
 +0s    expect agreement within 10s
 
 needs ranks: the best name that can lead does

@@ -16,15 +16,15 @@ wait key
 +0.7d  pause
 
 say ✗ E: there it was stopped. The other four went on to their next node.
-say Press Enter, and watch D, C and B end in the same place, one after another.
 pause
-wait key
+
+say D, C and B end in the same place, one after another. Then only ◇ A is left,
+say and nobody has voted yet.
+slow 12
 +3d    pause
 
-say Only ◇ A is left, and nobody has voted yet. Press Enter: when its name is
-say back, A asks for votes, ◉ A, and a majority makes it the leader.
-pause
-wait key
+say When its name is back, A asks for votes, ◉ A, and a majority makes it the
+say leader.
 +0s    expect leader A within 10s
 +0s    expect agreement within 10s
 

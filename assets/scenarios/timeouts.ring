@@ -22,15 +22,14 @@ ask stall A
 
 say The clock is stopped at the time-out: B has waited long enough, and stands.
 say All this time B and C saw nothing but silence, just as when A was dead.
-say Press Enter to see what comes of it.
+say From outside, a frozen node looks just like a dead one, or a cut-off one.
 pause
-wait key
+answer 2
+
+say A time-out is a guess, and this one was wrong: A is alive. But B and C
+say cannot know that, and elect B.
 +0s  expect leader B within 10s
 +0s  expect agreement within 10s
-
-say From outside, a frozen node looks like a dead one, or like one behind a cut
-say cable. A time-out is a guess, and this one was wrong: A is alive.
-answer 2
 
 say A froze as the leader, and knows of nothing since. What if it wakes?
 choice two lead for a moment

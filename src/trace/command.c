@@ -186,7 +186,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
     if (command->kind != COMMAND_DRIFT) return false;
     const int64_t ppm = command->drift_ppm;
     if (ppm <= (int64_t)bound_ppm && -ppm <= (int64_t)bound_ppm) return false;
-    text_addf(out, "a drift of %d ppm is beyond the bound of %u ppm: S2 and S5 may break",
+    text_addf(out, "a drift of %d ppm is beyond the bound of %u ppm: two may lead at once",
               command->drift_ppm, bound_ppm);
     return true;
 }

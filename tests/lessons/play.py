@@ -38,7 +38,7 @@ SHOWN = {
     "C leads by its slow clock": ["SPLIT BRAIN"],
     "as they set out": ["◇ A", "◇ B", "◇ C", "◇ D", "◇ E"],
     "there it was stopped": ["✗ E"],
-    "Only ◇ A is left": ["✗ B", "◇ A"],
+    "only ◇ A is left": ["✗ B", "◇ A"],
     "that is the delay": ["◇ C stands", "vote: A"],
 }
 
@@ -147,7 +147,7 @@ def play(names, course, wrong, seed):
     chance, lines = random.Random(seed), ["timeout 90s", "key ="]
     for name in names:
         if not course:
-            lines += ["key L /", f"type {name}", f'click "{name}   "']
+            lines += ["key L /", f"type {name}", f'click " {name}  "']
         lines += script(name, wrong, chance)
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(["ringleader", "tui", "--no-terminal", "--engine", "sim", "--seed", "1",
@@ -161,7 +161,9 @@ def play(names, course, wrong, seed):
                   if re.search('"event":"(command|expect)"', line)]
     rows = run.stdout.splitlines()
     screens = [rows[i:i + 24] for i in range(0, len(rows), 24)]
-    return screens, [(event["text"], event.get("met", True)) for event in events]
+    # In Raft it is chance who leads, and so who is cut off.
+    return screens, [(re.sub("^partition.*", "partition", event["text"]), event.get("met", True))
+                     for event in events]
 
 
 def judge(texts, screens, done):
