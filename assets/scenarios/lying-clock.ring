@@ -19,6 +19,7 @@ say Type :drift A -600000 and press Enter. Of every million ticks, A's clock
 say then misses 600000: it runs at 40 % of its speed.
 ask drift A -600000
 +0s  expect violation S5 within 10s
++0s  expect stable for 5H
 
 say By true time, A's lease now lasts longer than the promises to it. No node
 say notices; only this screen, which sees them all, calls it unsafe.
@@ -34,9 +35,9 @@ pause
 answer 3
 
 say Both write to a shared resource, say a disk. Can it tell old from new?
+pause
 choice no, it has no better clock
 choice yes, by their terms
-pause
 
 say Each write carries its leader's term. The resource has seen term 2, so it
 say refuses term 1: see the line below. That is called fencing, and needs no

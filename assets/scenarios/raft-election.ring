@@ -11,9 +11,9 @@ say node talks to every other.
 pause
 
 say No name is better than another here. So how is it settled who stands?
+pause
 choice all stand at once
 choice each waits for a random time
-pause
 
 say Press Enter, and watch who stands.
 pause

@@ -46,6 +46,7 @@ bool library_play(struct dashboard *d, const char *name, char why[ANSWER_BYTES])
     text_copy(d->played.name, sizeof d->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
     d->answer_echo = true;
+    take_events(d); /* so that the next key finds its first page */
     return true;
 }
 

@@ -147,7 +147,8 @@ def play(names, course, wrong, seed):
     chance, lines = random.Random(seed), ["timeout 90s", "key ="]
     for name in names:
         if not course:
-            lines += ["key L /", f"type {name}", f'click " {name}  "']
+            title = (SCENARIOS / f"{name}.ring").read_text()[2:32]
+            lines += ["key L /", f"type {name}", f'click "{title}"']
         lines += script(name, wrong, chance)
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(["ringleader", "tui", "--no-terminal", "--engine", "sim", "--seed", "1",

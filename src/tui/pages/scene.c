@@ -41,11 +41,23 @@ enum style scene_side_style(int side) {
     return styles[side % (int)(sizeof styles / sizeof styles[0])];
 }
 
-struct story scene_story(const struct dashboard *d) {
-    if (d->view->header.elect.logs && !d->beats.picked) return logs_story(d);
-    struct story story = d->beats.picked ? d->beats.story : d->view->story;
-    if (!d->beats.picked) story_time(&story, d->view->state, d->now_us);
+/* Two worlds tell of their clients' writes.  Those to the shared resource are others, and would
+ * only be taken for them. */
+static struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
+    struct story story = view->story;
+    story_time(&story, view->state, now_us);
+    if (d->beside == NULL) return story;
+    const int count = story.count;
+    story.count = 0;
+    for (int i = 0; i < count; i++) {
+        if (story.beat[i].kind != BEAT_REFUSED) story.beat[story.count++] = story.beat[i];
+    }
     return story;
+}
+
+struct story scene_story(const struct dashboard *d) {
+    if (d->beats.picked) return d->beats.story;
+    return d->view->header.elect.logs ? logs_story(d) : story_of(d, d->view, d->now_us);
 }
 
 /* Nobody could read what is on the screen for less than this; where time stands still, all is. */
@@ -98,8 +110,7 @@ void scene_compute(const struct dashboard *d, const struct view *view, int64_t n
     out->spent = state_spent(view->state, now_us);
     place_keys(out);
     out->picked = view == d->view && d->beats.picked ? d->beats.at : -1;
-    out->story = view == d->view ? scene_story(d) : view->story;
-    if (view != d->view) story_time(&out->story, view->state, now_us);
+    out->story = view == d->view ? scene_story(d) : story_of(d, view, now_us);
 }
 
 enum style scene_token_style(const struct state_flight *flight) {
