@@ -131,7 +131,7 @@ bool player_allows(const struct player *self, const struct command *command) {
         part.who = set_and(part.who, command->who);
         if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command)) return true;
     }
-    return count > 0 && cuts_command(&given, command) &&
+    return count > 0 && cuts_command(&wanted, &asked[0]) && cuts_command(&given, command) &&
            cuts_are_between(&given, &self->state->cuts, &wanted);
 }
 

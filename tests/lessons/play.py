@@ -7,6 +7,7 @@
 Each order is played twice: as the pages say, and with a wrong key on every page.  Prints what is
 amiss, and how many pages were read.
 """
+import difflib
 import json
 import random
 import re
@@ -193,7 +194,9 @@ def main():
     judge(texts, *right)
     judge(texts, *wrong)
     if right[1] != wrong[1]:
-        print("wrong keys have reached a lesson's own ring:", set(right[1]) ^ set(wrong[1]))
+        print("wrong keys have reached a lesson's own ring:",
+              *difflib.unified_diff(*([text for text, _ in run[1]] for run in (right, wrong))),
+              sep="\n")
     print(f"{len(names)} lessons, {len(texts)} pages")
 
 
