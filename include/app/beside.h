@@ -49,6 +49,9 @@ bool beside_parse(struct settings *over, const char *words, struct statement_err
 /* NULL: *why_not says in words why there can be none.  Whoever opens it closes it. */
 struct beside *beside_open(const struct trace_header *first, const struct settings *over,
                            struct text *why_not);
+/* The same question about its settings alone: nothing is started. */
+bool beside_can_be(const struct trace_header *first, const struct settings *over,
+                   struct text *why_not);
 /* NULL is allowed. */
 void beside_close(struct beside *self);
 

@@ -146,6 +146,22 @@ static const char *why_session(const struct beside *self) {
     return err_text(session->err != ERR_NONE ? session->err : ERR_NO_MEMORY);
 }
 
+static bool plan(struct beside *self, const struct trace_header *first, const struct settings *over,
+                 struct text *why_not) {
+    self->first = *first;
+    self->over = *over;
+    /* `quorum none` beside a program: only the built-in election has that */
+    if (first->elect.programs && !first->elect.system && (over->given & SETTINGS_OF_ELECTION) != 0)
+        self->over.given |= 1u << SETTING_PROGRAM;
+    return can_be(self, why_not) && make_header(self, why_not);
+}
+
+bool beside_can_be(const struct trace_header *first, const struct settings *over,
+                   struct text *why_not) {
+    static struct beside planned; /* large */
+    return plan(&planned, first, over, why_not);
+}
+
 struct beside *beside_open(const struct trace_header *first, const struct settings *over,
                            struct text *why_not) {
     struct beside *self = calloc(1, sizeof *self);
@@ -154,12 +170,7 @@ struct beside *beside_open(const struct trace_header *first, const struct settin
         return NULL;
     }
     self->sink.put = hear;
-    self->first = *first;
-    self->over = *over;
-    /* `quorum none` beside a program: only the built-in election has that */
-    if (first->elect.programs && !first->elect.system && (over->given & SETTINGS_OF_ELECTION) != 0)
-        self->over.given |= 1u << SETTING_PROGRAM;
-    if (can_be(self, why_not) && make_header(self, why_not)) {
+    if (plan(self, first, over, why_not)) {
         if (begin(self)) return self;
         text_add(why_not, why_session(self));
     }

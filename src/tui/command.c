@@ -55,7 +55,8 @@ static int open_outputs(struct session *session, const struct next_run *next, st
  */
 static int check_beside(const struct next_run *next, const struct trace_header *header) {
     struct text why_not = text_local(300);
-    if (next->number > 1 || !next->two_worlds) return EXIT_HOLDS;
+    if (next->number > 1 || !options_has(next->given, OPTION_BESIDE) || !next->two_worlds)
+        return EXIT_HOLDS;
     if (header->elect.logs) return setup_refuse("--beside: logs cannot be simulated");
     if (header->elect.system && next->options.command == APP_REPLAY)
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");

@@ -52,12 +52,9 @@ static bool prepare_beside(struct next_run *self) {
     if (self->again || self->two_worlds || scenario == NULL || scenario->beside_line == 0)
         return true;
     self->two_worlds = beside_parse(&self->beside, scenario->beside, &error);
-    struct beside *beside = beside_open(&self->header, &self->beside, &why_not);
-    const bool opens = beside != NULL;
-    beside_close(beside);
-    if (!opens)
-        setup_complain(&self->wrong, scenario->beside_line, scenario->beside_column, why_not.at);
-    return opens;
+    if (beside_can_be(&self->header, &self->beside, &why_not)) return true;
+    setup_complain(&self->wrong, scenario->beside_line, scenario->beside_column, why_not.at);
+    return false;
 }
 
 /* What is opened from the library has its own settings.  A person's program plays it, unless it is
