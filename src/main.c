@@ -59,6 +59,7 @@ static int carry_out(const struct options *options) {
     case APP_SWEEP: return output_end(sweep_main(options));
     case APP_CHECK: return output_end(check_main(options));
     case APP_COMPARE: return output_end(compare_main(options));
+    case APP_GRADE: return output_end(grade_main(options));
     case APP_SURVEY: return output_end(survey_main(options));
     case APP_EXEC: return exec_main(options);
     case APP_OUTAGE: return output_end(outage_main(options));

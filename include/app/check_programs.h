@@ -22,6 +22,13 @@ struct program_check {
 /* out: what is said goes there.  Returns the exit code. */
 int check_programs(const struct options *line, FILE *out);
 
+/* The search alone; then the caller closes self->explorer, unless it has failed.  Errors: those of
+ * explorer_open() and explorer_run().  Requires: options that check_programs() would take. */
+enum err check_programs_search(struct program_check *self, const struct options *line,
+                               struct err_info *info);
+/* What the search could not judge, and why. */
+struct unjudged check_programs_unjudged(const struct program_check *self);
+
 /* The counterexample, in words on `out` (NULL: not), and as a trace where asked.  Fills in
  * self->detail.  Errors: ERR_WRITE, ERR_NO_MEMORY. */
 enum err check_programs_tell(struct program_check *self, FILE *out, struct err_info *info);

@@ -4,9 +4,13 @@
 
 #include "app/manual.h"
 #include "app/options.h"
+#include "app/report.h"
 #include "app/session.h"
 
 int run_main(const struct options *options);
+/* Plays one scenario as `run` would, and prints nothing but errors.  Returns the exit code. */
+int run_silently(const struct options *options, const struct scenario *scenario, const char *source,
+                 struct outcome *out);
 int run_demo(const struct options *options); /* the built-in demo, headless */
 /* The story that log files tell. */
 int outage_main(const struct options *options);
@@ -15,6 +19,7 @@ int replay_headless(const struct options *options);
 int sweep_main(const struct options *line);
 int check_main(const struct options *line);
 int compare_main(const struct options *options);
+int grade_main(const struct options *line);
 int survey_main(const struct options *options);
 /* The exit code is the command's. */
 int exec_main(const struct options *options);

@@ -13,6 +13,7 @@
 #include "app/survey.h"
 #include "base/err.h"
 #include "explore/config.h"
+#include "scenario/exercise.h"
 #include "scenario/setting.h"
 
 #define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"
@@ -25,6 +26,7 @@
     X(SWEEP, "sweep", "[OPTIONS]", "many seeds of random faults in virtual time")                  \
     X(COMPARE, "compare", "[OPTIONS] SCENARIO", "a scenario in several worlds, side by side")      \
     X(CHECK, "check", "[OPTIONS]", "explore every behaviour of a small ring")                      \
+    X(GRADE, "grade", "[OPTIONS] SCENARIO", "points for a program, by an exercise")                \
     X(SURVEY, "survey", "[OPTIONS] [SYSTEM]", "what ten kinds of fault cost a real system")        \
     X(EXEC, "exec", "[OPTIONS] NODE CMD...",                                                       \
       "run a command in a real system: exec B -- redis-cli info")                                  \
@@ -52,7 +54,8 @@ enum app_command {
 #define REPORT_FORMATS(X)                                                                          \
     X(TEXT, "text", ON_ALL & ~ON_EXPORT)                                                           \
     X(JSON, "json",                                                                                \
-      ON_JUDGING | ON_SWEEP | ON_CHECK | ON_COMPARE | ON_WHY | ON_LIST | ON_SURVEY | ON_OUTAGE)    \
+      ON_JUDGING | ON_SWEEP | ON_CHECK | ON_COMPARE | ON_WHY | ON_LIST | ON_SURVEY | ON_OUTAGE |   \
+          ON_GRADE)                                                                                \
     X(TAP, "tap", ON_JUDGING)                                                                      \
     X(JUNIT, "junit", ON_JUDGING | ON_SWEEP)                                                       \
     X(CSV, "csv", ON_COMPARE)                                                                      \
@@ -119,6 +122,9 @@ enum theme {
       "how long each fault lasts (default: a failover and 15s)")                                   \
     X(ONLY, "only", 0, "FAULT", ON_SURVEY, WORDS(SURVEY_FAULTS(SURVEY_WORD)),                      \
       "only this row: kill, cut, frozen, hung-disk, ... (repeatable)")                             \
+    X(STEP, "step", 0, "N", ON_RUN, NUMBER(1, STEPS_MAX), "play only this step of an exercise")    \
+    X(GRADE_TIMEOUT, "timeout", 0, "DUR", ON_GRADE, DURATION(1),                                   \
+      "give up without points after this much real time (default 110s)")                           \
     X(RUN, "run", 0, "PID", ON_EXEC, NUMBER(1, INT32_MAX),                                         \
       "the process of the ringleader that is meant, if there are several")                         \
     X(TELL, "tell", 0, "MESSAGE", ON_SWEEP, TAKES(WORLD),                                          \
@@ -138,6 +144,8 @@ enum theme {
       "messages waiting for a stalled node, or on a program's link (default 2)")                   \
     X(NO_REDUCTION, "no-reduction", 0, "", ON_CHECK, FLAG,                                         \
       "explore without reductions (slower, same verdict)")                                         \
+    X(WHOLE_ANSWERS, "whole-answers", 0, "", ON_CHECK, FLAG,                                       \
+      "programs crash only between two answers, not in the middle of one")                         \
     X(EXACT, "exact", 0, "", ON_CHECK, FLAG,                                                       \
       "keep and compare full states, not only fingerprints")                                       \
     X(STATES, "states", 0, "MAX", ON_CHECK, NUMBER(1, UINT32_MAX / 2),                             \
@@ -146,13 +154,13 @@ enum theme {
       "stop at this much memory, 512M or 4G (default 4G)")                                         \
     X(PAST, "memory", 0, "SIZE", ON_DASHBOARD, TAKES(BYTES),                                       \
       "memory for the past, 512M or 4G (default 256M)")                                            \
-    X(JOBS, "jobs", 'j', "J", ON_SWEEP | ON_CHECK, NUMBER(1, SWEEP_JOBS_MAX),                      \
+    X(JOBS, "jobs", 'j', "J", ON_SWEEP | ON_CHECK | ON_GRADE, NUMBER(1, SWEEP_JOBS_MAX),           \
       "threads (default: one per core)")                                                           \
     X(KEEP_GOING, "keep-going", 'k', "", ON_SWEEP, FLAG,                                           \
       "collect failures instead of stopping at the first")                                         \
     X(OUT, "out", 0, "DIR", ON_SWEEP, TEXT, "keep trace and scenario of each failure there")       \
     X(MERGE, "merge", 0, "", ON_SWEEP, FLAG, "add up what shards printed as JSON, from stdin")     \
-    X(NO_SHORTEN, "no-shorten", 0, "", ON_CHECK, FLAG,                                             \
+    X(NO_SHORTEN, "no-shorten", 0, "", ON_CHECK | ON_SWEEP, FLAG,                                  \
       "print the counterexample as found, without shortening it")                                  \
     X(SPEED, "speed", 0, "X", ON_LIVE | ON_REPLAY, TAKES(SPEED),                                   \
       "speed of the cluster's clock, 0.01 to 10")                                                  \

@@ -19,9 +19,11 @@ struct outcome {
     char source[256]; /* its file, "-" for stdin */
     struct trace_header header;
     struct trace_verdict verdict;
-    int64_t t_us;      /* cluster time it took, or has taken so far */
-    bool cut_short;    /* a trace that ends before its verdict */
-    int failure_count; /* all of them; only the first OUTCOME_FAILURES_MAX have a text */
+    int64_t t_us;                          /* cluster time it took, or has taken so far */
+    bool cut_short;                        /* a trace that ends before its verdict */
+    char misbehaviour[OUTCOME_LINE_BYTES]; /* the first failure that is of N1; "": none is */
+    bool violated_first; /* the first failure is a violation, not an expectation */
+    int failure_count;   /* all of them; only the first OUTCOME_FAILURES_MAX have a text */
     char failure[OUTCOME_FAILURES_MAX][OUTCOME_LINE_BYTES];
     int incident_of[OUTCOME_FAILURES_MAX]; /* each failure's; -1: not kept */
     int64_t failed_us; /* when something had failed, in whole milliseconds; 0: never */

@@ -54,5 +54,7 @@ void signals_install(void);
 int signals_pending(void);
 /* Has one been noted?  For what asks now and then whether to go on. */
 bool signals_interrupt(void);
+/* signals_interrupt() says so, too, once this much real time has passed.  Before threads start. */
+void signals_interrupt_after(int64_t us);
 
 #endif

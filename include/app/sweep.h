@@ -21,6 +21,7 @@ struct sweep_options {
     uint64_t shard, shards;         /* 1-based: of every `shards` seeds the shard-th */
     int jobs;
     bool keep_going, quiet;
+    bool as_found;     /* a failure is not shortened */
     const char *out;   /* folder for traces of failures; NULL: none are kept */
     char replay[1300]; /* the options that a seed needs to run as it did */
 };

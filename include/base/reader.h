@@ -40,6 +40,7 @@ struct statement_error {
     X(OBJECT, "a message such as {\"type\":\"stand\"}")                                            \
     X(QUOTED, "a text in \"...\"")                                                                 \
     X(WRITES, "a number of writes")                                                                \
+    X(POINTS, "a number of points from 0 to 1000")                                                 \
     X(ROW, "a row of the screen")                                                                  \
     X(COLUMN, "a column of the screen")                                                            \
     X(END, "the end of the line")

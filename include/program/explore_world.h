@@ -37,6 +37,7 @@ struct world_config {
     uint8_t terms;       /* higher ones are not followed; 0: until each node has stood twice */
     uint8_t channel;     /* messages on a link */
     uint32_t properties; /* bit per enum property: what is judged */
+    bool whole_answers;  /* nobody dies in the middle of one */
     bool overflows; /* a state knows that a link has been full: who follows may be right then */
 };
 

@@ -21,6 +21,7 @@
 #ifndef SCENARIO_SCENARIO_H
 #define SCENARIO_SCENARIO_H
 
+#include "scenario/exercise.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 
@@ -34,9 +35,10 @@ enum { SCENARIO_LINES_MAX = 2048, NEEDS_BYTES = 100, BESIDE_BYTES = 200 };
 struct scenario_line {
     struct duration time; /* since the scenario began, or since the previous line was done */
     bool relative;
-    bool built_in;   /* only the built-in election is held to it: programs pass over it */
-    uint32_t line;   /* of the file, 1-based */
-    uint32_t column; /* where the statement begins, 1-based */
+    bool begins_step; /* of an exercise: `others` and its like go by the leader anew */
+    bool built_in;    /* only the built-in election is held to it: programs pass over it */
+    uint32_t line;    /* of the file, 1-based */
+    uint32_t column;  /* where the statement begins, 1-based */
     struct statement statement;
 };
 
@@ -57,6 +59,7 @@ struct scenario {
     char beside[BESIDE_BYTES];           /* the second world, as for --beside */
     int note_count;
     struct speaker_note note[SPEAKER_NOTES_MAX];
+    struct exercise exercise;
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };

@@ -57,6 +57,8 @@ static int take(struct check_options *self, const struct options *options) {
     const enum quorum_policy quorum = options->settings.quorum;
     const struct timers *timers = &self->config.elect.timers;
     fill(self, options);
+    if (options_has(options, OPTION_WHOLE_ANSWERS))
+        return setup_refuse("check: --whole-answers needs a program for the nodes: -- PROGRAM");
     if (self->search.liveness && quorum == QUORUM_NONE) {
         return setup_refuse("check: --liveness: nothing is promised with quorum none; use active "
                             "or majority");

@@ -19,10 +19,11 @@ enum {
 /* Most options are about the built-in election. */
 static int check_options(const struct options *line) {
     static const enum option_kind taken[] = {
-        OPTION_CHECK_NODES,  OPTION_RESIGNS,        OPTION_KILLS,    OPTION_LOSSES, OPTION_TERMS,
-        OPTION_DUPLICATES,   OPTION_CHANNEL,        OPTION_PROPERTY, OPTION_STATES, OPTION_MEMORY,
-        OPTION_JOBS,         OPTION_COUNTEREXAMPLE, OPTION_FORMAT,   OPTION_FORCE,  OPTION_QUIET,
-        OPTION_NO_REDUCTION, OPTION_JUDGE,
+        OPTION_CHECK_NODES, OPTION_RESIGNS,       OPTION_KILLS,   OPTION_LOSSES,
+        OPTION_TERMS,       OPTION_DUPLICATES,    OPTION_CHANNEL, OPTION_PROPERTY,
+        OPTION_STATES,      OPTION_MEMORY,        OPTION_JOBS,    OPTION_COUNTEREXAMPLE,
+        OPTION_FORMAT,      OPTION_FORCE,         OPTION_QUIET,   OPTION_NO_REDUCTION,
+        OPTION_JUDGE,       OPTION_WHOLE_ANSWERS,
     };
     uint64_t known[(OPTION_COUNT + 63) / 64] = { 0 };
     for (size_t i = 0; i < sizeof taken / sizeof taken[0]; i++) {
@@ -47,11 +48,8 @@ static uint8_t small(const struct options *line, enum option_kind kind, uint8_t 
     return (uint8_t)options_number(line, kind, otherwise);
 }
 
-static int prepare(const struct options *line, struct trace_header *header,
-                   struct world_config *config) {
-    struct settings settings = line->settings;
-    struct complaints wrong;
-    *config = (struct world_config){
+static struct world_config config_of(const struct options *line) {
+    return (struct world_config){
         .nodes = small(line, OPTION_CHECK_NODES, 3),
         .kills = small(line, OPTION_KILLS, KILLS_DEFAULT),
         .losses = small(line, OPTION_LOSSES, LOSSES_DEFAULT),
@@ -60,14 +58,22 @@ static int prepare(const struct options *line, struct trace_header *header,
         .terms = small(line, OPTION_TERMS, 0),
         .channel = small(line, OPTION_CHANNEL, CHANNEL_DEFAULT),
         .properties = (uint32_t)options_number(line, OPTION_PROPERTY, UINT32_MAX),
+        .whole_answers = options_has(line, OPTION_WHOLE_ANSWERS),
     };
-    if (check_options(line) != EXIT_HOLDS) return EXIT_USAGE;
-    settings.nodes = config->nodes;
+}
+
+static enum err make_header(const struct options *line, uint8_t nodes, struct trace_header *header,
+                            struct err_info *info) {
+    struct settings settings = line->settings;
+    struct complaints wrong;
+    struct text why_not = text_in(info->text, sizeof info->text);
+    settings.nodes = nodes;
     settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
     settings.seed = 0;
-    (void)setup_header(&settings, NULL, NULL, header, &wrong);
+    const bool good = setup_header(&settings, NULL, NULL, header, &wrong);
     header->engine = ENGINE_CHECK;
-    return setup_say(&wrong);
+    if (!good) setup_why_not(&wrong, &why_not);
+    return good ? ERR_NONE : ERR_USAGE;
 }
 
 static enum err explore(struct program_check *self, const struct trace_header *header,
@@ -93,24 +99,32 @@ static enum err explore(struct program_check *self, const struct trace_header *h
     return err;
 }
 
-int check_programs(const struct options *line, FILE *out) {
-    static struct program_check self;
+enum err check_programs_search(struct program_check *self, const struct options *line,
+                               struct err_info *info) {
     static struct trace_header header;
-    struct world_config config;
-    struct err_info info = { "" };
-    self.line = line;
-    if (prepare(line, &header, &config) != EXIT_HOLDS) return EXIT_USAGE;
+    struct world_config config = config_of(line);
+    self->line = line;
+    enum err err = make_header(line, config.nodes, &header, info);
+    if (err != ERR_NONE) return err;
     check_begin();
-    enum err err = explore(&self, &header, &config, &info);
+    err = explore(self, &header, &config, info);
     /* what was lost for want of room may have told the leader: then only a search that remembers
      * such losses, and takes longer, can accuse */
-    const uint8_t broken = self.explorer.result.broken;
+    const uint8_t broken = self->explorer.result.broken;
     if (err == ERR_NONE && (broken == PROPERTY_S6 || broken == PROPERTY_L1) &&
-        self.explorer.result.full > 0) {
-        explorer_close(&self.explorer);
+        self->explorer.result.full > 0) {
+        explorer_close(&self->explorer);
         config.overflows = true;
-        err = explore(&self, &header, &config, &info);
+        err = explore(self, &header, &config, info);
     }
+    return err;
+}
+
+int check_programs(const struct options *line, FILE *out) {
+    static struct program_check self;
+    struct err_info info = { "" };
+    if (check_options(line) != EXIT_HOLDS) return EXIT_USAGE;
+    enum err err = check_programs_search(&self, line, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     const struct explored *result = &self.explorer.result;
     /* what was found with a wrong memory means nothing */

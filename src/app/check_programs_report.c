@@ -27,7 +27,7 @@ static bool is_judged(const struct program_check *self, enum property property) 
 }
 
 /* There are no clocks here, so no leases either. */
-static struct unjudged unjudged_of(const struct program_check *self) {
+struct unjudged check_programs_unjudged(const struct program_check *self) {
     const struct explored *r = &self->explorer.result;
     struct unjudged unjudged = { { UNJUDGED_NOT } };
     if (!r->tells_term) unjudged.why[PROPERTY_S1] = unjudged.why[PROPERTY_S3] = UNJUDGED_TERM;
@@ -96,7 +96,7 @@ static void report_json(const struct program_check *self, FILE *out) {
     if (r->forgets) json_gap(all, &r->gap);
     if (told) json_put(all, "detail", (const char *)self->detail);
     if (told) json_put(all, "steps", r->length);
-    const struct unjudged unjudged = unjudged_of(self);
+    const struct unjudged unjudged = check_programs_unjudged(self);
     json_put_unjudged(all, "not_judged", &unjudged);
     json_put(all, "version", program_version);
     json_end(all, '}');
@@ -147,6 +147,7 @@ static void text_left_out(const struct program_check *self, FILE *out) {
     }
     print(out, "not explored: messages %sovertaken, chance (`seed` is always 0)",
           self->explorer.config.duplicates == 0 ? "delivered twice or " : "");
+    if (self->explorer.config.whole_answers) fputs(", a crash in the middle of an answer", out);
     if (r->tells_term) {
         print(out, ", terms above %d (%" PRIu64 " moves led there)", self->explorer.config.terms,
               r->beyond_terms);
@@ -168,7 +169,7 @@ static void text_verdict(const struct program_check *self, FILE *out) {
         return;
     }
     if (r->led) {
-        const struct unjudged unjudged = unjudged_of(self);
+        const struct unjudged unjudged = check_programs_unjudged(self);
         fputs("complete: every order of messages and wakes within these bounds was seen", out);
         report_unjudged(out, &unjudged);
         fputc('\n', out);
@@ -217,7 +218,7 @@ int check_programs_report(const struct program_check *self, FILE *out) {
     const struct explored *r = &self->explorer.result;
     if (options_format(self->line) == REPORT_JSON) report_json(self, out);
     else report_text(self, out);
-    const struct unjudged unjudged = unjudged_of(self);
+    const struct unjudged unjudged = check_programs_unjudged(self);
     const bool wanting = unjudged_any(&unjudged, options_number(self->line, OPTION_JUDGE, 0));
     if (fails(r)) return EXIT_VIOLATED;
     return is_complete(r) && !wanting ? EXIT_HOLDS : EXIT_INCONCLUSIVE;

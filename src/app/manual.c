@@ -29,6 +29,12 @@ static const char *const notes[APP_COMMAND_COUNT] = {
         "The table: when somebody first led, how long nobody did and how long two at once, how\n"
         "often a node came to lead, messages on all hops, writes of a leader refused for an old\n"
         "fencing token. CSV and JSON have a row for every run.\n",
+    [APP_GRADE] =
+        "The program stands behind --. Any scenario is an exercise; a sweep and `check` always\n"
+        "belong to it. Exit code 0 for full points, else 1; 3 and no points if it is too slow.\n"
+        "To build Raft's election in four steps (ringleader help teaching):\n\n"
+        "  ringleader new build-raft.ring\n"
+        "  ringleader grade build-raft -- python3 node.py\n",
     [APP_CHECK] =
         "Times are in ticks: a message arrives within its tick, or up to --hop later, in any\n"
         "order with everything else.\n",
@@ -224,6 +230,12 @@ static void put_command(struct manual *self, int command) {
     } else if (command == APP_HELP) {
         manual_head(self, "TOPIC, or the name of a command");
         manual_topics(self);
+    }
+    if (command == APP_GRADE) {
+        manual_head(self, "PROPERTY, as in `points 5 sweep`");
+#define X(symbol, word, title) manual_row(self, word, title);
+        CRITERIA(X)
+#undef X
     }
     if (command == APP_SWEEP) {
         manual_head(self, MANUAL_FAULTS);

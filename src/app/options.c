@@ -383,7 +383,7 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
     char command[PROGRAM_BYTES + 1];
     struct text text = text_in(command, sizeof command);
     int at = 1;
-    if (((ON_PROGRAMS | ON_SURVEY | ON_NEW) >> self->command & 1) == 0)
+    if (((ON_PROGRAMS | ON_SURVEY | ON_NEW | ON_GRADE) >> self->command & 1) == 0)
         return ERR_NONE; /* `--` ends the options */
     while (at < *argc && strcmp(argv[at], "--") != 0) at++;
     if (at >= *argc) return ERR_NONE;
@@ -467,7 +467,7 @@ static enum err check_program(const struct options *self, struct err_info *info)
     if ((judged >> PROPERTY_W1 & 1) != 0 && !programs.system)
         return err_say(info, ERR_USAGE, "--judge W1 is about real systems");
     if (programs.system && (self->command == APP_SWEEP || self->command == APP_CHECK ||
-                            options_has(self, OPTION_SPEED)))
+                            self->command == APP_GRADE || options_has(self, OPTION_SPEED)))
         return programs_refuse_system(info);
     for (int i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
         if ((judged >> i & 1) == 0 || i == PROPERTY_O1 ||

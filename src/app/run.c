@@ -58,6 +58,10 @@ static void note_failure(const struct listener *self, const struct event *event)
     } else if (event->kind == EVENT_VIOLATION && ledger_fails(self->ledger, event)) {
         text_addf(&text, "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
                   event->t_us / US_PER_MS, event->text, event->line + 1);
+        struct outcome *outcome = self->outcome;
+        outcome->violated_first |= outcome->failure_count == 0;
+        if (event->property == PROPERTY_N1 && outcome->misbehaviour[0] == '\0')
+            text_copy(outcome->misbehaviour, sizeof outcome->misbehaviour, line);
     } else {
         return;
     }
@@ -100,6 +104,9 @@ static void say_look(const struct options *options, const struct job *job, const
         options_print_settings(&settings, &text);
         if (options_has(options, OPTION_FOR)) {
             text_addf(&text, " --for %s", options_text(options, OPTION_FOR));
+        }
+        if (options_has(options, OPTION_STEP)) {
+            text_addf(&text, " --step %s", options_text(options, OPTION_STEP));
         }
         text_add_char(&text, ' ');
         text_add_shell_word(&text, job->source);
@@ -291,6 +298,42 @@ static int check_traces(const struct options *options, const struct job *jobs, i
     return EXIT_HOLDS;
 }
 
+/* With --step the lines of other steps go. */
+static int keep_step(const struct options *options, const struct job *job) {
+    struct scenario *scenario = job->scenario;
+    const int step = (int)options_number(options, OPTION_STEP, 0);
+    int kept = 0;
+    if (step == 0) return EXIT_HOLDS;
+    if (step > scenario->exercise.step_count)
+        return setup_refuse("--step: %s has no step %d", job->shown, step);
+    for (int i = 0; i < scenario->count; i++) {
+        if (exercise_plays(&scenario->exercise, step, i))
+            scenario->line[kept++] = scenario->line[i];
+    }
+    scenario->count = kept;
+    return EXIT_HOLDS;
+}
+
+static const char *shown_as(const char *source) {
+    return strcmp(source, "-") == 0 ? "stdin" : source;
+}
+
+int run_silently(const struct options *options, const struct scenario *scenario, const char *source,
+                 struct outcome *out) {
+    static struct scenario copy; /* large */
+    struct job job = { .source = source, .shown = shown_as(source), .scenario = &copy };
+    struct complaints wrong;
+    struct talk talk;
+    int64_t hint_us = TIME_NEVER;
+    copy = *scenario;
+    if (!setup_header(&options->settings, &copy, source, &job.header, &wrong))
+        return setup_say(&wrong);
+    if (keep_step(options, &job) != EXIT_HOLDS) return EXIT_USAGE;
+    talk_init(&talk, stderr, TALK_SILENT);
+    play(options, &job, &talk, out, &hint_us);
+    return out->verdict.exit;
+}
+
 /* Everything is read and checked before anything is run. */
 int run_main(const struct options *options) {
     struct complaints wrong;
@@ -301,11 +344,12 @@ int run_main(const struct options *options) {
     if (jobs == NULL) return setup_fail(ERR_NO_MEMORY, NULL);
     for (int i = 0; i < count; i++) {
         jobs[i].source = options->operands[i];
-        jobs[i].shown = strcmp(jobs[i].source, "-") == 0 ? "stdin" : jobs[i].source;
+        jobs[i].shown = shown_as(jobs[i].source);
         jobs[i].scenario = setup_load(jobs[i].source, &wrong);
         if (jobs[i].scenario != NULL) {
             (void)setup_header(&options->settings, jobs[i].scenario, jobs[i].source,
                                &jobs[i].header, &wrong);
+            exit_code = outcome_worse(exit_code, keep_step(options, &jobs[i]));
         }
         exit_code = outcome_worse(exit_code, setup_say(&wrong));
     }

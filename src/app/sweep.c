@@ -22,6 +22,7 @@ static void add_replay(const struct options *options, struct text *out) {
         if (!options_has(options, own[i])) continue;
         text_addf(out, " --%s %s", option_rows[own[i]].name, options_text(options, own[i]));
     }
+    if (options_has(options, OPTION_NO_SHORTEN)) text_add(out, " --no-shorten");
     for (int i = 0; i < options->world_count; i++) {
         text_add(out, " --tell ");
         text_add_shell_word(out, options->world[i]);
@@ -110,6 +111,7 @@ void sweep_take(struct sweep_options *self, const struct options *line) {
         .shards = shard->given ? shard->second : 1,
         .jobs = options_jobs(line, SWEEP_JOBS_MAX),
         .keep_going = options_has(line, OPTION_KEEP_GOING),
+        .as_found = options_has(line, OPTION_NO_SHORTEN),
         .quiet = options_has(line, OPTION_QUIET),
         .out = options_text(line, OPTION_OUT),
     };

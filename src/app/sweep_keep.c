@@ -95,8 +95,8 @@ enum err sweep_keep(const struct sweep_options *options, struct trial *trial,
                     struct err_info *info) {
     if (plan->programs != NULL) *plan = trial->done;
     if (trial->violation.property != PROPERTY_N1) programs_end_twins(plan->seed);
-    (void)trial_shrink(trial, plan, scratch,
-                       plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX);
+    const int effort = plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX;
+    if (!options->as_found) (void)trial_shrink(trial, plan, scratch, effort);
     const enum property property = trial->violation.property;
     *out = describe(options, plan, &trial->violation);
     if (options->out == NULL) return ERR_NONE;

@@ -113,11 +113,12 @@ static void print_json(const struct sweep_sum *sum) {
 
 /* ---- as text ------------------------------------------------------------------------ */
 
-static void print_failure(const struct sweep_failure *failure, const struct programs *programs) {
+static void print_failure(const struct sweep_failure *failure, const struct sweep_options *asked) {
+    const struct programs *programs = asked->wish.programs;
     print(stdout, "seed %" PRIu64 ": %s\n", failure->seed, failure->detail);
-    print(stdout, "  shortened to %" PRId64 " fault%s on %" PRId64 " nodes, violated at %s\n",
-          failure->faults, failure->faults == 1 ? "" : "s", failure->nodes,
-          short_time(failure->t_us).at);
+    print(stdout, "  %s%" PRId64 " fault%s on %" PRId64 " nodes, violated at %s\n",
+          asked->as_found ? "" : "shortened to ", failure->faults, failure->faults == 1 ? "" : "s",
+          failure->nodes, short_time(failure->t_us).at);
     print(stdout, "  again:    %s" VERSION_COMMENT "\n", failure->replay, failure->version);
     if (failure->trace[0] != '\0')
         print_again(stdout, "  look:     ringleader replay ", failure->trace);
@@ -246,8 +247,7 @@ void sweep_print(const struct sweep_sum *sum, enum report_format format, bool qu
         print_junit(sum);
         return;
     }
-    for (size_t i = 0; i < sum->described; i++)
-        print_failure(&sum->failure[i], sum->asked.wish.programs);
+    for (size_t i = 0; i < sum->described; i++) print_failure(&sum->failure[i], &sum->asked);
     if (sum->counts.failed > sum->described) {
         print(stdout, "... and %" PRIu64 " more failing seeds\n",
               sum->counts.failed - sum->described);

@@ -37,13 +37,18 @@ static bool is_state(const char *line, size_t length) {
     return spoken.kind == SPOKEN_STATE;
 }
 
+static bool is_given_up(const struct process *process) {
+    const struct launcher *launcher = process->launcher;
+    return launcher != NULL && launcher->gives_up != NULL && launcher->gives_up();
+}
+
 /* Until it says something, or takes what it has not read yet.  False: time is over. */
 static bool wait_for(struct process *process, int64_t until_ns) {
     struct pollfd fds[2] = { { .fd = process->out, .events = POLLIN },
                              { .fd = process->in, .events = POLLOUT } };
     const bool all_told = process_flush(process);
     const int64_t left_ns = until_ns - sys_real_ns();
-    if (left_ns <= 0) return false;
+    if (left_ns <= 0 || is_given_up(process)) return false;
     /* once it has closed its stdout it ends, and nothing tells when */
     const int64_t look_ns = process->out < 0 ? ENDING_NS : LOOK_NS;
     (void)sys_poll(fds, all_told ? 1 : 2, left_ns < look_ns ? left_ns : look_ns);
@@ -110,7 +115,10 @@ static enum answer_end read_for(struct answer *self, struct process *process, in
     for (;;) {
         const enum answer_end end = read_until(self, process, sys_real_ns() + look_ns);
         if (end != ANSWER_SILENT) return end;
-        if (silence_is_too_long(&silence, process, patience_ns)) return ANSWER_SILENT;
+        if (is_given_up(process)) return ANSWER_SILENT;
+        if (!silence_is_too_long(&silence, process, patience_ns)) continue;
+        if (process->launcher != NULL) process->launcher->timed_out = true;
+        return ANSWER_SILENT;
     }
 }
 

@@ -194,7 +194,8 @@ static void answer(struct world *self, const uint16_t *state, struct world_move 
         sink->take(sink, &move);
         return;
     }
-    const uint32_t upshots = may(self, state, KILL) ? step->upshots : 1;
+    const bool breaks_off = may(self, state, KILL) && !self->config->whole_answers;
+    const uint32_t upshots = breaks_off ? step->upshots : 1;
     for (move.upshot = 0; move.upshot < upshots; move.upshot++) {
         uint16_t *fresh = begin(self, state, sink);
         if (move.doubled) {

@@ -134,9 +134,9 @@ static bool plays(const struct part *part, struct process *process) {
 bool rehearsal_passes(struct process *process, const struct host *host, uint8_t node) {
     struct rehearsal *self = known(host);
     if (self == NULL) return false;
+    if (self->part[node].count == 0) node = 0; /* that run had fewer nodes */
     ENSURE(pthread_mutex_lock(&self->lock) == 0);
-    if (!self->fails)
-        self->fails = self->part[node].count == 0 || !learn(self, host->launcher, node);
+    if (!self->fails) self->fails = !learn(self, host->launcher, node);
     bool passes = !self->fails;
     ENSURE(pthread_mutex_unlock(&self->lock) == 0);
     if (!passes || plays(&self->part[node], process)) return passes;

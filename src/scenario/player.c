@@ -186,6 +186,7 @@ static void line_done(struct player *self, int64_t now_us) {
     self->stage = STAGE_NEXT;
     self->index++;
     self->done_us = now_us;
+    if (self->index < self->count && current(self)->begins_step) self->watch.first = NODE_NONE;
 }
 
 static struct text remark(struct player *self, bool amiss) {

@@ -87,6 +87,7 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
         return reader_fail(in);
     }
     next->built_in = reader_is(in, built_in) && reader_word(in, built_in);
+    next->begins_step = out->exercise.step[out->exercise.step_count].first == out->count;
     next->column = reader_column(in);
     if (!statement_read(in, &next->statement)) return false;
     out->count++;
@@ -113,6 +114,7 @@ static bool read_line(const char *text, size_t length, uint32_t line, bool *time
     const bool late = *timed_seen;
     struct reader before = in;
     if (read_note(&in, out) || read_whom(&in, line, out)) return true; /* may stand anywhere */
+    if (!in.failed && exercise_read(&out->exercise, &in, line, out->count)) return true;
     if (in.failed || !read_header(&in, line, out)) {
         add_reader_error(errors, line, &in);
     } else if (late) {

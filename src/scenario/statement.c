@@ -33,6 +33,8 @@ bool statement_help(int i, const char **syntax, const char **help) {
         { "speaker TEXT", "a note on the page above it, which the audience does not see" },
         { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
         { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
+        { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh ring" },
+        { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
         { "2P, 0.5H, 1TH ...",
           "DUR, D: multiples of a timer: d TH H L P E (list timers), R (a round)" },
     };

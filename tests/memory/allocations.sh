@@ -36,6 +36,9 @@ while read -r line; do
     echo '{"dest":"ringleader","body":{"type":"state","role":"'$role'","memory":"'$role'","wake_in_ms":9}}'
 done
 NODE
+# one that never leads
+sed '/wake"/d; s/=leader/=follower/; s/,"wake_in_ms":9//' node.sh > idle-node.sh
+printf 'nodes 2\nseed 1\nstep One\n+0s expect no leader within 0s\n' > one.ring
 
 play() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
@@ -94,6 +97,7 @@ run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --for 20ms --format tap - -- sh node.sh
 sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
 check -q -n 2 --states 200 -- sh node.sh
+grade --format json one.ring -- sh idle-node.sh
 COMMANDS
 wait
 cat beside.*

@@ -1,0 +1,93 @@
+# An exercise: build Raft's election in four steps, each graded
+#
+# Write a node, in any language. What it reads and writes is told by
+# `ringleader help nodes`. In Python you can start from a program that runs:
+#
+#     ringleader new node.py
+#     ringleader grade build-raft -- python3 node.py
+#
+# Grade it after each step. Where points are missing you are told why, with a
+# command that shows it. In every step, each `state` says `role`, `term` and
+# `leader`, and hands over all that the node knows as `memory`.
+nodes 5
+quorum majority
+hop 10ms
+
+say This is an exercise: you write the nodes, and these faults test them.
+say The tasks: ringleader new build-raft.ring
+say Your points: ringleader grade build-raft -- python3 node.py
+
+step Votes
+# A node has a role, a term and a vote; it begins as a follower in term 0.
+# Its timer runs for 150 to 300 ms, drawn anew each time.
+# - When the timer runs out, a follower or candidate becomes a candidate in the
+#   next term, votes for itself, asks all others, and restarts the timer.
+# - Every message carries its sender's term. One of a lower term is ignored.
+#   One of a higher term first makes the node a follower in that term, with no
+#   vote cast and no leader; then it is read.
+# - A node gives one vote a term, to the first who asks, and restarts its timer.
+# - A candidate leads when more than half of all nodes have voted for it. A
+#   message may arrive twice.
+# For now a leader stays leader: it does nothing, whatever it reads.
+points 10
+points 5 failover
+points 10 one-leader
+points 5 majority
++0s  partition A B | C D E
++0s  expect no leader in A B for 1s
++0s  expect leader in C D E within 5s
++0s  expect term 1 within 0s
++0s  heal
++0s  kill leader
++0s  expect leader in others within 5s
+
+step Heartbeats
+# So far the others go on electing, for they never learn who has won.
+# - A leader sends a heartbeat to all others, at once and then every 50 ms.
+# - A follower or candidate that reads one follows its sender, names it as its
+#   `leader`, and restarts the timer.
+points 15
+points 5 followers
++0s  revive all
++0s  expect agreement within 5s
++0s  expect no leader in others for 1s
++0s  kill leader
++0s  expect agreement within 5s
++0s  expect term 2 within 0s
+
+step Old leaders
+# A leader that was cut off or frozen comes back, and does not know that
+# another has been elected.
+# - Now a leader reads messages, too. One of a higher term makes it a follower,
+#   like any other node; its timer is then that of a follower again.
+# - The old leader's heartbeats are of a lower term: nobody follows them.
+points 15
+points 5 terms
++0s  revive all
++0s  expect agreement within 5s
++0s  isolate leader
++0s  expect leader in others within 5s
++0s  expect term 2 within 0s
++0s  heal
++0s  expect agreement within 5s
++0s  stall leader
++500ms expect agreement within 5s
++0s  wake all
++0s  expect agreement within 5s
+
+step Crashes
+# A node that crashes begins again with `init`, and knows nothing but what it
+# has stored. It can crash between any two lines that it writes.
+# - Whenever term or vote change, `store` both, before you send anything.
+# - At `init` take them from `stored`.
+points 5
+points 5 stored-term
+points 5 stored-vote
+points 5 store-first
+points 5 recovery
+points 5 sweep
++0s  expect agreement within 5s
++0s  kill all
++100ms revive all
++0s  expect agreement within 5s
++0s  expect term 2 within 0s
