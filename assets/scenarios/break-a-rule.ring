@@ -5,8 +5,9 @@ hop 40ms
 lease 2s
 break abstain
 
-say In this ring a node that returns from the dead does not wait, as it should.
-say All is well so far: a rule is only missed when a lot goes wrong at once.
+say In this ring one rule is broken, "abstain": that a node which returns from
+say the dead has to wait. All is well so far: a rule is only missed when a lot
+say goes wrong at once.
 +0s  expect leader A within 10s
 
 say First, C must be free to vote.
@@ -29,6 +30,6 @@ pause
 ask partition A | B C
 +0s  expect violation S2 within 10s
 
-say Two leaders. Behind each rule there is a failure like this one: ringleader
-say list rules names them, and ringleader check finds them.
+say Two leaders. Behind each rule there is a failure like this one. The command
+say `ringleader list rules` names them, and `ringleader check` finds them.
 pause

@@ -12,18 +12,17 @@ wait key
 
 say The node with the star leads. For that it needs a majority: the votes of
 say more than half of the nodes. Each voter has promised to vote for nobody
-say else for a while. The bar behind "vote: A" shows for how long.
+say else for a while. The bar next to "vote: A" shows for how long.
 
 say So for a while A can be sure that nobody else leads. That time is called
 say its lease. To renew it, A sends a message round the ring again and again,
 say and collects new promises with it. That is the heartbeat: ♥.
 slow 10
 
-say The clock is stopped. Press the full stop three times or more: each time
-say the heartbeat ♥ goes one hop, to the next node, and fills the bar there.
+say The clock is stopped. Press the full stop a few times: each time the
+say heartbeat ♥ goes one hop, to the next node. Its dots ● count the votes
+say that it has collected, and it fills the bar of each node that it reaches.
 pause
-wait key .
-wait key .
 wait key .
 wait key
 
@@ -40,10 +39,10 @@ ask kill leader
 +0s  expect leader in others within 10s
 
 say Nobody was told. The heartbeats stopped, and the promises to A ran out.
-say Then B stood, for names rank by the alphabet, and got two of three votes.
+say Names rank by the alphabet, so B stood first, and it got two of three votes.
 answer 3
 
-say That is an election. Try any key at any time: y says why something is so,
-say the comma steps back in time, and Enter always returns to the lesson.
+say That is an election. Try any key at any time: the comma, say, steps back in
+say time. Esc closes what a key has opened; Enter brings back the lesson's ring.
 say Next: the number behind "term", which has gone from 1 to 2.
 +0s  expect agreement within 10s

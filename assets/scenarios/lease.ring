@@ -25,14 +25,14 @@ ask isolate A
 
 say The clock is stopped. A has just ceased to lead, and nobody told it to. B
 say and C still have some of their promise left, so no other can lead yet.
-say A short time without a leader, and therefore never one with two.
+say This short gap is what keeps two from leading at once.
 pause
 answer 1
 
-say Press Enter to let the promises end, and then h to heal the links.
-pause
-wait key
+say Now the promises end. B and C wait for A in vain, skip it, and elect B.
 +0s  expect leader B within 10s
+
+say Press h to heal the links.
 ask heal
 +0s  expect agreement within 20s
 
@@ -40,8 +40,9 @@ say A heartbeat takes time to go round. From which moment does the lease count?
 choice from when the heartbeat was sent
 choice from when it is back with the votes
 
-say Make the trip long: type :delay 150ms and press Enter. A lease is 3 s here;
-say watch how much of that B has each time a heartbeat is back.
+say Make the trip long: type :delay 150ms and press Enter. Each of the three
+say hops then takes 0.2 s. A lease is 3 s here; watch how much of that B has
+say each time a heartbeat is back.
 slow 3
 ask delay 150ms
 +0s  expect stable for 3H

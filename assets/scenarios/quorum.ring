@@ -7,7 +7,7 @@ say The number of votes that a leader needs is called the quorum. Here it is a
 say majority of all nodes, dead or alive: three of four.
 +0s  expect agreement within 10s
 
-say Press 4 and k to kill D.
+say Press 4 and k to kill D. The heartbeat gets no answer there, and skips it.
 ask kill D
 +0s  expect stable for 2s
 
@@ -39,11 +39,11 @@ say Press p and then Enter. That cuts the ring into two parts that cannot reach
 say each other: a partition.
 ask partition A B | C D
 +0s  expect no leader within 10s
-+0s  expect no leader for 2s
++0s  expect no leader for 1s
 
-say To A and B this looks just as before: C and D are silent. But they run, and
-say see the same. If half were enough, both halves would elect. More than half
-say can only be on one side, and in an even split on neither.
+say To A and B this looks just as before: C and D are silent. But C and D are
+say alive, and think the same of A and B. If half were enough, both would elect.
+say More than half can be on one side at most, and in an even split on neither.
 answer 3
 
 say Press h to heal the links.

@@ -5,9 +5,9 @@ engine sim
 seed 1
 hop 10ms
 
-say These nodes run Raft, the election inside etcd and many databases. It has
-say terms and majorities as you know them, but no ranks and no leases, and each
-say node talks to every other.
+say These nodes run Raft, the election inside many real databases. It has terms
+say and majorities as you know them, but no ranks and no leases (so the screen
+say has none to judge), and each node talks to every other.
 pause
 
 say No name is better than another here. So how is it settled who stands?
@@ -21,15 +21,16 @@ wait key
 +0s  expect agreement within 10s
 
 say Each node drew a time-out between 150 and 300 ms. The one that ran out first
-say stood, and asked all others. A node votes for the first that asks in a term.
-say Usually the election is over before a second time-out runs out.
+say stood: it voted for itself, and asked all others. A node has one vote in a
+say term, and if it still has it, gives it to the first that asks.
 answer 2
 
 say Suppose that all three time-outs end in the same instant. Who wins the term?
 choice the one that asks first
 choice nobody
 
-say Press Enter: the lesson makes all three stand at once.
+say Press Enter: the lesson makes all three stand at once. Watch them ask.
+slow 80
 pause
 wait key
 +0s  tell all {"type":"stand"}

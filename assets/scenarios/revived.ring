@@ -14,7 +14,8 @@ ask kill B
 ask revive B
 
 say B behaves as if it had promised just now: its bar is full. For so long it
-say votes for nobody but A, for whom it voted last. So A keeps leading.
+say votes for nobody but A, for whom it voted last. So it will answer A's next
+say heartbeat, and A keeps leading.
 pause
 
 say But it can delay a change. Press K to kill A. The clock stops when the
@@ -39,7 +40,7 @@ say C is free, and stands. But it needs the vote of B, whose bar still runs:
 say that is the delay.
 pause
 
-say They wait for a promise that is over, as B cannot know. But had A only been
+say B waits longer than it had promised, for it cannot know. Had A only been
 say cut off, a B that voted for C at once would have made two leaders. The
 say lesson break-a-rule lets you try that.
 +0s    expect leader in B C within 10s

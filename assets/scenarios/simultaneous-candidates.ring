@@ -11,6 +11,7 @@ say clock is stopped as they set out.
 
 say Names rank by the alphabet. A node passes on a better name than its own, and
 say stops a worse one. Press Enter, and watch ◇ E, whose next node is A.
+slow 50
 pause
 wait key
 +0.7d  pause
@@ -18,9 +19,9 @@ wait key
 say ✗ E: there it was stopped. The other four went on to their next node.
 pause
 
-say D, C and B end in the same place, one after another. Then only ◇ A is left,
-say and nobody has voted yet.
-slow 12
+say D, C and B end in the same place, one after another. Then only ◇ A is
+say left, and nobody has voted yet.
+slow 25
 +3d    pause
 
 say When its name is back, A asks for votes, ◉ A, and a majority makes it the
@@ -28,7 +29,7 @@ say leader.
 +0s    expect leader A within 10s
 +0s    expect agreement within 10s
 
-say Press < to go back to that moment.
+say Press < to go back to the moment at which A became the leader.
 wait key <
 
 say The comma goes one event back, the full stop one forward.

@@ -23,20 +23,20 @@ say A has the better name, and led before. What happens when it returns?
 choice A takes over again
 choice A follows B
 
-say Press 1 and r to bring A back. It knows only what it had on its disk, so it
-say wakes up in term 1.
+say Press 1 and r: a digit selects a node, and r revives it. A knows only what
+say it kept on its disk, its term and its last vote. So it wakes up in term 1.
 pause
 ask revive A
 
-say Press Enter, and watch A's box. First its bar runs out: whoever returns sits
-say out the promise that it may have given last. Then it heeds B's heartbeat.
+say Press Enter, and watch A's box. A node that returns first waits until any
+say promise that it may have given is over. Then it listens to B's heartbeat.
 slow 3
 pause
 wait key
 +0s  expect term A >= 2 within 10s
 +0s  expect agreement within 10s
 
-say A saw a higher term than its own, took it over, and voted for B. A better
+say A saw a higher term than its own, adopted it, and voted for B. A better
 say name counts among candidates, never against a leader.
 answer 2
 +0s  expect leader B within 0s
@@ -52,8 +52,9 @@ ask kill leader
 
 say No number is used twice, so of two leaders the later has the higher term.
 say That is all a term is, and it needs no clock.
-say Next: how many votes does a leader need, and why so many?
 answer 2
 +0s  expect agreement within 10s
+
+say Next: how many votes does a leader need, and why so many?
 
 needs ranks: the best name that can lead does

@@ -4,7 +4,7 @@ quorum none
 hop 20ms
 
 say This is the ring election as it is usually taught: whoever gets its own name
-say back leads, and nobody counts votes. It was made for rings that never break.
+say back leads, however few have voted. It was made for rings that never break.
 +0s  expect agreement within 10s
 
 say Break this one: press p and Enter. That cuts the leader off, together with

@@ -41,10 +41,13 @@ ask wake A
 +0s  expect no leader in A for 1H
 +0s  expect agreement within 10s
 
-say A looked at its clock, saw that its lease was over, and then followed B.
-say Short time-outs find the dead sooner, and mistake the living more often.
-say Here a wrong guess costs time, never safety. Next: how the lease does that.
+say The first thing that A did was to look at its clock. Its lease was over, so
+say it did not lead for an instant. Then it heard of B, and followed.
 answer 2
 +0s  expect leader B within 0s
+
+say Short time-outs find the dead sooner, and mistake the living more often.
+say Here a wrong guess costs time, never safety.
+say Next: how the lease sees to that.
 
 needs ranks: the best name that can lead does

@@ -10,9 +10,9 @@ say them, and one that does not, and compare.
 say Press W (Shift and w) to see both at once.
 wait key W
 
-say Each line is a node. On the right is the ring that you know, now with five
-say nodes. On the left is the same one without a quorum: a node leads as soon as
-say those that it can reach agree. What you do now happens to both.
+say On the right is the ring that you know, now with five nodes. On the left is
+say the same one without a quorum: a node leads as soon as those that it can
+say reach agree. What you do now happens to both.
 
 say A and B will be cut off from C, D and E. How many lead then on the left?
 choice none
@@ -35,7 +35,8 @@ say A client is somebody who uses the ring. On each side of the cut one has
 say asked for a write, say a booking. Look at the lines with ✓: on the left
 say both were confirmed. On the right, the client of A and B is kept waiting.
 
-say The cut will heal. What becomes of the two confirmed writes on the left?
+say When the cut heals, one leader stays, and all nodes take over its data. What
+say becomes of the two confirmed writes on the left?
 choice both are kept
 choice one is gone
 
@@ -44,10 +45,14 @@ ask heal
 +0s  expect agreement within 20P
 +0s  expect stable for 3P
 
-say On the left one leader had to give way, and what it had confirmed is GONE:
-say a booking that was promised, and is not there. On the right a client had to
-say wait, and nothing is lost. That is what a majority is for.
+say On the left C had to give way, and what it had confirmed is GONE: a booking
+say that was promised, and is not there. On the right a client had to wait, and
+say nothing is lost. That is what a majority is for.
 answer 2
+
+say Why did A win there, with the lower term? Without a majority a term proves
+say nothing, since any node can take the next. So that ring falls back on the
+say better name. It stays marked UNSAFE, for what has happened in it.
 
 say The last line of each side counts the seconds in which nobody could act, and
 say those in which two did harm. A gap can be waited out; harm cannot be undone.

@@ -233,7 +233,8 @@ static bool is_hopeless(const struct player *self) {
 
 static void pass_over_solution(struct player *self) {
     struct text text = remark(self, false);
-    text_add(&text, "solved!");
+    text_add(&text, "✓ solved, well done!");
+    self->here.pauses = true; /* at the moment of success */
     self->index = scenario_solution(self->line, self->count, self->index);
     self->detour = false;
     self->watched = true;
@@ -387,7 +388,8 @@ static void judge_guess(struct player *self, int right) {
     if (self->guess == 0) return;
     struct text text = remark(self, self->guess != right);
     const char *guess = self->line[self->question + self->guess - 1].statement.command.note;
-    text_addf(&text, self->guess == right ? "you were right: %s" : "you had guessed: %s", guess);
+    if (self->guess == right) text_add(&text, "✓ you were right");
+    else text_addf(&text, "✗ not as you guessed (%s)", guess);
 }
 
 /* A line that is for the reader, and takes no time of the ring's. */

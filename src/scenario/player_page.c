@@ -19,6 +19,15 @@ static void count_steps(const struct player *self, struct player_page *out) {
     if (out->step == 0) out->step = 1; /* not yet at the first page */
 }
 
+/* The sides of a cut by their names, as the reader is going to see them. */
+static void say_deed(const struct player *self, struct text *out) {
+    const struct statement *statement = &self->line[self->index].statement;
+    struct command asked[STATEMENT_COMMANDS_MAX];
+    if (statement->command.kind == COMMAND_PARTITION && player_asked(self, asked) == 1)
+        command_print(&asked[0], out);
+    else command_print_said(&statement->command, &statement->said, out);
+}
+
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out) {
     const bool turning = player_waits_for_turning(self);
     if (self->index == self->count && !turning) return false;
@@ -39,7 +48,7 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
     case STAGE_EFFECT: return true;
     case STAGE_ASK:
         out->wants = PAGE_DEED;
-        command_print_said(&statement->command, &statement->said, &text);
+        say_deed(self, &text);
         return true;
     case STAGE_KEY:
         out->wants = PAGE_KEY;

@@ -98,6 +98,7 @@ bool acts_say_last_page(const struct dashboard *d, struct text *out) {
 void acts_follow(struct dashboard *d) {
     const struct player *player = &d->session->player;
     struct player_page page;
+    if (d->next != NULL && d->next->begins) return; /* opened() is already the next one */
     const bool on_last =
         player_page(player, d->present_us, &page) && page.line_count > 0 && page.step == page.steps;
     if (!on_last && !is_through(player)) return;

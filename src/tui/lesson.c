@@ -97,14 +97,14 @@ bool lesson_say_astray(const struct dashboard *d, struct text *out) {
     if (d->session->player.detour && page.wants == PAGE_RIDDLE) {
         text_add(out, "not solved yet; go on, or Enter for the ring as it was");
     } else if (d->session->player.detour) {
-        text_add(out, "Enter returns to the lesson's ring; this is your own, after ");
+        text_add(out, "Enter returns to the lesson, which did not ask for: ");
         command_print(&lesson->detour.first, out);
     } else if (d->playhead.past && !lesson->look.past) {
         text_add(out, "this is the past: Enter returns to the lesson");
     } else if (d->page != lesson->look.page || has_other_worlds(d)) {
         text_add(out, "the page tells of another picture: Enter returns to it");
     } else if (waits_in_vain(d, &page)) {
-        text_add(out, "the clock stands, and the page waits: Enter lets it run");
+        text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
     return out->at[0] != '\0';
 }

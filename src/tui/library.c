@@ -57,7 +57,8 @@ void library_stop(struct dashboard *d) {
         return;
     }
     session_stop_playing(d->session);
-    answer_with(d, "it is ended; what it did stays");
+    answer_with(d, "it is ended; what it did stays, and %s opens it again",
+                key_label(d, key_library));
 }
 
 /* ---- reading along ----------------------------------------------------------------------- */

@@ -87,6 +87,17 @@ const char *next_source(const struct next_run *self) {
     return self->given->operand_count > 0 ? self->given->operands[self->act] : NULL;
 }
 
+/* What the library offers beside the course counts votes as the course teaches it. */
+static void count_all_votes(struct next_run *self, const char *source) {
+    struct settings *settings = &self->options.settings;
+    const struct settings *own = &self->scenario->header;
+    if (builtin_find(source) == NULL || settings_have(own, SETTING_QUORUM) ||
+        settings_run_program(own) || settings_run_program(settings))
+        return;
+    settings->quorum = QUORUM_MAJORITY;
+    settings->given |= 1u << SETTING_QUORUM;
+}
+
 static bool prepare(struct next_run *self) {
     const struct options *options = &self->options;
     const char *source = next_source(self);
@@ -94,7 +105,10 @@ static bool prepare(struct next_run *self) {
                      : self->from_library ? setup_load_builtin(source, &self->wrong)
                                           : setup_load(source, &self->wrong);
     if (source != NULL && self->scenario == NULL) return false;
-    if (source != NULL && self->from_library && !self->again) keep_what_suits(self, source);
+    if (source != NULL && self->from_library && !self->again) {
+        keep_what_suits(self, source);
+        count_all_votes(self, source);
+    }
     const struct settings visible = with_visible_hops(&options->settings, self->scenario);
     return setup_header(&visible, self->scenario, source, &self->header, &self->wrong) &&
            prepare_beside(self);

@@ -23,7 +23,8 @@ static bool runs_in_real_time(const struct dashboard *d) {
 }
 
 static int64_t hop_shown_us(const struct dashboard *d) {
-    return d->projector ? PACE_PROJECTOR_HOP_US : PACE_HOP_US;
+    const bool slowly = d->projector || lesson_permille(d) < 1000;
+    return slowly ? PACE_PROJECTOR_HOP_US : PACE_HOP_US;
 }
 
 static struct pace pace_of_story(const struct dashboard *d) {

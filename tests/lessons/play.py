@@ -22,7 +22,7 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "assets" / "scenarios"
 SHOWN = {
     "The node with the star leads": ["★ A leads", "vote: A"],
     "Press the full stop": ["♥ A"],
-    "got two of three votes": ["★ B leads term 2", "2 of 3"],
+    "it got two of three votes": ["★ B leads term 2", "2 of 3"],
     "wakes up in term 1": ["term 1", "★ B leads term 2"],
     "No number is used twice": ["★ A leads term 3"],
     "Two votes are too few": ["no leader", "3 of 4", "2 live"],

@@ -26,12 +26,15 @@ int main(void) {
     when("now you: press .", "...");
     when("Enter to continue", "\r");
     when("what do you think?", "K"); /* too early */
-    when("Enter returns to the lesson's ring", "\r");
+    when("did not ask for: kill A", "\r");
     when("what do you think?", "3");
     when("now you: kill leader", "K");
     after("Press K (Shift and k)", "\r"); /* it stands until the others have elected one */
     after("you were right", "\r");
-    when("That is an election", "q");
+    when("Enter begins lesson 2", "\r");
+    when("Leaders are numbered", "L");
+    ok(pty_shows(&pty, "✓ first-election"), "the lesson is done");
+    when("▸ terms", "q"); /* and the next is not, though it was begun */
     const int status = pty_end(&pty);
     ok(status == 0, "q leaves with 0 (%#x)", (unsigned)status);
     ok(pty_modes_restored(&pty), "the terminal is as it was");

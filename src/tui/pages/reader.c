@@ -71,10 +71,14 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
-    if (lesson_words(&page, cells, words, aside ? STYLE_DIM : STYLE_PLAIN) > words.rows &&
-        words.rows > 0)
-        (void)cells_text(cells, rect, words.rows - 1, rect.cols - 1, STYLE_WARN, "…");
-    draw_wants(d, &page, cells, rect);
+    const enum style style = aside ? STYLE_DIM : STYLE_PLAIN;
+    struct rect shown = words;
+    const bool fits = lesson_words(&page, NULL, words, style) <= words.rows || page.line_count == 0;
+    if (!fits && shown.rows > 0) shown.rows--;
+    (void)lesson_words(&page, cells, shown, style);
+    if (fits || words.rows > 0) draw_wants(d, &page, cells, rect);
+    if (!fits)
+        (void)cells_text(cells, rect, shown.rows, 1, STYLE_WARN, "… enlarge the window to read");
 }
 
 /* For rehearsing: over the upper part of the page, while all keys work as ever. */
