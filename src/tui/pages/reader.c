@@ -76,9 +76,11 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool fits = lesson_words(&page, NULL, words, style) <= words.rows || page.line_count == 0;
     if (!fits && shown.rows > 0) shown.rows--;
     (void)lesson_words(&page, cells, shown, style);
-    if (fits || words.rows > 0) draw_wants(d, &page, cells, rect);
-    if (!fits)
-        (void)cells_text(cells, rect, shown.rows, 1, STYLE_WARN, "… enlarge the window to read");
+    draw_wants(d, &page, cells, rect);
+    if (fits) return;
+    const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
+    const int col = words.rows > 0 ? 1 : rect.cols - cells_width(enlarge);
+    (void)cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
 }
 
 /* For rehearsing: over the upper part of the page, while all keys work as ever. */
