@@ -58,7 +58,8 @@ struct grading {
     struct mark mark[MARK_COUNT];    /* by enum criterion; then MARK_OF_STEP + step */
     int terms;             /* of two elections among three nodes, once `check` has seen them */
     int exit;              /* EXIT_HOLDS: it goes on; else it ends so, without points */
-    struct finding silent; /* in which a node did not answer in time, if one did not */
+    bool too_slow;         /* EXIT_INCONCLUSIVE: time is over; else a node was silent … */
+    struct finding silent; /* … here; zeroed: no command shows it */
 };
 
 /* Each carries out one command line with the graded program.  Where the clock, a signal or the

@@ -10,7 +10,8 @@
 struct answer {
     struct buffer lines;
     int count;
-    bool lacks; /* a line that was too long */
+    bool lacks;        /* a line that was too long */
+    bool is_rehearsed; /* no run depends on it: silence is not noted in the launcher */
 };
 
 enum answer_end {

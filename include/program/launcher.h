@@ -27,6 +27,7 @@ struct launcher {
     bool watched;              /* who begins in virtual time now does so at a screen, which waits */
     bool (*gives_up)(void);    /* true: no answer is waited for any more; NULL: never */
     atomic_bool timed_out;     /* in virtual time an answer was waited for in vain */
+    atomic_bool unrepeatable;  /* a program and its twin have answered differently */
     atomic_uint started;       /* how many folders there are */
     pthread_mutex_t lock;      /* of what follows */
     struct parked *parked;     /* owned; see process_park() */

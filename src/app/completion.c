@@ -115,7 +115,7 @@ static void read_line(struct line *self, char *rest) {
         count++;
     }
     self->first = count == 2;
-    if ((ON_PROGRAMS >> self->command & 1) == 0) self->program = -1;
+    if (((ON_PROGRAMS | ON_GRADE) >> self->command & 1) == 0) self->program = -1;
 }
 
 enum completion completion_answer(const char *line) {

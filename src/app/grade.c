@@ -244,7 +244,12 @@ static const struct mark *mark_criterion(struct grading *self, enum criterion cr
 static void mark_all(struct grading *self) {
     struct mark *steps = &self->mark[MARK_OF_STEP];
     const int count = self->scenario->exercise.step_count;
-    for (int step = count > 0; step <= count; step++) (void)mark_step(self, step);
+    const struct mark *first = mark_step(self, count > 0);
+    /* whatever such a program got would be luck */
+    for (int i = 0; programs_are_unrepeatable() && i < MARK_COUNT; i++) {
+        if (self->mark[i].result == MARK_OPEN) (void)rests_on(&self->mark[i], first);
+    }
+    for (int step = 2; step <= count; step++) (void)mark_step(self, step);
     for (int pass = 0; pass < 2; pass++) { /* the second when no other rests on them any more */
         for (unsigned i = 0; i < CRITERION_COUNT; i++) {
             struct mark *mark = &self->mark[i];

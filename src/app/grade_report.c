@@ -59,7 +59,7 @@ static void say_missing(const struct mark *mark, struct text *out) {
 }
 
 static const char *why_no_points(const struct grading *self) {
-    if (self->silent.command[0] == '\0')
+    if (self->too_slow)
         return "The program is too slow to be graded in time, or this machine is too busy "
                "(--timeout allows more).";
     return "A node did not answer in time. Only a clock says so, and a clock takes no points: "

@@ -64,8 +64,8 @@ static void end(struct grading *self, const struct finding *found) {
         self->exit = EXIT_SIGNAL_BASE + signals_pending();
     } else if (programs_timed_out() || signals_interrupt()) {
         self->exit = EXIT_INCONCLUSIVE;
-        if (!signals_interrupt()) self->silent = *found;
-        if (found->broken != PROPERTY_N1) self->silent.seen[0] = '\0';
+        self->too_slow = signals_interrupt();
+        if (!self->too_slow && found->broken == PROPERTY_N1) self->silent = *found;
     }
 }
 

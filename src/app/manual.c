@@ -35,6 +35,7 @@ static const char *const notes[APP_COMMAND_COUNT] = {
         "To build Raft's election in four steps (ringleader help teaching):\n\n"
         "  ringleader new build-raft.ring\n"
         "  ringleader grade build-raft -- python3 node.py\n",
+    [APP_NEW] = "NAME.ring is a copy of the built-in scenario of that name: new build-raft.ring\n",
     [APP_CHECK] =
         "Times are in ticks: a message arrives within its tick, or up to --hop later, in any\n"
         "order with everything else.\n",

@@ -117,7 +117,7 @@ static enum answer_end read_for(struct answer *self, struct process *process, in
         if (end != ANSWER_SILENT) return end;
         if (is_given_up(process)) return ANSWER_SILENT;
         if (!silence_is_too_long(&silence, process, patience_ns)) continue;
-        if (process->launcher != NULL) process->launcher->timed_out = true;
+        if (process->launcher != NULL && !self->is_rehearsed) process->launcher->timed_out = true;
         return ANSWER_SILENT;
     }
 }

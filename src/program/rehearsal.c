@@ -93,7 +93,7 @@ static bool tell(const struct part *part, struct process *process) {
 
 /* All that it says to that, one answer behind another. */
 static bool hear(const struct part *part, struct process *process, struct answer *out) {
-    struct answer one = { .count = 0 };
+    struct answer one = { .is_rehearsed = true };
     bool whole = true;
     for (int i = 0; i < part->count && whole; i++) {
         const char *line;
