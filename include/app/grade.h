@@ -19,7 +19,7 @@ struct finding {
     bool unexpected;          /* what failed first in a run is an expectation */
     struct unjudged unjudged; /* of a check */
     bool complete;            /* a check has seen every state within its bounds */
-    int terms;                /* up to which a check has followed them */
+    int first_term;           /* in which somebody has led in a check */
     char seen[GRADE_SEEN_BYTES];
     char command[GRADE_COMMAND_BYTES]; /* for a shell */
 };
@@ -56,8 +56,8 @@ struct grading {
     const struct options *line;      /* borrowed */
     const struct scenario *scenario; /* borrowed */
     struct mark mark[MARK_COUNT];    /* by enum criterion; then MARK_OF_STEP + step */
-    int terms;             /* of two elections among three nodes, once `check` has seen them */
-    int exit;              /* EXIT_HOLDS: it goes on; else it ends so, without points */
+    int first_term;                  /* in which three nodes elect, once `check` has seen that */
+    int exit;                        /* EXIT_HOLDS: it goes on; else it ends so, without points */
     bool too_slow;         /* EXIT_INCONCLUSIVE: time is over; else a node was silent … */
     struct finding silent; /* … here; zeroed: no command shows it */
 };

@@ -162,6 +162,8 @@ static void text_verdict(const struct program_check *self, FILE *out) {
               r->limit == LIMIT_INTERRUPT
                   ? ""
                   : "; fewer nodes, --kills 0 or --channel 1 have fewer states");
+        if (!r->tells_term) print(out, "not judged: S1, S3 (%s)\n", unjudged_reason(UNJUDGED_TERM));
+        if (!r->tells_leader) print(out, "not judged: S6 (%s)\n", unjudged_reason(UNJUDGED_LEADER));
         if (r->limit != LIMIT_INTERRUPT && r->answers > MANY_ANSWERS) {
             print(out, "nodes had very many different memories: only what decides belongs there, "
                        "no clock and no counter\n");

@@ -35,7 +35,7 @@ enum { S1 = 1 << PROPERTY_S1, S3 = 1 << PROPERTY_S3, S6 = 1 << PROPERTY_S6, L1 =
 static const struct {
     const char *options;
     uint32_t properties; /* that are asked of it */
-    bool first_election; /* only that: one term less than SEARCH_CALM has */
+    bool first_election; /* only that; SEARCH_CALM has told its term */
     enum search deeper;  /* reaches further where this one ends at its limit; SEARCH_COUNT: none */
 } searches[SEARCH_COUNT] = {
     [SEARCH_FOUR] = { " -n 4" MORE, S1, true, SEARCH_COUNT },
@@ -102,15 +102,14 @@ static void search_once(struct grading *self, enum search search) {
     struct text options = text_local(200);
     uint32_t open = 0;
     text_add(&options, searches[search].options);
-    if (searches[search].first_election)
-        text_addf(&options, " --terms %d", self->terms > 1 ? self->terms - 1 : 1);
+    if (searches[search].first_election) text_addf(&options, " --terms %d", self->first_term);
     for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
         if ((searches[search].properties >> i & 1) == 0 || of[i].command[0] != '\0') continue;
         text_addf(&options, " --property %s", property_name((enum property)i));
         open |= 1u << i;
     }
     grade_try_check(self, options.at, &found);
-    if (search == SEARCH_CALM) self->terms = found.terms;
+    if (found.first_term > 0 && search == SEARCH_CALM) self->first_term = found.first_term;
     if ((open >> found.broken & 1) != 0) open = 1u << found.broken;
     for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
         if ((open >> i & 1) != 0) of[i] = found;
@@ -294,6 +293,7 @@ int grade_main(const struct options *line) {
     int code = setup_say(&wrong);
     if (scenario != NULL && code == EXIT_HOLDS) {
         self.line = line;
+        self.first_term = 1;
         self.scenario = scenario;
         signals_install();
         signals_interrupt_after(options_us(line, OPTION_GRADE_TIMEOUT, TIMEOUT_US));

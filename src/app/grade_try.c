@@ -120,6 +120,17 @@ void grade_try_failover(struct grading *self, struct finding *out) {
 
 /* ---- check ------------------------------------------------------------------------------ */
 
+/* The lowest in which a node has said that it leads; 1 where none has, or tells no term. */
+static int first_term(const struct book *book) {
+    uint32_t lowest = UINT32_MAX;
+    for (uint32_t i = 0; i < book->upshots.count; i++) {
+        const struct upshot *upshot = &book->upshot[i];
+        if (upshot->leads && upshot->term != TERM_NONE && term_number(upshot->term) < lowest)
+            lowest = term_number(upshot->term);
+    }
+    return lowest >= 1 && lowest <= TERMS_MAX ? (int)lowest : 1;
+}
+
 static enum err take_check(struct program_check *check, struct finding *out,
                            struct err_info *info) {
     const struct explored *result = &check->explorer.result;
@@ -127,7 +138,7 @@ static enum err take_check(struct program_check *check, struct finding *out,
     enum err err = ERR_NONE;
     out->unjudged = check_programs_unjudged(check);
     out->complete = result->limit == LIMIT_NONE;
-    out->terms = check->explorer.config.terms;
+    out->first_term = first_term(&check->explorer.book);
     if (result->forgets) {
         out->broken = PROPERTY_N1;
         text_addf(&seen, "the `memory` of %s leaves out something that changes its answer to %s",
