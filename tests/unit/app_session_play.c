@@ -228,6 +228,8 @@ static void obey(const struct player_page *page) {
     const struct whom whom = { &session.ledger.state.elect, leader, leader };
     if (page->wants == PAGE_KEY) {
         assert_true(player_key(&session.player, page->text));
+    } else if (page->wants == PAGE_GUESS || page->wants == PAGE_RIDDLE) {
+        assert_true(player_key(&session.player, page->wants == PAGE_GUESS ? "1" : "Enter"));
     } else if (page->wants == PAGE_DEED) {
         const size_t length = strlen(page->text);
         assert_true(statement_parse(page->text, length, whom.elect->nodes, &statement, &error));
