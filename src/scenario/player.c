@@ -385,11 +385,11 @@ static bool judge_reader(struct player *self, int64_t now_us, struct player_acti
 }
 
 static void judge_guess(struct player *self, int right) {
-    if (self->guess == 0) return;
-    struct text text = remark(self, self->guess != right);
-    const char *guess = self->line[self->question + self->guess - 1].statement.command.note;
+    const bool wrong = self->guess != 0 && self->guess != right;
+    const char *answer = self->line[self->question + right - 1].statement.command.note;
+    struct text text = remark(self, wrong);
     if (self->guess == right) text_add(&text, "✓ you were right");
-    else text_addf(&text, "✗ not as you guessed (%s)", guess);
+    else text_addf(&text, "%sthe answer: %s", wrong ? "✗ no; " : "", answer);
 }
 
 /* A line that is for the reader, and takes no time of the ring's. */

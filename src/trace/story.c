@@ -295,8 +295,9 @@ static void on_broken(struct story *self, const struct state *before, const stru
 static void on_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
                            int64_t now_us) {
     struct beat *told = self->over ? NULL : find_any(self, BEAT_TWO_LEADERS, NODE_NONE);
-    if (told != NULL) {
-        if (set_count(leaders) > set_count(told->who)) told->who = leaders;
+    if (told != NULL && set_count(leaders) <= set_count(told->who)) return;
+    if (told != NULL && now_us - told->t_us <= state->elect.timers.promise_us) {
+        told->who = leaders; /* in the same breath */
         return;
     }
     struct beat beat = a_beat(state, BEAT_TWO_LEADERS, now_us, NODE_NONE);

@@ -150,6 +150,11 @@ static bool say_no_quorum(const struct state *state, struct summary *out, struct
         text_add(says, "the active list is empty until a revived node joins");
         return true;
     }
+    if (!set_is_empty(state->leaving) &&
+        2 * together > set_count(set_minus(state_voters(state), state->leaving))) {
+        text_add(says, "the dead are struck off a list, one by one; then fewer votes will do");
+        return true;
+    }
     out->way = way_out(state);
     text_addf(says, "%u of %u votes in reach, %u needed, so that two never lead", together,
               set_count(state_voters(state)), state_quorum_size(state));

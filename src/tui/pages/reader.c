@@ -24,7 +24,9 @@ static void add_wants(const struct player_page *page, struct text *out) {
     case PAGE_DEED: text_addf(out, "now you: %s" BY_ENTER, page->text); return;
     case PAGE_EVENT:
         if (page->line_count > 0 && page->by_itself) text_add(out, "watch ...");
-        else text_addf(out, "until: %s", page->text);
+        else
+            text_addf(out, "until: %s%s", page->text,
+                      page->line_count > 0 ? "  (Enter skips it)" : "");
         return;
     case PAGE_GUESS:
         text_addf(out, "what do you think? press 1 %s %d  (Enter: no guess)",
