@@ -47,6 +47,9 @@ bool lesson_key(struct dashboard *d, int *code);
 void lesson_keyed(struct dashboard *d);
 /* How the screen differs from the lesson's, and what Enter does then.  False: it does not. */
 bool lesson_say_astray(const struct dashboard *d, struct text *out);
+/* The second world has failed and is about to be closed: if it is the lesson's, that goes on
+ * without it. */
+void lesson_lose_world(struct dashboard *d);
 /* The answer to a key that would move a clock which the page holds. */
 void lesson_refuse_clock(struct dashboard *d);
 

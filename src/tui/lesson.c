@@ -86,8 +86,15 @@ static bool has_other_worlds(const struct dashboard *d) {
            !text_equal(words.at, d->lesson.look.differs);
 }
 
+void lesson_lose_world(struct dashboard *d) {
+    if (has_other_worlds(d)) return;
+    d->lesson.look.two_worlds = false;
+    d->lesson.look.differs[0] = '\0';
+}
+
 static bool waits_in_vain(const struct dashboard *d, const struct player_page *page) {
-    return d->paused && !d->playhead.past && page->wants == PAGE_EVENT;
+    const bool is_due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
+    return d->paused && !d->playhead.past && (page->wants == PAGE_EVENT || is_due_later);
 }
 
 bool lesson_say_astray(const struct dashboard *d, struct text *out) {

@@ -57,6 +57,7 @@ void library_stop(struct dashboard *d) {
         return;
     }
     session_stop_playing(d->session);
+    lesson_follow(d); /* so that the next key finds no detour, and no clock that is held */
     answer_with(d, "it is ended; what it did stays, and %s opens it again",
                 key_label(d, key_library));
 }

@@ -178,6 +178,7 @@ static void press(struct dashboard *d, const struct key_row *row, int code) {
 /* Enter, but only ever for the scenario. */
 void key_continue(struct dashboard *d, int code) {
     (void)code;
+    if (d->lesson.keyed) return; /* the page asked for this very key, and has it */
     page_home(d);
     press(d, &(struct key_row){ .function = key_read_on, .where = IN_PAGES }, CODE_ENTER);
 }

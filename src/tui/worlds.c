@@ -54,6 +54,7 @@ bool worlds_follow(struct dashboard *d) {
     const enum beside_answer answer =
         beside_follow(worlds_second(d), &d->playhead.history, to_us, &why_not);
     if (answer == BESIDE_FAILED) {
+        lesson_lose_world(d);
         worlds_close(d);
         answer_refuse(d, "no second world: %s", why_not.at);
     }

@@ -11,6 +11,12 @@ enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
 
 #define BY_ENTER "  (Enter does it for you)"
 
+/* Where that key is now; a name that no key has stays as it is. */
+static const char *key_asked(const char *name) {
+    const int code = code_by_name(name, text_length(name));
+    return code == CODE_NONE ? name : code_name(key_place(code));
+}
+
 /* What the scenario waits for, and how that is done. */
 static void add_wants(const struct player_page *page, struct text *out) {
     switch (page->wants) {
@@ -19,7 +25,7 @@ static void add_wants(const struct player_page *page, struct text *out) {
         text_addf(out,
                   text_equal(page->text, code_name(CODE_ENTER)) ? "%s to continue"
                                                                 : "now you: press %s" BY_ENTER,
-                  code_name(key_place(code_by_name(page->text, text_length(page->text)))));
+                  key_asked(page->text));
         return;
     case PAGE_DEED: text_addf(out, "now you: %s" BY_ENTER, page->text); return;
     case PAGE_EVENT:
