@@ -71,6 +71,7 @@ static inline void open_ring(const char *settings) {
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
     assert_int_equal(display_open(&options.display, &info), ERR_NONE);
     assert_true(dashboard_open(&d, &session, &options));
+    d.projector = d.rehearsal = false; /* they outlast a run, and random keys may have set them */
     draw_at(30, 100);
     pass(0);
 }
