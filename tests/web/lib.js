@@ -1,0 +1,141 @@
+// What the tests of the page share: a real Chromium, waiting for what should appear, and TAP.
+//
+//     #!/usr/bin/env node
+//     import { claims, open, shows } from './lib.js';
+//     await claims({
+//       async 'a leader is elected'() { await shows(await open('#--seed 7'), /★ . leads/); },
+//     });
+//
+// A claim fails when it throws, and when one of its pages throws, logs an error or asks the network
+// for anything.  CLAIM=TEXT tries only those whose name contains that.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
+import { setTimeout as pause } from 'node:timers/promises';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+
+export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+export const PAGE = `${ROOT}build/web/ringleader.html`;
+// Devices, for open().
+export const LAPTOP = { viewport: { width: 1280, height: 720 } };
+export const PHONE = {
+  viewport: { width: 360, height: 740 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true,
+};
+
+const PATIENCE_MS = 60000;
+const POLL_MS = 25;
+
+let browser;
+let complaints = []; // of the claim at hand
+let servers = [];
+
+function skip(why) {
+  console.log(`1..0 # SKIP ${why}`);
+  process.exit(0);
+}
+
+// playwright-core, from build/browser.  Tests run side by side: one of them installs it.
+function playwright() {
+  const place = `${ROOT}build/browser/`;
+  const install = `cmp -s "$0/package-lock.json" installed || { cp "$0"/package*.json . &&
+    timeout 120 npm ci --ignore-scripts --no-audit --no-fund --fetch-retries=1 > npm.log 2>&1 &&
+    cp package-lock.json installed; }`;
+  mkdirSync(place, { recursive: true });
+  const npm = spawnSync('flock', ['lock', 'sh', '-c', install, `${ROOT}tests/web`], { cwd: place });
+  if (npm.status !== 0) skip('npm cannot install playwright-core');
+  return createRequire(place)('playwright-core');
+}
+
+function launch() {
+  const find = 'command -v chromium || command -v chromium-browser || command -v google-chrome';
+  const executablePath = spawnSync('sh', ['-c', find], { encoding: 'utf8' }).stdout.trim();
+  if (executablePath === '') skip('chromium is not installed');
+  return playwright().chromium.launch({ executablePath });
+}
+
+// A static host on this machine, until the claim ends: the page as /ringleader.html, and `files`,
+// { '/name': html }.  Returns its address, without a slash at the end.
+export async function serve(files = {}) {
+  const all = { '/ringleader.html': readFileSync(PAGE), '/favicon.ico': '', ...files };
+  const server = createServer((request, response) => {
+    response.writeHead(request.url in all ? 200 : 404, { 'content-type': 'text/html' });
+    response.end(all[request.url]);
+  });
+  await new Promise((listens) => server.listen(0, '127.0.0.1', listens));
+  servers.push(server);
+  return `http://127.0.0.1:${server.address().port}`;
+}
+
+function watch(context) {
+  context.on('weberror', (error) => complaints.push(`the page threw: ${error.error().stack}`));
+  context.on('console', (message) => {
+    if (message.type() === 'error') complaints.push(`the page logged: ${message.text()}`);
+  });
+  context.on('request', (request) => {
+    if (request.isNavigationRequest() || /^(blob|data):/.test(request.url())) return;
+    complaints.push(`the page asked for ${request.url()}`);
+  });
+}
+
+// A Page of Playwright, in a browser that remembers nothing, until the claim ends.
+//   address  '' or '#…' opens the page from disk; or a whole address, see serve()
+//   device   options of browser.newContext()
+export async function open(address = '', device = LAPTOP) {
+  const context = await browser.newContext(device);
+  context.setDefaultTimeout(PATIENCE_MS);
+  watch(context);
+  const page = await context.newPage();
+  await page.goto(/^(#|$)/.test(address) ? pathToFileURL(PAGE) + address : address);
+  return page;
+}
+
+// Asks `look` again and again until its answer is truthy, and returns that.
+export async function until(what, look) {
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await pause(POLL_MS)) {
+    const seen = await look();
+    if (seen) return seen;
+    if (complaints.length > 0) break;
+  }
+  throw new Error(`waited in vain for ${what}`);
+}
+
+// The text of an element of a Page or a Frame; of the screen, a line for each row.
+export function text(page, selector = '#screen') {
+  return page.evaluate((selector) => document.querySelector(selector)?.innerText ?? '', selector);
+}
+
+// Waits until that text matches `pattern`, a RegExp or a part of it.  Returns the match.
+export async function shows(page, pattern, selector = '#screen') {
+  let last = '';
+  const matches = async () => {
+    last = await text(page, selector);
+    return typeof pattern === 'string' ? last.includes(pattern) && [pattern] : last.match(pattern);
+  };
+  return until(pattern, matches).catch((error) => {
+    throw new Error(`${error.message} in ${selector}:\n${last}`);
+  });
+}
+
+async function holds(claim) {
+  complaints = [];
+  await claim().catch((error) => complaints.push(error.stack));
+  for (const context of browser.contexts()) await context.close();
+  for (const server of servers) server.close().closeAllConnections();
+  servers = [];
+  return complaints.length === 0;
+}
+
+// Tries each of { name: async function }, one after the other.
+export async function claims(all) {
+  const wanted = Object.entries(all).filter(([name]) => name.includes(process.env.CLAIM ?? ''));
+  browser = await launch();
+  console.log(`1..${wanted.length}`);
+  for (const [index, [name, claim]] of wanted.entries()) {
+    const held = await holds(claim);
+    console.log(`${held ? 'ok' : 'not ok'} ${index + 1} - ${name.replaceAll('#', '\\#')}`);
+    for (const complaint of complaints) console.log(complaint.replace(/^/gm, '# '));
+    if (!held) process.exitCode = 1;
+  }
+  await browser.close();
+}
