@@ -1,7 +1,7 @@
 #!/bin/sh
 # Turn the scenarios, the node programs, the manual's pages and the real systems of four folders into
 # the C tables of what is built in (app/builtin.h), in the order of each folder's menu.txt.
-# Usage: embed.sh SCENARIOS NODES MANUAL SYSTEMS > builtin_table.c
+# Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS] > builtin_table.c
 set -eu
 
 fail() {
@@ -49,6 +49,8 @@ sed 's/#.*//' "$folder/menu.txt" | while read -r line; do
 done
 end builtins builtin_count
 echo "const int course_count = $(awk '/^\[/ { n++ } n == 1 && /^[a-z]/' "$folder/menu.txt" | wc -l);"
+
+[ $# -gt 1 ] || exit 0
 
 # A program's title is the first line of its first comment; its name has no .py.
 folder=$2

@@ -15,6 +15,21 @@
 #define ANOTHER_NS (3 * SECOND_NS)
 enum { ANSWER_BYTES_MAX = 4 << 20, BUSY = 6 };
 
+bool buffer_room(struct buffer *self, size_t bytes) {
+    if (self->begin == self->end) self->begin = self->end = 0;
+    if (self->end + bytes <= self->room) return true;
+    if (self->at != NULL) memmove(self->at, self->at + self->begin, self->end - self->begin);
+    self->end -= self->begin;
+    self->begin = 0;
+    if (self->end + bytes <= self->room) return true;
+    const size_t room = 2 * (self->end + bytes);
+    char *at = realloc(self->at, room);
+    if (at == NULL) return false;
+    self->at = at;
+    self->room = room;
+    return true;
+}
+
 enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
     struct buffer *lines = &self->lines;
     if (self->count == PROGRAM_LINES_MAX || lines->end + length > ANSWER_BYTES_MAX)

@@ -305,21 +305,6 @@ void process_freeze(struct process *self, bool frozen) {
 
 /* ---- lines to it ------------------------------------------------------------------------ */
 
-bool buffer_room(struct buffer *self, size_t bytes) {
-    if (self->begin == self->end) self->begin = self->end = 0;
-    if (self->end + bytes <= self->room) return true;
-    if (self->at != NULL) memmove(self->at, self->at + self->begin, self->end - self->begin);
-    self->end -= self->begin;
-    self->begin = 0;
-    if (self->end + bytes <= self->room) return true;
-    const size_t room = 2 * (self->end + bytes);
-    char *at = realloc(self->at, room);
-    if (at == NULL) return false;
-    self->at = at;
-    self->room = room;
-    return true;
-}
-
 static bool has_room(struct process *self, struct buffer *buffer, size_t bytes) {
     const bool has = buffer_room(buffer, bytes);
     self->no_memory |= !has;

@@ -18,7 +18,7 @@ u?sleep | - | wait in poll, with a deadline
 assert | - | base/check.h stays on in every build
 (secure_)?getenv | src/(app|tui)/|src/main|src/systems/member | read the environment in app or tui
 (v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/app/(print|manual|trace_file)[.]c|src/tui/draw/ | print() of app/print.h: foreign text may hold orders to the terminal
-(exit|_exit|_Exit|quick_exit|abort) | src/(app|tui)/|src/main|src/systems/member | return an error, or REQUIRE'
+(exit|_exit|_Exit|quick_exit|abort) | src/(app|tui|web)/|src/main|src/systems/member | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '

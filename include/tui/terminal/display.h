@@ -28,6 +28,10 @@ void display_size(int *rows, int *cols);
 /* False: the terminal was not ready for it; draw again later. */
 bool display_draw(const struct cells *cells);
 void display_redraw(void);
+/* Is it a page in a browser (src/web)?  There are no threads, no processes and no shell. */
+bool display_is_page(void);
+/* A page makes this command line its address.  False: a terminal has none. */
+bool display_link(const char *line);
 
 int64_t display_now_us(void);
 /* Until a key or other news (guard_fd) may be there, at most so long; -1: for ever.

@@ -62,6 +62,15 @@ void display_redraw(void) {
     if (!no_terminal) term_redraw();
 }
 
+bool display_is_page(void) {
+    return false;
+}
+
+bool display_link(const char *line) {
+    (void)line;
+    return false;
+}
+
 int64_t display_now_us(void) {
     return clock_now_us();
 }

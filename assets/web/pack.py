@@ -1,0 +1,31 @@
+#!/usr/bin/env python3
+"""pack.py RINGLEADER.WASM > ringleader.html: page.html, with each @NAME@ in it filled in.
+
+@program@ is the program, packed; any other is a file of this folder with all that it imports.
+"""
+import base64
+import pathlib
+import re
+import subprocess
+import sys
+
+HERE = pathlib.Path(__file__).parent
+BYTES_MAX = 500_000
+
+
+def output(*command):
+    done = subprocess.run(command, stdout=subprocess.PIPE)
+    if done.returncode != 0:
+        sys.exit(done.returncode)
+    return done.stdout
+
+
+def part(match):
+    if match[1] == b"program":
+        return base64.b64encode(output("zopfli", "--i1", "-c", sys.argv[1]))
+    return output("esbuild", "--bundle", "--minify", "--charset=utf8", "--log-level=warning",
+                  "--target=es2022", "--loader:.txt=text", HERE / match[1].decode()).strip()
+
+
+page = re.sub(rb"@(program|[a-z]+\.js|[a-z]+\.css)@", part, (HERE / "page.html").read_bytes())
+sys.stdout.buffer.write(page)

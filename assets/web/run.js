@@ -1,0 +1,55 @@
+// Starts the program, which pack.py has put into the page: each run in a worker (worker.js).
+
+const textOf = id => document.getElementById(id).textContent;
+
+async function compile() {
+  const text = atob(textOf('program')), packed = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) packed[i] = text.charCodeAt(i);
+  const bytes = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+  return WebAssembly.compile(await new Response(bytes).arrayBuffer());
+}
+
+const compiled = compile();
+const workerUrl = URL.createObjectURL(new Blob([textOf('worker')], { type: 'text/javascript' }));
+
+// Runs `ringleader WORDS...`.
+//   rows, cols        of the screen
+//   files             { name: text or bytes } that it finds
+//   programs          { name: source text } that nodes can run
+//   frame(frame)      a screen, as src/web/frame.c writes it
+//   said(text, fd)    it has printed something
+//   saved(name, bytes), link(line)
+//   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
+export function start(words, { rows = 24, cols = 80, files = {}, programs = {}, ...hear }) {
+  const worker = new Worker(workerUrl);
+  let stopped = false;
+  const stop = () => {
+    stopped = true;
+    worker.terminate();
+  };
+  const end = (code, why) => {
+    if (stopped) return;
+    stop();
+    hear.ended?.(code, why);
+  };
+  const tell = (...order) => compiled.then(() => worker.postMessage(order), () => {});
+  compiled.then(
+    module => worker.postMessage(['start', module, words, { rows, cols, files, programs }]),
+    error => end(null, String(error)));
+  worker.onerror = error => end(null, error.message ?? 'the browser starts no worker');
+  worker.onmessage = ({ data: [news, ...rest] }) => {
+    if (stopped) return;
+    if (news === 'frame') {
+      hear.frame?.(JSON.parse(rest[0]));
+      tell('shown');
+    } else if (news === 'ended') end(...rest);
+    else if (['said', 'saved', 'link'].includes(news)) hear[news]?.(...rest);
+  };
+  return {
+    key: name => tell('key', name), // one of KEY_NAMES, a character, or ^L
+    click: (row, col) => tell('key', 'Click', row, col),
+    size: (rows, cols) => tell('size', rows, cols),
+    rest: rests => tell('rest', rests), // its clock stands, and it does nothing
+    stop,
+  };
+}

@@ -1,0 +1,80 @@
+// One run of the program, in a thread of its own.  run.js is the other end of its messages.
+import { programCalls } from './nodes.js';
+import { main } from './system.js';
+
+const send = postMessage.bind(self);
+const keys = [];
+let size, isShown = true, wake = () => {};
+let restedMs = 0, restsSinceMs = null; // the program's clock leaves this out
+
+const orders = {
+  key(name, row, col) {
+    keys.push({ name, row, col });
+    wake();
+  },
+  size(rows, cols) {
+    size = { rows, cols };
+    orders.key('Resize');
+  },
+  shown() {
+    isShown = true;
+  },
+  rest(rests) {
+    if (rests) restsSinceMs ??= performance.now();
+    else if (restsSinceMs !== null) {
+      restedMs += performance.now() - restsSinceMs;
+      restsSinceMs = null;
+      wake();
+    }
+  },
+  async start(module, words, { rows, cols, files, programs }) {
+    size = { rows, cols };
+    const options = {
+      files,
+      said: (text, fd) => send(['said', text, fd]),
+      saved: (name, bytes) => send(['saved', name, bytes]),
+      nowMs: () => (restsSinceMs ?? performance.now()) - restedMs,
+      page: memory => ({ ...displayCalls(memory), ...programCalls(programs, memory) }),
+    };
+    try {
+      send(['ended', await main(module, words, options), '']);
+    } catch (error) {
+      send(['ended', null, String(error)]);
+    }
+  },
+};
+
+// At rest only a key wakes it.
+function wait(ms) {
+  return new Promise(resolve => {
+    const dueMs = keys.length > 0 ? 0 : restsSinceMs !== null ? -1 : ms;
+    const timer = dueMs < 0 ? 0 : setTimeout(resolve, dueMs);
+    wake = () => {
+      clearTimeout(timer);
+      resolve();
+    };
+  });
+}
+
+function displayCalls(memory) {
+  return {
+    wait,
+    key(at, bytes, row, col) {
+      const key = keys.shift();
+      if (!key) return false;
+      new TextEncoder().encodeInto(key.name, memory.bytes(at, bytes).fill(0).subarray(0, -1));
+      memory.put(row, key.row);
+      memory.put(col, key.col);
+      return true;
+    },
+    size: (rows, cols) => memory.put(rows, size.rows) + memory.put(cols, size.cols),
+    ready: () => isShown,
+    frame(at, length) {
+      isShown = false;
+      send(['frame', memory.text(at, length)]);
+    },
+    link: (at, length) => send(['link', memory.text(at, length)]),
+  };
+}
+
+onmessage = ({ data: [order, ...rest] }) => orders[order](...rest);

@@ -1,0 +1,29 @@
+/* web/page.h - where the program ends and the page begins: functions of assets/web/system.js. */
+#ifndef WEB_PAGE_H
+#define WEB_PAGE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#ifdef __wasm__
+#define OF_PAGE(name) __attribute__((import_module("page"), import_name(name)))
+#else
+#define OF_PAGE(name)
+#endif
+
+/* Returns when a key is there, or after so long; -1: for ever.  Meanwhile the program is unwound
+ * (the Makefile's --asyncify), so no caller of this may be reached through a pointer. */
+OF_PAGE("wait") void page_wait(int ms);
+/* Takes the next key: its name (KEY_NAMES, or "Click"), with a NUL.  False: none is there. */
+OF_PAGE("key") bool page_key(char *name, size_t bytes, int *row, int *col);
+OF_PAGE("size") void page_size(int *rows, int *cols);
+/* Has the page shown the last frame? */
+OF_PAGE("ready") bool page_is_ready(void);
+/* json: as frame_write() makes it. */
+OF_PAGE("frame") void page_frame(const char *json, size_t length);
+OF_PAGE("link") void page_link(const char *line, size_t length);
+
+/* What to do about all that a page cannot do. */
+#define PAGE_ADVICE "that needs ringleader on a computer: `make run` in its source"
+
+#endif

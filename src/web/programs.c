@@ -1,0 +1,142 @@
+/* Nodes' programs in a page (app/programs.h, program/process.h): functions of JavaScript, which
+ * answer at once. */
+#include "app/programs.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "program/process.h"
+#include "web/page.h"
+
+#pragma clang diagnostic ignored "-Wunused-parameter"
+
+OF_PAGE("has_program") bool page_has_program(const char *command, size_t length);
+/* Its number, from 1. */
+OF_PAGE("program_start") int page_program_start(const char *command, size_t length);
+/* The bytes of its answer; negative: it has failed, and so many bytes say why. */
+OF_PAGE("program_tell") int page_program_tell(int program, const char *line, size_t length);
+OF_PAGE("program_hear") void page_program_hear(int program, char *out, size_t bytes);
+OF_PAGE("program_end") void page_program_end(int program);
+
+const struct builtin gallery[] = { { "new", "", "", 0, "" }, { NULL, NULL, NULL, 0, NULL } };
+const int gallery_count = GALLERY_HIDDEN;
+
+static struct launcher the_launcher;
+static char last_words[256];
+
+enum err programs_find(const char *command, struct err_info *info) {
+    if (page_has_program(command, strlen(command))) return ERR_NONE;
+    return err_say(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
+}
+
+enum err programs_prepare(const struct trace_header *header, struct launcher **out, char *command,
+                          struct err_info *info) {
+    *out = &the_launcher;
+    text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
+    return programs_find(command, info);
+}
+
+enum err programs_refuse_system(struct err_info *info) {
+    return err_say(info, ERR_USAGE, "a page has no real systems; " PAGE_ADVICE);
+}
+
+bool programs_on_path(const char *word) {
+    return page_has_program(word, strlen(word));
+}
+
+bool programs_first_run(uint64_t seed) {
+    return false;
+}
+
+void programs_from_trace(const char *command) {}
+void programs_instead(const char *command) {}
+void programs_watched(bool watched) {}
+
+enum err process_start(struct process *self, struct launcher *launcher, const char *command,
+                       struct err_info *info) {
+    self->pid = page_program_start(command, strlen(command));
+    self->launcher = launcher;
+    self->in = self->out = -1;
+    return ERR_NONE;
+}
+
+void process_kill(struct process *self) {
+    if (self->pid != 0) page_program_end(self->pid);
+    self->pid = 0;
+    self->heard.begin = self->heard.end = 0;
+}
+
+void process_end(struct process *self, int64_t patience_ns) {
+    process_kill(self);
+}
+
+void process_close(struct process *self) {
+    process_kill(self);
+    free(self->heard.at);
+    memset(self, 0, sizeof *self);
+}
+
+void process_park(struct process *self, const char *command) {
+    process_close(self);
+}
+
+bool process_unpark(struct process *self, struct launcher *launcher, const char *command) {
+    return false;
+}
+
+void process_freeze(struct process *self, bool frozen) {
+    self->frozen = frozen;
+}
+
+bool process_tell(struct process *self, const char *line, size_t length) {
+    struct buffer *heard = &self->heard;
+    if (self->pid == 0) return true;
+    const int bytes = page_program_tell(self->pid, line, length);
+    if (bytes < 0) {
+        memset(last_words, 0, sizeof last_words);
+        page_program_hear(self->pid, last_words, sizeof last_words - 1);
+        process_kill(self);
+        return true;
+    }
+    self->no_memory |= !buffer_room(heard, (size_t)bytes);
+    if (self->no_memory) return false;
+    page_program_hear(self->pid, heard->at + heard->end, (size_t)bytes);
+    heard->end += (size_t)bytes;
+    return true;
+}
+
+enum process_heard process_hear(struct process *self, const char **line, size_t *length) {
+    struct buffer *heard = &self->heard;
+    if (self->pid == 0) return PROCESS_ENDED;
+    const size_t rest = heard->end - heard->begin;
+    const char *end = rest > 0 ? memchr(heard->at + heard->begin, '\n', rest) : NULL;
+    if (end == NULL) return PROCESS_NOTHING;
+    *line = heard->at + heard->begin;
+    *length = (size_t)(end - *line);
+    heard->begin += *length + 1;
+    return PROCESS_LINE;
+}
+
+void process_say_end(const struct process *self, struct text *out) {
+    text_add(out, last_words);
+}
+
+bool process_flush(struct process *self) {
+    return true;
+}
+
+size_t process_half_line(const struct process *self) {
+    return 0;
+}
+
+bool process_is_busy(const struct process *self, int64_t *used_ns) {
+    return false;
+}
+
+bool process_has_files(const struct process *self) {
+    return false;
+}
+
+void process_trim_log(struct process *self) {}
+void process_log(const struct process *self, struct text *path) {}
+void process_last_words(const struct process *self, struct text *out) {}
