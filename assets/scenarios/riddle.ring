@@ -46,5 +46,5 @@ say elected another. Terms and majorities did their part, but the lease had to
 say trust a clock.
 pause
 
-say That was the course. To build an election yourself, and have it graded, quit
-say and type: ringleader help teaching
+say That was the course. Now build an election yourself: in a browser with the
+say editor; in a shell, and for points: ringleader help teaching

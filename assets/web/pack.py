@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 HERE = pathlib.Path(__file__).parent
-BYTES_MAX = 500_000
+
 
 
 def output(*command):

@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "tui/terminal/display.h"
+
 #ifdef __wasm__
 #define OF_PAGE(name) __attribute__((import_module("page"), import_name(name)))
 #else
@@ -22,8 +24,5 @@ OF_PAGE("ready") bool page_is_ready(void);
 /* json: as frame_write() makes it. */
 OF_PAGE("frame") void page_frame(const char *json, size_t length);
 OF_PAGE("link") void page_link(const char *line, size_t length);
-
-/* What to do about all that a page cannot do. */
-#define PAGE_ADVICE "that needs ringleader on a computer: `make run` in its source"
 
 #endif

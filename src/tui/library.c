@@ -11,6 +11,7 @@
 #include "tui/next.h"
 #include "tui/pages/pages.h"
 #include "tui/remember.h"
+#include "tui/terminal/display.h"
 
 const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
@@ -139,6 +140,8 @@ static void fill(struct dashboard *d) {
     int at = 0;
     for (int i = 0; i < builtin_count; i++) {
         const bool done = is_done(&builtins[i]);
+        if (display_is_page() && text_equal(builtins[i].section, "exercises")) continue; /* grade */
+
         (void)add_row(d, &builtins[i], done ? "✓" : i == next ? "▸" : " ", &above);
         if (at == 0 && !done && d->search.length == 0) at = d->menu.count - 1;
     }

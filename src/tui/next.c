@@ -8,6 +8,7 @@
 #include "app/report.h"
 #include "app/systems.h"
 #include "tui/acts.h"
+#include "tui/terminal/display.h"
 
 /* Those that say what the nodes run. */
 #define SETTINGS_OF_NODES                                                                          \
@@ -98,6 +99,12 @@ static void count_all_votes(struct next_run *self, const char *source) {
     settings->given |= 1u << SETTING_QUORUM;
 }
 
+static bool has_engine(struct next_run *self) {
+    if (!display_is_page() || self->header.engine == ENGINE_SIM) return true;
+    setup_complain(&self->wrong, 0, 0, "a page has no threads; " PAGE_ADVICE);
+    return false;
+}
+
 static bool prepare(struct next_run *self) {
     const struct options *options = &self->options;
     const char *source = next_source(self);
@@ -111,7 +118,7 @@ static bool prepare(struct next_run *self) {
     }
     const struct settings visible = with_visible_hops(&options->settings, self->scenario);
     return setup_header(&visible, self->scenario, source, &self->header, &self->wrong) &&
-           prepare_beside(self);
+           has_engine(self) && prepare_beside(self);
 }
 
 const char *next_trace(const struct next_run *self) {

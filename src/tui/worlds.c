@@ -4,6 +4,7 @@
 #include "app/builtin.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 
 struct beside *worlds_second(const struct dashboard *d) {
     return d->beside != NULL ? d->beside : d->hidden;
@@ -146,5 +147,7 @@ void key_worlds_choose(struct dashboard *d, int code) {
     }
     menu_add(d, "another...",
              system ? "Type it, with its options: redis --min-replicas-to-write 1"
-                    : "Type a program's command, or settings: python3 node.py, lease 4s");
+             : display_is_page()
+                 ? "Type its settings: lease 4s, nodes 3"
+                 : "Type a program's command, or settings: python3 node.py, lease 4s");
 }

@@ -30,11 +30,6 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     return refuse("real systems", info);
 }
 
-struct errand *errand_open(uint8_t node, const char *command, struct err_info *info) {
-    (void)refuse("real systems", info);
-    return NULL;
-}
-
 enum err engine_follow_open(const struct options *line, struct trace_header *header,
                             struct engine **out, struct err_info *info) {
     return refuse("log files", info);
@@ -54,6 +49,8 @@ void log_recording_close(struct log_recording *self) {}
 void account_close(struct account *self) {}
 
 /* clang-format off */
+struct errand *errand_open(uint8_t node, const char *command,
+                           struct err_info *info) { UNREACHABLE(); }
 int errand_status(struct errand *self) { UNREACHABLE(); }
 void errand_output(const struct errand *self, struct text *path) { UNREACHABLE(); }
 enum err log_reader_path(struct log_reader *self, const char *path,

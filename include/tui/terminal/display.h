@@ -30,6 +30,8 @@ bool display_draw(const struct cells *cells);
 void display_redraw(void);
 /* Is it a page in a browser (src/web)?  There are no threads, no processes and no shell. */
 bool display_is_page(void);
+/* Ends a sentence about what a page cannot do. */
+#define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
 /* A page makes this command line its address.  False: a terminal has none. */
 bool display_link(const char *line);
 

@@ -7,7 +7,9 @@
 #include "tui/draw/parts.h"
 #include "tui/moved.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 #include "tui/words.h"
+
 #include "why/words.h"
 
 struct help_line {
@@ -228,6 +230,12 @@ static void help_first(const struct dashboard *d, struct help *help) {
     else if (elect->system) help_add_all(d, help, of_systems, sizeof of_systems);
     else if (elect->programs) help_add_all(d, help, of_programs, sizeof of_programs);
     else help_add_all(d, help, lines, sizeof lines);
+    if (display_is_page()) {
+        help_add(help, "", STYLE_PLAIN, "");
+        help_add(help, "Not here", STYLE_DIM,
+                 "threads, programs in other languages, real systems, and commands such as "
+                 "`ringleader list`; " PAGE_ADVICE);
+    }
     help->found = help->count;
 }
 

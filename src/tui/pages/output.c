@@ -5,6 +5,8 @@
 
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+
 #include "tui/worlds.h"
 
 enum {
@@ -157,6 +159,8 @@ void key_output(struct dashboard *d, int code) {
 /* ---- a command inside a node ----------------------------------------------------------------- */
 
 static const char *why_no_exec(const struct dashboard *d) {
+    if (display_is_page()) return "a page has no real systems; " PAGE_ADVICE;
+
     if (!d->view->header.elect.system) return "only the nodes of a real system can be entered";
     if (worlds_second(d) != NULL) return "two clusters run: first :beside off";
     if (!d->live) return "this is a recording: nothing runs";
