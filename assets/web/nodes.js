@@ -100,7 +100,7 @@ import('node:readline').then(({ createInterface }) =>
 
 // Evaluates the source, and gives a function that begins a life: begin(log) gives answer(line), all
 // lines of the answer as one text. log(text) hears console.log. Both throw what the source throws.
-export function compile(source) {
+function compile(source) {
   const evaluate = (text) => (0, eval)(text);
   const election = evaluate(`(${asFunction(source, ' ')})\n//# sourceURL=${FILE}`);
   const speaker = evaluate(`(${SPEAKER})`);
@@ -133,11 +133,54 @@ function lineOfSyntax(error) {
 }
 
 // What was thrown, as { text, line }; line counts from 1 in the source, 0: nobody knows.
-export function explain(error, source) {
+function explain(error, source) {
   const inStack = /election\.js[^:\n]*:(\d+)/.exec(error?.stack)?.[1];
   const line = Number(inStack ?? (error instanceof SyntaxError && lineOfSyntax(error))) || 0;
   const last = source.trimEnd().split('\n').length;
   const open = line > last && error instanceof SyntaxError;
   const text = open ? 'SyntaxError: a bracket is not closed, or closed twice' : shown(error);
   return { text: text.slice(0, 160), line: Math.min(line, last) };
+}
+
+const encoder = new TextEncoder();
+
+// The functions that src/web/programs.c calls.
+//   programs  { name: source }
+//   hear      all may be missing: asked() and answered() stand around whatever runs a source;
+//             logged(line) is its console.log; failed({ text, line }) what it has thrown
+export function programCalls(programs, memory, hear = {}) {
+  const lives = new Map(), compiled = new Map();
+  let count = 0, told, lastTold, answer;
+  const log = (text) => {
+    const { dest, now_ms, seed } = JSON.parse(told), before = JSON.parse(lastTold ?? '{}');
+    const isTwin = dest === before.dest && now_ms === before.now_ms && seed === before.seed;
+    if (!isTwin) hear.logged?.(`${(now_ms / 1000).toFixed(3)} s  ${dest}: ${text}`);
+  };
+  const ask = (life) => {
+    if (!compiled.has(life.source)) compiled.set(life.source, compile(life.source));
+    life.answer ??= compiled.get(life.source)(log);
+    return life.answer(told);
+  };
+  return {
+    has_program: (at, length) => Object.hasOwn(programs, memory.text(at, length)),
+    program_start(at, length) {
+      lives.set(++count, { source: programs[memory.text(at, length)] });
+      return count;
+    },
+    program_tell(number, at, length) {
+      [lastTold, told] = [told, memory.text(at, length)];
+      hear.asked?.();
+      try {
+        return (answer = encoder.encode(ask(lives.get(number)))).length;
+      } catch (error) {
+        const { text, line } = explain(error, lives.get(number).source);
+        hear.failed?.({ text, line });
+        return -(answer = encoder.encode(`${text} ${line ? `(line ${line})` : ''}`)).length;
+      } finally {
+        hear.answered?.();
+      }
+    },
+    program_hear: (number, out, bytes) => memory.bytes(out, bytes).set(answer),
+    program_end: (number) => lives.delete(number),
+  };
 }

@@ -24,7 +24,7 @@ def part(match):
     if match[1] == b"program":
         return base64.b64encode(output("zopfli", "--i1", "-c", sys.argv[1]))
     return output("esbuild", "--bundle", "--minify", "--charset=utf8", "--log-level=warning",
-                  "--target=es2022", "--loader:.txt=text", HERE / match[1].decode()).strip()
+                  "--target=es2022", "--loader:.node.js=text", HERE / match[1].decode()).strip()
 
 
 page = re.sub(rb"@(program|[a-z]+\.js|[a-z]+\.css)@", part, (HERE / "page.html").read_bytes())

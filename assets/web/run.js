@@ -1,4 +1,6 @@
 // Starts the program, which pack.py has put into the page: each run in a worker (worker.js).
+import { watchdog } from './guard.js';
+import raft from './raft.node.js';
 
 const textOf = id => document.getElementById(id).textContent;
 
@@ -15,16 +17,21 @@ const workerUrl = URL.createObjectURL(new Blob([textOf('worker')], { type: 'text
 // Runs `ringleader WORDS...`.
 //   rows, cols        of the screen
 //   files             { name: text or bytes } that it finds
-//   programs          { name: source text } that nodes can run
+//   programs          { name: source text } that nodes can run, beside raft.  With any, all that
+//                     is heard is a stranger's, for that code can forge it
+//   logged(line), failed({ text, line })  such code has called console.log, or has thrown
 //   frame(frame)      a screen, as src/web/frame.c writes it
 //   said(text, fd)    it has printed something
 //   saved(name, bytes), link(line)
 //   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
 export function start(words, { rows = 24, cols = 80, files = {}, programs = {}, ...hear }) {
   const worker = new Worker(workerUrl);
+  const isOwn = Object.keys(programs).length > 0, dog = watchdog(why => end(null, why));
+  const options = { rows, cols, files, programs: { raft, ...programs }, isOwn };
   let stopped = false;
   const stop = () => {
     stopped = true;
+    dog(false);
     worker.terminate();
   };
   const end = (code, why) => {
@@ -34,7 +41,7 @@ export function start(words, { rows = 24, cols = 80, files = {}, programs = {}, 
   };
   const tell = (...order) => compiled.then(() => worker.postMessage(order), () => {});
   compiled.then(
-    module => worker.postMessage(['start', module, words, { rows, cols, files, programs }]),
+    module => worker.postMessage(['start', module, words, options]),
     error => end(null, String(error)));
   worker.onerror = error => end(null, error.message ?? 'the browser starts no worker');
   worker.onmessage = ({ data: [news, ...rest] }) => {
@@ -43,7 +50,9 @@ export function start(words, { rows = 24, cols = 80, files = {}, programs = {}, 
       hear.frame?.(JSON.parse(rest[0]));
       tell('shown');
     } else if (news === 'ended') end(...rest);
-    else if (['said', 'saved', 'link'].includes(news)) hear[news]?.(...rest);
+    else if (news === 'busy') dog(...rest);
+    else if (['said', 'saved', 'link', 'logged', 'failed'].includes(news))
+      hear[news]?.(...rest);
   };
   return {
     key: name => tell('key', name), // one of KEY_NAMES, a character, or ^L

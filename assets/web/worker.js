@@ -1,4 +1,5 @@
 // One run of the program, in a thread of its own.  run.js is the other end of its messages.
+import { guard } from './guard.js';
 import { programCalls } from './nodes.js';
 import { main } from './system.js';
 
@@ -27,14 +28,17 @@ const orders = {
       wake();
     }
   },
-  async start(module, words, { rows, cols, files, programs }) {
+  async start(module, words, { rows, cols, files, programs, isOwn }) {
     size = { rows, cols };
     const options = {
       files,
       said: (text, fd) => send(['said', text, fd]),
       saved: (name, bytes) => send(['saved', name, bytes]),
       nowMs: () => (restsSinceMs ?? performance.now()) - restedMs,
-      page: memory => ({ ...displayCalls(memory), ...programCalls(programs, memory) }),
+      page: memory => ({
+        ...displayCalls(memory),
+        ...programCalls(programs, memory, isOwn ? guard(send, words[0] === 'check') : {}),
+      }),
     };
     try {
       send(['ended', await main(module, words, options), '']);

@@ -31,6 +31,8 @@ struct counterexample {
 /* How long it takes, and on a terminal how far it is; signals end it from then on. */
 void check_begin(void);
 double check_seconds(void);
+/* --memory, or its default; where a pointer has 32 bits at most 1 GB. */
+size_t check_memory_bytes(const struct options *line);
 void check_show_progress(const struct search_progress *progress);
 void check_clear_progress(void);
 

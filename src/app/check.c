@@ -19,6 +19,11 @@ static uint8_t small(const struct options *options, enum option_kind kind, uint8
     return (uint8_t)options_number(options, kind, otherwise);
 }
 
+size_t check_memory_bytes(const struct options *line) {
+    const uint64_t bytes = options_number(line, OPTION_MEMORY, UINT64_C(4) << 30);
+    return bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4;
+}
+
 static void fill(struct check_options *self, const struct options *options) {
     struct explore_config *config = &self->config;
     *self = (struct check_options){
@@ -40,7 +45,7 @@ static void fill(struct check_options *self, const struct options *options) {
                    .stand = small(options, OPTION_STAND_TICKS, 0) },
         .search = { .jobs = options_jobs(options, SEARCH_JOBS_MAX),
                     .states_max = options_number(options, OPTION_STATES, UINT32_MAX / 2),
-                    .memory_max = (size_t)options_number(options, OPTION_MEMORY, UINT64_C(4) << 30),
+                    .memory_max = check_memory_bytes(options),
                     .exact = options_has(options, OPTION_EXACT) },
     };
 #define X(symbol, name, count, help)                                                               \

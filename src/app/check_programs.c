@@ -14,7 +14,6 @@ enum {
     BOUNDS(X)
 #undef X
 };
-#define MEMORY_DEFAULT (UINT64_C(4) << 30)
 
 /* Most options are about the built-in election. */
 static int check_options(const struct options *line) {
@@ -83,7 +82,7 @@ static enum err explore(struct program_check *self, const struct trace_header *h
     const struct explorer_limits limits = {
         .jobs = options_jobs(self->line, SEARCH_JOBS_MAX),
         .states_max = options_number(self->line, OPTION_STATES, UINT32_MAX / 2),
-        .memory_max = (size_t)options_number(self->line, OPTION_MEMORY, MEMORY_DEFAULT),
+        .memory_max = check_memory_bytes(self->line),
         .interrupted = signals_interrupt,
         .tick = isatty(STDERR_FILENO) != 0 ? check_show_progress : NULL,
     };

@@ -1,11 +1,12 @@
 /* Nodes' programs in a page (app/programs.h, program/process.h): functions of JavaScript, which
- * answer at once. */
+ * answer at once.  assets/web/nodes.js is the other half. */
 #include "app/programs.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "program/process.h"
+#include "program/rehearsal.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
@@ -18,11 +19,14 @@ OF_PAGE("program_tell") int page_program_tell(int program, const char *line, siz
 OF_PAGE("program_hear") void page_program_hear(int program, char *out, size_t bytes);
 OF_PAGE("program_end") void page_program_end(int program);
 
-const struct builtin gallery[] = { { "new", "", "", 0, "" }, { NULL, NULL, NULL, 0, NULL } };
-const int gallery_count = GALLERY_HIDDEN;
+const struct builtin gallery[] = {
+    { "raft", "The election of Raft (Ongaro and Ousterhout, 2014), without its log", "", 0, "" },
+    { "new", "", "", 0, "" },
+    { NULL, NULL, NULL, 0, NULL },
+};
+const int gallery_count = 1 + GALLERY_HIDDEN;
 
 static struct launcher the_launcher;
-static char last_words[256];
 
 enum err programs_find(const char *command, struct err_info *info) {
     if (page_has_program(command, strlen(command))) return ERR_NONE;
@@ -44,13 +48,29 @@ bool programs_on_path(const char *word) {
     return page_has_program(word, strlen(word));
 }
 
+/* A twin costs next to nothing here, so every run has them. */
 bool programs_first_run(uint64_t seed) {
-    return false;
+    return true;
 }
 
 void programs_from_trace(const char *command) {}
 void programs_instead(const char *command) {}
 void programs_watched(bool watched) {}
+
+/* So does a new life: none is rehearsed in an old process. */
+struct rehearsal *rehearsal_new(const struct host *host) {
+    return NULL;
+}
+
+bool rehearsal_add(struct rehearsal *self, const struct host *host, uint8_t node) {
+    return true;
+}
+
+bool rehearsal_passes(struct process *process, const struct host *host, uint8_t node) {
+    return false;
+}
+
+void rehearsal_keep(struct rehearsal *self, struct launcher *launcher) {}
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
@@ -88,20 +108,19 @@ void process_freeze(struct process *self, bool frozen) {
     self->frozen = frozen;
 }
 
+/* Of one that fails, `heard` keeps why, with a NUL. */
 bool process_tell(struct process *self, const char *line, size_t length) {
     struct buffer *heard = &self->heard;
     if (self->pid == 0) return true;
-    const int bytes = page_program_tell(self->pid, line, length);
-    if (bytes < 0) {
-        memset(last_words, 0, sizeof last_words);
-        page_program_hear(self->pid, last_words, sizeof last_words - 1);
-        process_kill(self);
-        return true;
-    }
-    self->no_memory |= !buffer_room(heard, (size_t)bytes);
+    const int answered = page_program_tell(self->pid, line, length);
+    const size_t bytes = (size_t)abs(answered);
+    if (answered < 0 || heard->begin == heard->end) heard->begin = heard->end = 0;
+    self->no_memory |= !buffer_room(heard, bytes + 1);
     if (self->no_memory) return false;
-    page_program_hear(self->pid, heard->at + heard->end, (size_t)bytes);
-    heard->end += (size_t)bytes;
+    page_program_hear(self->pid, heard->at + heard->end, bytes);
+    heard->end += bytes;
+    heard->at[heard->end] = '\0';
+    if (answered < 0) process_kill(self);
     return true;
 }
 
@@ -118,7 +137,7 @@ enum process_heard process_hear(struct process *self, const char **line, size_t 
 }
 
 void process_say_end(const struct process *self, struct text *out) {
-    text_add(out, last_words);
+    if (self->heard.at != NULL) text_addf(out, "an error; its last words: %s", self->heard.at);
 }
 
 bool process_flush(struct process *self) {

@@ -1,0 +1,66 @@
+// What stands between a page and code from its editor: that code is confined to its worker, and
+// the worker is ended when the code does not return.
+
+const TICK_MS = 250, PATIENCE_TICKS = 16, LINES_PER_S = 50;
+export const ENDLESS = `A node has not answered for ${TICK_MS * PATIENCE_TICKS / 1000} seconds, \
+so it was stopped: is there an endless loop?`;
+
+// On the main thread.  Gives busy(is): whether the code runs; each call begins the count anew.
+// It counts its own ticks, not the time: while the page is frozen or starved, none pass.
+export function watchdog(bark) {
+  let timer, ticks;
+  return (isBusy) => {
+    clearInterval(timer);
+    ticks = 0;
+    if (isBusy) timer = setInterval(() => ++ticks === PATIENCE_TICKS && bark(ENDLESS), TICK_MS);
+  };
+}
+
+// The language itself, and what the worker needs.  A list of what is forbidden would miss whatever
+// browsers add.
+const ALLOWED = new RegExp(`^(${`globalThis eval Object Function Boolean Symbol Number BigInt Math
+  Date String RegExp JSON Promise Proxy Reflect Iterator Intl (Weak)?(Map|Set) \\w*Error \\w*Array
+  ArrayBuffer DataView is(NaN|Finite) parse(Int|Float) (de|en)codeURI\\w* structuredClone
+  Text(De|En)coder WebAssembly performance crypto (set|clear)Timeout addEventListener constructor`
+  .replace(/\s+/g, '|')})$`);
+
+// Takes all else from this worker: network, storage, other workers, messages.  import() is no name
+// that could be taken; the page's Content-Security-Policy refuses it.
+function confine() {
+  for (let holder = self; holder !== Object.prototype; holder = Object.getPrototypeOf(holder)) {
+    for (const name of Object.getOwnPropertyNames(holder)) {
+      if (ALLOWED.test(name) || Reflect.deleteProperty(holder, name)) continue;
+      if (Object(holder[name]) === holder[name]) throw new Error(`${name} cannot be locked away`);
+    }
+  }
+}
+
+// In the worker, before any code runs.  Gives what programCalls() is to tell.
+//   isExact  every answer is reported.  Else the code counts as running until the worker is idle,
+//            which also finds a loop of promises, and saves thousands of messages a second
+export function guard(send, isExact) {
+  let busyMs = null, second, lines, hasFailed;
+  const idle = () => {
+    busyMs = null;
+    send(['busy', false]);
+  };
+  confine();
+  return {
+    asked() {
+      if (busyMs !== null && performance.now() - busyMs < TICK_MS) return;
+      if (busyMs === null && !isExact) setTimeout(idle);
+      busyMs = performance.now();
+      send(['busy', true]);
+    },
+    answered: () => isExact && idle(),
+    logged(line) {
+      const now = Math.floor(performance.now() / 1000);
+      if (now !== second) [second, lines] = [now, 0];
+      if (++lines <= LINES_PER_S) send(['logged', lines < LINES_PER_S ? line.slice(0, 300) : '…']);
+    },
+    failed(mistake) {
+      if (!hasFailed) send(['failed', mistake]);
+      hasFailed = true;
+    },
+  };
+}
