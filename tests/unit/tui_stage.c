@@ -56,7 +56,7 @@ static void the_smallest_terminals_with_a_stage(void **state) {
     static const struct {
         uint8_t nodes;
         int cols, rows;
-    } least[] = { { 5, 58, 18 }, { 10, 78, 23 }, { 10, 58, 33 } };
+    } least[] = { { 5, 58, 18 }, { 5, 46, 20 }, { 10, 78, 23 }, { 10, 58, 33 }, { 10, 46, 38 } };
     for (size_t i = 0; i < sizeof least / sizeof least[0]; i++) {
         compute(least[i].nodes, least[i].cols, least[i].rows);
         assert_true(stage.fits);
@@ -163,11 +163,12 @@ static void look_at_chords(int cols, int rows) {
 }
 
 static void what_goes_straight_passes_no_panel(void **state) {
-    static const int rows[] = { 18, 24, 30, 33, 40, 60, 110 }, cols[] = { 58, 80, 100, 130, 320 };
+    static const int rows[] = { 18, 24, 30, 33, 40, 60, 110 },
+                     cols[] = { 46, 58, 80, 100, 130, 320 };
     for (uint8_t nodes = 4; nodes <= NODES_MAX; nodes++) {
-        for (int i = 0; i < 7 * 5; i++) {
-            compute(nodes, cols[i % 5], rows[i / 5]);
-            if (stage.fits) look_at_chords(cols[i % 5] - 2, rows[i / 5] - 5);
+        for (int i = 0; i < 7 * 6; i++) {
+            compute(nodes, cols[i % 6], rows[i / 6]);
+            if (stage.fits) look_at_chords(cols[i % 6] - 2, rows[i / 6] - 5);
         }
     }
 }

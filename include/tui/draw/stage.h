@@ -20,6 +20,7 @@ struct stage {
     uint8_t nodes;
     bool fits;                    /* false: nothing else means anything, show a list */
     int gap;                      /* rows between two panels */
+    int inset;                    /* columns between an edge and the side of the ring */
     struct rect panel[NODES_MAX]; /* by place on the ring */
     /* What lies between the panels; of no rows where there is no room.  They depend on the size
      * only: the headline has three rows or one, the story up to ten. */

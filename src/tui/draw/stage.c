@@ -6,6 +6,9 @@
 
 enum {
     PANEL_COLS_MIN = 20,
+    SLIM_PANEL_COLS = 18, /* where those leave no room for a link, as on a phone */
+    SLIM_INSET = 4,       /* the ring then runs near the edges: the words need the rest */
+    SLIM_GAP_MIN = 3,
     PANEL_COLS_MAX = 44,
     PANEL_ROWS_MIN = 3,
     PANEL_ROWS_MAX = 6,
@@ -25,7 +28,8 @@ enum {
 /* ---- panels ------------------------------------------------------------------------ */
 
 struct shape {
-    bool wide;   /* three panels in the top row, not one */
+    bool wide; /* three panels in the top row, not one */
+    bool slim;
     int side;    /* panels at the right edge, and at the left */
     bool bottom; /* and one in the middle below */
     int rows;    /* of panels */
@@ -45,11 +49,13 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct shap
         .cols = clamp(panel, PANEL_COLS_MIN, PANEL_COLS_MAX),
     };
     out->rows = wide ? out->side : 1 + out->side + (out->bottom ? 1 : 0);
-    if (cols < (wide ? 3 : 2) * out->cols + 2 * LINK_COLS_MIN) return false;
+    out->slim = !wide && cols < 2 * (PANEL_COLS_MIN + LINK_COLS_MIN);
+    if (out->slim) out->cols = SLIM_PANEL_COLS;
+    if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN) return false;
     out->height = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : PANEL_ROWS_MAX;
     for (; out->height >= PANEL_ROWS_MIN; out->height--) {
         const int left = rows - out->rows * out->height;
-        const int least = out->height - 1 > 2 ? out->height - 1 : 2;
+        const int least = out->slim ? SLIM_GAP_MIN : out->height - 1;
         out->gap = left < 0 ? 0 : left / (out->rows - 1);
         if (out->gap >= least) return true;
     }
@@ -90,7 +96,7 @@ static void add_cell(struct stage *out, int row, int col) {
 static void place_path(const struct shape *shape, int cols, struct stage *out) {
     const int top = out->panel[0].row + (shape->height - 1) / 2;
     const int bottom = top + (shape->rows - 1) * (shape->height + shape->gap);
-    const int left = shape->cols / 2, right = cols - 1 - shape->cols / 2, start = cols / 2;
+    const int left = out->inset, right = cols - 1 - out->inset, start = cols / 2;
     out->path_count = 0;
     for (int col = start; col < right; col++) add_cell(out, top, col);
     for (int row = top; row < bottom; row++) add_cell(out, row, right);
@@ -143,10 +149,14 @@ static void place_block(struct rect middle, struct stage *out) {
 /* Where the sides leave too little between them, there is the gap below the first panel, and the
  * one after that. */
 static void place_in_gaps(const struct shape *shape, int cols, struct stage *out) {
-    const int left = shape->cols / 2 + 5, right = cols - 1 - shape->cols / 2 - 6;
+    const int left = out->inset + 5, right = cols - 1 - out->inset - (shape->slim ? 5 : 6);
     struct rect gap = { out->panel[0].row + shape->height, left, shape->gap, right - left + 1 };
     if (shape->gap < HEADLINE_ROWS + 2) {
         out->headline = centred(gap, (shape->gap - 1) / 2, 1, gap.cols);
+        return;
+    }
+    if (shape->slim && shape->rows < 3) {
+        place_block(centred(gap, 1, gap.rows - 2, gap.cols), out);
         return;
     }
     out->headline = centred(gap, (shape->gap - HEADLINE_ROWS) / 2, HEADLINE_ROWS, gap.cols);
@@ -175,6 +185,7 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
                 shape_fits(nodes, cols, rows, false, &shape);
     if (!out->fits) return;
     out->gap = shape.gap;
+    out->inset = shape.slim ? SLIM_INSET : shape.cols / 2;
     place_panels(&shape, cols, rows, out);
     place_path(&shape, cols, out);
     place_links(out);
@@ -293,7 +304,7 @@ bool stage_is_panel(const struct stage *self, int row, int col) {
 /* On the sides of the ring: what crosses them looks as if it went by them. */
 static bool is_side(const struct stage *self, struct stage_cell at) {
     const struct rect right = self->panel[1];
-    return at.col == right.cols / 2 || at.col == right.col + right.cols - 1 - right.cols / 2;
+    return at.col == self->inset || at.col == right.col + right.cols - 1 - self->inset;
 }
 
 /* Beyond the panels at the edges. */

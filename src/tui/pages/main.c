@@ -47,37 +47,43 @@ static void scene_draw(const struct scene *scene, struct cells *cells) {
     else tokens_draw(scene, cells);
 }
 
-/* One of two worlds, and below it what it has cost. */
+/* One of two worlds: its status in the first row, and below it what it has cost. */
 static void world_draw(struct dashboard *d, bool second, struct rect rect, struct cells *cells) {
     static struct scene scene;
     const struct view *view = second ? beside_view(d->beside, d->now_us) : d->view;
+    world_status_draw(d, view, second, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 },
+                      cells);
     struct rect costs = rect;
-    costs.rows = costs_rows(&d->view->header.elect, rect.rows);
-    rect.rows -= costs.rows;
-    costs.row += rect.rows;
+    costs.rows = costs_rows(&d->view->header.elect, rect.rows - 1);
+    costs.row += rect.rows - costs.rows;
+    rect.row++;
+    rect.rows -= 1 + costs.rows;
     scene_compute(d, view, second ? beside_us(d->beside, d->now_us) : d->now_us, rect, &scene);
     scene_draw(&scene, cells);
     costs_draw(&scene, costs, cells);
 }
 
-/* Two worlds: the same faults under two elections, side by side. */
+/* Two worlds: the same faults under two elections, side by side; on a screen that is narrow and
+ * tall, one above the other. */
 static void worlds_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    const int half = (layout->body.cols - 5) / 4 * 2, between = (layout->body.cols - 1) / 2;
-    const int first = beside_is_left(d->beside) ? layout->body.cols - 1 - half : 1;
-    const int second = layout->body.cols - half - first;
-    const int last = layout->body.row + layout->body.rows - 1;
+    enum { BESIDE_COLS = 70 };
+    const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
+    const int half = (cols - 5) / 4 * 2, upper = (rows - 1) / 2;
+    const bool stacked = cols < BESIDE_COLS && upper >= d->view->nodes + 2;
+    struct rect place[2] = { { top, 1, rows, half }, { top, cols - 1 - half, rows, half } };
+    struct rect line = { top, (cols - 1) / 2, rows, 1 };
+    if (stacked) {
+        place[0] = (struct rect){ top, 1, upper, cols - 2 };
+        place[1] = (struct rect){ top + upper + 1, 1, upper, cols - 2 };
+        line = (struct rect){ top + upper, 0, 1, cols };
+    }
+    const bool swapped = beside_is_left(d->beside);
     draw_erase(cells, layout->status);
-    for (int world = 0; world < 2; world++) {
-        const struct view *view = world == 0 ? d->view : beside_view(d->beside, d->now_us);
-        const int col = world == 0 ? first : second;
-        world_status_draw(d, view, world != 0,
-                          (struct rect){ layout->status.row, col - 1, 1, half + 2 }, cells);
-        world_draw(d, world != 0, (struct rect){ layout->body.row, col, layout->body.rows, half },
-                   cells);
-    }
-    for (int row = layout->status.row; row <= last; row++) {
-        cells_put(cells, (struct rect){ row, between, 1, 1 }, 0, 0, 0x2502, STYLE_FRAME);
-    }
+    world_draw(d, false, place[swapped], cells);
+    world_draw(d, true, place[!swapped], cells);
+    for (int row = 0; row < line.rows; row++) cells_put(cells, line, row, 0, 0x2502, STYLE_FRAME);
+    if (stacked) /* as lessons call them */
+        (void)draw_frame(cells, line, false, STYLE_FRAME, "", "↑ left world, ↓ right world");
 }
 
 /* In the past the story stays what it was when a beat was picked, lest it be shorter.  In the

@@ -42,23 +42,30 @@ static void add_wants(const struct player_page *page, struct text *out) {
     }
 }
 
-/* The last row: what is to be done, and what there is to remark on. */
+/* The last row: what is to be done, and what there is to remark on.
+ *   spare  the row above it is free for what does not fit */
 static void draw_wants(const struct dashboard *d, const struct player_page *page,
-                       struct cells *cells, struct rect rect) {
+                       struct cells *cells, struct rect rect, bool spare) {
     const struct player *player = &d->session->player;
-    const int row = rect.rows - 1;
     struct text text = text_local(TEXT_BYTES);
     const bool astray = lesson_say_astray(d, &text);
     const enum style style = astray ? STYLE_WARN : STYLE_KEY;
     if (!astray && !acts_say_last_page(d, &text)) add_wants(page, &text);
+    const int rows = spare && cells_width(text.at) > rect.cols - 4 ? 2 : 1;
+    int row = rect.rows - rows, col = 6 + cells_width(text.at);
     (void)cells_text(cells, rect, row, 1, style, "▸");
-    draw_text_cut(cells, rect, row, 3, rect.cols - 4, style, text.at);
+    (void)draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0,
+                     style, text.at);
     const bool remarks = player->here.remark[0] != '\0';
-    const int col = 6 + cells_width(text.at);
+    const char *remark =
+        remarks ? player->here.remark : "you changed the ring: the text may be off";
+    if (spare && rows == 1 && col + cells_width(remark) >= rect.cols) {
+        row--;
+        col = 1;
+    }
     if (astray || col >= rect.cols - 2 || !(remarks || d->lesson.differs)) return;
     draw_text_cut(cells, rect, row, col, rect.cols - col - 1,
-                  remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN,
-                  remarks ? player->here.remark : "you changed the ring: the text may be off");
+                  remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN, remark);
 }
 
 void reader_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -83,8 +90,8 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     struct rect shown = words;
     const bool fits = lesson_words(&page, NULL, words, style) <= words.rows || page.line_count == 0;
     if (!fits && shown.rows > 0) shown.rows--;
-    (void)lesson_words(&page, cells, shown, style);
-    draw_wants(d, &page, cells, rect);
+    const int used = lesson_words(&page, cells, shown, style);
+    draw_wants(d, &page, cells, rect, used < shown.rows);
     if (fits) return;
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = words.rows > 0 ? 1 : rect.cols - cells_width(enlarge);
