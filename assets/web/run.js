@@ -58,6 +58,7 @@ export function start(words, { rows = 24, cols = 80, files = {}, programs = {}, 
     key: name => tell('key', name), // one of KEY_NAMES, a character, or ^L
     click: (row, col) => tell('key', 'Click', row, col),
     size: (rows, cols) => tell('size', rows, cols),
+    prefer: names => tell('prefer', names), // see page_prefers()
     rest: rests => tell('rest', rests), // its clock stands, and it does nothing
     stop,
   };

@@ -5,7 +5,7 @@ import { main } from './system.js';
 
 const send = postMessage.bind(self);
 const keys = [];
-let size, isShown = true, wake = () => {};
+let size, preferred = [], isShown = true, wake = () => {};
 let restedMs = 0, restsSinceMs = null; // the program's clock leaves this out
 
 const orders = {
@@ -16,6 +16,10 @@ const orders = {
   size(rows, cols) {
     size = { rows, cols };
     orders.key('Resize');
+  },
+  prefer(names) {
+    preferred = names;
+    orders.key('Resize'); // for another frame
   },
   shown() {
     isShown = true;
@@ -72,6 +76,7 @@ function displayCalls(memory) {
       return true;
     },
     size: (rows, cols) => memory.put(rows, size.rows) + memory.put(cols, size.cols),
+    prefers: (at, length) => preferred.includes(memory.text(at, length)),
     ready: () => isShown,
     frame(at, length) {
       isShown = false;

@@ -191,6 +191,11 @@ static inline const struct state_node *selected_node(const struct dashboard *d) 
     return &d->view->state->node[d->selected];
 }
 
+/* Only a key would move what is shown. */
+static inline bool time_stands(const struct dashboard *d) {
+    return d->playhead.past ? !d->playhead.playing : !d->live || d->paused || d->ended;
+}
+
 /* ---- answers */
 
 /* The answer to a key: what was done, or (refuse) why not.  Formats as text_addf(). */
@@ -242,6 +247,8 @@ size_t shown_events(const struct dashboard *d);
 
 /* The label of the key that calls this function: so a text never names a wrong one. */
 const char *key_label(const struct dashboard *d, key_function *function);
+/* Its row in the table, for a CLICK_KEY. */
+uint32_t key_number(const struct dashboard *d, key_function *function);
 /* The title of the page's keys, and whether a key is told under it: each is told once, under that
  * of its first page. */
 const char *page_title(enum page page);

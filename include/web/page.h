@@ -19,6 +19,8 @@ OF_PAGE("wait") void page_wait(int ms);
 /* Takes the next key: its name (KEY_NAMES, or "Click"), with a NUL.  False: none is there. */
 OF_PAGE("key") bool page_key(char *name, size_t bytes, int *row, int *col);
 OF_PAGE("size") void page_size(int *rows, int *cols);
+/* what: "light", "contrast", "forced" (colours) or "calm" (reduced motion). */
+OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
 /* Has the page shown the last frame? */
 OF_PAGE("ready") bool page_is_ready(void);
 /* json: as frame_write() makes it. */

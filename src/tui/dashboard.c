@@ -1,6 +1,7 @@
 #include "tui/dashboard.h"
 
 #include "base/check.h"
+#include "tui/terminal/display.h"
 
 /* ---- answers -------------------------------------------------------------------------- */
 
@@ -73,7 +74,8 @@ const char *why_no_branch(const struct dashboard *d) {
 const char *why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
     if (d->playhead.past || d->session->recorded) return why_no_branch(d);
-    return d->ended ? "the run is over: q leaves" : NULL;
+    if (!d->ended) return NULL;
+    return display_is_page() ? "the run is over: :restart begins anew" : "the run is over: q leaves";
 }
 
 bool may_act(struct dashboard *d) {
@@ -104,6 +106,7 @@ void show_moment(struct dashboard *d) {
 
 void layout_of(const struct dashboard *d, struct layout *out) {
     layout_compute(d->rows, d->cols, d->view->nodes, reader_rows(d), out);
+    if (display_is_page()) out->message.rows += out->footer.rows; /* it has buttons instead */
     if (!d->projector) return;
     out->body.rows += out->timeline.rows;
     out->reader.row += out->timeline.rows;
@@ -112,13 +115,17 @@ void layout_of(const struct dashboard *d, struct layout *out) {
 
 /* ---- keys in words ---------------------------------------------------------------------- */
 
-const char *key_label(const struct dashboard *d, key_function *function) {
+uint32_t key_number(const struct dashboard *d, key_function *function) {
     const struct key_row *row = d->keys;
     while (row->function != function) {
         REQUIRE(row->function != NULL);
         row++;
     }
-    return row->label;
+    return (uint32_t)(row - d->keys);
+}
+
+const char *key_label(const struct dashboard *d, key_function *function) {
+    return d->keys[key_number(d, function)].label;
 }
 
 const char *page_title(enum page page) {

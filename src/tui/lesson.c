@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "tui/dashboard.h"
+#include "tui/draw/strip.h"
 #include "tui/time.h"
 #include "tui/worlds.h"
 
@@ -238,6 +239,7 @@ void lesson_follow(struct dashboard *d) {
 struct pen {
     struct cells *cells; /* NULL: it only counts */
     struct rect rect;
+    uint32_t digits; /* the key that answers, see key_number() */
     int row, col;
 };
 
@@ -266,15 +268,18 @@ static void write_choices(struct pen *pen, enum style style, const struct player
     for (int i = 0; i < page->choice_count; i++) {
         if (below || pen->col + 4 + cells_width(page->choice[i]) > pen->rect.cols) new_line(pen);
         pen->col += 2;
+        if (pen->cells != NULL)
+            cells_begin(pen->cells, CLICK_KEY, pen->digits + (uint32_t)i * STRIP_NEXT_KEY);
         write_words(pen, STYLE_KEY, (const char[]){ (char)('1' + i), '\0' });
         write_words(pen, style, page->choice[i]);
+        if (pen->cells != NULL) cells_end(pen->cells);
     }
     new_line(pen);
 }
 
-int lesson_words(const struct player_page *page, struct cells *cells, struct rect rect,
+int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells, struct rect rect,
                  enum style style) {
-    struct pen pen = { .cells = cells, .rect = rect };
+    struct pen pen = { .cells = cells, .rect = rect, .digits = key_number(d, key_select) };
     bool fits = true;
     for (int i = 0; i < page->line_count; i++) fits &= cells_width(page->line[i]) <= rect.cols;
     for (int i = 0; i < page->line_count; i++) {
@@ -293,6 +298,6 @@ int reader_rows(const struct dashboard *d) {
     struct player_page page;
     if (!page_of(d, &page)) return 0;
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    const int needed = lesson_words(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    const int needed = lesson_words(d, &page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
     return 2 + (needed > usual ? needed : usual);
 }

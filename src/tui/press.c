@@ -266,7 +266,8 @@ void key_suspend(struct dashboard *d, int code) {
 
 void key_quit(struct dashboard *d, int code) {
     (void)code;
-    d->over = true;
+    if (display_is_page()) answer_refuse(d, "a page ends when it is closed; :restart begins anew");
+    else d->over = true;
 }
 
 void key_redraw(struct dashboard *d, int code) {

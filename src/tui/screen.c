@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "tui/pages/logs.h"
+#include "tui/terminal/display.h"
 
 /* What each page draws.  Dialogs of one line draw into the last two rows (footer.c). */
 static page_function *const pages[PAGE_COUNT] = {
@@ -45,10 +46,11 @@ static void say_size(char line[48], const char *before, int cols, int rows, cons
 static void draw_too_small(const struct dashboard *d, const struct layout *layout,
                            struct cells *cells) {
     char lines[3][48] = { "too small:", "", "q quits" };
+    if (display_is_page()) lines[2][0] = '\0';
     const struct rect rect = { 0, 0, cells->rows, cells->cols };
     say_size(lines[1], "needs at least ", layout->cols_needed, layout->rows_needed, "");
     if (cells_width(lines[1]) <= rect.cols) {
-        say_size(lines[0], "terminal is ", rect.cols, rect.rows, ",");
+        say_size(lines[0], display_is_page() ? "the page is " : "terminal is ", rect.cols, rect.rows, ",");
     } else {
         say_size(lines[1], "needs ", layout->cols_needed, layout->rows_needed, "");
         if (cells_width(lines[1]) > rect.cols)
@@ -104,7 +106,7 @@ void screen_draw(struct dashboard *d) {
     } else {
         draw_page(d, &layout, cells);
         timeline_draw(d, &layout, cells);
-        footer_draw(d, &layout, cells);
+        if (!display_is_page()) footer_draw(d, &layout, cells); /* a page has buttons */
         for (int i = 0; i < d->on_top_count; i++) {
             if (pages[d->on_top[i]] != NULL) pages[d->on_top[i]](d, &layout, cells);
         }

@@ -192,7 +192,7 @@ static void word_key(struct dashboard *d, const char *rest) {
     if (*rest != '\0') refuse_rest(d, rest, "expected nothing more");
     else if (*word == 'p') key_pause(d, ' ');
     else if (*word == 'u') key_undo(d, 'z');
-    else d->over = true;
+    else key_quit(d, CODE_NONE);
 }
 
 /* ---- the table ------------------------------------------------------------------------------ */

@@ -5,16 +5,27 @@
 #include <string.h>
 
 #include "app/clock.h"
+#include "tui/next.h"
 #include "tui/terminal/guard.h"
 #include "tui/terminal/tty.h"
 #include "web/frame.h"
 #include "web/page.h"
 
+enum { CALM_FRAME_US = 2000000 }; /* so often figures and bars are brought up to date */
+
 static bool ascii;
+static bool opened, theme_chosen;
+static bool keyed = true; /* since the last frame */
+
+static bool prefers(const char *what) {
+    return page_prefers(what, strlen(what));
+}
 
 enum err display_open(const struct display_options *options, struct err_info *info) {
     (void)info;
     ascii = options->term.ascii;
+    if (!opened) theme_chosen = options->term.theme != THEME_DARK; /* then it is remembered */
+    opened = true;
     return ERR_NONE;
 }
 
@@ -24,6 +35,10 @@ bool display_has_terminal(void) {
 
 bool display_is_page(void) {
     return true;
+}
+
+bool display_is_calm(void) {
+    return prefers("calm");
 }
 
 bool display_is_unicode(void) {
@@ -45,16 +60,63 @@ void display_size(int *rows, int *cols) {
     *cols = within(*cols, CELLS_COLS_MAX);
 }
 
+void display_theme(enum theme theme) {
+    (void)theme;
+    theme_chosen = true;
+}
+
+/* The browser's, until somebody chooses one. */
+static void follow_theme(struct dashboard *d) {
+    if (theme_chosen || options_has(d->next->given, OPTION_THEME)) return;
+    const bool light = prefers("light");
+    if (prefers("forced")) d->theme = THEME_MONO;
+    else if (prefers("contrast")) d->theme = light ? THEME_COLOUR_BLIND_LIGHT : THEME_CONTRAST;
+    else d->theme = light ? THEME_LIGHT : THEME_DARK;
+}
+
+static uint32_t mixed(uint32_t hash, uint32_t value) {
+    return (hash ^ value) * 16777619u;
+}
+
+static uint32_t mixed_view(uint32_t hash, const struct view *view, int64_t now_us) {
+    struct story story = view->story;
+    story_time(&story, view->state, now_us);
+    hash = mixed(mixed(hash, (uint32_t)story.began_us), (uint32_t)story.count);
+    for (uint8_t i = 0; i < view->nodes; i++) {
+        const struct state_node *node = &view->state->node[i];
+        hash = mixed(mixed(hash, state_status(view->state, i, now_us)), node->term);
+        hash = mixed(mixed(hash, node->voted), node->follows);
+    }
+    return hash;
+}
+
+/* Another number when more has happened than that time has passed and heartbeats gone round. */
+static uint32_t news_of(const struct dashboard *d) {
+    uint32_t hash = mixed((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
+    hash = mixed(mixed(hash, (uint32_t)strlen(d->answer)), time_stands(d));
+    hash = mixed_view(hash, d->view, d->now_us);
+    if (d->beside == NULL) return hash;
+    return mixed_view(hash, beside_view(d->beside, d->now_us), beside_us(d->beside, d->now_us));
+}
+
 bool display_draw(const struct cells *cells) {
-    const void *d = (const char *)cells - offsetof(struct dashboard, cells);
+    static uint32_t shown_news;
+    static int64_t shown_us;
+    struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
+    const bool moves = display_is_calm() && !keyed && !time_stands(d);
+    if (moves && news_of(d) == shown_news && d->real_us - shown_us < CALM_FRAME_US) return true;
     char *json = NULL;
     size_t length = 0;
     FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
     if (out == NULL) return false;
-    frame_write(d, out);
+    follow_theme(d);
+    frame_write(d, keyed, out);
     const bool whole = fclose(out) == 0;
     if (whole) page_frame(json, length);
     free(json);
+    keyed &= !whole;
+    shown_news = news_of(d);
+    shown_us = d->real_us;
     return whole;
 }
 
@@ -72,6 +134,7 @@ enum term_answer display_read(int keys, struct term_key *out) {
     (void)keys;
     if (!page_key(name, sizeof name, &out->row, &out->col)) return TERM_NOTHING;
     out->code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
+    keyed = true;
     return TERM_KEY;
 }
 
@@ -84,10 +147,6 @@ void display_resume(void) {}
 void guard_close(void) {}
 void guard_stop_process(void) {}
 void tty_as_stdin(void) {}
-
-void display_theme(enum theme theme) {
-    (void)theme;
-}
 
 void display_resize(int rows, int cols) {
     (void)rows, (void)cols;

@@ -1,49 +1,94 @@
 #include "web/frame.h"
 
-#include "app/json.h"
+#include "tui/draw/svg_lines.h"
+#include "tui/press.h"
 
-/* Cells of one look, from *col on. */
-static void write_piece(struct json *json, const struct cell *row, int cols, int *col) {
+static bool is_clickable(const struct cells *cells, int row, int col) {
+    return cells->under[row][col].on != CLICK_NOTHING;
+}
+
+/* What a font may lack stands alone, so that it cannot push its neighbours aside. */
+static bool goes_on(const struct cells *cells, int row, int first, int col) {
+    const struct cell *a = &cells->cell[row][first], *b = &cells->cell[row][col];
+    if (!cells_same_look(a, b) || is_clickable(cells, row, first) != is_clickable(cells, row, col))
+        return false;
+    if (a->rune < 0x80) return b->rune < 0x80;
+    return a->rune == b->rune && (col == first || svg_lines_has(a->rune));
+}
+
+/* Returns the column behind it. */
+static int write_piece(struct json *json, const struct cells *cells, int row, int first) {
     char text[CELLS_COLS_MAX * CELLS_RUNE_BYTES + 1];
-    const struct cell *first = &row[*col];
-    int length = 0;
-    for (; *col < cols && cells_same_look(first, &row[*col]); ++*col)
-        length += cells_encode(row[*col].rune, &text[length]);
+    const struct cell *line = cells->cell[row];
+    int length = 0, col = first;
+    for (; col < cells->cols && goes_on(cells, row, first, col); col++)
+        length += cells_encode(line[col].rune, &text[length]);
     text[length] = '\0';
     json_begin(json, NULL, '[');
     json_put(json, NULL, text);
-    json_put(json, NULL, first->style);
-    json_put(json, NULL, first->reverse);
+    json_put(json, NULL, 2 * line[first].style + line[first].reverse);
+    json_put(json, NULL, is_clickable(cells, row, first) ? 1 : 0);
     json_end(json, ']');
+    return col;
 }
 
 static void write_looks(struct json *json, enum theme theme, enum depth depth) {
     json_begin(json, "looks", '[');
-    for (enum style style = 0; style < STYLE_COUNT; style++) {
-        const struct theme_look look = theme_look(theme, depth, style);
+    for (int i = 0; i < 2 * STYLE_COUNT; i++) {
+        const struct theme_look look = theme_look(theme, depth, (enum style)(i / 2));
         json_begin(json, NULL, '[');
         json_put(json, NULL, look.fg == THEME_DEFAULT ? theme_ink(theme) : theme_rgb(look.fg));
         json_put(json, NULL, look.bg == THEME_DEFAULT ? theme_paper(theme) : theme_rgb(look.bg));
-        json_put(json, NULL, look.attributes);
+        json_put(json, NULL, look.attributes ^ (i % 2 != 0 ? THEME_REVERSE : 0));
         json_end(json, ']');
     }
     json_end(json, ']');
+    json_put(json, "keyLook", 2 * STYLE_KEY);
 }
 
-void frame_write(const struct dashboard *d, FILE *out) {
+static void write_strokes(struct json *json) {
+    enum { LINES_FIRST = 0x2500, LINES_END = 0x25a0 }; /* Unicode's box drawing and blocks */
+    json_begin(json, "strokes", '{');
+    for (uint32_t rune = LINES_FIRST; rune < LINES_END; rune++) {
+        char name[CELLS_RUNE_BYTES + 1] = "";
+        int width;
+        const char *path = svg_lines_path(rune, &width);
+        if (path == NULL) continue;
+        (void)cells_encode(rune, name);
+        json_begin(json, name, '[');
+        json_put(json, NULL, width);
+        json_put(json, NULL, path);
+        json_end(json, ']');
+    }
+    json_end(json, '}');
+}
+
+void frame_write(const struct dashboard *d, bool keyed, FILE *out) {
+    static enum theme written = THEME_COUNT;
     const struct cells *cells = &d->cells;
+    const enum page page = page_on_top(d);
     struct json json = { .out = out };
+    struct layout layout;
+    layout_of(d, &layout);
     json_begin(&json, NULL, '{');
-    json_put(&json, "rows", cells->rows);
-    json_put(&json, "cols", cells->cols);
     json_begin(&json, "lines", '[');
     for (int row = 0; row < cells->rows; row++) {
         json_begin(&json, NULL, '[');
-        for (int col = 0; col < cells->cols;)
-            write_piece(&json, cells->cell[row], cells->cols, &col);
+        for (int col = 0; col < cells->cols;) col = write_piece(&json, cells, row, col);
         json_end(&json, ']');
     }
     json_end(&json, ']');
-    write_looks(&json, d->theme, d->depth);
+    if (written != d->theme) {
+        write_looks(&json, d->theme, d->depth);
+        write_strokes(&json);
+    }
+    written = d->theme;
+    json_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
+    json_put_truth(&json, "typing", (IN_LINES >> page & 1) != 0);
+    json_put(&json, "wrong", page == PAGE_PROMPT ? d->prompt.wrong : "");
+    json_put_truth(&json, "scrolls", key_find(page, CODE_WHEEL_UP) != NULL);
+    json_put(&json, "projector", d->projector);
+    buttons_write(d, &json);
+    spoken_write(d, keyed, &json);
     json_end(&json, '}');
 }

@@ -101,8 +101,9 @@ export async function until(what, look) {
 }
 
 // The text of an element of a Page or a Frame; of the screen, a line for each row.
-export function text(page, selector = '#screen') {
-  return page.evaluate((selector) => document.querySelector(selector)?.innerText ?? '', selector);
+export async function text(page, selector = '#screen') {
+  const look = selector => document.querySelector(selector)?.innerText ?? '';
+  return (await page.evaluate(look, selector)).replaceAll('\ufe0e', '');
 }
 
 // Waits until that text matches `pattern`, a RegExp or a part of it.  Returns the match.

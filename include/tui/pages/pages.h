@@ -45,6 +45,8 @@ void timeline_go(struct dashboard *d, uint32_t column);
 /* ---- keys */
 /* The row of the table as it is meant in this run.  False: the key has no meaning there. */
 bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out);
+/* The same, but false, too, if it is of no use on the page on top, as things stand. */
+bool key_is_useful(const struct dashboard *d, const struct key_row *row, struct key_row *out);
 
 /* ---- asked for from elsewhere */
 /* Of logs: the event under the cursor of the list, by its number in the history; SIZE_MAX. */

@@ -32,6 +32,8 @@ void display_redraw(void);
 bool display_is_page(void);
 /* Ends a sentence about what a page cannot do. */
 #define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
+/* Does whoever looks at it want nothing to move? */
+bool display_is_calm(void);
 /* A page makes this command line its address.  False: a terminal has none. */
 bool display_link(const char *line);
 

@@ -51,6 +51,13 @@ bool svg_lines_has(uint32_t rune) {
     return find(rune) < LINE_COUNT;
 }
 
+const char *svg_lines_path(uint32_t rune, int *width) {
+    const size_t at = find(rune);
+    if (at == LINE_COUNT) return NULL;
+    *width = lines[at].width;
+    return lines[at].path;
+}
+
 /* Neighbours that go across the whole cell are one line. */
 static int put_stretch(FILE *out, const struct cell *line, int col, int end, int x, int y) {
     const size_t at = find(line[col].rune);

@@ -8,14 +8,14 @@ static bool is_kept(const struct key_row *row) {
            row->function == key_leave;
 }
 
-/* On this page, and as things stand. */
-static bool is_useful(const struct key_row *row, const struct dashboard *d) {
-    if (row->word[0] == '\0' || (row->where >> page_on_top(d) & 1u) == 0) return false;
-    if (row->acts && why_not_act(d) != NULL) return false;
-    if (d->projector && page_on_top(d) == PAGE_MAIN && !is_kept(row) &&
-        row->function != key_read_on)
-        return false;
-    return row->useful(d);
+bool key_is_useful(const struct dashboard *d, const struct key_row *row, struct key_row *out) {
+    if (!key_here(d, row, out) || (out->where >> page_on_top(d) & 1u) == 0) return false;
+    return (!out->acts || why_not_act(d) == NULL) && out->useful(d);
+}
+
+static bool is_named(const struct key_row *row, const struct dashboard *d) {
+    const bool few = d->projector && page_on_top(d) == PAGE_MAIN;
+    return row->word[0] != '\0' && (!few || is_kept(row) || row->function == key_read_on);
 }
 
 /* The greater stays.  Of logs, the list of events matters more than jumps in time. */
@@ -34,7 +34,7 @@ void footer_draw(struct dashboard *d, const struct layout *layout, struct cells 
     for (int i = 0; d->keys[i].function != NULL && strip.count < STRIP_ITEMS_MAX; i++) {
         struct key_row row;
         struct text word;
-        if (!key_here(d, &d->keys[i], &row) || !is_useful(&row, d)) continue;
+        if (!key_is_useful(d, &d->keys[i], &row) || !is_named(&row, d)) continue;
         strip_begin(&strip, rank_of(&row, d, i), STYLE_DIM, &word);
         text_add(&word, row.word);
         strip_key(&strip, d->keys[i].label, (uint32_t)i);

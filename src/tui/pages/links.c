@@ -13,7 +13,8 @@ static void say(const struct dashboard *d, const struct layout *layout, const ch
     if (d->answer_bad && d->answer[0] != '\0') return;
     draw_erase(cells, rect);
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement);
-    draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning);
+    if (rect.rows > 1) (void)draw_lines(cells, rect, 1, STYLE_PLAIN, meaning);
+    else draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning);
 }
 
 /* Nodes in groups, as they are in the dialog. */

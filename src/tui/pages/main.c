@@ -3,6 +3,7 @@
 #include "tui/library.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
+#include "tui/terminal/display.h"
 #include "tui/time.h"
 
 /* ---- the page -------------------------------------------------------------------------------- */
@@ -43,6 +44,7 @@ static void scene_draw(const struct scene *scene, struct cells *cells) {
     middle_draw(scene, cells);
     panels_draw(scene, cells);
     writes_draw(scene, cells);
+    if (display_is_calm() && !time_stands(scene->d)) return;
     if (scene->view->header.elect.programs) messages_of_programs_draw(scene, cells);
     else tokens_draw(scene, cells);
 }
@@ -118,6 +120,7 @@ void main_leave(struct dashboard *d) {
     struct player_page page;
     if (d->beats.picked) d->beats.picked = false;
     else if (player_page(&d->session->player, d->present_us, &page)) library_stop(d);
+    else if (display_is_page()) answer_with(d, "nothing to go back from");
     else answer_with(d, "nothing to go back from; %s quits", key_label(d, key_quit));
 }
 

@@ -309,8 +309,10 @@ static bool first_steps_draw(const struct scene *self, struct rect rect, struct 
     if (state_leader(self->view->state, self->now_us) == NODE_NONE) return false;
     if (!writes_ready(&self->view->state->writes)) return false;
     for (int i = 0; i < LINES; i++) {
+        cells_begin(cells, CLICK_KEY, key_number(self->d, lines[i].key));
         (void)cells_text(cells, rect, i, 2, STYLE_KEY, key_label(self->d, lines[i].key));
         (void)cells_text(cells, rect, i, 5, STYLE_PLAIN, lines[i].text);
+        cells_end(cells);
     }
     return true;
 }

@@ -342,7 +342,7 @@ void confirm_draw(struct dashboard *d, const struct layout *layout, struct cells
     command_print(&d->pending, &question);
     text_add(&question, ": no node would be left. Really? (y/n)");
     draw_erase(cells, layout->message);
-    draw_text_cut(cells, layout->message, 0, 1, layout->message.cols - 2, STYLE_ERROR, question.at);
+    (void)draw_lines(cells, layout->message, 0, STYLE_ERROR, question.at);
 }
 
 void filter_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {

@@ -63,8 +63,7 @@ struct story scene_story(const struct dashboard *d) {
 /* Nobody could read what is on the screen for less than this; where time stands still, all is. */
 static bool is_hurrying(const struct dashboard *d, const struct view *view) {
     enum { READ_US = 100000 };
-    const bool stands = d->playhead.past ? !d->playhead.playing : !d->live || d->paused || d->ended;
-    return !stands && view->header.elect.timers.hop_us * 1000 / READ_US < speed_now(d);
+    return !time_stands(d) && view->header.elect.timers.hop_us * 1000 / READ_US < speed_now(d);
 }
 
 /* Of what has ended; where time stands still, only of this very moment. */

@@ -459,7 +459,7 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
         text_copy(words.at, words.bytes, d->answer);
         style = d->answer_bad ? STYLE_ERROR : STYLE_TITLE;
     }
-    draw_text_cut(cells, rect, 0, 1, rect.cols - 2, style, words.at);
+    (void)draw_lines(cells, rect, 0, style, words.at);
 }
 
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {

@@ -66,6 +66,10 @@ bool display_is_page(void) {
     return false;
 }
 
+bool display_is_calm(void) {
+    return false;
+}
+
 bool display_link(const char *line) {
     (void)line;
     return false;

@@ -1,0 +1,125 @@
+// The one dashboard of the page: it begins, is shown, rests while nobody sees it, and keeps files.
+import { listen, showButtons } from './buttons.js';
+import { follow, isAwake, sleep, steer } from './input.js';
+import { start } from './run.js';
+import { fit, paint } from './screen.js';
+import { notice, tellNews } from './told.js';
+
+const PREFERENCES = Object.entries({
+  light: '(prefers-color-scheme: light)',
+  contrast: '(prefers-contrast: more)',
+  forced: '(forced-colors: active)',
+  calm: '(prefers-reduced-motion: reduce)',
+}).map(([name, query]) => [name, matchMedia(query)]);
+const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/remember.h
+const SEEN_SHARE = 0.3; // of the ring, before it begins
+const ASKED_MS = 5000; // after a key, a file counts as asked for
+const NARROW_COLS = 80;
+
+const screen = document.getElementById('screen');
+let run = null, size, shown = {}, isSeen = false, keyedMs = -Infinity;
+
+// ---- files
+
+// A sandbox, or a browser's setting, may forbid even to look.
+function withStorage(use) {
+  try {
+    return use(localStorage);
+  } catch {
+    return null;
+  }
+}
+
+function keptFiles() {
+  const all = KEPT.map(name => [name, withStorage(storage => storage.getItem(name))]);
+  return Object.fromEntries(all.filter(([, text]) => text !== null));
+}
+
+function save(name, bytes) {
+  if (KEPT.includes(name)) {
+    withStorage(storage => storage.setItem(name, new TextDecoder().decode(bytes)));
+  } else if (!name.startsWith('.') && performance.now() - keyedMs < ASKED_MS) {
+    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
+    Object.assign(document.createElement('a'), { href, download: name }).click();
+    setTimeout(URL.revokeObjectURL, 60000, href);
+  }
+}
+
+// ---- what the browser says
+
+function resize() {
+  const before = size;
+  size = fit({ hall: shown.projector, keepsFont: shown.typing });
+  if (size.rows !== before?.rows || size.cols !== before.cols) run?.size(size.rows, size.cols);
+}
+
+// Where a phone's keyboard covers the page and does not shrink it.
+function followViewport() {
+  const { height, scale } = visualViewport, isZoomed = scale > 1.01;
+  document.body.classList.toggle('zoomed', isZoomed);
+  document.body.style.setProperty('--seen', shown.typing && !isZoomed ? `${height}px` : '');
+  if (shown.typing && !isZoomed) scrollTo(0, 0);
+}
+
+const prefer = () =>
+  run?.prefer(PREFERENCES.filter(([, query]) => query.matches).map(([name]) => name));
+const rest = () => run?.rest(!isSeen || document.hidden);
+
+new ResizeObserver(resize).observe(screen);
+addEventListener('resize', resize); // also for another pixel ratio
+visualViewport.addEventListener('resize', followViewport);
+for (const [, query] of PREFERENCES) query.addEventListener('change', prefer);
+document.addEventListener('visibilitychange', rest);
+new IntersectionObserver(entries => {
+  const share = entries.at(-1).intersectionRatio;
+  isSeen = share >= SEEN_SHARE || (isSeen && share > 0);
+  if (!isSeen) sleep();
+  rest();
+}, { threshold: [0, SEEN_SHARE] }).observe(screen);
+
+// ---- the run
+
+function show(frame) {
+  const before = shown;
+  shown = frame;
+  paint(frame);
+  showButtons(frame);
+  follow(frame);
+  tellNews(frame.says, isAwake());
+  if (frame.projector !== (before.projector ?? false)) resize();
+  if (frame.typing !== before.typing) followViewport();
+  if (size.cols < NARROW_COLS && frame.wrong !== (before.wrong ?? '')) notice(frame.wrong);
+}
+
+// Begins `ringleader WORDS...` in the place of what is there.  The options are those of start() in
+// run.js.  Without `ended`, what it has printed is shown as a notice if it ends.
+export function begin(words, options = {}) {
+  let printed = '';
+  run?.stop();
+  run = null;
+  keyedMs = -Infinity;
+  resize();
+  run = start(words, {
+    said: text => printed += text,
+    ended: (code, why) => notice(printed.trim() || why || 'ringleader has ended: reload the page.'),
+    ...options,
+    ...size,
+    files: { ...options.files, ...keptFiles() },
+    saved: save,
+    frame(frame) {
+      show(frame);
+      options.frame?.(frame);
+    },
+  });
+  prefer();
+  rest();
+}
+
+// name: as in KEY_NAMES, or a character.
+export function key(name) {
+  keyedMs = performance.now();
+  run?.key(name);
+}
+
+steer({ key, click: (row, col) => run?.click(row, col) });
+listen(key);

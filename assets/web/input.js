@@ -1,0 +1,175 @@
+// Keyboard, mouse and fingers become the dashboard's keys and clicks.
+import { cellAt } from './screen.js';
+
+const NAMES = {
+  Enter: 'Enter', Escape: 'Esc', ' ': 'Space', Tab: 'Tab', Backspace: 'Backspace', Delete: 'Delete',
+  ArrowUp: 'Up', ArrowDown: 'Down', ArrowLeft: 'Left', ArrowRight: 'Right', Home: 'Home',
+  End: 'End', PageUp: 'PgUp', PageDown: 'PgDn', F1: 'F1',
+};
+const WHEEL_PX = 50, WHEEL_ROWS = 3; // for one step of the wheel
+const DRAG_PX = 10;
+const BLANKS = ' '.repeat(16); // in the input, so that there is always something to rub out
+
+const [board, screen, line, veil] =
+  ['board', 'screen', 'line', 'veil'].map(id => document.getElementById(id));
+export const isEmbedded = self !== top;
+let dashboard, shown = {};
+
+// to: { key(name), click(row, col) }
+export function steer(to) {
+  dashboard = to;
+}
+
+// ---- in an article it takes nothing until it is clicked
+
+export const isAwake = () => veil.hidden;
+
+export function sleep() {
+  if (!isEmbedded) return;
+  veil.hidden = false;
+  board.inert = true;
+}
+
+veil.firstChild.textContent =
+  `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} to take over`;
+veil.onclick = () => {
+  veil.hidden = true;
+  board.inert = false;
+  screen.focus({ preventScroll: true });
+};
+addEventListener('blur', sleep);
+sleep();
+
+// ---- a line that is typed
+//
+// The screen shows it.  The input is there for a phone's keyboard, which tells no keys but changes
+// the text: what has changed is rubbed out and typed.
+
+let typed = BLANKS;
+
+const plain = text => text.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'").replace(/[–—]/g, '--')
+  .replace(/\s/g, ' ').replace(/[^ -~]/g, '');
+
+function type(text) {
+  for (const character of text) dashboard.key(NAMES[character] ?? character);
+}
+
+function forgetTyped() {
+  line.value = typed = BLANKS;
+}
+
+// A phone shows its keyboard only if this is called within a tap.
+export function beginTyping() {
+  if (document.activeElement === line) return;
+  forgetTyped();
+  line.focus({ preventScroll: true });
+}
+
+line.oninput = ({ isComposing }) => {
+  const now = plain(line.value);
+  let same = 0;
+  while (same < typed.length && typed[same] === now[same]) same++;
+  for (let i = same; i < typed.length; i++) dashboard.key('Backspace');
+  type(now.slice(same));
+  typed = now;
+  if (!isComposing && now.length < BLANKS.length) forgetTyped();
+};
+
+document.addEventListener('paste', event => {
+  if (!shown.typing || !isOurs(event.target)) return;
+  event.preventDefault();
+  type(plain(event.clipboardData.getData('text').trim().slice(0, 200)));
+  forgetTyped();
+});
+
+export function follow(frame) {
+  if (frame.typing && !shown.typing && isOurs(document.activeElement)) beginTyping();
+  if (!frame.typing && shown.typing && document.activeElement === line) screen.focus();
+  screen.classList.toggle('scrolls', frame.scrolls);
+  shown = frame;
+}
+
+// ---- keys
+
+function isOurs(target) {
+  return isAwake() && (target === document.body || board.contains(target));
+}
+
+// AltGr comes as Ctrl and Alt, and a Mac's Option as Alt with a sign that is no letter or digit.
+function isShortcut({ key, ctrlKey, altKey, metaKey }) {
+  const isSign = /^[!-~]$/.test(key) && !/\w/.test(key);
+  return metaKey || (altKey ? !isSign : ctrlKey);
+}
+
+let lastKey = '';
+
+// Nobody is caught in the ring: Shift and Tab leaves it, and so does Tab after Esc.
+function isTheBrowsers({ key, shiftKey, target }) {
+  if (key === 'Tab' && (shiftKey || lastKey === 'Escape')) return true;
+  if (target === line) return key.length === 1 || key === 'Backspace';
+  return target.matches('button, a') && ['Tab', 'Enter', ' '].includes(key);
+}
+
+addEventListener('keydown', event => {
+  const name = NAMES[event.key] ?? (/^[!-~]$/.test(event.key) ? event.key : null);
+  if (!name || event.isComposing || !isOurs(event.target) || isShortcut(event)) return;
+  const passes = isTheBrowsers(event);
+  lastKey = event.key;
+  if (passes) return;
+  event.preventDefault();
+  if (event.target === line) forgetTyped();
+  else if (name === 'Tab') screen.focus();
+  dashboard.key(name);
+});
+
+// ---- mouse and fingers
+
+let wheeledPx = 0, drag = null;
+
+screen.addEventListener('wheel', event => {
+  if (!shown.scrolls || event.ctrlKey) return;
+  event.preventDefault();
+  wheeledPx += event.deltaY * (event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_PX);
+  if (Math.abs(wheeledPx) < WHEEL_PX) return;
+  dashboard.key(wheeledPx < 0 ? 'WheelUp' : 'WheelDown');
+  wheeledPx = 0;
+}, { passive: false });
+
+// The timeline is thinner than a finger.
+function isOnTimeline(event) {
+  const off = cellAt(event)[0] - shown.timeline;
+  return shown.timeline >= 0 && (off === 0 || (off === 1 && event.pointerType === 'touch'));
+}
+
+screen.onpointerdown = event => {
+  const [row, col] = cellAt(event), scrubs = isOnTimeline(event);
+  drag = { row, col, scrubs, x: event.clientX, y: event.clientY, moved: false };
+};
+
+screen.onmousedown = event => {
+  if (drag?.scrubs || shown.typing) event.preventDefault(); // selects nothing, keeps the keyboard
+};
+
+screen.onpointermove = event => {
+  if (!drag || !event.buttons || !event.isPrimary) return;
+  const [row, col] = cellAt(event);
+  drag.moved ||= Math.hypot(event.clientX - drag.x, event.clientY - drag.y) > DRAG_PX;
+  if (drag.moved && drag.scrubs && col !== drag.col) {
+    drag.col = col;
+    dashboard.click(shown.timeline, col);
+  }
+  if (drag.scrubs || !shown.scrolls || event.pointerType === 'mouse') return;
+  while (Math.abs(row - drag.row) >= WHEEL_ROWS) {
+    dashboard.key(row > drag.row ? 'WheelUp' : 'WheelDown');
+    drag.row += Math.sign(row - drag.row) * WHEEL_ROWS;
+  }
+};
+
+screen.onclick = event => {
+  const [row, col] = cellAt(event);
+  if (shown.typing) {
+    line.blur(); // its keyboard may have been put away
+    beginTyping();
+  } else if (!drag?.moved) dashboard.click(drag?.scrubs ? shown.timeline : row, col);
+  drag = null;
+};

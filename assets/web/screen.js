@@ -1,0 +1,171 @@
+// The dashboard's cells in the page: text that can be selected, and its lines on a canvas.
+//
+// A cell is a whole number of the device's pixels wide and high, so lines meet in every font.
+
+const BOLD = 1, DIM = 2, REVERSE = 4, UNDERLINE = 8; // tui/draw/theme.h
+const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/svg_lines.h
+const DIM_ALPHA = 0.7;
+const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
+// Columns and rows: for all of the main page, for the last row of a hall, and for a ring at all.
+const WHOLE = [120, 31], HALL = [80, 24], LEAST = [46, 24];
+const USUAL_REM = 15 / 16, LEAST_PX = 11;
+
+const screen = document.getElementById('screen');
+const rows = screen.querySelector('div'), canvas = screen.querySelector('canvas');
+const pen = canvas.getContext('2d');
+const sheet = document.head.appendChild(document.createElement('style'));
+const forced = matchMedia('(forced-colors: active)');
+
+let cell = { width: 1, height: 1 }; // in the device's pixels
+let fontPx = 0;
+let looks = [], inks = [], strokes = {}, keyLook = 0;
+let stamps = new Map(); // canvases of one cell, by character and look
+let last = []; // the lines of the last frame
+
+const hex = number => '#' + number.toString(16).padStart(6, '0');
+
+// Large where there is room, else as usual, and smaller only for the sake of the ring.
+function fontFor(width, height, hall) {
+  const fitting = ([cols, rows]) => Math.min(width / cols / WIDTH_EM, height / rows / HEIGHT_EM);
+  const usual = USUAL_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
+  return Math.max(fitting(hall ? HALL : WHOLE), Math.min(usual, fitting(LEAST)), LEAST_PX);
+}
+
+// Letters are spaced to the cell, whatever the font.
+function space(widthPx) {
+  const probe = document.createElement('span');
+  probe.textContent = 'x'.repeat(100);
+  screen.style.letterSpacing = 0;
+  screen.append(probe);
+  screen.style.letterSpacing = `${widthPx - probe.getBoundingClientRect().width / 100}px`;
+  probe.remove();
+}
+
+// Fits the cells to the room there is.  Returns { rows, cols }.
+//   hall       as large as can be
+//   keepsFont  the room is only lent to a phone's keyboard
+export function fit({ hall, keepsFont }) {
+  const { width, height } = screen.getBoundingClientRect(), ratio = devicePixelRatio;
+  if (!keepsFont || !fontPx) fontPx = fontFor(width, height, hall);
+  const pixels = em => Math.floor(fontPx * em * ratio + 0.001);
+  cell = { width: pixels(WIDTH_EM), height: pixels(HEIGHT_EM) };
+  const cols = Math.floor(width * ratio / cell.width + 0.001);
+  const size = { cols, rows: Math.floor(height * ratio / cell.height + 0.001) };
+  screen.style.fontSize = `${cell.width / WIDTH_EM / ratio}px`;
+  screen.style.setProperty('--col', `${cell.width / ratio}px`);
+  screen.style.setProperty('--row', `${cell.height / ratio}px`);
+  screen.style.setProperty('--left', `${(width * ratio - cols * cell.width >> 1) / ratio}px`);
+  space(cell.width / ratio);
+  canvas.width = cols * cell.width;
+  canvas.height = size.rows * cell.height;
+  canvas.style.width = `${canvas.width / ratio}px`;
+  canvas.style.height = `${canvas.height / ratio}px`;
+  redraw();
+  return size;
+}
+
+// [row, col] of a pointer's event.
+export function cellAt({ clientX, clientY }) {
+  const { left, top } = canvas.getBoundingClientRect(), ratio = devicePixelRatio;
+  return [(clientY - top) * ratio / cell.height, (clientX - left) * ratio / cell.width]
+    .map(Math.floor);
+}
+
+// ---- colours
+
+function ruleOf([ink, paper, how], look) {
+  let [fore, back] = forced.matches ? ['CanvasText', 'Canvas'] : [hex(ink), hex(paper)];
+  const filled = how & REVERSE || paper !== looks[0][1];
+  if (how & REVERSE) [fore, back] = [back, fore];
+  inks[look] = fore;
+  return `#screen .l${look}{color:${fore};${filled ? `background:${back};` : ''}`
+    + (how & BOLD ? 'font-weight:bold;' : '') + (how & DIM ? `opacity:${DIM_ALPHA};` : '')
+    + (how & UNDERLINE ? 'text-decoration:underline}' : '}');
+}
+
+function colour() {
+  if (looks.length === 0) return;
+  const [ink, paper] = looks[0];
+  sheet.textContent = looks.map(ruleOf).join('') + `:root{--ink:${hex(ink)};--paper:${hex(paper)};`
+    + `--key:${hex(looks[keyLook][0])};color-scheme:${ink > paper ? 'dark' : 'light'}}`;
+  redraw();
+}
+forced.addEventListener('change', colour);
+
+// ---- lines
+
+// A line that cannot be in the very middle is drawn for a cell that is a pixel larger, and cut.
+function stampOf(character, look) {
+  const [weight, path] = strokes[character], { width, height } = cell;
+  const stamp = Object.assign(document.createElement('canvas'), cell);
+  const ink = stamp.getContext('2d'), scaled = new Path2D();
+  const thin = Math.max(1, Math.round(width / 10));
+  ink.lineWidth = weight === STROKE_WIDTH ? width : thin * weight;
+  const even = length => length + (length + ink.lineWidth) % 2;
+  const scale = new DOMMatrix().scale(even(width) / STROKE_WIDTH, even(height) / STROKE_HEIGHT);
+  scaled.addPath(new Path2D(path), scale);
+  ink.strokeStyle = inks[look];
+  ink.globalAlpha = looks[look][2] & DIM ? DIM_ALPHA : 1;
+  ink.stroke(scaled);
+  stamps.set(character + look, stamp);
+  return stamp;
+}
+
+function strokeRow(pieces, row) {
+  let col = 0;
+  pen.clearRect(0, row * cell.height, canvas.width, cell.height);
+  for (const [text, look] of pieces) {
+    const end = col + text.length;
+    for (; text[0] in strokes && col < end; col++) {
+      const stamp = stamps.get(text[0] + look) ?? stampOf(text[0], look);
+      pen.drawImage(stamp, col * cell.width, row * cell.height);
+    }
+    col = end;
+  }
+}
+
+function redraw() {
+  stamps = new Map();
+  last.forEach(strokeRow);
+}
+
+// ---- text
+
+const isSame = (a, b) => b && a[0] === b[0] && a[1] === b[1] && a[2] === b[2];
+
+function writePiece(span, [text, look, clickable]) {
+  const isAscii = text < '\x80';
+  const kind = text[0] in strokes ? ' line' : isAscii ? '' : ' sign';
+  span.className = `l${look}${kind}${clickable ? ' clicks' : ''}`;
+  span.style.width = `calc(${text.length} * var(--col))`;
+  span.textContent = !isAscii && /\p{Emoji}/u.test(text) ? `${text}\ufe0e` : text; // not as emoji
+}
+
+function writeRow(div, pieces, before) {
+  pieces.forEach((piece, i) => {
+    if (isSame(piece, before[i])) return;
+    writePiece(div.children[i] ?? div.appendChild(document.createElement('span')), piece);
+  });
+  while (div.children.length > pieces.length) div.lastChild.remove();
+}
+
+// Where the lines of a row stand, and how they look.
+const linesOf = pieces =>
+  pieces.map(([text, look]) => text[0] in strokes ? text + look : text.length).join();
+
+// Shows a frame of src/web/frame.c, and touches only what has changed.
+export function paint(frame) {
+  if (frame.looks) {
+    ({ looks, strokes, keyLook } = frame);
+    colour();
+  }
+  frame.lines.forEach((pieces, row) => {
+    const before = last[row] ?? [];
+    const div = rows.children[row] ?? rows.appendChild(document.createElement('div'));
+    writeRow(div, pieces, before);
+    if (linesOf(pieces) !== linesOf(before)) strokeRow(pieces, row);
+  });
+  while (rows.children.length > frame.lines.length) rows.lastChild.remove();
+  last = frame.lines;
+  pen.clearRect(0, last.length * cell.height, canvas.width, canvas.height);
+}

@@ -1,0 +1,86 @@
+/* What a screen reader is told. */
+#include "tui/pages/pages.h"
+#include "tui/pages/scene.h"
+#include "web/frame.h"
+
+enum { SHEET_BYTES = 4096 };
+
+/* The words in these rows, without lines and gaps. */
+static void add_rows(const struct cells *cells, int from, int to, struct text *out) {
+    bool gap = false;
+    for (int at = from * cells->cols; at < to * cells->cols; at++) {
+        const uint32_t rune = cells->cell[at / cells->cols][at % cells->cols].rune;
+        char bytes[CELLS_RUNE_BYTES];
+        gap |= at % cells->cols == 0;
+        if (rune == ' ' || (rune >= 0x2500 && rune < 0x25a0)) {
+            gap = true;
+            continue;
+        }
+        if (gap && out->length > 0) text_add_char(out, ' ');
+        text_add_n(out, bytes, (size_t)cells_encode(rune, bytes));
+        gap = false;
+    }
+}
+
+/* What a key has opened or moved, as it is at this moment. */
+static void say_opened(const struct dashboard *d, struct text *out) {
+    const unsigned page = 1u << page_on_top(d);
+    struct layout layout;
+    layout_of(d, &layout);
+    if (layout.too_small) return;
+    if (page == IN_MENU || menu_is_searched(d)) {
+        const struct menu_row *row = &d->menu.row[d->menu.at];
+        if (d->menu.at < d->menu.count) text_addf(out, "%s: %s", row->name, row->help);
+    } else if (page & (IN_PARTITION | IN_CUT | IN_CONFIRM)) {
+        add_rows(&d->cells, layout.message.row, d->cells.rows, out);
+    } else if (page & (IN_SHEETS | IN_BELIEFS)) {
+        const int end = page == IN_HELP ? layout.message.row : layout.body.row + layout.body.rows;
+        add_rows(&d->cells, layout.body.row, end, out);
+    } else if (page == IN_PROMPT) {
+        text_add(out, d->prompt.wrong);
+    }
+}
+
+static void write_story(const struct story *story, const char *before, struct json *json) {
+    for (int i = 0; i < story->count; i++) {
+        struct beat once = story->beat[i];
+        struct text words = text_local(ANSWER_BYTES);
+        once.times = 1;
+        text_add(&words, before);
+        beat_say(&once, &words);
+        json_put(json, NULL, words.at);
+    }
+}
+
+static void write_lesson(const struct dashboard *d, struct json *json) {
+    struct player_page page;
+    struct text words = text_local(SHEET_BYTES), astray = text_local(ANSWER_BYTES);
+    if (!is_reading(d) || !player_page(&d->session->player, d->present_us, &page)) return;
+    for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
+    for (int i = 0; i < page.choice_count; i++)
+        text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
+    json_put(json, NULL, d->session->player.here.remark);
+    json_put(json, NULL, words.at);
+    if (lesson_say_astray(d, &astray)) json_put(json, NULL, astray.at);
+}
+
+void spoken_write(const struct dashboard *d, bool keyed, struct json *json) {
+    static char opened[SHEET_BYTES];
+    const struct story story = scene_story(d);
+    struct text words = text_local(ANSWER_BYTES);
+    if (keyed) {
+        struct text anew = text_in(opened, sizeof opened);
+        say_opened(d, &anew);
+    }
+    json_begin(json, "says", '[');
+    json_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
+    json_put(json, NULL, page_on_top(d) == PAGE_MAIN ? "" : page_title(page_on_top(d)));
+    json_put(json, NULL, opened);
+    text_addf(&words, "%s is selected", node_name(d->selected));
+    json_put(json, NULL, words.at);
+    write_lesson(d, json);
+    write_story(&story, "", json);
+    if (d->beside != NULL)
+        write_story(&beside_view(d->beside, d->now_us)->story, "in the second world ", json);
+    json_end(json, ']');
+}
