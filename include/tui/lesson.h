@@ -57,7 +57,7 @@ void lesson_refuse_clock(struct dashboard *d);
  * nothing above moves.  0: there is nothing to read. */
 int reader_rows(const struct dashboard *d);
 /* Draws text and choices into rect, unless cells is NULL.  Returns the rows that they need. */
-int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells, struct rect rect,
-                 enum style style);
+int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells,
+                 struct rect rect, enum style style);
 
 #endif

@@ -75,7 +75,8 @@ const char *why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
     if (d->playhead.past || d->session->recorded) return why_no_branch(d);
     if (!d->ended) return NULL;
-    return display_is_page() ? "the run is over: :restart begins anew" : "the run is over: q leaves";
+    return display_is_page() ? "the run is over: :restart begins anew"
+                             : "the run is over: q leaves";
 }
 
 bool may_act(struct dashboard *d) {

@@ -277,8 +277,8 @@ static void write_choices(struct pen *pen, enum style style, const struct player
     new_line(pen);
 }
 
-int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells, struct rect rect,
-                 enum style style) {
+int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells,
+                 struct rect rect, enum style style) {
     struct pen pen = { .cells = cells, .rect = rect, .digits = key_number(d, key_select) };
     bool fits = true;
     for (int i = 0; i < page->line_count; i++) fits &= cells_width(page->line[i]) <= rect.cols;
@@ -298,6 +298,7 @@ int reader_rows(const struct dashboard *d) {
     struct player_page page;
     if (!page_of(d, &page)) return 0;
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    const int needed = lesson_words(d, &page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    const int needed =
+        lesson_words(d, &page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
     return 2 + (needed > usual ? needed : usual);
 }

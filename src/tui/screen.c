@@ -50,7 +50,8 @@ static void draw_too_small(const struct dashboard *d, const struct layout *layou
     const struct rect rect = { 0, 0, cells->rows, cells->cols };
     say_size(lines[1], "needs at least ", layout->cols_needed, layout->rows_needed, "");
     if (cells_width(lines[1]) <= rect.cols) {
-        say_size(lines[0], display_is_page() ? "the page is " : "terminal is ", rect.cols, rect.rows, ",");
+        say_size(lines[0], display_is_page() ? "the page is " : "terminal is ", rect.cols,
+                 rect.rows, ",");
     } else {
         say_size(lines[1], "needs ", layout->cols_needed, layout->rows_needed, "");
         if (cells_width(lines[1]) > rect.cols)

@@ -1,6 +1,7 @@
 /* Main page: the panels of the nodes, which stand on the ring, and the links between them. */
 #include "tui/draw/parts.h"
 #include "tui/pages/panel.h"
+#include "tui/terminal/display.h"
 #include "why/words.h"
 
 enum { BAR_COLS_MIN = 4, HEARTBEAT_COLS = 26 };
@@ -13,6 +14,10 @@ void panel_put(const struct panel *panel, int row, const char *label, enum style
     const int used = cells_width(label), room = rect.cols - used - cells_width(figure) - 2;
     if (row >= rect.rows) return;
     draw_text_cut(panel->cells, rect, row, 0, rect.cols, STYLE_PLAIN, label);
+    if (whole > 0 && room < BAR_COLS_MIN && display_is_page()) { /* it cannot be made wider */
+        draw_bar(panel->cells, rect, row, used + 1, rect.cols - used - 1, bar, part, whole);
+        return;
+    }
     if (whole > 0 && room >= BAR_COLS_MIN) {
         draw_bar(panel->cells, rect, row, used + 1, room, bar, part, whole);
     }

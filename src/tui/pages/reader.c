@@ -88,7 +88,8 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
     const enum style style = aside ? STYLE_DIM : STYLE_PLAIN;
     struct rect shown = words;
-    const bool fits = lesson_words(d, &page, NULL, words, style) <= words.rows || page.line_count == 0;
+    const bool fits =
+        lesson_words(d, &page, NULL, words, style) <= words.rows || page.line_count == 0;
     if (!fits && shown.rows > 0) shown.rows--;
     const int used = lesson_words(d, &page, cells, shown, style);
     draw_wants(d, &page, cells, rect, used < shown.rows);
