@@ -31,7 +31,7 @@ export function sleep() {
 }
 
 veil.firstChild.textContent =
-  `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} to take over`;
+  `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} to play`;
 veil.onclick = () => {
   veil.hidden = true;
   board.inert = false;

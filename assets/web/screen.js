@@ -8,7 +8,7 @@ const DIM_ALPHA = 0.7;
 const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
 // Columns and rows: for all of the main page, for the last row of a hall, and for a ring at all.
 const WHOLE = [120, 31], HALL = [80, 24], LEAST = [46, 24];
-const USUAL_REM = 15 / 16, LEAST_PX = 11;
+const USUAL_REM = 15 / 16, LEAST_PX = 11.2;
 
 const screen = document.getElementById('screen');
 const rows = screen.querySelector('div'), canvas = screen.querySelector('canvas');
@@ -28,7 +28,7 @@ const hex = number => '#' + number.toString(16).padStart(6, '0');
 function fontFor(width, height, hall) {
   const fitting = ([cols, rows]) => Math.min(width / cols / WIDTH_EM, height / rows / HEIGHT_EM);
   const usual = USUAL_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
-  return Math.max(fitting(hall ? HALL : WHOLE), Math.min(usual, fitting(LEAST)), LEAST_PX);
+  return Math.max(fitting(hall ? HALL : WHOLE), Math.min(usual, fitting(LEAST)));
 }
 
 // Letters are spaced to the cell, whatever the font.
@@ -47,7 +47,8 @@ function space(widthPx) {
 export function fit({ hall, keepsFont }) {
   const { width, height } = screen.getBoundingClientRect(), ratio = devicePixelRatio;
   if (!keepsFont || !fontPx) fontPx = fontFor(width, height, hall);
-  const pixels = em => Math.floor(fontPx * em * ratio + 0.001);
+  const pixels = em =>
+    Math.max(Math.floor(fontPx * em * ratio + 0.001), Math.round(LEAST_PX * em * ratio));
   cell = { width: pixels(WIDTH_EM), height: pixels(HEIGHT_EM) };
   const cols = Math.floor(width * ratio / cell.width + 0.001);
   const size = { cols, rows: Math.floor(height * ratio / cell.height + 0.001) };
