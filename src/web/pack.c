@@ -1,49 +1,39 @@
-/* libc/zstd.h without zstd, which would be a tenth of the page. */
+/* The past, packed without zstd (libc/zstd.h), of which no build for WASI is to be had.  Packed
+ * bytes are pairs of counts, (zeros, others), each followed by those others. */
 #include <stdint.h>
 #include <string.h>
 #include <zstd.h>
 
-struct pack_context {
-    char unused;
-};
-static struct pack_context none;
+#pragma clang diagnostic ignored "-Wunused-parameter"
 
-ZSTD_CCtx *ZSTD_createCCtx(void) {
-    return &none;
-}
-ZSTD_DCtx *ZSTD_createDCtx(void) {
-    return &none;
-}
-void ZSTD_freeCCtx(ZSTD_CCtx *self) {
-    (void)self;
-}
-void ZSTD_freeDCtx(ZSTD_DCtx *self) {
-    (void)self;
-}
+enum { RUN_MAX = UINT8_MAX };
 
-/* Pairs of (zeros, others), each count a byte, then the others. */
 size_t ZSTD_compressBound(size_t bytes) {
-    return bytes + 2 * (bytes / 255 + 2) + bytes / 2;
+    return 2 * bytes + 2;
+}
+
+/* A single zero among others costs less than a new pair. */
+static size_t count_others(const uint8_t *from, size_t bytes) {
+    size_t count = 0;
+    while (count < bytes && count < RUN_MAX &&
+           (from[count] != 0 || (count + 1 < bytes && from[count + 1] != 0)))
+        count++;
+    return count;
 }
 
 size_t ZSTD_compressCCtx(ZSTD_CCtx *self, void *out, size_t room, const void *data, size_t bytes,
                          int level) {
-    const uint8_t *from = data;
+    const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out;
-    (void)self, (void)level, (void)room;
-    for (size_t at = 0; at < bytes;) {
-        size_t zeros = 0, others = 0;
-        while (at + zeros < bytes && zeros < 255 && from[at + zeros] == 0) zeros++;
-        at += zeros;
-        /* one zero among others costs less than a new pair */
-        while (at + others < bytes && others < 255 &&
-               (from[at + others] != 0 || (at + others + 2 < bytes && from[at + others + 1] != 0)))
-            others++;
-        *to++ = (uint8_t)zeros;
+    while (from < end) {
+        uint8_t zeros = 0;
+        for (; from < end && zeros < RUN_MAX && *from == 0; from++) zeros++;
+        const size_t others = count_others(from, (size_t)(end - from));
+        *to++ = zeros;
         *to++ = (uint8_t)others;
-        memcpy(to, from + at, others);
+        memcpy(to, from, others);
         to += others;
-        at += others;
+        from += others;
     }
     return (size_t)(to - (uint8_t *)out);
 }
@@ -52,7 +42,6 @@ size_t ZSTD_decompressDCtx(ZSTD_DCtx *self, void *out, size_t room, const void *
                            size_t bytes) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out, *const last = to + room;
-    (void)self;
     while (from < end) {
         const size_t zeros = from[0], others = from[1];
         if ((size_t)(last - to) < zeros + others) return 0;
