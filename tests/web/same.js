@@ -1,0 +1,68 @@
+#!/usr/bin/env node
+// The page is the same program: what it holds runs in Chromium, and is compared with the native one.
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readdirSync, statSync } from 'node:fs';
+import { PAGE, ROOT, claims, open } from './lib.js';
+
+const PROGRAM = process.env.RINGLEADER ?? `${ROOT}build/ringleader`;
+const SEEDS = ['1', '0xfedcba9876543210'];
+const withoutBuild = (text) => text.replace(/"ringleader [0-9][^"]*"/, '');
+
+function native(words) {
+  const { status, stdout } = spawnSync(PROGRAM, words, { encoding: 'utf8', maxBuffer: 1 << 28 });
+  return { code: status, out: withoutBuild(stdout) };
+}
+
+// Gives a function like native(), for the program in the page.
+async function inPage() {
+  const page = await open('#--speed 0.01');
+  const run = execFileSync('esbuild', [
+    '--bundle', '--global-name=runs', '--loader:.node.js=text', `${ROOT}assets/web/run.js`,
+  ]);
+  await page.evaluate(`${run}; window.runs = runs`);
+  return async (words) => {
+    const { code, out } = await page.evaluate((words) => new Promise((resolve) => {
+      let out = '';
+      const said = (text, fd) => { if (fd === 1) out += text; };
+      runs.start(words, { said, ended: (code) => resolve({ code, out }) });
+    }), words);
+    return { code, out: withoutBuild(out) };
+  };
+}
+
+function assertSame(words, here, there) {
+  const [ours, theirs] = [here.out.split('\n'), there.out.split('\n')];
+  theirs.forEach((line, i) => assert.equal(ours[i], line, `${words.join(' ')}: line ${i + 1}
+page:   ${ours[i]}\nnative: ${line}`));
+  assert.deepEqual([here.code, ours.length], [there.code, theirs.length], words.join(' '));
+}
+
+await claims({
+  async 'the page has at most half a megabyte'() {
+    assert.ok(statSync(PAGE).size <= 500000, `it has ${statSync(PAGE).size} bytes`);
+  },
+
+  async 'every built-in scenario gives the same trace, to the byte'() {
+    const run = await inPage();
+    const names = readdirSync(`${ROOT}assets/scenarios`).filter((name) => name.endsWith('.ring'));
+    for (const [name, seed] of names.flatMap((name) => SEEDS.map((seed) => [name, seed]))) {
+      const words = ['run', name.slice(0, -5), '--engine', 'sim', '--seed', seed, '--trace', '-'];
+      const here = run(words), there = native(words);
+      assert.match(there.out, /"type":"verdict"/, words.join(' '));
+      assertSame(words, await here, there);
+    }
+  },
+
+  async 'check counts the same states, and finds the same way to a violation'() {
+    const run = await inPage();
+    const timeless = ({ code, out }) =>
+      ({ code, out: out.replace(/"(seconds|[a-z_]*bytes)":[0-9.]+/g, '') });
+    for (const [code, more] of [[0, []], [1, ['--break', 'promise']]]) {
+      const words = ['check', '-n', '2', '--kills', '1', '--jobs', '1', '--format', 'json', ...more];
+      const here = run(words), there = native(words);
+      assert.equal(there.code, code);
+      assertSame(words, timeless(await here), timeless(there));
+    }
+  },
+});
