@@ -1,0 +1,229 @@
+// #code: one's own election in an editor, beside the ring that runs it.
+//
+// Text that came with a link (#code=TEXT) is a stranger's: it is only shown until the reader
+// consents, and it never gets into the storage.  Its edits are kept in the address.
+import { begin, withStorage } from './dashboard.js';
+import { editor, element } from './editor.js';
+import { standalone } from './nodes.js';
+import raft from './raft.node.js';
+import simple from './simple.node.js';
+import { PROGRAM, STORIES, check, test, thrown } from './trials.js';
+
+const KEPT = 'ringleader/election.js';
+const LINK_LETTERS_MAX = 50000, LOG_LINES = 200, KEEP_AFTER_MS = 400;
+const DECEIVING = /[\u2028-\u202e\u2066-\u2069]/g; // they end a comment unseen, or turn text round
+
+const pane = document.getElementById('code');
+const part = (name) => pane.querySelector(`[data-is=${name}]`);
+const [field, verdicts, progress, log] = ['text', 'verdicts', 'progress', 'log'].map(part);
+const text = editor(field, () => {
+  clearTimeout(keepTimer);
+  keepTimer = setTimeout(keep, KEEP_AFTER_MS);
+  verdicts.classList.add('old');
+});
+let origin; // of the text: 'own', 'link', or 'allowed' when the reader lets a link's text run
+let keepTimer = null, job = new AbortController();
+
+// ---- the text
+
+// Messengers end a link at signs that encodeURIComponent leaves.
+const fragment = () => '#code=' + encodeURIComponent(field.value.replace(/\p{Cs}/gu, '\ufffd'))
+  .replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+
+// Where nothing can be stored, one's own text is kept in the address, too.
+function keep() {
+  if (keepTimer === null) return;
+  clearTimeout(keepTimer);
+  keepTimer = null;
+  const store = (storage) => !storage.setItem(KEPT, field.value);
+  if (origin !== 'own' || !withStorage(store)) history.replaceState(null, '', fragment());
+}
+
+function setOrigin(now) {
+  pane.dataset.origin = origin = now;
+  for (const name of ['watch', 'test', 'check', 'download']) part(name).disabled = now === 'link';
+}
+
+// ---- what is said below it
+
+const button = (words, onclick) => element('button', { onclick }, words);
+
+function say(...parts) {
+  return verdicts.appendChild(element('p', {}, ...parts));
+}
+
+// Ends what runs beside the ring, and clears what was said.
+function clear() {
+  job.abort();
+  job = new AbortController();
+  part('busy').hidden = true;
+  verdicts.className = '';
+  verdicts.replaceChildren();
+  log.replaceChildren();
+}
+
+function tell({ holds, text: words, details, line, trace }, source, title = '') {
+  const [sign, className] = holds ? ['✓', 'good'] : holds === null ? ['?', ''] : ['✗', 'bad'];
+  const head = element('b', { className }, `${sign} ${title}${title && words ? ': ' : ''}`);
+  const row = say(head, words);
+  if (trace) row.append(' ', button('Show it on the ring', () => replay(trace, source)));
+  if (details) {
+    verdicts.append(element('details', {}, element('summary', {}, 'Details'),
+                            element('pre', { tabIndex: 0 }, details)));
+  }
+  if (source === field.value) text.mark(line);
+}
+
+// ---- the ring
+
+// A narrow page has room for one of the two.
+function showRing(isShown) {
+  document.body.classList.toggle('ring-first', isShown);
+  if (isShown) document.getElementById('screen').focus({ preventScroll: true });
+}
+
+function runOnRing(words, source, files) {
+  let printed = '';
+  const fail = (verdict) => {
+    tell(verdict, source);
+    showRing(false);
+  };
+  const refuse = () => {
+    verdicts.querySelector('.refused')?.remove();
+    say('A ring that runs this code gives no files and no links: see Share and Download.')
+      .className = 'refused';
+  };
+  begin([...words, '--', PROGRAM], {
+    files,
+    programs: { [PROGRAM]: source },
+    saved: (name) => /^\./.test(name) || refuse(),
+    link: refuse,
+    said: (more) => { printed = (printed + more).slice(0, 1000); },
+    failed: (mistake) => fail(thrown(mistake)),
+    ended: (code, why) => fail({ holds: false, text: why || printed || 'The ring has ended.' }),
+    logged(line) {
+      log.append(`${line}\n`);
+      if (log.childNodes.length > LOG_LINES) log.firstChild.remove();
+      log.scrollTop = log.scrollHeight;
+    },
+  });
+}
+
+function replay(trace, source) {
+  runOnRing(['replay', 'found.jsonl'], source, { 'found.jsonl': trace });
+  showRing(true);
+}
+
+// ---- buttons
+
+// What runs may take the whole tab with it: the text is kept first.
+function prepare(busyWith) {
+  keep();
+  clear();
+  progress.textContent = busyWith;
+  part('busy').hidden = !busyWith;
+  return field.value;
+}
+
+function useExample(example) {
+  const before = field.value;
+  clear();
+  text.replaceAll(example);
+  verdicts.className = '';
+  say('The example has replaced the text. ', button('Undo', () => {
+    clear();
+    text.replaceAll(before);
+  }));
+}
+
+const actions = {
+  watch() {
+    runOnRing([], prepare(''));
+    showRing(true);
+  },
+  async test() {
+    const source = prepare('Testing …');
+    for (const story of STORIES) {
+      const verdict = await test(story, source, job.signal);
+      tell(verdict, source, story[0]);
+      if (verdict.isFatal) break;
+    }
+    part('busy').hidden = true;
+  },
+  async check() {
+    const source = prepare('Checking …');
+    tell(await check(source, job.signal, (states) => {
+      progress.textContent = `Checking: ${states.toLocaleString('en')} situations so far …`;
+    }), source);
+    part('busy').hidden = true;
+  },
+  stop() {
+    clear();
+    say('Stopped.');
+  },
+  allow() {
+    setOrigin('allowed');
+    actions.watch();
+  },
+  back: () => showRing(false),
+  ring: () => showRing(true),
+  raft: () => useExample(raft),
+  simple: () => useExample(simple),
+  async share() {
+    const value = location.href.split('#')[0] + fragment();
+    const link = element('input', { value, readOnly: true, ariaLabel: 'The link' });
+    clear();
+    if (field.value.length > LINK_LETTERS_MAX) return say('This text is too long for a link.');
+    const row = say('Whoever opens this link reads the text, and decides whether it runs.', link);
+    link.select();
+    navigator.clipboard?.writeText(value).then(() => row.prepend('Copied. '), () => {});
+  },
+  download() {
+    download(PROGRAM, standalone(field.value));
+    clear();
+    say(`With ringleader and Node.js installed: ringleader -- node ${PROGRAM}`);
+  },
+};
+
+pane.onclick = ({ target }) => {
+  const name = target.closest('button')?.dataset.is;
+  if (name) actions[name]();
+};
+addEventListener('pagehide', keep);
+field.addEventListener('blur', keep);
+
+// ---- the address
+
+function textOfLink(encoded) {
+  try {
+    const shared = decodeURIComponent(encoded).replace(DECEIVING, '\ufffd');
+    if (shared.length <= LINK_LETTERS_MAX) return shared;
+  } catch { /* it is cut off in the middle of a letter */ }
+  say('The code in this link is broken or too long, and was left out.');
+  return null;
+}
+
+// Opens the editor if `hash` asks for it, else closes it.  True: the ring has begun, too.
+// Nothing but the example runs unasked: one's own text may be what has ended the last visit.
+export function openCode(hash) {
+  const [asked, encoded] = /^#code(?:=([^]*))?$/.exec(hash) ?? [];
+  if (origin === 'own') withStorage((storage) => keepTimer && storage.setItem(KEPT, field.value));
+  clearTimeout(keepTimer);
+  keepTimer = null;
+  clear();
+  showRing(false);
+  pane.hidden = !asked;
+  if (!asked) return false;
+  const shared = encoded === undefined ? null : textOfLink(encoded);
+  setOrigin(shared === null ? 'own' : 'link');
+  text.open(shared ?? withStorage((storage) => storage.getItem(KEPT)) ?? raft);
+  if (origin === 'own' && field.value === raft) {
+    runOnRing([], raft);
+    say('This election passes Test and Check. Break it: in line 35, store null in the place of '
+        + 'whom. Which of the two notices?');
+  } else {
+    begin(['--', 'raft']);
+    if (origin === 'own') say('Your text is as you left it. The ring runs it when you press Watch.');
+  }
+  return true;
+}

@@ -1,0 +1,89 @@
+// Test and Check: `ringleader run` and `ringleader check` on a source, and their verdicts in words
+// that suit a page.
+//
+// A verdict is { holds, text, details, line, trace }; all but the first two may be missing.
+// line: of the source, where it has thrown.  trace: the bytes of a recording that shows it.
+import { start } from './run.js';
+
+export const PROGRAM = 'election.js';
+const TRACE = 'found.jsonl';
+const MEMORY = '256M'; // a phone has that
+
+// Each is a built-in scenario, or has its text here.
+export const STORIES = [
+  ['The leader dies', 'leader-dies'],
+  ['Two of five are cut off', 'two-of-five.ring', `+0s partition A B | C D E
+    +0s expect no leader in A B for 2s
+    +0s expect leader in C D E within 10s`],
+  ['The leader is cut off', 'leader-in-minority'],
+  ['All die and return', 'all-die-and-return'],
+  ['Messages get lost', 'lossy-ring'],
+  ['Each restarts in turn', 'everyone-restarts'],
+];
+
+// What the command line advises, and what a page has to say in its place.
+const ADVICE = [
+  [/^open it: .*\n?|^\S+:\d+:\d+: | \((--\w+|trace line \d+)\)|^ringleader: /gm, ''],
+  [/; fewer nodes, .*/g, ''],
+  [/`memory`|"memory"/g, '`me`'],
+];
+const forPage = (text) => ADVICE.reduce((now, pair) => now.replace(...pair), text).trim();
+
+export function thrown({ text, line }) {
+  return { holds: false, text: line ? `Line ${line}: ${text}` : text, line };
+}
+
+// Gives a promise of { code, out, trace }, or of { verdict } if the program had nothing to judge.
+// An abort of `signal` ends the worker, and the promise stays open.
+function command(words, source, { signal, files, progress }) {
+  return new Promise((resolve) => {
+    let out = '', complaint = '', trace, mistake;
+    const run = start([...words, '--trace', TRACE, '--', PROGRAM], {
+      files,
+      programs: { [PROGRAM]: source },
+      said(text, fd) {
+        if (fd === 1) out += text;
+        else complaint = (complaint + text).replace(/^[^]*\r(.*\x1b\[K)?/, '');
+        const states = /\r(\d+) states/.exec(text);
+        if (states) progress?.(Number(states[1]));
+      },
+      saved: (name, bytes) => { trace = bytes; },
+      failed: (what) => { mistake = thrown(what); },
+      ended(code, why) {
+        if (mistake) resolve({ verdict: { ...mistake, trace } });
+        else if ([0, 1, 3].includes(code)) resolve({ code, out, trace });
+        else resolve({ verdict: { holds: false, text: why || forPage(complaint) } });
+      },
+    });
+    signal.addEventListener('abort', run.stop);
+  });
+}
+
+// Plays one of STORIES.  `isFatal` in its verdict: the others would end the same way.
+export async function test([, name, text], source, signal) {
+  const words = ['run', name, '--seed', '1', '-q', '--format', 'json'];
+  const files = text ? { [name]: text } : {};
+  const { verdict, code, out, trace } = await command(words, source, { signal, files });
+  if (verdict) return { ...verdict, isFatal: true };
+  if (code === 0) return { holds: true, text: '' };
+  return { holds: false, text: forPage(JSON.parse(out).runs[0].failures[0] ?? ''), trace };
+}
+
+// progress(states) is called some times a second.
+export async function check(source, signal, progress) {
+  const words = ['check', '-j', '1', '--memory', MEMORY];
+  const { verdict, code, out, trace } = await command(words, source, { signal, progress });
+  if (verdict) return verdict;
+  const details = forPage(out), states = Number(/(\d+) states/.exec(out)?.[1]).toLocaleString('en');
+  const found = /^(VIOLATED|FAILED): (.*)/m.exec(details)?.[2];
+  if (code === 1) return { holds: false, text: `Found: ${found}.`, details, trace };
+  if (code === 3) {
+    const text = `Not finished: ${states} situations fill the memory that a page may take, and \
+nothing was wrong in them. Keep counters and clocks out of \`me\`, or download it and check it there.`;
+    return { holds: null, text, details };
+  }
+  const text = `Nothing is wrong in ${states} situations: three nodes, every order of messages and \
+timeouts, one crash, one message twice.`;
+  if (!/not judged: S1/.test(out)) return { holds: true, text, details };
+  return { holds: null, text: `${text} But without me.term, two leaders go unnoticed.`, details };
+}

@@ -1,0 +1,175 @@
+#!/usr/bin/env node
+// One's own election in the page: #code.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { PHONE, ROOT, claims, open, serve, shows, text, until } from './lib.js';
+
+const RAFT = readFileSync(`${ROOT}assets/web/raft.node.js`, 'utf8');
+const FIELD = '#code textarea', SAID = '#code .results';
+const LEADS = /★ . leads/;
+
+const press = (page, name) => page.locator('#code').getByRole('button', { name }).first().click();
+const linkTo = (source) => `#code=${encodeURIComponent(source)}`;
+
+async function tried(source, button, page) {
+  page ??= await open('#code');
+  await page.fill(FIELD, source);
+  await press(page, button);
+  return page;
+}
+
+await claims({
+  async 'the example runs, passes test and check, and the hint breaks it'() {
+    const page = await open('#code');
+    await shows(page, LEADS);
+    const [, line] = await shows(page, /in line (\d+), store null/, SAID);
+    assert.match(RAFT.split('\n')[line - 1], /store\(\[term, whom\]\)/);
+    await press(page, 'Test');
+    await shows(page, /(✓[^✓]*){6}/, SAID);
+    await press(page, 'Check');
+    await shows(page, '✓ Nothing is wrong in 171,248 situations', SAID); // as of raft.py
+    await tried(RAFT.replace('store([term, whom])', 'store([term, null])'), 'Check', page);
+    await shows(page, /✗ Found: S1 .* leads in term 1, in which . has led/, SAID);
+    assert.doesNotMatch(await page.textContent(SAID), /ringleader|--[a-z]/);
+    await press(page, 'Show it on the ring');
+    await shows(page, 'S1');
+  },
+
+  async 'on a phone the test finds the simple election wrong, and the reset is undone'() {
+    const page = await open('#code', PHONE);
+    await page.fill(FIELD, '// mine');
+    await press(page, 'Too simple');
+    await press(page, 'Undo');
+    assert.equal(await page.inputValue(FIELD), '// mine');
+    await press(page, 'Too simple');
+    await press(page, 'Test');
+    await shows(page, /✓ The leader dies\s+✗ Two of five are cut off/, SAID);
+    await press(page, 'Show it on the ring');
+    await shows(page, 'replay');
+    await press(page, 'Back to the code');
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  },
+
+  async 'mistakes are told with their line'() {
+    const page = await open('#code');
+    for (const [source, button, said] of [
+      ['\n\nlet x = = 1;\n\nwakeIn(1);', 'Watch', 'Line 3: SyntaxError'],
+      ['function receive() {\n  if (me) {\n}', 'Test', 'a bracket is not closed'],
+      ['wakeIn(5);\nfunction receive() {\n  me.a.b = 1;\n}', 'Check', 'Line 3: TypeError'],
+      ['\nfunction receive() { receive(); }\nwakeIn(5);', 'Test', 'Line 2: RangeError'],
+      ["\n\n\nfor (;;) send(others, { type: 'x' });", 'Watch', 'Line 4: Error: more than 1000'],
+      ['let n = 1; wakeIn(n); function receive() { wakeIn(++n); }', 'Test', 'from its `me` alone'],
+    ]) await shows(await tried(source, button, page), said, SAID);
+  },
+
+  async 'chance can be repeated, a node has its own scope, and only the store outlives it'() {
+    const page = await tried(`${RAFT.replace('random(150)', 'Math.floor(150 * Math.random())')}
+      let lives = 0;
+      console.log('life', ++lives, 'knows', me.mark, stored !== null);
+      me.mark = 1;`, 'Watch');
+    const [, leader] = await shows(page, /★ (.) leads/);
+    await page.keyboard.type(':revive all\n:kill all\n:revive all\n');
+    await shows(page, `${leader}: life 1 knows undefined true`, SAID);
+    assert.equal((await text(page, SAID)).match(/A: life 1 knows undefined false/g).length, 1);
+    await press(page, 'Test');
+    await shows(page, /(✓[^✓]*){6}/, SAID);
+  },
+
+  async 'an endless loop is stopped, loses no text and waits after a reload'() {
+    await Promise.all([
+      ['for (;;) console.log(1);', 'Watch'],
+      ['wakeIn(5); function receive() { for (;;); }', 'Check'],
+      ['(async () => { for (;;) await 0; })(); function receive() {}', 'Watch'],
+    ].map(async ([source, button]) => {
+      const page = await tried(source, button);
+      await shows(page, 'is there an endless loop?', SAID);
+      await page.reload();
+      await shows(page, 'The ring runs it when you press Watch', SAID);
+      await shows(page, LEADS);
+      assert.equal(await page.inputValue(FIELD), source);
+    }));
+  },
+
+  async 'keys in the editor indent, can be undone, and are not the ring\'s'() {
+    const page = await open('#code');
+    await page.fill(FIELD, '');
+    await page.keyboard.type('if (K) {\nq\n}\n');
+    await page.keyboard.press('Tab');
+    assert.equal(await page.inputValue(FIELD), 'if (K) {\n  q\n}\n  ');
+    await page.keyboard.press('Control+z');
+    assert.doesNotMatch(await page.inputValue(FIELD), /\n {2}$/);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Tab');
+    assert.notEqual(await page.evaluate(() => document.activeElement.tagName), 'TEXTAREA');
+    await shows(page, LEADS);
+    assert.doesNotMatch(await text(page), /kill [A-E]|is dead/);
+  },
+
+  async 'code from a link runs only when the reader says so, and never becomes their own'() {
+    const page = await tried('// mine', 'Share');
+    assert.match(await page.inputValue(`${SAID} input`), /#code=%2F%2F%20mine$/);
+    const theirs = `console.log('it', 'has run'); // <img src=x>\n${RAFT}`;
+    await page.addInitScript(() => {
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (order) {
+        window.sent = (window.sent ?? '') + JSON.stringify(order);
+        post.call(this, order);
+      };
+    });
+    await page.goto(page.url().split('#')[0] + linkTo(theirs));
+    for (let visit = 0; visit < 2; visit++) {
+      await page.reload();
+      await shows(page, LEADS);
+      await shows(page, 'has not run', '#code');
+      assert.doesNotMatch(await page.evaluate(() => window.sent), /has run/);
+      assert.equal(await page.locator('#code header button:disabled').count(), 3);
+      await press(page, 'Run this code');
+      await shows(page, 'A: it has run', SAID);
+      await page.fill(FIELD, `${theirs}// changed`);
+      await press(page, 'Watch');
+    }
+    await page.getByRole('link', { name: 'Back to my own text' }).click();
+    await until('my own text', async () => await page.inputValue(FIELD) === '// mine');
+    await shows(await open('#code=%E2%8'), 'is broken', SAID);
+  },
+
+  async 'code reaches no network, storage, address or download'() {
+    let asked = 0, downloads = 0;
+    const spy = createServer((request, response) => response.end(String(++asked)));
+    await new Promise((listens) => spy.listen(0, '127.0.0.1', listens).unref());
+    const page = await open(`${await serve()}/ringleader.html#code`);
+    page.on('download', () => downloads++);
+    await tried(`${RAFT}
+      const reached = [];
+      for (let it = globalThis; it; it = Object.getPrototypeOf(it))
+        reached.push(...Object.getOwnPropertyNames(it));
+      const ways = /fetch|XML|Socket|Source|Transport|import|Worker|indexed|caches|navigator|post/;
+      console.log('ways:', reached.filter((way) => ways.test(way)));
+      import('http://127.0.0.1:${spy.address().port}/').catch(() => console.log('no import'));`,
+    'Watch', page);
+    await shows(page, /ways: \[\][^]*no import/, SAID);
+    for (const key of 'Sw') {
+      await press(page, 'Watch');
+      await shows(page, 'ways', SAID);
+      await shows(page, LEADS);
+      await page.keyboard.press(key);
+      await shows(page, 'gives no files and no links', SAID);
+    }
+    assert.deepEqual([asked, downloads, new URL(page.url()).hash], [0, 0, '#code']);
+  },
+
+  async 'the download runs natively, and does what raft.py does'() {
+    const page = await open('#code'), cwd = mkdtempSync(`${tmpdir()}/election-`);
+    const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
+    await file.saveAs(`${cwd}/${file.suggestedFilename()}`);
+    const events = (...program) => execFileSync(
+      `${ROOT}${process.env.RINGLEADER ?? 'build/gcc/ringleader'}`,
+      [...'run hand-over -n 3 -q --engine sim --seed 1 --trace - --'.split(' '), ...program],
+      { cwd, encoding: 'utf8', stdio: 'pipe' }).split('\n').slice(1);
+    assert.deepEqual(events('node', 'election.js'), events('raft'));
+    rmSync(cwd, { recursive: true });
+  },
+});
