@@ -2,12 +2,12 @@
 //
 // Text that came with a link (#code=TEXT) is a stranger's: it is only shown until the reader
 // consents, and it never gets into the storage.  Its edits are kept in the address.
-import { begin, withStorage } from './dashboard.js';
+import { begin, download, withStorage } from './dashboard.js';
 import { editor, element } from './editor.js';
 import { standalone } from './nodes.js';
 import raft from './raft.node.js';
 import simple from './simple.node.js';
-import { PROGRAM, STORIES, check, test, thrown } from './trials.js';
+import { PROGRAM, STORIES, TRACE, check, test, thrown } from './trials.js';
 
 const KEPT = 'ringleader/election.js';
 const LINK_LETTERS_MAX = 50000, LOG_LINES = 200, KEEP_AFTER_MS = 400;
@@ -62,11 +62,11 @@ function clear() {
   log.replaceChildren();
 }
 
-function tell({ holds, text: words, details, line, trace }, source, title = '') {
+function tell({ holds, text: words, details, line, trace, at }, source, title = '') {
   const [sign, className] = holds ? ['✓', 'good'] : holds === null ? ['?', ''] : ['✗', 'bad'];
   const head = element('b', { className }, `${sign} ${title}${title && words ? ': ' : ''}`);
   const row = say(head, words);
-  if (trace) row.append(' ', button('Show it on the ring', () => replay(trace, source)));
+  if (trace) row.append(' ', button('Show it on the ring', () => replay(trace, at, source)));
   if (details) {
     verdicts.append(element('details', {}, element('summary', {}, 'Details'),
                             element('pre', { tabIndex: 0 }, details)));
@@ -104,13 +104,15 @@ function runOnRing(words, source, files) {
     logged(line) {
       log.append(`${line}\n`);
       if (log.childNodes.length > LOG_LINES) log.firstChild.remove();
-      log.scrollTop = log.scrollHeight;
+      requestAnimationFrame(() => { log.scrollTop = log.scrollHeight; });
     },
   });
 }
 
-function replay(trace, source) {
-  runOnRing(['replay', 'found.jsonl'], source, { 'found.jsonl': trace });
+// Without a moment it opens at the step before things go wrong.
+function replay(trace, at, source) {
+  const moment = at ? ['--at', at.replace(' ', '')] : [];
+  runOnRing(['replay', TRACE, ...moment], source, { [TRACE]: trace });
   showRing(true);
 }
 
@@ -167,6 +169,10 @@ const actions = {
   },
   back: () => showRing(false),
   ring: () => showRing(true),
+  words() {
+    part('words').ariaExpanded = part('help').hidden;
+    part('help').hidden = !part('help').hidden;
+  },
   raft: () => useExample(raft),
   simple: () => useExample(simple),
   async share() {

@@ -22,7 +22,7 @@ let run = null, size, shown = {}, isSeen = false, keyedMs = -Infinity;
 // ---- files
 
 // A sandbox, or a browser's setting, may forbid even to look.
-function withStorage(use) {
+export function withStorage(use) {
   try {
     return use(localStorage);
   } catch {
@@ -35,13 +35,17 @@ function keptFiles() {
   return Object.fromEntries(all.filter(([, text]) => text !== null));
 }
 
+export function download(name, content) {
+  const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(URL.revokeObjectURL, 60000, href);
+}
+
 function save(name, bytes) {
   if (KEPT.includes(name)) {
     withStorage(storage => storage.setItem(name, new TextDecoder().decode(bytes)));
   } else if (!name.startsWith('.') && performance.now() - keyedMs < ASKED_MS) {
-    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-    Object.assign(document.createElement('a'), { href, download: name }).click();
-    setTimeout(URL.revokeObjectURL, 60000, href);
+    download(name, bytes);
   }
 }
 
@@ -105,7 +109,7 @@ export function begin(words, options = {}) {
     ...options,
     ...size,
     files: { ...options.files, ...keptFiles() },
-    saved: save,
+    saved: options.programs ? options.saved : save, // code can forge what it says
     frame(frame) {
       show(frame);
       options.frame?.(frame);

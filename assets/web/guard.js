@@ -19,7 +19,8 @@ export function watchdog(bark) {
 // The language itself, and what the worker needs.  A list of what is forbidden would miss whatever
 // browsers add.
 const ALLOWED = new RegExp(`^(${`globalThis eval Object Function Boolean Symbol Number BigInt Math
-  Date String RegExp JSON Promise Proxy Reflect Iterator Intl (Weak)?(Map|Set) \\w*Error \\w*Array
+  Date String RegExp JSON Promise Proxy Reflect Iterator Intl (Weak)?(Map|Set) \\w*Array
+  (Aggregate|Eval|Range|Reference|Syntax|Type|URI|report)?Error
   ArrayBuffer DataView is(NaN|Finite) parse(Int|Float) (de|en)codeURI\\w* structuredClone
   Text(De|En)coder WebAssembly performance crypto (set|clear)Timeout addEventListener constructor`
   .replace(/\s+/g, '|')})$`);

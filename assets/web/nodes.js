@@ -150,16 +150,18 @@ const encoder = new TextEncoder();
 //             logged(line) is its console.log; failed({ text, line }) what it has thrown
 export function programCalls(programs, memory, hear = {}) {
   const lives = new Map(), compiled = new Map();
-  let count = 0, told, lastTold, answer;
+  let count = 0, told, answer;
   const log = (text) => {
-    const { dest, now_ms, seed } = JSON.parse(told), before = JSON.parse(lastTold ?? '{}');
-    const isTwin = dest === before.dest && now_ms === before.now_ms && seed === before.seed;
-    if (!isTwin) hear.logged?.(`${(now_ms / 1000).toFixed(3)} s  ${dest}: ${text}`);
+    const { dest, now_ms } = JSON.parse(told);
+    hear.logged?.(`${(now_ms / 1000).toFixed(3)} s  ${dest}: ${text}`);
   };
-  const ask = (life) => {
+  // A twin (program/lockstep.h) is born with the same line right after its node, and is not heard.
+  const ask = (life, line) => {
+    const isTwin = line === told;
+    told = line;
     if (!compiled.has(life.source)) compiled.set(life.source, compile(life.source));
-    life.answer ??= compiled.get(life.source)(log);
-    return life.answer(told);
+    life.answer ??= compiled.get(life.source)(isTwin ? () => {} : log);
+    return life.answer(line);
   };
   return {
     has_program: (at, length) => Object.hasOwn(programs, memory.text(at, length)),
@@ -168,10 +170,9 @@ export function programCalls(programs, memory, hear = {}) {
       return count;
     },
     program_tell(number, at, length) {
-      [lastTold, told] = [told, memory.text(at, length)];
       hear.asked?.();
       try {
-        return (answer = encoder.encode(ask(lives.get(number)))).length;
+        return (answer = encoder.encode(ask(lives.get(number), memory.text(at, length)))).length;
       } catch (error) {
         const { text, line } = explain(error, lives.get(number).source);
         hear.failed?.({ text, line });

@@ -22,7 +22,8 @@ let looks = [], inks = [], strokes = {}, keyLook = 0;
 let stamps = new Map(); // canvases of one cell, by character and look
 let last = []; // the lines of the last frame
 
-const hex = number => '#' + number.toString(16).padStart(6, '0');
+// A frame can be forged (run.js): nothing but a colour gets into the style sheet.
+const hex = number => '#' + (number & 0xffffff).toString(16).padStart(6, '0');
 
 // Large where there is room, else as usual, and smaller only for the sake of the ring.
 function fontFor(width, height, hall) {

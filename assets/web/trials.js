@@ -1,12 +1,13 @@
 // Test and Check: `ringleader run` and `ringleader check` on a source, and their verdicts in words
 // that suit a page.
 //
-// A verdict is { holds, text, details, line, trace }; all but the first two may be missing.
-// line: of the source, where it has thrown.  trace: the bytes of a recording that shows it.
+// A verdict is { holds, text, details, line, trace, at }; all but the first two may be missing.
+// line: of the source, where it has thrown.  trace: the bytes of a recording that shows it at the
+// moment `at`, such as '800 ms'.
 import { start } from './run.js';
 
 export const PROGRAM = 'election.js';
-const TRACE = 'found.jsonl';
+export const TRACE = 'found.jsonl';
 const MEMORY = '256M'; // a phone has that
 
 // Each is a built-in scenario, or has its text here.
@@ -66,7 +67,8 @@ export async function test([, name, text], source, signal) {
   const { verdict, code, out, trace } = await command(words, source, { signal, files });
   if (verdict) return { ...verdict, isFatal: true };
   if (code === 0) return { holds: true, text: '' };
-  return { holds: false, text: forPage(JSON.parse(out).runs[0].failures[0] ?? ''), trace };
+  const first = forPage(JSON.parse(out).runs[0].failures[0] ?? '');
+  return { holds: false, text: first, trace, at: /at (\d+ ms)/.exec(first)?.[1] };
 }
 
 // progress(states) is called some times a second.
@@ -76,7 +78,8 @@ export async function check(source, signal, progress) {
   if (verdict) return verdict;
   const details = forPage(out), states = Number(/(\d+) states/.exec(out)?.[1]).toLocaleString('en');
   const found = /^(VIOLATED|FAILED): (.*)/m.exec(details)?.[2];
-  if (code === 1) return { holds: false, text: `Found: ${found}.`, details, trace };
+  const at = [...out.matchAll(/^ *\d+ +([\d.]+ m?s) /gm)].at(-1)?.[1]; // of the last step
+  if (code === 1) return { holds: false, text: `Found: ${found}.`, details, trace, at };
   if (code === 3) {
     const text = `Not finished: ${states} situations fill the memory that a page may take, and \
 nothing was wrong in them. Keep counters and clocks out of \`me\`, or download it and check it there.`;

@@ -114,7 +114,7 @@ bool lines_wait(struct lines *self) {
         const size_t bytes = self->end - self->begin;
         const bool has_line = memchr(self->buffer + self->begin, '\n', bytes) != NULL;
         if (has_line || ended || bytes > self->bytes_max) return false;
-        if (poll(&more, 1, WAIT_MS) <= 0) return true;
+        if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
         if (read_more(self, &ended, &info) != ERR_NONE) return false; /* so it will be again */
     }
 }

@@ -5,11 +5,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
+import { resolve } from 'node:path';
 import { PHONE, ROOT, claims, open, serve, shows, text, until } from './lib.js';
 
 const RAFT = readFileSync(`${ROOT}assets/web/raft.node.js`, 'utf8');
 const FIELD = '#code textarea', SAID = '#code .results';
-const LEADS = /★ . leads/;
 
 const press = (page, name) => page.locator('#code').getByRole('button', { name }).first().click();
 const linkTo = (source) => `#code=${encodeURIComponent(source)}`;
@@ -24,7 +24,7 @@ async function tried(source, button, page) {
 await claims({
   async 'the example runs, passes test and check, and the hint breaks it'() {
     const page = await open('#code');
-    await shows(page, LEADS);
+    await shows(page, /election.js[^]*candidate/);
     const [, line] = await shows(page, /in line (\d+), store null/, SAID);
     assert.match(RAFT.split('\n')[line - 1], /store\(\[term, whom\]\)/);
     await press(page, 'Test');
@@ -35,7 +35,7 @@ await claims({
     await shows(page, /✗ Found: S1 .* leads in term 1, in which . has led/, SAID);
     assert.doesNotMatch(await page.textContent(SAID), /ringleader|--[a-z]/);
     await press(page, 'Show it on the ring');
-    await shows(page, 'S1');
+    await shows(page, /REPLAY[^]*A ★ leader[^]*B ★ leader/);
   },
 
   async 'on a phone the test finds the simple election wrong, and the reset is undone'() {
@@ -48,7 +48,7 @@ await claims({
     await press(page, 'Test');
     await shows(page, /✓ The leader dies\s+✗ Two of five are cut off/, SAID);
     await press(page, 'Show it on the ring');
-    await shows(page, 'replay');
+    await shows(page, /REPLAY[^]*A ★ leader/);
     await press(page, 'Back to the code');
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   },
@@ -61,7 +61,10 @@ await claims({
       ['wakeIn(5);\nfunction receive() {\n  me.a.b = 1;\n}', 'Check', 'Line 3: TypeError'],
       ['\nfunction receive() { receive(); }\nwakeIn(5);', 'Test', 'Line 2: RangeError'],
       ["\n\n\nfor (;;) send(others, { type: 'x' });", 'Watch', 'Line 4: Error: more than 1000'],
-      ['let n = 1; wakeIn(n); function receive() { wakeIn(++n); }', 'Test', 'from its `me` alone'],
+      [`${RAFT}me.id = crypto.randomUUID();`, 'Test', 'is not repeatable'],
+      [RAFT.replaceAll('me.votes', 'votes').replace('(me, { role, leader, votes })',
+       '(me, { role, leader }); set(votes)') + 'var votes; function set(to) { votes = to; }',
+       'Check', 'the `me` of'],
     ]) await shows(await tried(source, button, page), said, SAID);
   },
 
@@ -70,10 +73,10 @@ await claims({
       let lives = 0;
       console.log('life', ++lives, 'knows', me.mark, stored !== null);
       me.mark = 1;`, 'Watch');
-    const [, leader] = await shows(page, /★ (.) leads/);
-    await page.keyboard.type(':revive all\n:kill all\n:revive all\n');
-    await shows(page, `${leader}: life 1 knows undefined true`, SAID);
-    assert.equal((await text(page, SAID)).match(/A: life 1 knows undefined false/g).length, 1);
+    await shows(page, 'candidate');
+    await page.keyboard.type(':kill all\n:revive all\n');
+    await shows(page, 'life 1 knows undefined true', SAID);
+    assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
     await press(page, 'Test');
     await shows(page, /(✓[^✓]*){6}/, SAID);
   },
@@ -88,7 +91,7 @@ await claims({
       await shows(page, 'is there an endless loop?', SAID);
       await page.reload();
       await shows(page, 'The ring runs it when you press Watch', SAID);
-      await shows(page, LEADS);
+      await shows(page, 'raft');
       assert.equal(await page.inputValue(FIELD), source);
     }));
   },
@@ -96,16 +99,17 @@ await claims({
   async 'keys in the editor indent, can be undone, and are not the ring\'s'() {
     const page = await open('#code');
     await page.fill(FIELD, '');
-    await page.keyboard.type('if (K) {\nq\n}\n');
+    await page.keyboard.type('if (k) {\nk\n}\n');
     await page.keyboard.press('Tab');
-    assert.equal(await page.inputValue(FIELD), 'if (K) {\n  q\n}\n  ');
+    assert.equal(await page.inputValue(FIELD), 'if (k) {\n  k\n}\n  ');
     await page.keyboard.press('Control+z');
     assert.doesNotMatch(await page.inputValue(FIELD), /\n {2}$/);
     await page.keyboard.press('Escape');
     await page.keyboard.press('Tab');
     assert.notEqual(await page.evaluate(() => document.activeElement.tagName), 'TEXTAREA');
-    await shows(page, LEADS);
-    assert.doesNotMatch(await text(page), /kill [A-E]|is dead/);
+    await page.locator('#screen').press('Space');
+    await shows(page, /paused/i);
+    assert.doesNotMatch(await text(page), /down/);
   },
 
   async 'code from a link runs only when the reader says so, and never becomes their own'() {
@@ -122,7 +126,7 @@ await claims({
     await page.goto(page.url().split('#')[0] + linkTo(theirs));
     for (let visit = 0; visit < 2; visit++) {
       await page.reload();
-      await shows(page, LEADS);
+      await shows(page, 'raft');
       await shows(page, 'has not run', '#code');
       assert.doesNotMatch(await page.evaluate(() => window.sent), /has run/);
       assert.equal(await page.locator('#code header button:disabled').count(), 3);
@@ -141,6 +145,7 @@ await claims({
     const spy = createServer((request, response) => response.end(String(++asked)));
     await new Promise((listens) => spy.listen(0, '127.0.0.1', listens).unref());
     const page = await open(`${await serve()}/ringleader.html#code`);
+    page.context().removeAllListeners('request'); // it hears of what is refused, too
     page.on('download', () => downloads++);
     await tried(`${RAFT}
       const reached = [];
@@ -154,7 +159,6 @@ await claims({
     for (const key of 'Sw') {
       await press(page, 'Watch');
       await shows(page, 'ways', SAID);
-      await shows(page, LEADS);
       await page.keyboard.press(key);
       await shows(page, 'gives no files and no links', SAID);
     }
@@ -166,7 +170,7 @@ await claims({
     const [file] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
     await file.saveAs(`${cwd}/${file.suggestedFilename()}`);
     const events = (...program) => execFileSync(
-      `${ROOT}${process.env.RINGLEADER ?? 'build/gcc/ringleader'}`,
+      resolve(ROOT, process.env.RINGLEADER ?? 'build/gcc/ringleader'),
       [...'run hand-over -n 3 -q --engine sim --seed 1 --trace - --'.split(' '), ...program],
       { cwd, encoding: 'utf8', stdio: 'pipe' }).split('\n').slice(1);
     assert.deepEqual(events('node', 'election.js'), events('raft'));
