@@ -7,7 +7,7 @@ const [bar, steady, further, ways, course, copy, full, more, all] =
   ['bar', 'steady', 'further', 'ways', 'course', 'copy', 'full', 'more', 'all']
     .map(id => document.getElementById(id));
 const [allWays, list] = all.children;
-let shown = { more: [] }, written = '';
+let shown = { buttons: [], more: [] }, written = '';
 
 function element(tag, ...children) {
   const made = document.createElement(tag);
@@ -33,10 +33,15 @@ function showSteady(buttons) {
   });
 }
 
+// Those of a frame that have no button of their own.
+function otherKeys({ buttons, course, link, more }) {
+  const elsewhere = [course, link, ...buttons.map(([key]) => key)];
+  return more.filter(([keys]) => !keys.every(key => elsewhere.includes(key)));
+}
+
 // As a terminal's footer: as many as there is room for.  "more" has them, too, for the Tab key.
 function showFurther(frame) {
-  const elsewhere = [frame.course, frame.link, ...frame.buttons.map(([key]) => key)];
-  const rows = frame.more.filter(([keys, word]) => word && !elsewhere.includes(keys[0]));
+  const rows = otherKeys(frame).filter(([, word]) => word);
   further.replaceChildren(...rows.map(([keys, word]) => element('span', ...keys.map((key, i) => {
     const button = i + 1 < keys.length ? keyButton(key) : keyButton(key, word);
     return Object.assign(button, { tabIndex: -1 });
@@ -65,7 +70,7 @@ more.onclick = () => {
   full.href = location.href;
   allWays.replaceChildren(...[...ways.children].map(way => way.cloneNode(true)));
   for (const way of allWays.children) way.removeAttribute('id');
-  list.replaceChildren(...shown.more.filter(([keys]) => keys.length > 0).map(listRow));
+  list.replaceChildren(...otherKeys(shown).map(listRow));
   all.showModal();
   list.scrollTop = 0;
 };

@@ -21,7 +21,7 @@ export function notice(text, forMs = 0) {
   clearTimeout(timer);
   box.firstChild.textContent = text;
   box.hidden = !text;
-  if (text) tell(text);
+  if (text && !standing.includes(text)) tell(text);
   if (forMs > 0) timer = setTimeout(notice, forMs, '');
 }
 

@@ -16,7 +16,7 @@
  * new timeline  its row, or -1 typing    a line is typed; wrong: what is wrong with it scrolls the
  * wheel has a meaning projector buttons, more, says: see below keyed: a key was pressed since the
  * frame before */
-void frame_write(const struct dashboard *d, bool keyed, FILE *out);
+void frame_write(const struct dashboard *d, bool keyed, bool themed, FILE *out);
 
 /* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;
  * "course", "link": the KEY for each, or "" while there is none;

@@ -16,6 +16,7 @@ static const struct button {
     int place, code;
     const char *word; /* NULL: the table's */
 } buttons[] = {
+    { IN_MAIN, 0, '.', NULL },
     { IN_MAIN, 0, ' ', NULL },
     { IN_MAIN, 0, 'r', NULL },
     { IN_MAIN, 0, 'K', NULL },
@@ -38,7 +39,7 @@ static const struct button {
     { IN_PROMPT, 0, CODE_UP, NULL },
     { IN_PARTITION | IN_CUT | IN_LINES, 1, CODE_ENTER, NULL },
     { IN_CONFIRM, 1, 'y', NULL },
-    { IN_WHY | IN_OUTPUT | IN_PARTITION, 2, CODE_TAB, "next node" },
+    { IN_WHY | IN_OUTPUT | IN_PARTITION, 2, CODE_TAB, "node" },
     { IN_CUT | IN_PROMPT, 2, CODE_TAB, NULL },
     { IN_ALL & ~IN_MAIN, 3, CODE_ESC, NULL },
 };
@@ -52,6 +53,7 @@ static int code_now(enum page page, int code) {
 static bool is_called_for(const struct dashboard *d, const struct button *button) {
     const struct state *state = d->view->state;
     if (button->where != IN_MAIN) return true;
+    if (button->code == '.') return d->lesson.holds && !d->playhead.past;
     if (button->code == ' ') return d->paused || d->playhead.past;
     if (button->code != 'r') return true;
     return state_leader(state, d->now_us) == NODE_NONE &&
@@ -98,8 +100,9 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
     if (!player_page(&d->session->player, d->present_us, &page)) return;
     if (lesson_say_astray(d, &astray)) return;
     const int asked = page.wants == PAGE_KEY ? code_by_name(page.text, strlen(page.text)) : 0;
-    if (asked != CODE_NONE && asked != CODE_ENTER)
-        shown[0] = (struct shown){ key_place(asked), "press", true };
+    bool is_there = asked == CODE_NONE;
+    for (int i = 0; i < PLACES; i++) is_there |= shown[i].code == key_place(asked);
+    if (!is_there) shown[0] = (struct shown){ key_place(asked), "press", true };
     _Static_assert((int)CHOICES_MAX <= (int)PLACES, "a place for each");
     for (int i = 0; page.wants == PAGE_GUESS && i < page.choice_count; i++)
         shown[i] = (struct shown){ '1' + i, "answer", true };

@@ -63,8 +63,7 @@ static void write_strokes(struct json *json) {
     json_end(json, '}');
 }
 
-void frame_write(const struct dashboard *d, bool keyed, FILE *out) {
-    static enum theme written = THEME_COUNT;
+void frame_write(const struct dashboard *d, bool keyed, bool themed, FILE *out) {
     const struct cells *cells = &d->cells;
     const enum page page = page_on_top(d);
     struct json json = { .out = out };
@@ -78,11 +77,10 @@ void frame_write(const struct dashboard *d, bool keyed, FILE *out) {
         json_end(&json, ']');
     }
     json_end(&json, ']');
-    if (written != d->theme) {
+    if (themed) {
         write_looks(&json, d->theme, d->depth);
         write_strokes(&json);
     }
-    written = d->theme;
     json_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
     json_put_truth(&json, "typing", (IN_LINES >> page & 1) != 0);
     json_put(&json, "wrong", page == PAGE_PROMPT ? d->prompt.wrong : "");

@@ -54,14 +54,16 @@ static void write_story(const struct story *story, const char *before, struct js
 
 static void write_lesson(const struct dashboard *d, struct json *json) {
     struct player_page page;
-    struct text words = text_local(SHEET_BYTES), astray = text_local(ANSWER_BYTES);
+    struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
     if (!is_reading(d) || !player_page(&d->session->player, d->present_us, &page)) return;
     for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
     for (int i = 0; i < page.choice_count; i++)
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
     json_put(json, NULL, d->session->player.here.remark);
     json_put(json, NULL, words.at);
-    if (lesson_say_astray(d, &astray)) json_put(json, NULL, astray.at);
+    const bool astray = reader_say_wants(d, &page, &wants);
+    const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
+    if (astray || !by_itself) json_put(json, NULL, wants.at);
 }
 
 void spoken_write(const struct dashboard *d, bool keyed, struct json *json) {

@@ -33,6 +33,9 @@ page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw, f
 void world_status_draw(struct dashboard *d, const struct view *view, bool second, struct rect rect,
                        struct cells *cells);
 
+/* What the reader of this page is to do.  True: to come back to it (lesson_say_astray()). */
+bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out);
+
 /* ---- leaving, where that is more than taking the page away */
 void main_leave(struct dashboard *d);
 void line_leave(struct dashboard *d);

@@ -42,15 +42,20 @@ static void add_wants(const struct player_page *page, struct text *out) {
     }
 }
 
+bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out) {
+    if (lesson_say_astray(d, out)) return true;
+    if (!acts_say_last_page(d, out)) add_wants(page, out);
+    return false;
+}
+
 /* The last row: what is to be done, and what there is to remark on.
  *   spare  the row above it is free for what does not fit */
 static void draw_wants(const struct dashboard *d, const struct player_page *page,
                        struct cells *cells, struct rect rect, bool spare) {
     const struct player *player = &d->session->player;
     struct text text = text_local(TEXT_BYTES);
-    const bool astray = lesson_say_astray(d, &text);
+    const bool astray = reader_say_wants(d, page, &text);
     const enum style style = astray ? STYLE_WARN : STYLE_KEY;
-    if (!astray && !acts_say_last_page(d, &text)) add_wants(page, &text);
     const int rows = spare && cells_width(text.at) > rect.cols - 4 ? 2 : 1;
     int row = rect.rows - rows, col = 6 + cells_width(text.at);
     (void)cells_text(cells, rect, row, 1, style, "▸");
