@@ -12,10 +12,14 @@
  *             character repeated.  FLAGS: 1 a click does something there
  *   looks     by LOOK, [INK, PAPER, ATTRIBUTES] with 0xRRGGBB and THEME_BOLD and its kin; and
  *   keyLook   the LOOK of keys; and
- *   strokes   {CHARACTER: [WIDTH, PATH]} of tui/draw/svg_lines.h; all three only if the theme is
- * new timeline  its row, or -1 typing    a line is typed; wrong: what is wrong with it scrolls the
- * wheel has a meaning projector buttons, more, says: see below keyed: a key was pressed since the
- * frame before */
+ *   strokes   {CHARACTER: [WIDTH, PATH]} of tui/draw/svg_lines.h; all three only if `themed`
+ *   timeline  its row, or -1
+ *   typing    a line is typed
+ *   wrong     what is wrong with it
+ *   scrolls   the wheel has a meaning
+ *   projector
+ * and what is below.
+ * keyed, themed: since the frame before a key was pressed; the theme has become another */
 void frame_write(const struct dashboard *d, bool keyed, bool themed, FILE *out);
 
 /* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;

@@ -125,7 +125,7 @@ static void write_keys(const struct key_row *row, struct json *json) {
 
 static bool is_for_buttons(const struct key_row *row) {
     static key_function *const not_for_them[] = {
-        key_click, key_select, key_edit, key_continue, key_redraw, key_suspend, key_quit,
+        key_click, key_select, key_edit, key_continue, key_redraw,
     };
     for (size_t i = 0; i < sizeof not_for_them / sizeof not_for_them[0]; i++) {
         if (row->function == not_for_them[i]) return false;

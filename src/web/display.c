@@ -99,25 +99,34 @@ static uint32_t news_of(const struct dashboard *d) {
     return mixed_view(hash, beside_view(d->beside, d->now_us), beside_us(d->beside, d->now_us));
 }
 
-bool display_draw(const struct cells *cells) {
-    static uint32_t shown_news;
-    static int64_t shown_us;
-    struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
-    const bool moves = display_is_calm() && !keyed && !time_stands(d);
-    if (moves && news_of(d) == shown_news && d->real_us - shown_us < CALM_FRAME_US) return true;
+/* False: there is no memory for it. */
+static bool send_frame(const struct dashboard *d, bool themed) {
     char *json = NULL;
     size_t length = 0;
-    FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
+    FILE *out = open_memstream(&json, &length);
     if (out == NULL) return false;
-    follow_theme(d);
-    frame_write(d, keyed, out);
+    frame_write(d, keyed, themed, out);
     const bool whole = fclose(out) == 0;
     if (whole) page_frame(json, length);
     free(json);
-    keyed &= !whole;
-    shown_news = news_of(d);
-    shown_us = d->real_us;
     return whole;
+}
+
+bool display_draw(const struct cells *cells) {
+    static struct sent {
+        enum theme theme;
+        uint32_t news;
+        int64_t real_us;
+    } sent = { .theme = THEME_COUNT };
+    struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
+    const uint32_t news = news_of(d);
+    const bool only_moves = !keyed && !time_stands(d) && news == sent.news;
+    if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;
+    follow_theme(d);
+    if (!page_is_ready() || !send_frame(d, d->theme != sent.theme)) return false;
+    sent = (struct sent){ d->theme, news, d->real_us };
+    keyed = false;
+    return true;
 }
 
 int64_t display_now_us(void) {

@@ -7,7 +7,8 @@
 //     });
 //
 // A claim fails when it throws, and when one of its pages throws, logs an error or asks the network
-// for anything.  CLAIM=TEXT tries only those whose name contains that.
+// for anything.  CLAIM=TEXT tries only those whose name contains that; PATIENCE_MS=5000 gives
+// up sooner.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -23,7 +24,7 @@ export const PHONE = {
   viewport: { width: 360, height: 740 }, deviceScaleFactor: 3, isMobile: true, hasTouch: true,
 };
 
-const PATIENCE_MS = 60000;
+const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 60000);
 const POLL_MS = 25;
 
 let browser;

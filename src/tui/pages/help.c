@@ -123,6 +123,7 @@ static const char *help_place_keys(struct help *help, const char *words) {
 static void help_add_first(const struct dashboard *d, struct help *help,
                            const struct first_line *line) {
     const bool narrow = help->text_cols < HELP_NARROW;
+    if (line->key == key_quit && display_is_page()) return;
     const char *label = line->key != NULL ? key_label(d, line->key) : line->label;
     const char *text =
         help_join(help, line->text, "", narrow ? "" : help_place_keys(help, line->more));

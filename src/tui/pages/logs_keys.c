@@ -1,5 +1,6 @@
 /* Logs: which keys have a meaning there, and what they are called. */
 #include "tui/pages/logs.h"
+#include "tui/terminal/display.h"
 
 /* NULL: as everywhere else.  A row of the table without a word, or without help, stays so. */
 static const struct {
@@ -32,6 +33,8 @@ static key_function *const meaningless[] = {
 
 bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out) {
     *out = *row;
+    if (display_is_page() && (row->function == key_quit || row->function == key_suspend))
+        return false;
     if (!d->view->header.elect.logs) return row->function != key_line;
     for (size_t i = 0; i < sizeof changed / sizeof changed[0]; i++) {
         if (changed[i].key != row->function) continue;

@@ -1,0 +1,197 @@
+#!/usr/bin/env node
+// Goal: the page can be played by keys, mouse and fingers, also in an article, and by everybody.
+// Method: do so in Chromium.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { claims, LAPTOP, open, PHONE, serve, shows, text, until } from './lib.js';
+
+const FAST = '#--seed 7 --speed 10';
+
+async function led(address = FAST, device = LAPTOP) {
+  const page = await open(address, device);
+  await shows(page, '★ A leads');
+  return page;
+}
+
+const tap = (page, word) => page.getByRole('button', { name: word }).last().tap();
+const focused = page => page.evaluate(() => document.activeElement.id);
+const paper = page =>
+  page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+const clock = async page => Number((await shows(page, /([\d.]+) s *\n/))[1]);
+
+async function swipe(page, [fromX, fromY], [toX, toY]) {
+  const chromium = await page.context().newCDPSession(page);
+  const touch = (type, ...touchPoints) =>
+    chromium.send('Input.dispatchTouchEvent', { type, touchPoints });
+  await touch('touchStart', { x: fromX, y: fromY });
+  await touch('touchMove', { x: (fromX + toX) / 2, y: (fromY + toY) / 2 });
+  await touch('touchMove', { x: toX, y: toY });
+  await touch('touchEnd');
+}
+
+// In the page: the longest straight lines without a paler pixel, in cells.
+function longestLines() {
+  const canvas = document.querySelector('canvas'), { width, height } = canvas;
+  const { data } = canvas.getContext('2d').getImageData(0, 0, width, height);
+  const cells = name =>
+    parseFloat(canvas.parentNode.style.getPropertyValue(name)) * devicePixelRatio;
+  const longest = step => {
+    const run = new Uint16Array(width * height);
+    run.forEach((_, at) => run[at] = data[4 * at + 3] === 255 ? (run[at - step] ?? 0) + 1 : 0);
+    return run.reduce((a, b) => Math.max(a, b));
+  };
+  return { across: longest(1) / cells('--col'), down: longest(width) / cells('--row') };
+}
+
+await claims({
+  async 'K kills the leader, the next one is elected, and a screen reader is told'() {
+    const page = await led();
+    await page.keyboard.press('K');
+    await shows(page, '★ B leads');
+    await shows(page, /A is killed[^]*B asks for votes[^]*B leads term 2/, '[aria-live]');
+    const told = await text(page, '#told'), since = await clock(page);
+    await until('time to pass', async () => await clock(page) > since + 2);
+    assert.equal(await text(page, '#told'), told);
+    await page.keyboard.press('y');
+    await shows(page, 'why does A not lead?', '#told');
+    await page.keyboard.press('q');
+    await shows(page, 'no such key');
+  },
+
+  async 'shortcuts stay the browser\'s, AltGr types, and the keyboard is not caught'() {
+    const page = await led();
+    const isTaken = options => page.evaluate(options => !document.body.dispatchEvent(
+      new KeyboardEvent('keydown', { bubbles: true, cancelable: true, ...options })), options);
+    assert.equal(await isTaken({ key: 'k', ctrlKey: true }), false);
+    assert.equal(await isTaken({ key: 'ArrowLeft', altKey: true }), false);
+    assert.equal(await isTaken({ key: '?', ctrlKey: true, altKey: true }), true);
+    await shows(page, 'why did this happen?');
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Tab');
+    await shows(page, '▸B');
+    await page.keyboard.press('Shift+Tab');
+    assert.equal(await focused(page), 'more');
+    await page.getByText('C', { exact: true }).click();
+    await shows(page, '▸C');
+  },
+
+  async 'a phone shows a ring that can be read, and fingers cut it, go back and ask why'() {
+    const page = await led(FAST, PHONE);
+    const places = () => page.locator('#steady button').evaluateAll(
+      buttons => buttons.map(button => button.getBoundingClientRect().toJSON()));
+    await shows(page, /╭ E ● follower ─+╮ +╭ B/);
+    const before = await places();
+    assert.ok(before.length === 4 && before.every(box => box.width >= 44 && box.height >= 44));
+    assert.ok(await page.$eval('#screen', it => parseFloat(getComputedStyle(it).fontSize)) > 12.5);
+    await tap(page, 'cut');
+    await tap(page, 'do it');
+    await shows(page, '★ C leads');
+    await tap(page, 'heal');
+    await tap(page, 'back');
+    await shows(page, 'PAST');
+    assert.deepEqual(await places(), before);
+    const line = await page.getByText('✂').last().boundingBox();
+    await swipe(page, [200, line.y + 5], [10, line.y + 5]);
+    await shows(page, '★ A leads term 1 ');
+    await tap(page, 'why?');
+    await shows(page, / 1–\d+ of/);
+    await swipe(page, [180, 400], [180, 200]);
+    await shows(page, / \d\d–\d+ of/);
+  },
+
+  async 'a phone types a statement, though its keyboard tells no keys'() {
+    const page = await led(FAST, PHONE);
+    const chromium = await page.context().newCDPSession(page);
+    const compose = text => chromium.send('Input.imeSetComposition',
+      { text, selectionStart: text.length, selectionEnd: text.length });
+    await tap(page, 'more');
+    await page.evaluate(() => addEventListener('click', () => {
+      self.withinTap ??= document.activeElement.id;
+    }));
+    await tap(page, 'statement');
+    assert.equal(await page.evaluate(() => self.withinTap), 'line');
+    await compose('kilt');
+    await shows(page, ':kilt');
+    await page.keyboard.insertText('kill');
+    await page.keyboard.insertText(' C');
+    await shows(page, ':kill C');
+    await tap(page, 'do it');
+    await shows(page, 'C ✖ down');
+  },
+
+  async 'a lesson is played by fingers, and stays done'() {
+    const page = await open(`${await serve()}/ringleader.html#first-election --speed 10`, PHONE);
+    const goOnTo = words => until(words, async () => {
+      if ((await text(page)).includes(words)) return true;
+      const asked = await text(page, '#told');
+      if (!/Enter (to continue|does it)/.test(await text(page))) return false;
+      await tap(page, 'go on');
+      await until('another sentence', async () => await text(page, '#told') !== asked);
+    });
+    await goOnTo('what do you think?');
+    await page.getByText('heartbeats', { exact: true }).tap();
+    await goOnTo('That is an election');
+    await until('it to be kept', () => page.evaluate(() => localStorage.length > 0));
+    await page.reload();
+    await shows(page, 'Each box');
+    await tap(page, 'more');
+    await tap(page, 'Course');
+    await shows(page, '✓ first-election');
+  },
+
+  async 'in an article it takes nothing until it is clicked, and rests out of sight'() {
+    const frame = (id, more) => `<iframe id=${id} name=${id} src="ringleader.html${FAST}" ${more}
+      width=640 height=400></iframe><p style="height: 200vh">`;
+    const article = frame('upper', 'sandbox=allow-scripts') + frame('lower', '');
+    const page = await open(`${await serve({ '/a.html': article })}/a.html`);
+    const [upper, lower] = ['upper', 'lower'].map(name => page.frame(name));
+    await shows(upper, '★ A leads');
+    await page.keyboard.press('K');
+    assert.equal(await focused(page), '');
+    await upper.getByText('Click to play').click();
+    assert.doesNotMatch(await text(upper), /down/);
+    await page.keyboard.press('K');
+    await shows(upper, '★ B leads');
+    assert.doesNotMatch(await text(lower), /leads/);
+    await page.mouse.wheel(0, 1800);
+    await shows(lower, '★ A leads');
+    await until('it to sleep', () => upper.evaluate(() => !document.getElementById('veil').hidden));
+    const passes = async () => {
+      const since = await clock(lower);
+      await until('time to pass', async () => await clock(lower) > since + 3);
+      return clock(upper);
+    };
+    await until('the upper clock to stand', async () => await passes() === await passes());
+  },
+
+  async 'lines meet at an odd pixel ratio, and S downloads a picture'() {
+    const page = await led(FAST, { viewport: { width: 901, height: 707 }, deviceScaleFactor: 1.25 });
+    await page.keyboard.press('Space');
+    await shows(page, 'PAUSED');
+    const { across, down } = await page.evaluate(longestLines);
+    assert.ok(across > 20 && down > 5, `${across} by ${down} cells`);
+    const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('S')]);
+    assert.match(await readFile(await download.path(), 'utf8'), /^<svg[^]*A leads/);
+  },
+
+  async 'it is dark or light as the system is, until a theme is chosen'() {
+    const page = await led(FAST, { ...LAPTOP, colorScheme: 'dark' });
+    const gold = () => page.getByText('A leads').first().evaluate(it => getComputedStyle(it).color);
+    const dark = await gold();
+    await page.emulateMedia({ colorScheme: 'light' });
+    await until('other colours', async () => await gold() !== dark);
+    assert.equal(await paper(page), 'rgb(255, 255, 255)');
+    await page.keyboard.type(':theme dark\n');
+    await until('dark paper', async () => await paper(page) === 'rgb(16, 20, 24)');
+  },
+
+  async 'with reduced motion no message travels, and the election is shown'() {
+    const page = await led('#--seed 7 --speed 2', { ...LAPTOP, reducedMotion: 'reduce' });
+    await page.evaluate(() => new MutationObserver(() => {
+      self.travels ||= /[♥◉]\ufe0e? [A-E] ●/.test(document.getElementById('screen').innerText);
+    }).observe(document.body, { subtree: true, childList: true }));
+    await page.keyboard.press('K');
+    await shows(page, '★ B leads');
+    assert.equal(await page.evaluate(() => self.travels), false);
+  },
+});
