@@ -21,8 +21,9 @@ const clock = async page => Number((await shows(page, /([\d.]+) s *\n/))[1]);
 
 async function swipe(page, [fromX, fromY], [toX, toY]) {
   const chromium = await page.context().newCDPSession(page);
+  let timestamp = Date.now() / 1000 - 2; // so slow that nothing flies on
   const touch = (type, ...touchPoints) =>
-    chromium.send('Input.dispatchTouchEvent', { type, touchPoints });
+    chromium.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: timestamp += 0.5 });
   await touch('touchStart', { x: fromX, y: fromY });
   await touch('touchMove', { x: (fromX + toX) / 2, y: (fromY + toY) / 2 });
   await touch('touchMove', { x: toX, y: toY });
@@ -53,7 +54,7 @@ await claims({
     await until('time to pass', async () => await clock(page) > since + 2);
     assert.equal(await text(page, '#told'), told);
     await page.keyboard.press('y');
-    await shows(page, 'why does A not lead?', '#told');
+    await shows(page, 'why does B lead?', '#told');
     await page.keyboard.press('q');
     await shows(page, 'no such key');
   },
@@ -141,7 +142,7 @@ await claims({
 
   async 'in an article it takes nothing until it is clicked, and rests out of sight'() {
     const frame = (id, more) => `<iframe id=${id} name=${id} src="ringleader.html${FAST}" ${more}
-      width=640 height=400></iframe><p style="height: 200vh">`;
+      width=640 height=400></iframe><p style="height: 200vh"></p>`;
     const article = frame('upper', 'sandbox=allow-scripts') + frame('lower', '');
     const page = await open(`${await serve({ '/a.html': article })}/a.html`);
     const [upper, lower] = ['upper', 'lower'].map(name => page.frame(name));
