@@ -49,6 +49,11 @@ function save(name, bytes) {
   }
 }
 
+// Code that runs as a node could forge any file.
+function refuseToSave(name) {
+  if (!name.startsWith('.')) notice('No file is saved while code of your own runs.', ASKED_MS);
+}
+
 // ---- what the browser says
 
 function resize() {
@@ -65,9 +70,10 @@ function followViewport() {
   if (shown.typing && !isZoomed) scrollTo(0, 0);
 }
 
-const prefer = () =>
-  run?.prefer(PREFERENCES.filter(([, query]) => query.matches).map(([name]) => name));
-const rest = () => run?.rest(!isSeen || document.hidden);
+const preferred = () => PREFERENCES.filter(([, query]) => query.matches).map(([name]) => name);
+const rests = () => !isSeen || document.hidden;
+const prefer = () => run?.prefer(preferred());
+const rest = () => run?.rest(rests());
 
 new ResizeObserver(resize).observe(screen);
 addEventListener('resize', resize); // also for another pixel ratio
@@ -108,15 +114,15 @@ export function begin(words, options = {}) {
     ended: (code, why) => notice(printed.trim() || why || 'ringleader has ended: reload the page.'),
     ...options,
     ...size,
+    preferred: preferred(),
+    rests: rests(),
     files: { ...options.files, ...keptFiles() },
-    saved: options.programs ? options.saved : save, // code can forge what it says
+    saved: options.programs ? options.saved ?? refuseToSave : save,
     frame(frame) {
       show(frame);
       options.frame?.(frame);
     },
   });
-  prefer();
-  rest();
 }
 
 // name: as in KEY_NAMES, or a character.

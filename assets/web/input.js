@@ -65,14 +65,16 @@ export function beginTyping() {
   line.focus({ preventScroll: true });
 }
 
-line.oninput = ({ isComposing }) => {
-  const now = plain(line.value);
+line.oninput = ({ inputType, isComposing }) => {
+  // Rubbing out more than there is would close the line, and make keys of what is typed next.
+  const [before, now] = [typed, plain(line.value)]
+    .map(text => inputType?.startsWith('delete') ? text : text.replace(BLANKS, ''));
   let same = 0;
-  while (same < typed.length && typed[same] === now[same]) same++;
-  for (let i = same; i < typed.length; i++) dashboard.key('Backspace');
+  while (same < before.length && before[same] === now[same]) same++;
+  for (let i = same; i < before.length; i++) dashboard.key('Backspace');
   type(now.slice(same));
-  typed = now;
-  if (!isComposing && now.length < BLANKS.length) forgetTyped();
+  typed = plain(line.value);
+  if (!isComposing && !typed.startsWith(BLANKS)) forgetTyped();
 };
 
 document.addEventListener('paste', event => {

@@ -16,6 +16,7 @@ const workerUrl = URL.createObjectURL(new Blob([textOf('worker')], { type: 'text
 
 // Runs `ringleader WORDS...`.
 //   rows, cols        of the screen
+//   preferred, rests  as if prefer() and rest() had been called before it begins
 //   files             { name: text or bytes } that it finds
 //   programs          { name: source text } that nodes can run, beside raft.  With any, all that
 //                     is heard is a stranger's, for that code can forge it
@@ -24,10 +25,12 @@ const workerUrl = URL.createObjectURL(new Blob([textOf('worker')], { type: 'text
 //   said(text, fd)    it has printed something
 //   saved(name, bytes), link(line)
 //   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
-export function start(words, { rows = 24, cols = 80, files = {}, programs = {}, ...hear }) {
+export function start(words, {
+  rows = 24, cols = 80, preferred = [], rests = false, files = {}, programs = {}, ...hear
+}) {
   const worker = new Worker(workerUrl);
   const isOwn = Object.keys(programs).length > 0, dog = watchdog(why => end(null, why));
-  const options = { rows, cols, files, programs: { raft, ...programs }, isOwn };
+  const options = { rows, cols, preferred, rests, files, programs: { raft, ...programs }, isOwn };
   let stopped = false;
   const stop = () => {
     stopped = true;

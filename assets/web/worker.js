@@ -5,7 +5,7 @@ import { main } from './system.js';
 
 const send = postMessage.bind(self);
 const keys = [];
-let size, preferred = [], isShown = true, wake = () => {};
+let size, preferred, isShown = true, wake = () => {};
 let restedMs = 0, restsSinceMs = null; // the program's clock leaves this out
 
 const orders = {
@@ -32,8 +32,10 @@ const orders = {
       wake();
     }
   },
-  async start(module, words, { rows, cols, files, programs, isOwn }) {
+  async start(module, words, { rows, cols, files, programs, isOwn, ...first }) {
     size = { rows, cols };
+    preferred = first.preferred;
+    orders.rest(first.rests);
     const options = {
       files,
       said: (text, fd) => send(['said', text, fd]),

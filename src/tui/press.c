@@ -154,7 +154,8 @@ static bool is_text(int code) {
 
 /* A key of the page below is not unknown: it has to wait. */
 static void refuse_unknown(struct dashboard *d, int code) {
-    const bool below = d->on_top_count > 0 && key_find(d->page, code) != NULL;
+    const struct key_row *row = d->on_top_count > 0 ? key_find(d->page, code) : NULL;
+    const bool below = row != NULL && row->function != key_quit;
     if (below) answer_refuse(d, "Esc first, then %s", code_name(code));
     else answer_refuse(d, "no such key: ? lists them");
 }

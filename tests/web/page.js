@@ -21,9 +21,9 @@ const clock = async page => Number((await shows(page, /([\d.]+) s *\n/))[1]);
 
 async function swipe(page, [fromX, fromY], [toX, toY]) {
   const chromium = await page.context().newCDPSession(page);
-  let timestamp = Date.now() / 1000 - 2; // so slow that nothing flies on
+  let timestamp = Date.now() / 1000; // the finger stops before it is lifted: nothing flies on
   const touch = (type, ...touchPoints) =>
-    chromium.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: timestamp += 0.5 });
+    chromium.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: timestamp += 0.1 });
   await touch('touchStart', { x: fromX, y: fromY });
   await touch('touchMove', { x: (fromX + toX) / 2, y: (fromY + toY) / 2 });
   await touch('touchMove', { x: toX, y: toY });
