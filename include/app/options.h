@@ -176,12 +176,20 @@ enum theme {
       TAKES(WORD), "how it is printed") /* --help names the command's formats instead */           \
     X(AT, "at", 0, "DUR", ON_SNAPSHOT | ON_REPLAY | ON_WHY, TAKES(MOMENT),                         \
       "the cluster time to show, or to ask about (default: the end); of logs also 22:03:11")       \
+    X(SCENARIO, "scenario", 0, "LINES", ON_TUI, TEXT,                                              \
+      "a scenario without a file: 'nodes 3; 2s kill leader'")                                      \
+    X(DO, "do", 0, "LINES", ON_TUI, TEXT,                                                          \
+      "begin when this has been done: '1.5s kill A; 3s isolate B'")                                \
+    X(MOMENT, "at", 0, "DUR", ON_TUI, DURATION(0), "begin at this cluster time, paused")           \
+    X(SELECTED, "node", 0, "X", ON_TUI, WORD("A\0B\0C\0D\0E\0F\0G\0H\0I\0J\0"),                    \
+      "begin with this node selected")                                                             \
+    X(MARK, "mark", 0, "MARK", ON_TUI, TEXT, "written by :link, to notice a run that differs")     \
     X(FROM, "from", 0, "DUR", ON_EXPORT, TAKES(MOMENT),                                            \
       "the cluster time to begin at (mermaid: default the last incident); of logs also 22:03")     \
     X(TO, "to", 0, "DUR", ON_EXPORT, TAKES(MOMENT), "the cluster time to end at")                  \
     X(SIZE, "size", 0, "WxH", ON_SCREEN, SIZE,                                                     \
       "columns and rows, to 320x110 (default 80x24, or the terminal's)")                           \
-    X(VIEW, "view", 0, "PAGE", ON_SNAPSHOT, WORD("dashboard\0space\0beliefs\0why\0"),              \
+    X(VIEW, "view", 0, "PAGE", ON_SNAPSHOT | ON_TUI, WORD("dashboard\0space\0beliefs\0why\0"),     \
       "dashboard (default), space, beliefs or why: the page to show")                              \
     X(KEYS, "keys", 0, "FILE", ON_DASHBOARD, TEXT,                                                 \
       "play the keys in this file (ringleader help keys)")                                         \
@@ -284,6 +292,11 @@ static inline uint64_t options_number(const struct options *self, enum option_ki
 static inline int64_t options_us(const struct options *self, enum option_kind kind,
                                  int64_t otherwise) {
     return self->value[kind].given ? (int64_t)self->value[kind].number : otherwise;
+}
+/* Does the dashboard begin at a moment to which the simulator has to play first? */
+static inline bool options_name_moment(const struct options *self) {
+    return options_has(self, OPTION_DO) || options_has(self, OPTION_MOMENT) ||
+           options_has(self, OPTION_MARK);
 }
 /* --at, --from or --to as a time of this recording, not before 0; *us stays if it is not given.
  * ERR_USAGE: it is a time of day, and the recording is not of logs. */

@@ -34,6 +34,9 @@ bool setup_is_file(const char *path);
 struct scenario *setup_load(const char *path, struct complaints *wrong);
 /* The same, but what is built in goes before a file of its name. */
 struct scenario *setup_load_builtin(const char *name, struct complaints *wrong);
+/* The same of the lines of --scenario; see scenario_next_line(). */
+#define WRITTEN_SOURCE "--scenario"
+struct scenario *setup_load_written(const char *lines, struct complaints *wrong);
 
 /* The scenario's header (NULL: the defaults) with the command line's settings over it; timers are
  * derived and held against their inequalities.  False: *wrong says why not; else it may warn.

@@ -13,6 +13,7 @@
 #include "app/errand.h"
 #include "app/session.h"
 #include "tui/branches.h"
+#include "tui/deeds.h"
 #include "tui/draw/cast.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
@@ -54,6 +55,7 @@ struct dashboard {
     struct playhead playhead;  /* all events so far, and where among them the screen is */
     struct recorder *recorder; /* what was done so far; owned */
     struct branch_list branches;
+    struct deeds deeds;
     struct until until;
     struct lesson lesson;
     struct beside *beside; /* owned: the second world (tui/worlds.h); NULL: there is one */
@@ -115,6 +117,7 @@ struct dashboard {
     struct {         /* WHY: answered once, when it was asked; a key asks anew */
         char question[64];
         uint8_t node;
+        bool split;          /* the question is why two lead */
         int64_t shown_us;    /* what was on the screen then, */
         struct why standing; /* and why the node led, or did not */
         bool found;          /* an event that is asked about, too */

@@ -27,6 +27,7 @@ struct lesson {
     struct {
         int home, branches; /* the lesson's own branch, and how many there were; 0: no detour */
         struct command first;
+        bool keyed; /* that was given by a key which the page asks for, in the past */
     } detour;
 };
 
@@ -44,6 +45,8 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
  * that the page asks for, also in the place of Enter, or CODE_NONE.  lesson_keyed() follows that.
  */
 bool lesson_key(struct dashboard *d, int *code);
+/* The same of a key that is known to be for the scenario: Enter returns from nowhere. */
+bool lesson_takes(struct dashboard *d, int *code);
 void lesson_keyed(struct dashboard *d);
 /* How the screen differs from the lesson's, and what Enter does then.  False: it does not. */
 bool lesson_say_astray(const struct dashboard *d, struct text *out);

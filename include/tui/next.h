@@ -35,6 +35,8 @@ int next_first(struct next_run *self, const struct options *given);
 bool next_is_lecture(const struct next_run *self);
 /* Its scenario, as setup_load() takes it; NULL: none. */
 const char *next_source(const struct next_run *self);
+/* If there is none, the lines of --scenario; NULL: neither. */
+const char *next_written(const struct next_run *self);
 
 /* Where its trace goes: NAME, of the second run NAME-2 and so on; NULL: no trace is written.
  * Valid until the next question. */

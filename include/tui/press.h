@@ -16,6 +16,10 @@ const struct key_row *key_find(enum page page, int code);
 /* One key from the terminal or from a file of keys; row, col of the mouse. */
 void key_press(struct dashboard *d, const struct term_key *key);
 
+/* A key that a scenario has waited for, in somebody else's run: it saves, opens and quits nothing.
+ * False: none waits for it. */
+bool key_press_again(struct dashboard *d, int code);
+
 /* The table for people: `ringleader list keys`. */
 void keys_list(struct manual *out);
 

@@ -19,6 +19,7 @@
     X("until", word_until, no_name, "until [CONDITION | off]",                                     \
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation")  \
     X("save", word_save, no_name, "save [NAME]", "save what was done so far as a scenario")        \
+    X("link", word_link, no_name, "link", "the command line that shows this very moment")          \
     X("save-screen", word_save_screen, no_name, "save-screen NAME",                                \
       "write the screen as a new .txt, .ans or .svg file")                                         \
     X("speed", word_choice, no_name, "speed X",                                                    \

@@ -506,7 +506,6 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     settings_init(&self->settings);
     argc = without_comment(argc, argv);
     self->value[OPTION_THEME].text = "dark";
-    self->value[OPTION_VIEW].text = "dashboard";
     self->value[OPTION_SIZE].number = 80;
     self->value[OPTION_SIZE].second = 24;
     for (int i = 0; argc > 1 && i < APP_COMMAND_COUNT; i++) {

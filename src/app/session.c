@@ -347,7 +347,9 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
             if (!self->recorded) ledger_time(&self->ledger, self->now_us);
             continue;
         case ENGINE_IDLE:
-            if (present_us > self->now_us) self->now_us = present_us;
+            if (self->interactive && !self->recorded && self->header.engine == ENGINE_SIM)
+                self->now_us = self->engine->ops->now_us(self->engine); /* it has not run on */
+            else if (present_us > self->now_us) self->now_us = present_us;
             return ENGINE_IDLE;
         case ENGINE_END:
         case ENGINE_FAILED: return finish(self, answer);

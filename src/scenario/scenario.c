@@ -215,6 +215,16 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
+const char *scenario_next_line(const char *word, const char *at, struct text *out) {
+    while (*word != '\0' && *word != '\n') word++;
+    const char end = *word == '\n' ? '\n' : ';';
+    for (; *at != '\0' && *at != end; at++) {
+        if (end == ';' && at[0] == '\\' && at[1] == ';') at++;
+        text_add_char(out, *at);
+    }
+    return *at == '\0' ? at : at + 1;
+}
+
 /* ---- what the lines say --------------------------------------------------------------- */
 
 int scenario_check(const struct scenario *self, uint8_t nodes, struct scenario_error *errors_out,

@@ -134,12 +134,21 @@ static void echo(struct dashboard *d, const struct command *command) {
     d->answer_echo = true;
 }
 
+/* False: there is no ring to do it on, and the answer says why. */
+static bool find_ring(struct dashboard *d, const struct command *commands, int count) {
+    if (is_reading(d)) return lesson_before_act(d, commands, count);
+    if (!d->playhead.past) return true;
+    if (!branch_here(d, &commands[0])) return false;
+    say_branch(d, &commands[0]);
+    return true;
+}
+
 bool act_on_ring(struct dashboard *d, const struct command *commands, int count) {
-    if (is_reading(d)) {
-        if (!lesson_before_act(d, commands, count)) return false;
-    } else if (d->playhead.past) {
-        if (!branch_here(d, &commands[0])) return false;
-        say_branch(d, &commands[0]);
+    const size_t noted = d->deeds.length;
+    if (!d->lesson.keyed) deeds_note_commands(d, commands, count); /* else the key is noted */
+    if (!find_ring(d, commands, count)) {
+        deeds_take_back(d, noted);
+        return false;
     }
     session_submit(d->session, commands, count);
     echo(d, &commands[0]);

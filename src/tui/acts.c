@@ -104,7 +104,7 @@ void acts_follow(struct dashboard *d) {
     if (!on_last && !is_through(player)) return;
     const bool own = d->played.scenario == NULL;
     const struct builtin *builtin = own ? opened(d) : builtin_find(d->played.name);
-    if (builtin != NULL) remember_done(builtin);
+    if (builtin != NULL && !d->deeds.borrowed) remember_done(builtin);
     d->act_done |= own;
 }
 

@@ -12,6 +12,7 @@
 #include "app/setup.h"
 #include "app/trace_file.h"
 #include "tui/draw/picture.h"
+#include "tui/link.h"
 #include "tui/next.h"
 #include "tui/notes.h"
 #include "tui/remember.h"
@@ -208,7 +209,9 @@ int tui_main(const struct options *options) {
     const char *record = options_text(options, OPTION_RECORD);
     const bool plain = !options->command_given && options->operand_count == 0 && !alone;
     int code = EXIT_HOLDS;
-    if (plain && !in && !out && !options_has(options, OPTION_BESIDE)) return run_demo(options);
+    const bool looks = options_has(options, OPTION_BESIDE) || options_name_moment(options) ||
+                       options_has(options, OPTION_SCENARIO);
+    if (plain && !in && !out && !looks) return run_demo(options);
     if (!alone && (!in || !out)) return refuse_without_terminal(options, !in ? "stdin" : "stdout");
     if (keys != NULL) {
         code = script_load(&script, keys, !alone, stderr);
@@ -228,6 +231,7 @@ int tui_main(const struct options *options) {
     }
     free(next.scenario); /* of a run that did not begin after all */
     notes_close();
+    link_print(stdout);
     if (code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const int closed = setup_fail(cast_close(&cast, record, &info), &info);

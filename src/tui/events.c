@@ -113,6 +113,7 @@ static bool take_next(struct dashboard *d) {
 void take_events(struct dashboard *d) {
     d->taken_us = d->real_us;
     if (session_follows(d->session)) follow_logs(d);
+    if (d->deeds.again.goes_on) engine_sim_stand(d->session->engine, d->deeds.again.to_us);
     for (int i = 0; i < EVENTS_PER_TURN && take_next(d); i++) continue;
     hold_log_still(d);
     take_time(d);

@@ -28,6 +28,7 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
         lesson->detour.home = at;
         lesson->detour.branches = count;
         lesson->detour.first = *did;
+        lesson->detour.keyed = lesson->keyed;
     }
     d->played = d->branches.place[at].played;
     d->branches.place[at].played.scenario = NULL;
@@ -42,6 +43,8 @@ static void end_detour(struct dashboard *d) {
     d->branches.place[lesson->detour.home].played = d->played;
     d->played.scenario = NULL;
     const int count = lesson->detour.branches;
+    if (lesson->detour.keyed) deeds_note(d, "return", ""); /* the page has had its key */
+    else deeds_take_back(d, d->deeds.before_detour);
     lesson->detour.branches = 0;
     branches_go_back(d, lesson->detour.home, count);
 }
@@ -140,15 +143,27 @@ static bool come_back(struct dashboard *d) {
     return true;
 }
 
-bool lesson_key(struct dashboard *d, int *code) {
+bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
-    if (d->on_top_count > 0 || !player_page(&d->session->player, d->present_us, &page))
+    struct text key = text_local(16);
+    if (!player_page(&d->session->player, d->present_us, &page) ||
+        !player_key(&d->session->player, code_name(*code)))
         return false;
-    const bool returns = *code == CODE_ENTER && come_back(d);
-    if (!returns && !player_key(&d->session->player, code_name(*code))) return false;
-    d->lesson.keyed =
-        !returns && page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
+    text_add(&key, code_name(*code));
+    d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
     *code = d->lesson.keyed ? code_by_name(page.text, strlen(page.text)) : CODE_NONE;
+    if (d->lesson.keyed) text_addf(&key, " %s", node_name(d->selected));
+    if (d->lesson.keyed) deeds_note_look(d);
+    d->deeds.looked |= d->lesson.keyed;
+    deeds_note(d, "press", key.at);
+    return true;
+}
+
+bool lesson_key(struct dashboard *d, int *code) {
+    if (d->on_top_count > 0) return false;
+    if (*code != CODE_ENTER || !come_back(d)) return lesson_takes(d, code);
+    d->lesson.keyed = false;
+    *code = CODE_NONE;
     return true;
 }
 

@@ -42,6 +42,8 @@ bool library_play(struct dashboard *d, const char *name, char why[ANSWER_BYTES])
         free(scenario);
         return false;
     }
+    deeds_note_look(d);
+    deeds_note(d, "play", name);
     free(d->played.scenario);
     d->played.scenario = scenario;
     text_copy(d->played.name, sizeof d->played.name, name);
@@ -57,6 +59,7 @@ void library_stop(struct dashboard *d) {
         answer_refuse(d, "nothing is played: %s lists what could be", key_label(d, key_library));
         return;
     }
+    deeds_note(d, "stop", "");
     session_stop_playing(d->session);
     lesson_follow(d); /* so that the next key finds no detour, and no clock that is held */
     answer_with(d, "it is ended; what it did stays, and %s opens it again",

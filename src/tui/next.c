@@ -105,10 +105,28 @@ static bool has_engine(struct next_run *self) {
     return false;
 }
 
+const char *next_written(const struct next_run *self) {
+    return next_source(self) == NULL ? options_text(self->given, OPTION_SCENARIO) : NULL;
+}
+
+/* Only the simulator comes to the same moment again. */
+static bool simulate(struct next_run *self) {
+    const struct settings *given = &self->given->settings;
+    self->header.engine = ENGINE_SIM;
+    if (!self->header.elect.system &&
+        (!settings_have(given, SETTING_ENGINE) || given->engine == ENGINE_SIM))
+        return true;
+    setup_complain(&self->wrong, 0, 0,
+                   "--do and --at need the simulator: not --engine threads, and no real system");
+    return false;
+}
+
 static bool prepare(struct next_run *self) {
     const struct options *options = &self->options;
-    const char *source = next_source(self);
+    const char *written = next_written(self);
+    const char *source = written != NULL ? WRITTEN_SOURCE : next_source(self);
     self->scenario = source == NULL       ? NULL
+                     : written != NULL    ? setup_load_written(written, &self->wrong)
                      : self->from_library ? setup_load_builtin(source, &self->wrong)
                                           : setup_load(source, &self->wrong);
     if (source != NULL && self->scenario == NULL) return false;
@@ -118,6 +136,7 @@ static bool prepare(struct next_run *self) {
     }
     const struct settings visible = with_visible_hops(&options->settings, self->scenario);
     return setup_header(&visible, self->scenario, source, &self->header, &self->wrong) &&
+           (self->number > 1 || !options_name_moment(self->given) || simulate(self)) &&
            has_engine(self) && prepare_beside(self);
 }
 
@@ -207,6 +226,9 @@ int next_first(struct next_run *self, const struct options *given) {
         return setup_refuse("--beside `%.100s`: %s", options_text(given, OPTION_BESIDE),
                             error.message);
     if (given->command == APP_REPLAY) return EXIT_HOLDS;
+    if (given->operand_count > 0 && options_has(given, OPTION_SCENARIO))
+        return setup_refuse("--scenario stands in the place of `%.100s`; --do acts on top of it",
+                            given->operands[0]);
     const int code = next_is_lecture(self) ? check_acts(self) : EXIT_HOLDS;
     if (given->operand_count == 1 && strcmp(next_source(self), COURSE_WORD) == 0 &&
         !setup_is_file(COURSE_WORD))

@@ -171,9 +171,32 @@ static void call(struct dashboard *d, const struct key_row *row, int code) {
 /* The lesson that is read may wait for just this key. */
 static void press(struct dashboard *d, const struct key_row *row, int code) {
     if (code == CODE_ENTER && acts_enter(d)) return;
+    const int pressed = code;
     const bool taken = lesson_key(d, &code);
-    call(d, taken ? find(page_on_top(d), code, code) : row, code);
+    if (taken) row = find(page_on_top(d), code, code);
+    /* a scenario is a stranger's: no Enter saves a file for it */
+    const bool saves = row != NULL && (row->function == key_save || row->function == key_picture);
+    if (!saves || code == pressed) call(d, row, code);
     if (taken) lesson_keyed(d);
+}
+
+static bool is_of_ring_or_view(const struct key_row *row) {
+    static key_function *const looks[] = { key_space_time, key_beliefs,     key_worlds,    key_back,
+                                           key_now,        key_mark_before, key_mark_after };
+    for (size_t i = 0; i < sizeof looks / sizeof looks[0]; i++) {
+        if (row->function == looks[i]) return true;
+    }
+    return row->acts;
+}
+
+bool key_press_again(struct dashboard *d, int code) {
+    page_home(d);
+    if (!lesson_takes(d, &code)) return false;
+    const struct key_row *row = find(d->page, code, code);
+    if (row != NULL && is_of_ring_or_view(row)) call(d, row, code);
+    lesson_keyed(d);
+    page_home(d);
+    return true;
 }
 
 /* Enter, but only ever for the scenario. */
@@ -223,7 +246,8 @@ void key_click(struct dashboard *d, int code) {
 void key_press(struct dashboard *d, const struct term_key *key) {
     const enum page page = page_on_top(d);
     REQUIRE(d->selected < d->view->nodes);
-    if (key->code != CODE_RESIZE) d->first_start = false;
+    if (key->code != CODE_RESIZE) d->first_start = d->deeds.borrowed = false;
+    if (key->code != CODE_RESIZE && d->deeds.again.goes_on) deeds_interrupt(d);
     d->changed = true;
     if (paste_takes(d, key->code)) return;
     const bool clicks =

@@ -6,6 +6,7 @@
 
 #include "app/output.h"
 #include "tui/draw/picture.h"
+#include "tui/link.h"
 
 /* ---- a new file ------------------------------------------------------------------------- */
 
@@ -78,7 +79,7 @@ bool save_scenario(struct dashboard *d, const char *path, char why[ANSWER_BYTES]
 void key_save(struct dashboard *d, int code) {
     char why[ANSWER_BYTES];
     (void)code;
-    if (!save_scenario(d, "", why)) answer_refuse(d, "%s", why);
+    if (!link_to_page(d) && !save_scenario(d, "", why)) answer_refuse(d, "%s", why);
 }
 
 /* ---- the screen ----------------------------------------------------------------------------- */

@@ -1,6 +1,4 @@
 /* `snapshot`: one screen of the dashboard, drawn from a trace without a terminal. */
-#include <string.h>
-
 #include "app/engine.h"
 #include "app/print.h"
 #include "app/trace_file.h"
@@ -9,12 +7,6 @@
 #include "tui/pages/pages.h"
 #include "tui/screen.h"
 #include "tui/tui.h"
-
-static void open_view(struct dashboard *d, const char *view) {
-    if (strcmp(view, "space") == 0) d->page = PAGE_SPACE_TIME;
-    if (strcmp(view, "beliefs") == 0) d->page = PAGE_BELIEFS;
-    if (strcmp(view, "why") == 0) why_open(d);
-}
 
 /* Reads all of it, and goes to that moment; false: it cannot be read. */
 static bool read_until(struct dashboard *d, int64_t at_us, FILE *talk) {
@@ -39,7 +31,7 @@ static void draw(struct dashboard *d, const struct options *options, FILE *out) 
     d->rows = (int)size->second;
     d->cols = (int)size->number;
     d->ascii = options_has(options, OPTION_ASCII);
-    open_view(d, options_text(options, OPTION_VIEW));
+    view_open(d, (enum page)options_number(options, OPTION_VIEW, PAGE_MAIN));
     screen_draw(d);
     picture_write(&d->cells, options_format(options), d->theme, d->depth, out);
 }

@@ -7,6 +7,7 @@
 #include "tui/draw/picture.h"
 #include "tui/choices.h"
 #include "tui/library.h"
+#include "tui/link.h"
 #include "tui/moved.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
@@ -125,6 +126,11 @@ static void word_save(struct dashboard *d, const char *rest) {
     char path[TYPED_BYTES], why[ANSWER_BYTES];
     copy_rest(rest, path, sizeof path);
     if (!save_scenario(d, path, why)) refuse_rest(d, rest, why);
+}
+
+static void word_link(struct dashboard *d, const char *rest) {
+    if (*rest != '\0') refuse_rest(d, rest, "expected nothing more: link");
+    else if (!link_to_page(d)) link_to_terminal(d);
 }
 
 static void word_save_screen(struct dashboard *d, const char *rest) {

@@ -64,7 +64,7 @@ static void each_option_has_its_value(void **state) {
     HOLDS("snapshot --at 0s x", options_has(&options, OPTION_AT) && number(OPTION_AT) == 0);
     HOLDS("snapshot --size 100x30 x",
           number(OPTION_SIZE) == 100 && options.value[OPTION_SIZE].second == 30);
-    HOLDS("snapshot x", text_is(OPTION_VIEW, "dashboard") && text_is(OPTION_THEME, "dark"));
+    HOLDS("snapshot x", text_is(OPTION_THEME, "dark"));
     HOLDS("tui --theme light", text_is(OPTION_THEME, "light"));
     HOLDS("why --node c x", text_is(OPTION_NODE, "c"));
     HOLDS("why --seq 7 x", number(OPTION_SEQ) == 7);

@@ -55,6 +55,15 @@ bool key_is_useful(const struct dashboard *d, const struct key_row *row, struct 
 /* Of logs: the event under the cursor of the list, by its number in the history; SIZE_MAX. */
 size_t events_pointed_at(const struct dashboard *d);
 void why_open(struct dashboard *d);
+/* The same about this node (NODE_NONE: as the key chooses) and this event (SIZE_MAX: the same). */
+void why_open_about(struct dashboard *d, uint8_t node, size_t number);
+/* The pages up to PAGE_WHY have a word behind --view. */
+const char *view_name(enum page page);
+void view_open(struct dashboard *d, enum page page);
+/* Judge an expectation from now on.  False: the answer says why not. */
+bool prompt_expect(struct dashboard *d, const struct statement *statement);
+/* Show this branch, as a person chooses it. */
+void branch_choose(struct dashboard *d, int to);
 /* Only lines with this text; "": all of it. */
 void help_open(struct dashboard *d, const char *search);
 /* An empty menu; rows are added by its owner. */

@@ -28,8 +28,12 @@ struct recorder {
     bool cut;        /* more happened than it holds */
     uint64_t events; /* whose beats it has */
     uint32_t broken; /* bit i: enum property i, ever */
+    uint32_t digest; /* of what happened when and to whom: another run has another */
     struct recorded row[RECORDED_MAX];
 };
+
+/* The digest with one more value in it. */
+uint32_t recorder_stir(uint32_t digest, int64_t value);
 
 /* after: the view that has the event already, and maybe what it broke. */
 void recorder_event(struct recorder *self, const struct event *event, const struct view *after);

@@ -45,6 +45,14 @@ static void add_branch(struct dashboard *d, int i) {
     menu_add(d, name_text, help_text);
 }
 
+void branch_choose(struct dashboard *d, int to) {
+    struct text number = text_local(8);
+    if (to == d->branches.branches.at) return;
+    text_add_int(&number, to + 1);
+    deeds_note(d, "branch", number.at);
+    branch_show(d, to);
+}
+
 void key_branches(struct dashboard *d, int code) {
     const struct branches *branches = &d->branches.branches;
     (void)code;
@@ -52,7 +60,7 @@ void key_branches(struct dashboard *d, int code) {
         answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
         return;
     }
-    menu_open(d, "branches (choose where to continue)", branch_show);
+    menu_open(d, "branches (choose where to continue)", branch_choose);
     for (int i = 0; i < branches->count; i++) add_branch(d, i);
     d->menu.at = branches->at;
     if (branches->count > 1) return;

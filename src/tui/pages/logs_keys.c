@@ -35,6 +35,10 @@ bool key_here(const struct dashboard *d, const struct key_row *row, struct key_r
     *out = *row;
     if (display_is_page() && (row->function == key_quit || row->function == key_suspend))
         return false;
+    if (row->function == key_save && display_is_page()) {
+        out->word = "link";
+        out->help = "copy a link to this very moment (:save NAME downloads a scenario)";
+    }
     if (!d->view->header.elect.logs) return row->function != key_line;
     for (size_t i = 0; i < sizeof changed / sizeof changed[0]; i++) {
         if (changed[i].key != row->function) continue;

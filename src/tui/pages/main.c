@@ -1,4 +1,5 @@
 /* The main page: the ring and its story; selecting nodes and beats. */
+#include "base/check.h"
 #include "tui/draw/parts.h"
 #include "tui/library.h"
 #include "tui/pages/pages.h"
@@ -122,6 +123,18 @@ void main_leave(struct dashboard *d) {
     else if (player_page(&d->session->player, d->present_us, &page)) library_stop(d);
     else if (display_is_page()) answer_with(d, "nothing to go back from");
     else answer_with(d, "nothing to go back from; %s quits", key_label(d, key_quit));
+}
+
+const char *view_name(enum page page) {
+    const char *names[OPTION_WORDS_MAX];
+    const int count = option_words(OPTION_VIEW, APP_TUI, names);
+    REQUIRE((int)page < count);
+    return names[page];
+}
+
+void view_open(struct dashboard *d, enum page page) {
+    if (page == PAGE_WHY) why_open_about(d, NODE_NONE, SIZE_MAX);
+    else d->page = page;
 }
 
 /* ---- nodes ----------------------------------------------------------------------------------- */

@@ -193,12 +193,18 @@ static void carry_out(struct dashboard *d, const struct statement *statement) {
 }
 
 /* The answer comes as an event. */
-static void expect(struct dashboard *d, const struct statement *statement) {
+bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     struct text why = answer_begin(d, true);
     if (d->playhead.recorded) text_add(&why, "expect is about what comes: act here first");
     else if (d->playhead.past)
         text_addf(&why, "expect is about what comes: %s returns to now", key_label(d, key_now));
     else if (session_expect(d->session, statement, &why)) answer_with(d, "watching...");
+    if (d->answer_bad) return false;
+    struct text words = text_local(DEED_BYTES);
+    statement_print(statement, &words);
+    deeds_note(d, words.at, "");
+    take_events(d); /* before the next key */
+    return true;
 }
 
 static void accept_statement(struct dashboard *d) {
@@ -222,7 +228,7 @@ static void accept_statement(struct dashboard *d) {
     } else {
         remember(d);
         page_close(d);
-        if (statement.kind == STATEMENT_EXPECT) expect(d, &statement);
+        if (statement.kind == STATEMENT_EXPECT) (void)prompt_expect(d, &statement);
         else carry_out(d, &statement);
     }
 }

@@ -203,7 +203,7 @@ static void ask(struct dashboard *d, size_t number) {
 static struct text ask_of(struct dashboard *d, uint8_t node) {
     d->asked.node = d->selected = node;
     d->asked.shown_us = d->now_us;
-    d->asked.found = false;
+    d->asked.found = d->asked.split = false;
     d->scroll = 0;
     why_stands(d->view, node, d->now_us, &d->asked.standing);
     return text_in(d->asked.question, sizeof d->asked.question);
@@ -230,6 +230,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = shown_events(d);
     struct text question = ask_of(d, state_leader(d->view->state, d->now_us));
     text_addf(&question, "why do %s lead at once?", why_names(leaders));
+    d->asked.split = true;
     size_t at = end;
     do {
         at = why_find(&d->playhead.history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
@@ -263,6 +264,13 @@ void why_open(struct dashboard *d) {
     if (set_count(leaders) > 1 && !d->view->header.elect.programs) ask_split(d, leaders);
     /* why a dead node does not lead is plain; why its successor does is the question */
     else ask_node(d, is_down && set_count(leaders) == 1 ? set_first(leaders) : d->selected);
+}
+
+void why_open_about(struct dashboard *d, uint8_t node, size_t number) {
+    page_home(d);
+    why_open(d);
+    if (node != NODE_NONE) ask_node(d, node);
+    if (history_has(&d->playhead.history, number)) ask(d, number);
 }
 
 void key_why(struct dashboard *d, int code) {

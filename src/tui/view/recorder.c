@@ -67,9 +67,16 @@ static void add_beats(struct recorder *self, const struct view *after) {
     }
 }
 
+uint32_t recorder_stir(uint32_t digest, int64_t value) {
+    return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
+}
+
 void recorder_event(struct recorder *self, const struct event *event, const struct view *after) {
     if (!after->header.elect.system) add_beats(self, after); /* which may elect another next time */
     self->events = after->state->events;
+    if (event->kind != EVENT_CLOCK) /* which tells of real time */
+        self->digest = recorder_stir(recorder_stir(self->digest, event->t_us),
+                                     (int64_t)event->kind * 256 + event->node);
     if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         const uint32_t broken = self->broken;
         self->broken |= UINT32_C(1) << event->property;

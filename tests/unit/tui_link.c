@@ -1,0 +1,300 @@
+/* Goal: the command line of a moment gives that moment back.  Method: random keys in frames of
+ * random length; the line is opened, and all events and the screen are compared; then more keys,
+ * and a link from that link.  LINK_ROUNDS=100 tries more, LINK_SEED=7 begins elsewhere. */
+#include "tui_rig.h"
+
+#include <stdlib.h>
+#include <wordexp.h>
+
+#include "app/builtin.h"
+#include "base/choose.h"
+#include "trace/json.h"
+#include "tui/acts.h"
+#include "tui/link.h"
+#include "tui/next.h"
+#include "tui/time.h"
+#include "tui/worlds.h"
+
+enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16, ROW_BYTES = COLS * CELLS_RUNE_BYTES + 1 };
+
+static struct chooser_seeded chance;
+static wordexp_t words;
+static struct options options;
+static struct next_run next;
+static struct scenario *scenario;
+
+static uint32_t below(uint32_t count) {
+    return choose(&chance.base, count);
+}
+
+/* ---- a dashboard, as `ringleader tui` opens it ----------------------------------------------- */
+
+static void begin_run(void) {
+    const struct tui_options look = {
+        .display = { .no_terminal = true, .rows = ROWS, .cols = COLS },
+        .next = &next,
+        .speed_permille = (uint32_t)options_number(&options, OPTION_SPEED, 0),
+    };
+    const struct session_options opening = {
+        .header = &next.header, .scenario = next.scenario, .clock = CLOCK_PACED, .interactive = true
+    };
+    scenario = next.scenario;
+    next.scenario = NULL;
+    next.begins = false;
+    assert_int_equal(next.wrong.exit, EXIT_HOLDS);
+    assert_int_equal(session_open(&session, &opening), ERR_NONE);
+    assert_int_equal(display_open(&look.display, &(struct err_info){ "" }), ERR_NONE);
+    assert_true(dashboard_open(&d, &session, &look));
+    d.rows = ROWS;
+    d.cols = COLS;
+    worlds_begin(&d);
+    deeds_begin(&d);
+    while (d.deeds.again.goes_on) deeds_follow(&d);
+}
+
+static void end_run(void) {
+    close_ring();
+    free(scenario);
+}
+
+static void open_line(const char *line) {
+    struct text all = text_local(LINE_BYTES);
+    struct err_info info = { "" };
+    text_add(&all, "ringleader tui --engine sim ");
+    text_add(&all, line);
+    assert_int_equal(wordexp(all.at, &words, WRDE_NOCMD), 0);
+    if (options_parse(&options, (int)words.we_wordc, words.we_wordv, &info) != ERR_NONE)
+        fail_msg("%s: %s", line, info.text);
+    assert_int_equal(next_first(&next, &options), EXIT_HOLDS);
+    begin_run();
+}
+
+static void close_line(void) {
+    end_run();
+    wordfree(&words);
+}
+
+/* ---- a person -------------------------------------------------------------------------------- */
+
+static void frames(uint32_t count) {
+    for (uint32_t i = 0; i < count; i++) {
+        clock_pass(1 + below(90000));
+        d.real_us = display_now_us();
+        take_events(&d);
+        play_past(&d);
+        acts_follow(&d);
+    }
+    while (!worlds_follow(&d)) continue;
+    screen_draw(&d);
+}
+
+/* Real time passes between the frame and each of them. */
+static void keys(const char *typed) {
+    for (; *typed != '\0'; typed++) {
+        clock_pass(below(300));
+        press(*typed == '\n'  ? CODE_ENTER
+              : *typed == '^' ? CODE_UP
+              : *typed == '~' ? CODE_ESC
+                              : *typed);
+        if (!next.begins) continue;
+        end_run();
+        begin_run();
+    }
+    if (page_on_top(&d) != PAGE_WHY || below(2) == 0) page_home(&d);
+}
+
+static const char *const any_keys[] = {
+    "K",
+    "k",
+    "r",
+    "2",
+    "3r",
+    "4k",
+    "s",
+    "i",
+    "h",
+    "z",
+    "R",
+    " ",
+    ".",
+    "+",
+    "-",
+    "=",
+    ",",
+    ",,,",
+    ",K",
+    "<",
+    "<<z",
+    "<.i",
+    ", ",
+    "n",
+    "n",
+    "n",
+    "t",
+    "tZ^^",
+    "ta",
+    "b",
+    "y",
+    "y,,",
+    "y2",
+    "W",
+    "~",
+    "p2\n",
+    "c\n",
+    "B^\n",
+    "\n",
+    "\n",
+    ":loss 20%\n",
+    ":delay 7ms A > B\n",
+    ":drift B 5000\n",
+    ":duplicate 10%\n",
+    ":cut leader others\n",
+    ":expect leader within 2s\n",
+    ":note a;b \\\n",
+    ":beside lease 3s\n",
+    ":projector\n",
+};
+static const char *const lesson_keys[] = { "\n", "\n", "\n", "\n", "\n", "\n", "1", "2", "." };
+static const char *const rare_keys[] = {
+    ":quorum none\n", ":nodes 4\n", ":open leader-in-minority\n", ":play first-election\n", "]",
+};
+
+#define ONE_OF(list) (list)[below(sizeof(list) / sizeof(list)[0])]
+
+static void play(int count) {
+    for (int i = 0; i < count; i++) {
+        frames(below(4) == 0 ? 0 : below(25));
+        const bool reads = is_reading(&d) && below(3) > 0;
+        keys(reads ? ONE_OF(lesson_keys) : below(60) == 0 ? ONE_OF(rare_keys) : ONE_OF(any_keys));
+    }
+    frames(below(10));
+}
+
+/* ---- what is seen ---------------------------------------------------------------------------- */
+
+struct seen {
+    char line[LINE_BYTES];
+    char screen[ROWS][ROW_BYTES];
+    size_t count;
+    struct event *events; /* owned */
+};
+
+/* A link stands still, and does not repeat the answer to the last key. */
+static void look(struct seen *out) {
+    struct text line = text_in(out->line, sizeof out->line);
+    assert_null(link_write(&d, &line));
+    d.paused = true;
+    d.playhead.playing = d.beats.picked = false;
+    d.past_speed_permille = d.speed_permille;
+    d.answer[0] = '\0';
+    while (!worlds_follow(&d)) continue;
+    tell_pace(&d);
+    screen_draw(&d);
+    for (int row = 0; row < ROWS; row++)
+        (void)cells_row_text(&d.cells, row, out->screen[row], ROW_BYTES);
+    out->count = d.playhead.history.count;
+    out->events = calloc(out->count, sizeof *out->events);
+    assert_non_null(out->events);
+    for (size_t i = 0; i < out->count; i++) history_get(&d.playhead.history, i, &out->events[i]);
+}
+
+/* The link is open afterwards. */
+static void comes_back(void) {
+    static struct seen was, is;
+    look(&was);
+    close_line();
+    open_line(was.line);
+    if (d.answer[0] != '\0') fprintf(stderr, "%s\n", was.line);
+    assert_string_equal(d.answer, "");
+    look(&is);
+    for (int row = 0; row < ROWS; row++) {
+        if (text_equal(was.screen[row], is.screen[row])) continue;
+        fprintf(stderr, "%s\n", was.line);
+        fail_msg("\nwas: %s\nis:  %s", was.screen[row], is.screen[row]);
+    }
+    assert_int_equal(was.count, is.count);
+    for (size_t i = 0; i < was.count; i++) {
+        struct text one = text_local(2000), other = text_local(2000);
+        write_event_line(&was.events[i], &d.session->header, &one);
+        write_event_line(&is.events[i], &d.session->header, &other);
+        assert_string_equal(one.at, other.at);
+    }
+    free(was.events);
+    free(is.events);
+}
+
+static int number_of(const char *variable, int otherwise) {
+    return getenv(variable) != NULL ? (int)strtol(getenv(variable), NULL, 10) : otherwise;
+}
+
+static void try_from(const char *start, int rounds, int count) {
+    const int first = number_of("LINK_SEED", 1);
+    for (int seed = first; seed < first + rounds * number_of("LINK_ROUNDS", 1); seed++) {
+        struct text line = text_local(600);
+        text_addf(&line, "--seed %d %s", seed, start);
+        chooser_seeded_init(&chance, (uint64_t)seed);
+        open_line(line.at);
+        for (int links = 0; links < 3; links++) {
+            play(count);
+            comes_back();
+            if (!d.lesson.holds) set_paused(&d, false);
+        }
+        close_line();
+    }
+}
+
+static void of_a_plain_ring(void **state) {
+    try_from("", 10, 15);
+}
+
+static void of_a_scenario_with_faults_on_top(void **state) {
+    try_from("leader-in-minority", 3, 8);
+    try_from("--scenario 'nodes 4; beside quorum none; 1s kill leader; +1s loss 10; 4s revive all'",
+             3, 8);
+}
+
+static void of_every_lesson(void **state) {
+    for (int i = 0; i < course_count; i++) try_from(builtins[i].name, 1, 15);
+}
+
+static void of_a_lesson_that_has_keys_pressed(void **state) {
+    try_from("--scenario 'say one\\; two; wait key k; say three; wait key b; say four; wait key W;"
+             "say five; ask kill leader; say six'",
+             3, 5);
+}
+
+static void of_programs(void **state) {
+    try_from("-n 3 -- raft", 1, 4);
+}
+
+static void a_seed_that_was_drawn_is_in_it(void **state) {
+    open_line("");
+    frames(30);
+    comes_back();
+    close_line();
+}
+
+static void a_scenario_goes_on_behind_the_moment(void **state) {
+    open_line("--seed 1 --scenario '3s kill A' --do '1s kill B' --at 2s");
+    frames(30);
+    assert_int_equal(d.present_us, 2 * US_PER_S);
+    keys(" ");
+    while (d.present_us < 3 * US_PER_S) frames(1);
+    assert_false(d.view->state->node[0].live);
+    assert_int_equal(d.view->state->node[0].changed_us, 3 * US_PER_S);
+    close_line();
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(of_a_plain_ring),
+        cmocka_unit_test(of_a_scenario_with_faults_on_top),
+        cmocka_unit_test(of_every_lesson),
+        cmocka_unit_test(of_a_lesson_that_has_keys_pressed),
+        cmocka_unit_test(of_programs),
+        cmocka_unit_test(a_seed_that_was_drawn_is_in_it),
+        cmocka_unit_test(a_scenario_goes_on_behind_the_moment),
+    };
+    clock_still();
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
