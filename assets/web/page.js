@@ -1,10 +1,11 @@
 // The page: begins the dashboard as its address says.
 import { openCode } from './code.js';
-import { begin } from './dashboard.js';
+import { openLink } from './link.js';
+import { notice } from './told.js';
 
 function open() {
-  if (openCode(location.hash)) return;
-  begin(decodeURIComponent(location.hash.slice(1)).split(' ').filter(Boolean));
+  notice('');
+  if (!openCode(location.hash)) openLink(location.hash);
 }
 
 addEventListener('hashchange', open);

@@ -8,9 +8,8 @@
  * none. */
 const char *link_write(const struct dashboard *d, struct text *out);
 
-/* They become the page's address, and the answer says so.  False: this is no page, or there
- * are none. */
-bool link_to_page(struct dashboard *d);
+/* They are handed to the page.  False: this is none, or there are none. */
+bool link_to_page(const struct dashboard *d);
 /* They are kept for link_print(), and the answer says so. */
 void link_to_terminal(struct dashboard *d);
 /* The line that was kept last, if any; when the terminal has been given back. */

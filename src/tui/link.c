@@ -150,11 +150,9 @@ const char *link_write(const struct dashboard *d, struct text *out) {
 
 static char line[LINK_BYTES], kept[LINK_BYTES];
 
-bool link_to_page(struct dashboard *d) {
+bool link_to_page(const struct dashboard *d) {
     struct text text = text_in(line, sizeof line);
-    if (link_write(d, &text) != NULL || !display_link(line)) return false;
-    answer_with(d, "this moment is the address of the page now");
-    return true;
+    return link_write(d, &text) == NULL && display_link(line);
 }
 
 void link_to_terminal(struct dashboard *d) {

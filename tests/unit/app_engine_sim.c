@@ -186,19 +186,17 @@ static void a_suspended_process_leaves_its_time_out_and_says_so(void **state) {
     assert_true(engine->ops->now_us(engine) < 60 * US_PER_S);
 }
 
-static void a_command_paced_comes_after_what_was_due_before_it(void **state) {
+static void a_command_paced_has_the_time_that_was_seen(void **state) {
     struct event event;
+    enum engine_answer answer;
+    sys_leap(LEAP_NS);
+    (void)drain(TIME_NEVER, &answer);
+    const int64_t taken_us = engine->ops->now_us(engine);
     sys_leap(LEAP_NS);
     submit("kill C");
-    int64_t last_us = 0;
-    bool elected = false, killed = false;
-    while (next(TIME_NEVER, &event) == ENGINE_EVENT) {
-        assert_true(event.t_us >= last_us);
-        last_us = event.t_us;
-        if (event.kind == EVENT_LEASE && !killed) elected = true;
-        if (event.kind == EVENT_STOP) killed = true;
-    }
-    assert_true(elected && killed);
+    assert_int_equal(next(TIME_NEVER, &event), ENGINE_EVENT);
+    assert_int_equal(event.kind, EVENT_COMMAND);
+    assert_int_equal(event.t_us, taken_us);
 }
 
 static void waiting_paced_ends_with_the_next_event(void **state) {
@@ -225,7 +223,7 @@ int main(void) {
         P(speed_scales_real_time),
         P(a_pause_stops_time_and_let_lets_some_pass),
         P(a_suspended_process_leaves_its_time_out_and_says_so),
-        P(a_command_paced_comes_after_what_was_due_before_it),
+        P(a_command_paced_has_the_time_that_was_seen),
         P(waiting_paced_ends_with_the_next_event),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,126 @@
+// A link is a situation: what follows # is a command line of the dashboard (src/tui/link.c writes
+// it).  It is a stranger's, so it may only set up a ring and say what is shown.
+import { begin } from './dashboard.js';
+import { isEmbedded } from './input.js';
+import { notice } from './told.js';
+
+const FLAGS = 'unsafe projector readonly ascii no-color'.split(' ');
+const WITH_VALUE = `nodes quorum seed hop heartbeat lease promise stand hop-timeout drift break
+  engine ring names leader-sends overlap recover max-outage scenario do at node view mark beside
+  speed theme`.split(/\s+/);
+const NAME = /^\w[\w.-]*$/; // of a scenario: no path
+const COPIED = 'The link to this moment is copied.';
+const COPIED_MS = 4000;
+const QUOTED_MAX = 200;
+
+// ---- from the address to words
+
+// A % that encodes nothing stays, as in `loss 10%`.
+function decode(text) {
+  return text.replace(/(%[\da-f]{2})+/gi, codes => {
+    const bytes = Uint8Array.from(codes.slice(1).split('%'), code => parseInt(code, 16));
+    return new TextDecoder().decode(bytes);
+  });
+}
+
+// As a shell splits it.  A quote that is still open at the end is a flaw.
+function split(line, flaws) {
+  const unquote = (part, single, double, escaped) => {
+    const quoted = single ?? double;
+    if (quoted?.length === part.length - 1) flaws.push('it seems to be cut off');
+    return double?.replace(/\\(["\\])/g, '$1') ?? single ?? escaped;
+  };
+  const part = /'([^']*)'?|"((?:\\[^]|[^"])*)"?|\\([^])/g;
+  const words = line.replaceAll('\0', '').match(RegExp(`(?:${part.source}|\\S)+`, 'g')) ?? [];
+  return words.map(word => word.replace(part, unquote));
+}
+
+// { names: scenarios, options: [[name, value or undefined]], program: `--` and what follows it }
+function read(words, flaws) {
+  const names = [], options = [], left = [];
+  for (const command of ['ringleader', 'tui']) if (words[0] === command) words.shift();
+  while (words.length > 0 && words[0] !== '--') {
+    // Slides make a dash of two hyphens.
+    const word = words.shift().replace(/^[–—]/, '--').replace(/^-n(?=\d|$)/, '--nodes=');
+    let [, name, value] = /^--([^=]*)(?:=([^]+)?)?$/.exec(word) ?? [];
+    if (WITH_VALUE.includes(name)) options.push([name, value ?? words.shift() ?? '']);
+    else if (FLAGS.includes(name)) options.push([name]);
+    else if (NAME.test(word)) names.push(word);
+    else {
+      left.push(name === undefined ? word : `--${name}`);
+      if (name && value === undefined && !words[0]?.startsWith('-')) words.shift();
+    }
+  }
+  if (left.length > 0) {
+    flaws.push(`${left.join(' ').slice(0, QUOTED_MAX)} is left out, which is not for links, ` +
+      'or is from a newer version');
+  }
+  return { names, options, program: words };
+}
+
+// ---- opening one
+
+// What is tried next when the program has refused `link` with `complaint`.  null: nothing is left.
+function lessOf(link, complaint) {
+  const { names, options, program } = link, blamed = /^--([\w-]+)/.exec(complaint)?.[1];
+  const others = options.filter(([name]) => name !== blamed);
+  if (others.length < options.length) return { ...link, options: others };
+  if (options.length + program.length > 0) return { names, options: [], program: [] };
+  return names.length > 0 ? { ...link, names: [] } : null;
+}
+
+function attempt(link, flaws) {
+  const options = link.options.map(option => `--${option.join('=')}`);
+  let printed = '', hasBegun = false;
+  notice(flaws.length > 0 ? `This link is not shown as it was meant: ${flaws.join('; ')}.` : '');
+  begin(['tui', ...link.names, ...options, ...link.program], {
+    link: share,
+    frame: () => hasBegun = true,
+    said: text => printed += text,
+    ended(code, why) {
+      const complaint = printed.replace(/^(.*warning: .*\n|ringleader: )/gm, '').trim();
+      const less = !hasBegun && code !== null && lessOf(link, complaint);
+      if (less) attempt(less, [...new Set([...flaws, complaint.split('\n')[0]])]);
+      else notice(complaint || why || 'ringleader has ended: reload the page.');
+    },
+  });
+}
+
+// Begins the dashboard that `hash` names, or as much of it as can be.
+export function openLink(hash) {
+  const flaws = [];
+  attempt(read(split(decode(hash.slice(1)), flaws), flaws), flaws);
+}
+
+// ---- making one
+
+// Nothing in it ends a link in a chat or means something in Markdown, nor is its end punctuation.
+function encode(line) {
+  const code = sign => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`;
+  return encodeURIComponent(line).replace(/[!'()*~_]|[.-]$/g, code);
+}
+
+// Where there is no address to be seen, or no clipboard to be had but for what is selected.
+function show(address) {
+  const select = words => {
+    notice(`${words}\n${address}`);
+    const text = document.querySelector('#notice span').firstChild;
+    getSelection().setBaseAndExtent(text, words.length + 1, text, text.length);
+  };
+  select('Copy the link to this moment:');
+  if (document.execCommand('copy')) select(COPIED);
+}
+
+async function share(line) {
+  const address = `${location.href.split('#')[0]}#${encode(line)}`;
+  try {
+    // The Back button of an article is not ours.
+    const isNew = !isEmbedded && address !== location.href;
+    history[isNew ? 'pushState' : 'replaceState'](null, '', address);
+    if (isEmbedded) return show(address);
+    await navigator.clipboard.writeText(address);
+    notice(COPIED, COPIED_MS);
+  } catch {
+    show(address);
+  }
+}
