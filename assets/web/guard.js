@@ -2,7 +2,8 @@
 // the worker is ended when the code does not return.
 
 const TICK_MS = 250, PATIENCE_TICKS = 16, LINES_PER_S = 50;
-export const ENDLESS = `A node has not answered for ${TICK_MS * PATIENCE_TICKS / 1000} seconds, \
+const ANSWERS_PER_S = 10000; // of the ring's time, twins included; a Raft of ten nodes gives 400
+const ENDLESS = `A node has not answered for ${TICK_MS * PATIENCE_TICKS / 1000} seconds, \
 so it was stopped: is there an endless loop?`;
 
 // On the main thread.  Gives busy(is): whether the code runs; each call begins the count anew.
@@ -36,28 +37,39 @@ function confine() {
   }
 }
 
+// Gives count(ms), which says by how many the calls in that second are more than `most`.
+function excessOver(most) {
+  let second, calls;
+  return (ms) => {
+    if (Math.floor(ms / 1000) !== second) [second, calls] = [Math.floor(ms / 1000), 0];
+    return ++calls - most;
+  };
+}
+
 // In the worker, before any code runs.  Gives what programCalls() is to tell.
-//   isExact  every answer is reported.  Else the code counts as running until the worker is idle,
-//            which also finds a loop of promises, and saves thousands of messages a second
-export function guard(send, isExact) {
-  let busyMs = null, second, lines, hasFailed;
+//   isCheck  time stands still, and the worker is never idle: every answer is reported.  Else code
+//            counts as running until the worker is idle, which also finds a loop of promises
+export function guard(send, isCheck) {
+  const flood = excessOver(ANSWERS_PER_S), chatter = excessOver(LINES_PER_S);
+  let busyMs = null, hasFailed;
   const idle = () => {
     busyMs = null;
     send(['busy', false]);
   };
   confine();
   return {
-    asked() {
+    asked(line) {
+      if (!isCheck && flood(/"now_ms":(\d+)/.exec(line)[1]) > 0)
+        throw 'A flood: thousands of messages or wakes a second. Does each cause another?';
       if (busyMs !== null && performance.now() - busyMs < TICK_MS) return;
-      if (busyMs === null && !isExact) setTimeout(idle);
+      if (busyMs === null && !isCheck) setTimeout(idle);
       busyMs = performance.now();
       send(['busy', true]);
     },
-    answered: () => isExact && idle(),
+    answered: () => isCheck && idle(),
     logged(line) {
-      const now = Math.floor(performance.now() / 1000);
-      if (now !== second) [second, lines] = [now, 0];
-      if (++lines <= LINES_PER_S) send(['logged', lines < LINES_PER_S ? line.slice(0, 300) : '…']);
+      const over = chatter(performance.now());
+      if (over <= 1) send(['logged', over > 0 ? '…' : line.slice(0, 300)]);
     },
     failed(mistake) {
       if (!hasFailed) send(['failed', mistake]);

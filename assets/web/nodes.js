@@ -20,6 +20,7 @@ function speaker(election, console) {
   const say = (dest, body) => {
     must(lines.length < 1000, 'more than 1000 messages in one answer');
     lines.push(json({ dest, body }) + '\n');
+    must(lines.at(-1).length < 60000, 'a message, or me, has grown to more than 60 kB');
   };
   // Of stores with no message between them only the last is written, and only if it is news.
   const write = () => {
@@ -42,9 +43,9 @@ function speaker(election, console) {
     store(value) { toStore = json(value ?? null); },
     wakeIn(ms) {
       must(ms === null || ms >= 0, 'wakeIn takes milliseconds, or null');
-      state.wake_in_ms = ms;
+      state.wake_in_ms = ms === null ? null : Math.max(1, Math.round(ms));
     },
-    leadFor(ms) { state.lease_ms = ms; },
+    leadFor(ms) { state.lease_ms = Math.floor(ms); },
     random: (count) => heard.seed % count,
     Math: Object.create(Math, { random: { value: random } }),
     Date: { now: () => heard.now_ms },
@@ -70,6 +71,7 @@ function speaker(election, console) {
     }
     write();
     const { role, term, leader } = me, all = { me, stored: JSON.parse(stored) };
+    must(/^(follower|candidate|leader)$/.test(role), 'me.role: follower, candidate or leader');
     say('ringleader', { type: 'state', role, term, leader, memory: all, ...state });
     return lines.join('');
   };
@@ -146,7 +148,7 @@ const encoder = new TextEncoder();
 
 // The functions that src/web/programs.c calls.
 //   programs  { name: source }
-//   hear      all may be missing: asked() and answered() stand around whatever runs a source;
+//   hear      all may be missing: asked(line), which may throw, and answered() stand around a source;
 //             logged(line) is its console.log; failed({ text, line }) what it has thrown
 export function programCalls(programs, memory, hear = {}) {
   const lives = new Map(), compiled = new Map();
@@ -170,9 +172,10 @@ export function programCalls(programs, memory, hear = {}) {
       return count;
     },
     program_tell(number, at, length) {
-      hear.asked?.();
       try {
-        return (answer = encoder.encode(ask(lives.get(number), memory.text(at, length)))).length;
+        const line = memory.text(at, length);
+        hear.asked?.(line);
+        return (answer = encoder.encode(ask(lives.get(number), line))).length;
       } catch (error) {
         const { text, line } = explain(error, lives.get(number).source);
         hear.failed?.({ text, line });

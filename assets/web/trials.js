@@ -8,6 +8,7 @@ import { start } from './run.js';
 
 export const PROGRAM = 'election.js';
 export const TRACE = 'found.jsonl';
+const COMPLAINT_LETTERS = 600;
 const MEMORY = '256M'; // a phone has that
 
 // Each is a built-in scenario, or has its text here.
@@ -39,12 +40,13 @@ export function thrown({ text, line }) {
 function command(words, source, { signal, files, progress }) {
   return new Promise((resolve) => {
     let out = '', complaint = '', trace, mistake;
+    const lastWords = () => forPage(complaint.split('\x1b[K').at(-1)); // behind the progress
     const run = start([...words, '--trace', TRACE, '--', PROGRAM], {
       files,
       programs: { [PROGRAM]: source },
       said(text, fd) {
         if (fd === 1) out += text;
-        else complaint = (complaint + text).replace(/^[^]*\r(.*\x1b\[K)?/, '');
+        else complaint = (complaint + text).slice(-COMPLAINT_LETTERS);
         const states = /\r(\d+) states/.exec(text);
         if (states) progress?.(Number(states[1]));
       },
@@ -53,7 +55,7 @@ function command(words, source, { signal, files, progress }) {
       ended(code, why) {
         if (mistake) resolve({ verdict: { ...mistake, trace } });
         else if ([0, 1, 3].includes(code)) resolve({ code, out, trace });
-        else resolve({ verdict: { holds: false, text: why || forPage(complaint) } });
+        else resolve({ verdict: { holds: false, text: why || lastWords() } });
       },
     });
     signal.addEventListener('abort', run.stop);

@@ -61,6 +61,8 @@ await claims({
       ['wakeIn(5);\nfunction receive() {\n  me.a.b = 1;\n}', 'Check', 'Line 3: TypeError'],
       ['\nfunction receive() { receive(); }\nwakeIn(5);', 'Test', 'Line 2: RangeError'],
       ["\n\n\nfor (;;) send(others, { type: 'x' });", 'Watch', 'Line 4: Error: more than 1000'],
+      [`wakeIn(1); function receive(m) { if (m.type !== 'wake') return;
+        send(others, { type: 'x' }); wakeIn(1); }`, 'Test', 'A flood'],
       [`${RAFT}me.id = crypto.randomUUID();`, 'Test', 'is not repeatable'],
       [RAFT.replaceAll('me.votes', 'votes').replace('(me, { role, leader, votes })',
        '(me, { role, leader }); set(votes)') + 'var votes; function set(to) { votes = to; }',
@@ -69,12 +71,12 @@ await claims({
   },
 
   async 'chance can be repeated, a node has its own scope, and only the store outlives it'() {
-    const page = await tried(`${RAFT.replace('random(150)', 'Math.floor(150 * Math.random())')}
+    const page = await tried(`${RAFT.replace('random(150)', '150 * Math.random()')}
       let lives = 0;
       console.log('life', ++lives, 'knows', me.mark, stored !== null);
       me.mark = 1;`, 'Watch');
     await shows(page, 'candidate');
-    await page.keyboard.type(':kill all\n:revive all\n');
+    await page.keyboard.type(':kill all\ny:revive all\n');
     await shows(page, 'life 1 knows undefined true', SAID);
     assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
     await press(page, 'Test');
