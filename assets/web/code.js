@@ -7,6 +7,7 @@ import { editor, element } from './editor.js';
 import { standalone } from './nodes.js';
 import raft from './raft.node.js';
 import simple from './simple.node.js';
+import { notice } from './told.js';
 import { PROGRAM, STORIES, TRACE, check, test, thrown } from './trials.js';
 
 const KEPT = 'ringleader/election.js';
@@ -57,6 +58,7 @@ function clear() {
   job.abort();
   job = new AbortController();
   part('busy').hidden = true;
+  notice('');
   verdicts.className = '';
   verdicts.replaceChildren();
   log.replaceChildren();
@@ -88,16 +90,10 @@ function runOnRing(words, source, files) {
     tell(verdict, source);
     showRing(false);
   };
-  const refuse = () => {
-    verdicts.querySelector('.refused')?.remove();
-    say('A ring that runs this code gives no files and no links: see Share and Download.')
-      .className = 'refused';
-  };
   begin([...words, '--', PROGRAM], {
     files,
     programs: { [PROGRAM]: source },
-    saved: (name) => /^\./.test(name) || refuse(),
-    link: refuse,
+    link: () => notice('No link is made of a ring that runs code. Share gives one of the text.'),
     said: (more) => { printed = (printed + more).slice(0, 1000); },
     failed: (mistake) => fail(thrown(mistake)),
     ended: (code, why) => fail({ holds: false, text: why || printed || 'The ring has ended.' }),

@@ -117,7 +117,7 @@ export function begin(words, options = {}) {
     preferred: preferred(),
     rests: rests(),
     files: { ...options.files, ...keptFiles() },
-    saved: options.programs ? options.saved ?? refuseToSave : save,
+    saved: options.programs ? refuseToSave : save,
     frame(frame) {
       show(frame);
       options.frame?.(frame);

@@ -158,12 +158,10 @@ await claims({
       import('http://127.0.0.1:${spy.address().port}/').catch(() => console.log('no import'));`,
     'Watch', page);
     await shows(page, /ways: \[\][^]*no import/, SAID);
-    for (const key of 'Sw') {
-      await press(page, 'Watch');
-      await shows(page, 'ways', SAID);
-      await page.keyboard.press(key);
-      await shows(page, 'gives no files and no links', SAID);
-    }
+    await page.keyboard.press('S');
+    await shows(page, 'No file is saved', '#notice');
+    await page.keyboard.press('w');
+    await shows(page, /No (link|file)/, '#notice');
     assert.deepEqual([asked, downloads, new URL(page.url()).hash], [0, 0, '#code']);
   },
 
