@@ -97,7 +97,7 @@ function show(frame) {
   follow(frame);
   tellNews(frame.says, isAwake());
   if (frame.projector !== (before.projector ?? false)) resize();
-  if (frame.typing !== before.typing) followViewport();
+  if (frame.typing !== (before.typing ?? false)) followViewport();
   if (size.cols < NARROW_COLS && frame.wrong !== (before.wrong ?? '')) notice(frame.wrong);
 }
 
@@ -108,7 +108,7 @@ export function begin(words, options = {}) {
   run?.stop();
   run = null;
   keyedMs = -Infinity;
-  resize();
+  resize(); // the page may have made room for something beside it
   run = start(words, {
     said: text => printed += text,
     ended: (code, why) => notice(printed.trim() || why || 'ringleader has ended: reload the page.'),

@@ -4,10 +4,16 @@ import raft from './raft.node.js';
 
 const textOf = id => document.getElementById(id).textContent;
 
+// For browsers that lack Uint8Array.fromBase64.
+function fromBase64(encoded) {
+  const text = atob(encoded), bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  return bytes;
+}
+
 async function compile() {
-  const text = atob(textOf('program')), packed = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i++) packed[i] = text.charCodeAt(i);
-  const bytes = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+  const packed = (Uint8Array.fromBase64 ?? fromBase64)(textOf('program'));
+  const bytes = new Response(packed).body.pipeThrough(new DecompressionStream('gzip'));
   return WebAssembly.compile(await new Response(bytes).arrayBuffer());
 }
 

@@ -17,7 +17,7 @@ const sheet = document.head.appendChild(document.createElement('style'));
 const forced = matchMedia('(forced-colors: active)');
 
 let cell = { width: 1, height: 1 }; // in the device's pixels
-let fontPx = 0;
+let fontPx = 0, fitted = {};
 let looks = [], inks = [], strokes = {}, keyLook = 0;
 let stamps = new Map(); // canvases of one cell, by character and look
 let last = []; // the lines of the last frame
@@ -47,6 +47,8 @@ function space(widthPx) {
 //   keepsFont  the room is only lent to a phone's keyboard
 export function fit({ hall, keepsFont }) {
   const { width, height } = screen.getBoundingClientRect(), ratio = devicePixelRatio;
+  const room = [width, height, ratio, !hall, !keepsFont].join();
+  if (room === fitted.room) return fitted.size;
   if (!keepsFont || !fontPx) fontPx = fontFor(width, height, hall);
   const pixels = em =>
     Math.max(Math.floor(fontPx * em * ratio + 0.001), Math.round(LEAST_PX * em * ratio));
@@ -63,6 +65,7 @@ export function fit({ hall, keepsFont }) {
   canvas.style.width = `${canvas.width / ratio}px`;
   canvas.style.height = `${canvas.height / ratio}px`;
   redraw();
+  fitted = { room, size };
   return size;
 }
 
@@ -133,22 +136,30 @@ function redraw() {
 
 // ---- text
 
-const isSame = (a, b) => b && a[0] === b[0] && a[1] === b[1] && a[2] === b[2];
+const AS_TEXT = { '♥': '♥\ufe0e', '✖': '✖\ufe0e', '✂': '✂\ufe0e' }; // which are emoji, too
 
-function writePiece(span, [text, look, clickable]) {
-  const isAscii = text < '\x80';
-  const kind = text[0] in strokes ? ' line' : isAscii ? '' : ' sign';
-  span.className = `l${look}${kind}${clickable ? ' clicks' : ''}`;
-  span.style.width = `calc(${text.length} * var(--col))`;
-  span.textContent = !isAscii && /\p{Emoji}/u.test(text) ? `${text}\ufe0e` : text; // not as emoji
+function classOf([text, look, clickable]) {
+  const kind = text[0] in strokes ? ' line' : text < '\x80' ? '' : ' sign';
+  return `l${look}${kind}${clickable ? ' clicks' : ''}`;
+}
+
+function newSpan() {
+  const span = document.createElement('span');
+  span.append('');
+  return span;
 }
 
 function writeRow(div, pieces, before) {
+  let span = div.firstChild;
   pieces.forEach((piece, i) => {
-    if (isSame(piece, before[i])) return;
-    writePiece(div.children[i] ?? div.appendChild(document.createElement('span')), piece);
+    const [text] = piece, old = before[i]?.[0], name = classOf(piece);
+    span ??= div.appendChild(newSpan());
+    if (!before[i] || name !== classOf(before[i])) span.className = name;
+    if (text.length !== old?.length) span.style.width = `calc(${text.length} * var(--col))`;
+    if (text !== old) span.firstChild.data = text.length === 1 ? AS_TEXT[text] ?? text : text;
+    span = span.nextSibling;
   });
-  while (div.children.length > pieces.length) div.lastChild.remove();
+  for (let i = pieces.length; i < before.length; i++) div.lastChild.remove();
 }
 
 // Where the lines of a row stand, and how they look.
