@@ -11,6 +11,7 @@
 #include "base/check.h"
 #include "tui/moved.h"
 #include "tui/next.h"
+#include "tui/terminal/display.h"
 
 enum { FILE_BYTES_MAX = 1 << 16 };
 
@@ -35,7 +36,8 @@ static bool find_in(struct file *self, const char *variable, const char *usual, 
     text_addf(&path, "%s/ringleader/%s", given ? "" : usual, name);
     const size_t length = home != NULL ? strlen(home) : 0;
     const bool below = length > 1 && strncmp(path.at, home, length) == 0 && path.at[length] == '/';
-    text_addf(&shown, "%s%s", below ? "~" : "", path.at + (below ? length : 0));
+    if (display_is_page()) text_add(&shown, "this browser");
+    else text_addf(&shown, "%s%s", below ? "~" : "", path.at + (below ? length : 0));
     return !path.cut;
 }
 

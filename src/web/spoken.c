@@ -33,9 +33,10 @@ static void say_opened(const struct dashboard *d, struct text *out) {
         if (d->menu.at < d->menu.count) text_addf(out, "%s: %s", row->name, row->help);
     } else if (page & (IN_PARTITION | IN_CUT | IN_CONFIRM)) {
         add_rows(&d->cells, layout.message.row, d->cells.rows, out);
+    } else if (page == IN_HELP) {
+        add_rows(&d->cells, 0, layout.message.row - layout.timeline.rows, out);
     } else if (page & (IN_SHEETS | IN_BELIEFS)) {
-        const int end = page == IN_HELP ? layout.message.row : layout.body.row + layout.body.rows;
-        add_rows(&d->cells, layout.body.row, end, out);
+        add_rows(&d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
     } else if (page == IN_PROMPT) {
         text_add(out, d->prompt.wrong);
     }
