@@ -128,6 +128,7 @@ export function begin(words, options = {}) {
 // name: as in KEY_NAMES, or a character.
 export function key(name) {
   keyedMs = performance.now();
+  if (!shown.typing && getSelection().type === 'Range') getSelection().empty(); // its text goes
   run?.key(name);
 }
 

@@ -47,8 +47,8 @@ sleep();
 
 let typed = BLANKS;
 
-const plain = text => text.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'").replace(/[–—]/g, '--')
-  .replace(/\s/g, ' ').replace(/[^ -~]/g, '');
+const plain = text => text.replace(/[“”„]/g, '"').replace(/[‘’]/g, "'")
+  .replace(/[–—]/g, '--').replace(/\s/g, ' ').replace(/[^ -~]/g, '');
 
 function type(text) {
   for (const character of text) dashboard.key(NAMES[character] ?? character);

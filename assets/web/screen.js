@@ -136,7 +136,8 @@ function redraw() {
 
 // ---- text
 
-const AS_TEXT = { '♥': '♥\ufe0e', '✖': '✖\ufe0e', '✂': '✂\ufe0e' }; // which are emoji, too
+// These are emoji, too.
+const AS_TEXT = { '♥': '♥\ufe0e', '✖': '✖\ufe0e', '✂': '✂\ufe0e' };
 
 function classOf([text, look, clickable]) {
   const kind = text[0] in strokes ? ' line' : text < '\x80' ? '' : ' sign';

@@ -166,7 +166,8 @@ await claims({
   },
 
   async 'lines meet at an odd pixel ratio, and S downloads a picture'() {
-    const page = await led(FAST, { viewport: { width: 901, height: 707 }, deviceScaleFactor: 1.25 });
+    const odd = { viewport: { width: 901, height: 707 }, deviceScaleFactor: 1.25 };
+    const page = await led(FAST, odd);
     await page.keyboard.press('Space');
     await shows(page, 'PAUSED');
     const { across, down } = await page.evaluate(longestLines);
