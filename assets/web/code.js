@@ -3,6 +3,7 @@
 // Text that came with a link (#code=TEXT) is a stranger's: it is only shown until the reader
 // consents, and it never gets into the storage.  Its edits are kept in the address.
 import { begin, download, withStorage } from './dashboard.js';
+import { openLink } from './link.js';
 import { editor, element } from './editor.js';
 import { standalone } from './nodes.js';
 import raft from './raft.node.js';
@@ -224,7 +225,7 @@ export function openCode(hash) {
     say('This election passes Test and Check. Break it: in line 35, store null in the place of '
         + 'whom. Which of the two notices?');
   } else {
-    begin(['--', 'raft']);
+    openLink('#-- raft');
     if (origin === 'own') say('Your text is as you left it. The ring runs it when you press Watch.');
   }
   return true;

@@ -34,7 +34,7 @@ bool setup_is_file(const char *path);
 struct scenario *setup_load(const char *path, struct complaints *wrong);
 /* The same, but what is built in goes before a file of its name. */
 struct scenario *setup_load_builtin(const char *name, struct complaints *wrong);
-/* The same of the lines of --scenario; see scenario_next_line(). */
+/* The same of the lines of --scenario; see scenario_line_end(). */
 #define WRITTEN_SOURCE "--scenario"
 struct scenario *setup_load_written(const char *lines, struct complaints *wrong);
 

@@ -77,10 +77,11 @@ struct scenario_error {
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct scenario_error *errors, int max);
 
-/* Several lines in one word of a command line: `;` ends each, and `\;` stands for `;`.  But in a
- * word that has newlines only these end a line, as in a file. Adds the line that begins at `at`,
- * without its end; returns where the next begins. */
-const char *scenario_next_line(const char *word, const char *at, struct text *out);
+/* What ends a line where several are one word of a command line: a newline if there is any, as in a
+ * file; else `;`, and then `\;` stands for `;`. */
+char scenario_line_end(const char *word);
+/* Adds the line that begins at `at`, without its end; returns where the next begins. */
+const char *scenario_next_line(const char *at, char end, struct text *out);
 
 /* statement_check() of each line.  Returns the number of errors written. */
 int scenario_check(const struct scenario *self, uint8_t nodes, struct scenario_error *errors,

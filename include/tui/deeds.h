@@ -28,6 +28,7 @@ struct deeds {
     struct {
         bool goes_on;     /* the command line's moment is not yet there */
         const char *rest; /* of --do; borrowed */
+        char end;         /* of each of its lines */
         int lines;        /* that are done */
         bool timed;       /* the time of the next one is to_us */
         int64_t to_us;    /* where the clock is to stand */

@@ -215,9 +215,12 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
-const char *scenario_next_line(const char *word, const char *at, struct text *out) {
+char scenario_line_end(const char *word) {
     while (*word != '\0' && *word != '\n') word++;
-    const char end = *word == '\n' ? '\n' : ';';
+    return *word == '\n' ? '\n' : ';';
+}
+
+const char *scenario_next_line(const char *at, char end, struct text *out) {
     for (; *at != '\0' && *at != end; at++) {
         if (end == ';' && at[0] == '\\' && at[1] == ';') at++;
         text_add_char(out, *at);

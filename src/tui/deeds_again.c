@@ -246,13 +246,12 @@ static void give_up(struct dashboard *d, const char *why) {
 /* The lines up to the next one whose time has not come. */
 static void do_instant(struct dashboard *d) {
     static struct batch batch; /* large */
-    const char *all = options_text(d->next->given, OPTION_DO);
     char line[DEED_BYTES];
     struct reader in;
     batch.count = 0;
     do {
         struct text text = text_in(line, sizeof line);
-        const char *next = scenario_next_line(all, d->deeds.again.rest, &text);
+        const char *next = scenario_next_line(d->deeds.again.rest, d->deeds.again.end, &text);
         reader_init(&in, line, text.length, d->view->nodes);
         if (text.cut) (void)reader_fail_with(&in, "the line is too long");
         if (!has_its_time(d, &batch, &in) && !in.failed) return;
@@ -315,5 +314,6 @@ void deeds_begin(struct dashboard *d) {
     d->first_start = false;
     d->deeds.borrowed = d->deeds.again.goes_on = true;
     d->deeds.again.rest = lines != NULL ? lines : "";
+    d->deeds.again.end = scenario_line_end(d->deeds.again.rest);
     deeds_follow(d);
 }
