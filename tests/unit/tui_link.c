@@ -263,6 +263,11 @@ static void of_a_lesson_that_has_keys_pressed(void **state) {
              3, 5);
 }
 
+static void of_lines_that_count_from_the_turning_of_a_page(void **state) {
+    try_from("--scenario 'say one; +10ms note a; say two; +10ms note b; say three; +10ms note c'",
+             3, 5);
+}
+
 static void of_programs(void **state) {
     try_from("-n 3 -- raft", 1, 4);
 }
@@ -291,6 +296,7 @@ int main(void) {
         cmocka_unit_test(of_a_scenario_with_faults_on_top),
         cmocka_unit_test(of_every_lesson),
         cmocka_unit_test(of_a_lesson_that_has_keys_pressed),
+        cmocka_unit_test(of_lines_that_count_from_the_turning_of_a_page),
         cmocka_unit_test(of_programs),
         cmocka_unit_test(a_seed_that_was_drawn_is_in_it),
         cmocka_unit_test(a_scenario_goes_on_behind_the_moment),
