@@ -59,7 +59,6 @@ function clear() {
   job.abort();
   job = new AbortController();
   part('busy').hidden = true;
-  notice('');
   verdicts.className = '';
   verdicts.replaceChildren();
   log.replaceChildren();
@@ -226,7 +225,7 @@ export function openCode(hash) {
         + 'whom. Which of the two notices?');
   } else {
     openLink('#-- raft');
-    if (origin === 'own') say('Your text is as you left it. The ring runs it when you press Watch.');
+    if (origin === 'own') say('Your text is as you left it. It runs when you press Watch.');
   }
   return true;
 }

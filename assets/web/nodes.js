@@ -148,8 +148,8 @@ const encoder = new TextEncoder();
 
 // The functions that src/web/programs.c calls.
 //   programs  { name: source }
-//   hear      all may be missing: asked(line), which may throw, and answered() stand around a source;
-//             logged(line) is its console.log; failed({ text, line }) what it has thrown
+//   hear      all may be missing: asked(line), which may throw, and answered() stand around a
+//             source; logged(line) is its console.log; failed({ text, line }) what it has thrown
 export function programCalls(programs, memory, hear = {}) {
   const lives = new Map(), compiled = new Map();
   let count = 0, told, answer;

@@ -38,5 +38,5 @@ function become(role, leader = null, votes = {}) {
   Object.assign(me, { role, leader, votes });
 }
 function lead() { become('leader', name); tell(others, 'beat'); wakeIn(50); }
-function tell(whom, type) { send(whom, { type, term: me.term }); }
+function tell(to, type) { send(to, { type, term: me.term }); }
 function wait() { wakeIn(150 + random(150)); }

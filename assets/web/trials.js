@@ -9,7 +9,7 @@ import { start } from './run.js';
 export const PROGRAM = 'election.js';
 export const TRACE = 'found.jsonl';
 const COMPLAINT_LETTERS = 600;
-const MEMORY = '256M'; // a phone has that
+const LIMITS = ['--memory', '256M', '--states', '2000000']; // of a phone, and of patience
 
 // Each is a built-in scenario, or has its text here.
 export const STORIES = [
@@ -27,6 +27,7 @@ export const STORIES = [
 const ADVICE = [
   [/^open it: .*\n?|^\S+:\d+:\d+: | \((--\w+|trace line \d+)\)|^ringleader: /gm, ''],
   [/; fewer nodes, .*/g, ''],
+  [/^out of memory.*/, 'The browser has no more memory for this. Download it and try it there.'],
   [/`memory`|"memory"/g, '`me`'],
 ];
 const forPage = (text) => ADVICE.reduce((now, pair) => now.replace(...pair), text).trim();
@@ -75,7 +76,7 @@ export async function test([, name, text], source, signal) {
 
 // progress(states) is called some times a second.
 export async function check(source, signal, progress) {
-  const words = ['check', '-j', '1', '--memory', MEMORY];
+  const words = ['check', '-j', '1', ...LIMITS];
   const { verdict, code, out, trace } = await command(words, source, { signal, progress });
   if (verdict) return verdict;
   const details = forPage(out), states = Number(/(\d+) states/.exec(out)?.[1]).toLocaleString('en');
@@ -83,8 +84,8 @@ export async function check(source, signal, progress) {
   const at = [...out.matchAll(/^ *\d+ +([\d.]+ m?s) /gm)].at(-1)?.[1]; // of the last step
   if (code === 1) return { holds: false, text: `Found: ${found}.`, details, trace, at };
   if (code === 3) {
-    const text = `Not finished: ${states} situations fill the memory that a page may take, and \
-nothing was wrong in them. Keep counters and clocks out of \`me\`, or download it and check it there.`;
+    const text = `Not finished: nothing is wrong in ${states} situations, but there are more than \
+a page can hold. Keep counters and clocks out of \`me\`, or download it and check it there.`;
     return { holds: null, text, details };
   }
   const text = `Nothing is wrong in ${states} situations: three nodes, every order of messages and \

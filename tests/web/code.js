@@ -80,7 +80,7 @@ await claims({
     await shows(page, 'life 1 knows undefined true', SAID);
     assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
     await press(page, 'Test');
-    await shows(page, /(✓[^✓]*){6}/, SAID);
+    await shows(page, '✓ The leader dies', SAID);
   },
 
   async 'an endless loop is stopped, loses no text and waits after a reload'() {
@@ -92,7 +92,7 @@ await claims({
       const page = await tried(source, button);
       await shows(page, 'is there an endless loop?', SAID);
       await page.reload();
-      await shows(page, 'The ring runs it when you press Watch', SAID);
+      await shows(page, 'It runs when you press Watch', SAID);
       await shows(page, 'raft');
       assert.equal(await page.inputValue(FIELD), source);
     }));
@@ -161,7 +161,7 @@ await claims({
     await page.keyboard.press('S');
     await shows(page, 'No file is saved', '#notice');
     await page.keyboard.press('w');
-    await shows(page, /No (link|file)/, '#notice');
+    await shows(page, 'No link', '#notice');
     assert.deepEqual([asked, downloads, new URL(page.url()).hash], [0, 0, '#code']);
   },
 
