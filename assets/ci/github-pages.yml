@@ -27,7 +27,7 @@ jobs:
         run: |
           git clone "$RINGLEADER_FROM" .ringleader
           git -C .ringleader checkout "$RINGLEADER_AT"
-          make -C .ringleader web
+          make -C .ringleader web SOURCE="$RINGLEADER_FROM"
           mkdir -p public
           cp .ringleader/build/web/ringleader.html public/ringleader.html
           cp public/ringleader.html public/index.html

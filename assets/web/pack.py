@@ -1,9 +1,13 @@
 #!/usr/bin/env python3
 """pack.py RINGLEADER.WASM > ringleader.html: page.html, with each @NAME@ in it filled in.
 
-@program@ is the program, packed; any other is a file of this folder with all that it imports.
+@program@ is the program, packed; @source@ a link to $SOURCE, if that is an address of the web; any
+other is a file of this folder with all that it imports.
 """
 import base64
+import html
+import os
+
 import pathlib
 import re
 import subprocess
@@ -20,12 +24,22 @@ def output(*command):
     return done.stdout
 
 
+def source_link():
+    # An address to clone from may have a password in it.
+    found = re.fullmatch(r"https://(?:[^/]*@)?([^?#\s]+?)(?:\.git)?", os.environ.get("SOURCE", ""))
+    link = '<a href="https://{}" target="_blank" rel="noopener">Source</a>'
+    return link.format(html.escape(found[1])).encode() if found else b""
+
+
 def part(match):
+    if match[1] == b"source":
+        return source_link()
+
     if match[1] == b"program":
         return base64.b64encode(output("zopfli", "--i1", "-c", sys.argv[1]))
     return output("esbuild", "--bundle", "--minify", "--charset=utf8", "--log-level=warning",
                   "--target=es2022", "--loader:.node.js=text", HERE / match[1].decode()).strip()
 
 
-page = re.sub(rb"@(program|[a-z]+\.js|[a-z]+\.css)@", part, (HERE / "page.html").read_bytes())
+page = re.sub(rb"@(program|source|[a-z]+\.js|[a-z]+\.css)@", part, (HERE / "page.html").read_bytes())
 sys.stdout.buffer.write(page)

@@ -9,6 +9,8 @@ enum {
     SLIM_PANEL_COLS = 18, /* where those leave no room for a link, as on a phone */
     SLIM_INSET = 4,       /* the ring then runs near the edges: the words need the rest */
     SLIM_GAP_MIN = 3,
+    SLIM_TALL_GAP = 7, /* with so much left for the story, they have room for their words */
+
     PANEL_COLS_MAX = 44,
     PANEL_ROWS_MIN = 3,
     PANEL_ROWS_MAX = 6,
@@ -53,6 +55,8 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct shap
     if (out->slim) out->cols = SLIM_PANEL_COLS;
     if (cols < (wide ? 3 : 2) * out->cols + (out->slim ? 1 : 2) * LINK_COLS_MIN) return false;
     out->height = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : PANEL_ROWS_MAX;
+    if (out->slim && rows >= out->rows * PANEL_ROWS_MAX + (out->rows - 1) * SLIM_TALL_GAP)
+        out->height = PANEL_ROWS_MAX;
     for (; out->height >= PANEL_ROWS_MIN; out->height--) {
         const int left = rows - out->rows * out->height;
         const int least = out->slim ? SLIM_GAP_MIN : out->height - 1;

@@ -108,6 +108,8 @@ static void put_bond(const struct panel *panel, int row) {
     panel_put(panel, row, says, STYLE_BAR, 0, 0, STYLE_PLAIN, "");
 }
 
+enum { WORDS_COLS = 23 }; /* in fewer they take a second row */
+
 /* What it would say if it was asked. */
 static void put_words(const struct panel *panel, int row) {
     const struct scene *scene = panel->scene;
@@ -127,7 +129,10 @@ static void put_words(const struct panel *panel, int row) {
     else if (panel->status == STATUS_STANDING) text_add(&text, "\"May I lead?\"");
     else text_add(&text, "\"I know no leader.\"");
     const enum style style = leader == panel->node ? STYLE_LEADER : STYLE_PLAIN;
-    draw_text_cut(panel->cells, panel->inside, row, 0, panel->inside.cols, style, text.at);
+    struct rect rect = panel->inside;
+    rect.col--; /* the margins of its lines are the panel's own */
+    rect.cols += 2;
+    (void)draw_lines(panel->cells, rect, row, style, text.at);
 }
 
 /* The next that can answer, and whom it passes over. */
@@ -280,7 +285,7 @@ static void draw_panel(const struct scene *self, uint8_t node, struct cells *cel
     if (panel.inside.rows > 1) put_term(&panel, 0); /* the headline has the leader's */
     put_bond(&panel, panel.inside.rows > 1 ? 1 : 0);
     if (panel.inside.rows > 2) put_words(&panel, 2);
-    if (panel.inside.rows > 3) put_next(&panel, 3);
+    if (panel.inside.rows > 3 && inside.cols >= WORDS_COLS) put_next(&panel, 3);
     cells_end(cells);
 }
 
