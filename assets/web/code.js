@@ -3,7 +3,7 @@
 // Text that came with a link (#code=TEXT) is a stranger's: it is only shown until the reader
 // consents, and it never gets into the storage.  Its edits are kept in the address.
 import { begin, download, withStorage } from './dashboard.js';
-import { openLink } from './link.js';
+import { encode, openLink } from './link.js';
 import { editor, element } from './editor.js';
 import { standalone } from './nodes.js';
 import raft from './raft.node.js';
@@ -11,14 +11,14 @@ import simple from './simple.node.js';
 import { notice } from './told.js';
 import { PROGRAM, STORIES, TRACE, check, test, thrown } from './trials.js';
 
-const KEPT = 'ringleader/election.js';
-const LINK_LETTERS_MAX = 50000, LOG_LINES = 200, KEEP_AFTER_MS = 400;
+const KEPT = 'ringleader/election.js', REPLACED = 'ringleader/before-the-example.js';
+const LINK_LETTERS_MAX = 50000, LINK_LINES_MAX = 2000, LOG_LINES = 200, KEEP_AFTER_MS = 400;
 const DECEIVING = /[\u2028-\u202e\u2066-\u2069]/g; // they end a comment unseen, or turn text round
 
 const pane = document.getElementById('code');
 const part = (name) => pane.querySelector(`[data-is=${name}]`);
-const [field, verdicts, progress, log] = ['text', 'verdicts', 'progress', 'log'].map(part);
-const text = editor(field, () => {
+const [verdicts, progress, log] = ['verdicts', 'progress', 'log'].map(part);
+const text = editor(pane.querySelector('.sheet'), () => {
   clearTimeout(keepTimer);
   keepTimer = setTimeout(keep, KEEP_AFTER_MS);
   verdicts.classList.add('old');
@@ -28,18 +28,38 @@ let keepTimer = null, job = new AbortController();
 
 // ---- the text
 
-// Messengers end a link at signs that encodeURIComponent leaves.
-const fragment = () => '#code=' + encodeURIComponent(field.value.replace(/\p{Cs}/gu, '\ufffd'))
-  .replace(/[!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+// With its length, by which a link that was cut off is known.
+const fragment = () =>
+  `#code:${text.value.length}=${encode(text.value.replace(/\p{Cs}/gu, '\ufffd'))}`;
+
+const unstored = new Map(); // what the browser would not store lasts as long as the page
+
+const recall = (name) => unstored.get(name) ?? withStorage((storage) => storage.getItem(name));
+
+function store(name, value) {
+  const isStored = withStorage((storage) => !storage.setItem(name, value));
+  if (isStored) unstored.delete(name);
+  else if (unstored.size === unstored.set(name, value).size - 1)
+    notice('This browser does not store your text: Download or Share keeps it.');
+  return isStored;
+}
 
 // Where nothing can be stored, one's own text is kept in the address, too.
 function keep() {
   if (keepTimer === null) return;
   clearTimeout(keepTimer);
   keepTimer = null;
-  const store = (storage) => !storage.setItem(KEPT, field.value);
-  if (origin !== 'own' || !withStorage(store)) history.replaceState(null, '', fragment());
+  const isStored = origin === 'own' && store(KEPT, text.value);
+  history.replaceState(null, '', isStored ? '#code' : fragment());
 }
+
+// Else the next letter here would undo all that was written there.
+addEventListener('storage', ({ key, newValue }) => {
+  if (key !== KEPT || newValue === null || origin !== 'own' || keepTimer !== null) return;
+  text.open(newValue);
+  clear();
+  say('The text was changed in another tab.');
+});
 
 function setOrigin(now) {
   pane.dataset.origin = origin = now;
@@ -73,7 +93,7 @@ function tell({ holds, text: words, details, line, trace, at }, source, title = 
     verdicts.append(element('details', {}, element('summary', {}, 'Details'),
                             element('pre', { tabIndex: 0 }, details)));
   }
-  if (source === field.value) text.mark(line);
+  if (source === text.value) text.mark(line);
 }
 
 // ---- the ring
@@ -120,18 +140,27 @@ function prepare(busyWith) {
   clear();
   progress.textContent = busyWith;
   part('busy').hidden = !busyWith;
-  return field.value;
+  return text.value;
 }
 
-function useExample(example) {
-  const before = field.value;
-  clear();
-  text.replaceAll(example);
-  verdicts.className = '';
-  say('The example has replaced the text. ', button('Undo', () => {
+const isExample = (source) => source === raft || source === simple;
+
+function offerUndo(before) {
+  say('The example has replaced your text. ', button('Undo', () => {
     clear();
     text.replaceAll(before);
   }));
+}
+
+// One example after another does not make one's own text forgotten, nor does a reload.
+function useExample(example) {
+  const isOwn = origin === 'own';
+  if (isOwn && !isExample(text.value)) store(REPLACED, text.value);
+  const before = isOwn ? recall(REPLACED) : text.value;
+  clear();
+  text.replaceAll(example);
+  verdicts.className = '';
+  if (before !== null) offerUndo(before);
 }
 
 const actions = {
@@ -175,13 +204,13 @@ const actions = {
     const value = location.href.split('#')[0] + fragment();
     const link = element('input', { value, readOnly: true, ariaLabel: 'The link' });
     clear();
-    if (field.value.length > LINK_LETTERS_MAX) return say('This text is too long for a link.');
+    if (!fitsLink(text.value)) return say('This text is too long for a link.');
     const row = say('Whoever opens this link reads the text, and decides whether it runs.', link);
     link.select();
     navigator.clipboard?.writeText(value).then(() => row.prepend('Copied. '), () => {});
   },
   download() {
-    download(PROGRAM, standalone(field.value));
+    download(PROGRAM, standalone(text.value));
     clear();
     say(`With ringleader and Node.js installed: ringleader -- node ${PROGRAM}`);
   },
@@ -192,14 +221,18 @@ pane.onclick = ({ target }) => {
   if (name) actions[name]();
 };
 addEventListener('pagehide', keep);
-field.addEventListener('blur', keep);
+pane.addEventListener('focusout', keep);
 
 // ---- the address
 
-function textOfLink(encoded) {
+const fitsLink = (source) =>
+  source.length <= LINK_LETTERS_MAX && source.split('\n').length <= LINK_LINES_MAX;
+
+function textOfLink(encoded, length) {
   try {
     const shared = decodeURIComponent(encoded).replace(DECEIVING, '\ufffd');
-    if (shared.length <= LINK_LETTERS_MAX) return shared;
+    if (shared.length < length) say('This link is cut off: the end of its code is missing.');
+    if (fitsLink(shared)) return shared;
   } catch { /* it is cut off in the middle of a letter */ }
   say('The code in this link is broken or too long, and was left out.');
   return null;
@@ -208,18 +241,18 @@ function textOfLink(encoded) {
 // Opens the editor if `hash` asks for it, else closes it.  True: the ring has begun, too.
 // Nothing but the example runs unasked: one's own text may be what has ended the last visit.
 export function openCode(hash) {
-  const [asked, encoded] = /^#code(?:=([^]*))?$/.exec(hash) ?? [];
-  if (origin === 'own') withStorage((storage) => keepTimer && storage.setItem(KEPT, field.value));
+  const [asked, length, encoded] = /^#code(?:(?::(\d+))?=([^]*))?$/.exec(hash) ?? [];
+  if (origin === 'own' && keepTimer !== null) store(KEPT, text.value);
   clearTimeout(keepTimer);
   keepTimer = null;
   clear();
   showRing(false);
   pane.hidden = !asked;
   if (!asked) return false;
-  const shared = encoded === undefined ? null : textOfLink(encoded);
+  const shared = encoded === undefined ? null : textOfLink(encoded, length);
   setOrigin(shared === null ? 'own' : 'link');
-  text.open(shared ?? withStorage((storage) => storage.getItem(KEPT)) ?? raft);
-  if (origin === 'own' && field.value === raft) {
+  text.open(shared ?? recall(KEPT) ?? raft);
+  if (origin === 'own' && text.value === raft) {
     runOnRing([], raft);
     say('This election passes Test and Check. Break it: in line 35, store null in the place of '
         + 'whom. Which of the two notices?');
@@ -227,5 +260,7 @@ export function openCode(hash) {
     openLink('#-- raft');
     if (origin === 'own') say('Your text is as you left it. It runs when you press Watch.');
   }
+  if (origin === 'own' && isExample(text.value) && recall(REPLACED) !== null)
+    offerUndo(recall(REPLACED));
   return true;
 }

@@ -43,7 +43,9 @@ export function download(name, content) {
 
 function save(name, bytes) {
   if (KEPT.includes(name)) {
-    withStorage(storage => storage.setItem(name, new TextDecoder().decode(bytes)));
+    const text = new TextDecoder().decode(bytes);
+    const isStored = withStorage(storage => !storage.setItem(name, text));
+    if (!isStored && name === KEPT[0]) notice('This browser stores nothing for this page.');
   } else if (!name.startsWith('.') && performance.now() - keyedMs < ASKED_MS) {
     download(name, bytes);
   }

@@ -14,19 +14,19 @@ export function element(tag, properties, ...children) {
 const coloured = (line) => line.split(TOKENS).flatMap((text, i) =>
   !text ? [] : i % 4 ? element('span', { className: `t${i % 4}` }, text) : text);
 
-// Makes an editor of a textarea that stands behind an empty element.  changed() follows each edit.
-export function editor(field, changed) {
-  const copy = field.previousElementSibling;
-  let lastKey;
+// Makes an editor of a sheet that holds an empty element and a textarea.  changed() follows each
+// edit.
+export function editor(sheet, changed) {
+  let [copy, field] = sheet.children, lastKey = 'Escape';
 
   function draw() {
-    const lines = field.value.split('\n');
+    const lines = field.value.split('\n'), rows = [...copy.children];
     lines.forEach((line, i) => {
-      const row = copy.children[i] ?? copy.appendChild(element('div'));
+      const row = rows[i] ?? copy.appendChild(element('div'));
       row.className = '';
       if (row.textContent !== line) row.replaceChildren(...coloured(line));
     });
-    while (copy.children.length > lines.length) copy.lastChild.remove();
+    for (const row of rows.slice(lines.length)) row.remove();
   }
 
   // Only execCommand keeps the browser's undo.
@@ -35,7 +35,7 @@ export function editor(field, changed) {
     field.setSelectionRange(from, to);
     if (document.execCommand(text ? 'insertText' : 'delete', false, text)) return;
     field.setRangeText(text, from, to, 'end');
-    field.oninput();
+    sheet.oninput();
   }
 
   const lineBegin = () => field.value.slice(0, field.selectionStart).lastIndexOf('\n') + 1;
@@ -53,10 +53,9 @@ export function editor(field, changed) {
 
   // Tab indents once something was typed or clicked here, and not after Esc: whoever only passes
   // through is not caught.
-  field.onblur = () => { lastKey = 'Escape'; };
-  field.onblur();
-  field.onclick = () => { lastKey = ''; };
-  field.onkeydown = (event) => {
+  sheet.addEventListener('focusout', () => { lastKey = 'Escape'; });
+  sheet.onclick = () => { lastKey = ''; };
+  sheet.onkeydown = (event) => {
     if (event.key === 'Tab' && lastKey !== 'Escape' && !event.ctrlKey) {
       event.preventDefault();
       indent(event.shiftKey);
@@ -64,7 +63,7 @@ export function editor(field, changed) {
   };
 
   // A phone's keyboard tells no keys, but this.
-  field.onbeforeinput = (event) => {
+  sheet.onbeforeinput = (event) => {
     const { selectionStart: start, selectionEnd: end } = field;
     const before = field.value.slice(lineBegin(), start), blanks = /^ */.exec(before)[0];
     const opens = /[{[(] *$/.test(before);
@@ -77,15 +76,18 @@ export function editor(field, changed) {
     }
   };
 
-  field.oninput = () => {
+  sheet.oninput = () => {
     draw();
     changed();
   };
 
   return {
-    // Another text, and no way back to this one.
+    get value() {
+      return field.value;
+    },
+    // Another text, and no way back to this one: the browser's undo goes with the old field.
     open(text) {
-      field.value = text;
+      field.replaceWith(field = Object.assign(field.cloneNode(), { value: text }));
       draw();
     },
     // The same as an edit, which can be undone.
@@ -93,13 +95,15 @@ export function editor(field, changed) {
       replace(0, field.value.length, text);
       field.setSelectionRange(0, 0);
       field.blur();
-      copy.firstChild.scrollIntoView({ block: 'nearest' });
+      sheet.scrollTop = 0;
     },
     // Until the next edit; line counts from 1.
     mark(line) {
       const row = copy.children[line - 1];
-      row?.classList.add('wrong');
-      row?.scrollIntoView({ block: 'nearest' });
+      if (!row) return;
+      row.classList.add('wrong');
+      // scrollIntoView() would scroll an article around the page, too
+      sheet.scrollTop = row.offsetTop - copy.offsetTop - sheet.clientHeight / 2;
     },
   };
 }

@@ -17,13 +17,16 @@ export function watchdog(bark) {
   };
 }
 
+// Timers are taken from the worker, too: no watchdog would see a loop in one.
+export const later = setTimeout.bind(self), cancel = clearTimeout.bind(self);
+
 // The language itself, and what the worker needs.  A list of what is forbidden would miss whatever
 // browsers add.
 const ALLOWED = new RegExp(`^(${`globalThis eval Object Function Boolean Symbol Number BigInt Math
   Date String RegExp JSON Promise Proxy Reflect Iterator Intl (Weak)?(Map|Set) \\w*Array
   (Aggregate|Eval|Range|Reference|Syntax|Type|URI|report)?Error
   ArrayBuffer DataView is(NaN|Finite) parse(Int|Float) (de|en)codeURI\\w* structuredClone
-  Text(De|En)coder WebAssembly performance crypto (set|clear)Timeout addEventListener constructor`
+  Text(De|En)coder WebAssembly performance crypto addEventListener constructor`
   .replace(/\s+/g, '|')})$`);
 
 // Takes all else from this worker: network, storage, other workers, messages.  import() is no name
@@ -62,7 +65,7 @@ export function guard(send, isCheck) {
       if (!isCheck && flood(/"now_ms":(\d+)/.exec(line)[1]) > 0)
         throw 'A flood: thousands of messages or wakes a second. Does each cause another?';
       if (busyMs !== null && performance.now() - busyMs < TICK_MS) return;
-      if (busyMs === null && !isCheck) setTimeout(idle);
+      if (busyMs === null && !isCheck) later(idle);
       busyMs = performance.now();
       send(['busy', true]);
     },

@@ -30,13 +30,19 @@ export function sleep() {
   board.inert = true;
 }
 
+function wake() {
+  veil.hidden = true;
+  board.inert = false;
+}
+
 veil.firstChild.textContent =
   `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} to play`;
 veil.onclick = () => {
-  veil.hidden = true;
-  board.inert = false;
+  wake();
   screen.focus({ preventScroll: true });
 };
+for (const type of ['click', 'focusin'])
+  document.getElementById('code').addEventListener(type, wake);
 addEventListener('blur', sleep);
 sleep();
 

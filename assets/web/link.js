@@ -11,7 +11,7 @@ const WITH_VALUE = `nodes quorum seed hop heartbeat lease promise stand hop-time
 const NAME = /^\w[\w.-]*$/; // of a scenario: no path
 const COPIED = 'The link to this moment is copied.';
 const COPIED_MS = 4000;
-const QUOTED_MAX = 200;
+const QUOTED_MAX = 200, WORDS_MAX = 100;
 
 // ---- from the address to words
 
@@ -32,7 +32,8 @@ function split(line, flaws) {
   };
   const part = /'([^']*)'?|"((?:\\[^]|[^"])*)"?|\\([^])/g;
   const words = line.replaceAll('\0', '').match(RegExp(`(?:${part.source}|\\S)+`, 'g')) ?? [];
-  return words.map(word => word.replace(part, unquote));
+  if (words.length > WORDS_MAX) flaws.push('it has too many words');
+  return words.slice(0, WORDS_MAX).map(word => word.replace(part, unquote));
 }
 
 // { names: scenarios, options: [[name, value or undefined]], program: `--` and what follows it }
@@ -65,7 +66,10 @@ function lessOf(link, complaint) {
   const { names, options, program } = link, blamed = /^--([\w-]+)/.exec(complaint)?.[1];
   const others = options.filter(([name]) => name !== blamed);
   if (others.length < options.length) return { ...link, options: others };
-  if (options.length + program.length > 0) return { names, options: [], program: [] };
+  const known = names.filter(name => !complaint.split(/[\s`:]/).includes(name));
+  if (known.length < names.length) return { ...link, names: known };
+  if (program.length > 0) return { ...link, program: [] };
+  if (options.length > 0) return { names, options: [], program: [] };
   return names.length > 0 ? { ...link, names: [] } : null;
 }
 
@@ -95,7 +99,7 @@ export function openLink(hash) {
 // ---- making one
 
 // Nothing in it ends a link in a chat or means something in Markdown, nor is its end punctuation.
-function encode(line) {
+export function encode(line) {
   const code = sign => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`;
   return encodeURIComponent(line).replace(/[!'()*~_]|[.-]$/g, code);
 }

@@ -48,7 +48,10 @@ function speaker(election, console) {
     leadFor(ms) { state.lease_ms = Math.floor(ms); },
     random: (count) => heard.seed % count,
     Math: Object.create(Math, { random: { value: random } }),
-    Date: { now: () => heard.now_ms },
+    Date: class extends Date {
+      static now = () => heard.now_ms;
+      constructor(...when) { super(...when.length > 0 ? when : [heard.now_ms]); }
+    },
     setTimeout: noTimer,
     setInterval: noTimer,
   };

@@ -17,6 +17,11 @@ export const STORIES = [
   ['Two of five are cut off', 'two-of-five.ring', `+0s partition A B | C D E
     +0s expect no leader in A B for 2s
     +0s expect leader in C D E within 10s`],
+  ['Four are split two and two', 'two-and-two.ring', `nodes 4
+    +0s partition A B | C D
+    +0s expect no leader for 2s
+    +0s heal
+    +0s expect leader within 10s`],
   ['The leader is cut off', 'leader-in-minority'],
   ['All die and return', 'all-die-and-return'],
   ['Messages get lost', 'lossy-ring'],
@@ -90,6 +95,7 @@ a page can hold. Keep counters and clocks out of \`me\`, or download it and chec
   }
   const text = `Nothing is wrong in ${states} situations: three nodes, every order of messages and \
 timeouts, one crash, one message twice.`;
-  if (!/not judged: S1/.test(out)) return { holds: true, text, details };
+  if (!/not judged: S1/.test(out))
+    return { holds: true, text: `${text} No term has two leaders; Test asks for more.`, details };
   return { holds: null, text: `${text} But without me.term, two leaders go unnoticed.`, details };
 }

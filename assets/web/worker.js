@@ -1,5 +1,5 @@
 // One run of the program, in a thread of its own.  run.js is the other end of its messages.
-import { guard } from './guard.js';
+import { cancel, guard, later } from './guard.js';
 import { programCalls } from './nodes.js';
 import { main } from './system.js';
 
@@ -58,9 +58,9 @@ const orders = {
 function wait(ms) {
   return new Promise(resolve => {
     const dueMs = keys.length > 0 ? 0 : restsSinceMs !== null ? -1 : ms;
-    const timer = dueMs < 0 ? 0 : setTimeout(resolve, dueMs);
+    const timer = dueMs < 0 ? 0 : later(resolve, dueMs);
     wake = () => {
-      clearTimeout(timer);
+      cancel(timer);
       resolve();
     };
   });

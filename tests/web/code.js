@@ -28,7 +28,7 @@ await claims({
     const [, line] = await shows(page, /in line (\d+), store null/, SAID);
     assert.match(RAFT.split('\n')[line - 1], /store\(\[term, whom\]\)/);
     await press(page, 'Test');
-    await shows(page, /(✓[^✓]*){6}/, SAID);
+    await shows(page, /(✓[^✓]*){7}/, SAID);
     await press(page, 'Check');
     await shows(page, '✓ Nothing is wrong in 171,248 situations', SAID); // as of raft.py
     await tried(RAFT.replace('store([term, whom])', 'store([term, null])'), 'Check', page);
@@ -41,10 +41,12 @@ await claims({
   async 'on a phone the test finds the simple election wrong, and the reset is undone'() {
     const page = await open('#code', PHONE);
     await page.fill(FIELD, '// mine');
-    await press(page, 'Too simple');
+    await press(page, 'Flawed example');
+    await press(page, 'Reset');
+    await page.reload();
     await press(page, 'Undo');
     assert.equal(await page.inputValue(FIELD), '// mine');
-    await press(page, 'Too simple');
+    await press(page, 'Flawed example');
     await press(page, 'Test');
     await shows(page, /✓ The leader dies\s+✗ Two of five are cut off/, SAID);
     await press(page, 'Show it on the ring');
@@ -63,6 +65,9 @@ await claims({
       ["\n\n\nfor (;;) send(others, { type: 'x' });", 'Watch', 'Line 4: Error: more than 1000'],
       [`wakeIn(1); function receive(m) { if (m.type !== 'wake') return;
         send(others, { type: 'x' }); wakeIn(1); }`, 'Test', 'A flood'],
+      [RAFT.replace('> nodes.length / 2', '>= nodes.length / 2'), 'Test', '✗ Four are split'],
+      ['globalThis.setTimeout(() => {});', 'Watch', 'Line 1: TypeError'],
+      ['throw new Error(`at ${+new Date()} ms`);', 'Watch', 'at 0 ms'],
       [`${RAFT}me.id = crypto.randomUUID();`, 'Test', 'is not repeatable'],
       [RAFT.replaceAll('me.votes', 'votes').replace('(me, { role, leader, votes })',
        '(me, { role, leader }); set(votes)') + 'var votes; function set(to) { votes = to; }',
@@ -116,7 +121,7 @@ await claims({
 
   async 'code from a link runs only when the reader says so, and never becomes their own'() {
     const page = await tried('// mine', 'Share');
-    assert.match(await page.inputValue(`${SAID} input`), /#code=%2F%2F%20mine$/);
+    assert.match(await page.inputValue(`${SAID} input`), /#code:7=%2F%2F%20mine$/);
     const theirs = `console.log('it', 'has run'); // <img src=x>\n${RAFT}`;
     await page.addInitScript(() => {
       const post = Worker.prototype.postMessage;
@@ -140,6 +145,44 @@ await claims({
     await page.getByRole('link', { name: 'Back to my own text' }).click();
     await until('my own text', async () => await page.inputValue(FIELD) === '// mine');
     await shows(await open('#code=%E2%8'), 'is broken', SAID);
+    await shows(await open('#code:20=half'), 'is cut off', SAID);
+    await shows(await open(linkTo('\n'.repeat(40000))), 'too long', SAID);
+  },
+
+  async 'undo brings no stranger\'s text into one\'s own, and another tab loses none'() {
+    const page = await open(`${await serve()}/ringleader.html#code`);
+    await tried('// mine', 'Share', page);
+    await page.goto(page.url().split('#')[0] + linkTo('THEIRS'));
+    await page.locator(FIELD).selectText();
+    await page.keyboard.press('Delete');
+    await page.getByRole('link', { name: 'Back to my own text' }).click();
+    await shows(page, 'as you left it', SAID);
+    await page.press(FIELD, 'Control+z');
+    assert.equal(await page.inputValue(FIELD), '// mine');
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    await tried('// from there', 'Share', other);
+    await until('the other text', async () => await page.inputValue(FIELD) === '// from there');
+  },
+
+  async 'in an article the editor takes no wheel, history or place from it'() {
+    const article = `<iframe src="ringleader.html#--seed 77" width=1100 height=500
+      sandbox=allow-scripts></iframe><p style="height: 400vh">`;
+    const page = await open(`${await serve({ '/': article })}/`), frame = page.frames()[1];
+    const steps = await page.evaluate(() => history.length);
+    await frame.click('#veil');
+    await frame.click('#coding');
+    await frame.fill(FIELD, `${RAFT}// mine`);
+    await frame.click('#code header a');
+    await shows(frame, 'seed 77');
+    await frame.click('#coding');
+    await shows(frame, 'as you left it', SAID); // though nothing can be stored
+    await page.mouse.click(1200, 600);
+    await frame.waitForSelector('#veil');
+    await page.mouse.move(200, 200);
+    await page.mouse.wheel(0, 100);
+    await until('the article to scroll', () => page.evaluate(() => scrollY === 100));
+    assert.equal(await page.evaluate(() => history.length), steps);
   },
 
   async 'code reaches no network, storage, address or download'() {

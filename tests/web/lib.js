@@ -32,7 +32,7 @@ let complaints = []; // of the claim at hand
 let servers = [];
 
 function skip(why) {
-  console.log(`1..0 # SKIP ${why}`);
+  console.log(process.env.CI ? `1..1\nnot ok 1 - ${why}` : `1..0 # SKIP ${why}`);
   process.exit(0);
 }
 

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-// The page is the same program: what it holds runs in Chromium, and is compared with the native one.
+// The page is the same program: what it holds runs in Chromium, beside the native one.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync, statSync } from 'node:fs';
-import { PAGE, ROOT, claims, open } from './lib.js';
+import { PAGE, ROOT, claims, open, shows } from './lib.js';
 
 const PROGRAM = process.env.RINGLEADER ?? `${ROOT}build/ringleader`;
 const SEEDS = ['1', '0xfedcba9876543210'];
@@ -54,12 +54,19 @@ await claims({
     }
   },
 
+  async 'ten minutes are packed, and their first moment comes back'() {
+    const page = await open('#--seed 7 --at 600s');
+    await shows(page, /PAUSED +1× +600\.000 s|PAUSED.*10:00/);
+    await page.keyboard.press('ArrowLeft');
+    await shows(page, /PAST.*0\.400 s[^]*A leads term 1[^]*A asks for votes/);
+  },
+
   async 'check counts the same states, and finds the same way to a violation'() {
     const run = await inPage();
     const timeless = ({ code, out }) =>
       ({ code, out: out.replace(/"(seconds|[a-z_]*bytes)":[0-9.]+/g, '') });
     for (const [code, more] of [[0, []], [1, ['--break', 'promise']]]) {
-      const words = ['check', '-n', '2', '--kills', '1', '--jobs', '1', '--format', 'json', ...more];
+      const words = ['check', '-n', '2', '--kills', '1', '--jobs', '1', '--format=json', ...more];
       const here = run(words), there = native(words);
       assert.equal(there.code, code);
       assertSame(words, timeless(await here), timeless(there));
