@@ -23,8 +23,8 @@ say A has the better name, and led before. What happens when it returns?
 choice A takes over again
 choice A follows B
 
-say Press 1 and r: a digit selects a node, and r revives it. A knows only what
-say it kept on its disk, its term and its last vote. So it wakes up in term 1.
+say Press 1 and r: a digit or a tap selects a node, r revives it. A knows only
+say what it kept on its disk, its term and last vote. So it wakes up in term 1.
 pause
 ask revive A
 

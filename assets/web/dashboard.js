@@ -3,7 +3,7 @@ import { listen, showButtons } from './buttons.js';
 import { follow, isAwake, sleep, steer } from './input.js';
 import { start } from './run.js';
 import { fit, paint } from './screen.js';
-import { notice, tellNews } from './told.js';
+import { hurryNotice, notice, tellNews } from './told.js';
 
 const PREFERENCES = Object.entries({
   light: '(prefers-color-scheme: light)',
@@ -130,6 +130,7 @@ export function begin(words, options = {}) {
 // name: as in KEY_NAMES, or a character.
 export function key(name) {
   keyedMs = performance.now();
+  hurryNotice();
   if (!shown.typing && getSelection().type === 'Range') getSelection().empty(); // its text goes
   run?.key(name);
 }

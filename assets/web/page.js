@@ -11,6 +11,8 @@ function open() {
   if (openCode(location.hash)) return;
   ringHash = location.hash || '#';
   openLink(location.hash);
+  // A screen reader keeps letters for itself until the ring has the focus.
+  if (!isEmbedded) document.getElementById('screen').focus({ focusVisible: false });
 }
 
 // The Back button of an article is not ours.

@@ -16,13 +16,18 @@ export function tellNews(sentences, isHeard) {
   if (isHeard) news.forEach(tell);
 }
 
+// A notice that would go by itself goes with the next key.
+export function hurryNotice() {
+  if (timer !== 0) notice('');
+}
+
 // Shows plain text above the ring until it is dismissed, or for `forMs`.  '' takes it away.
 export function notice(text, forMs = 0) {
   clearTimeout(timer);
   box.firstChild.textContent = text;
   box.hidden = !text;
   if (text && !standing.includes(text)) tell(text);
-  if (forMs > 0) timer = setTimeout(notice, forMs, '');
+  timer = forMs > 0 ? setTimeout(notice, forMs, '') : 0;
 }
 
 box.lastChild.onclick = () => {

@@ -309,11 +309,14 @@ int lesson_words(const struct dashboard *d, const struct player_page *page, stru
 
 int reader_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76 }; /* which is how scenarios are written */
+    enum { TALL_ROWS = 34 };
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
     struct player_page page;
     if (!page_of(d, &page)) return 0;
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    const int needed =
-        lesson_words(d, &page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    int needed = lesson_words(d, &page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    /* on a phone, which has rows to spare, what is asked and remarked takes more than one */
+    if (cols < LINE_COLS && d->rows >= TALL_ROWS)
+        needed += d->session->player.here.remark[0] != '\0' ? 2 : 1;
     return 2 + (needed > usual ? needed : usual);
 }

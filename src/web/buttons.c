@@ -91,6 +91,16 @@ static struct shown shown_at(const struct dashboard *d, int place) {
     return shown;
 }
 
+/* The key whose word begins what a page asks for, as r of "revive A"; NULL: none is of use. */
+static const struct key_row *key_of_deed(const struct dashboard *d, const char *deed) {
+    for (const struct key_row *each = d->keys; each->function != NULL; each++) {
+        struct key_row row;
+        if (each->word[0] != '\0' && text_starts(deed, each->word) && key_is_useful(d, each, &row))
+            return each;
+    }
+    return NULL;
+}
+
 /* A lesson goes on in the last place; what it asks for comes first. */
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
@@ -99,10 +109,13 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
     shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
     if (!player_page(&d->session->player, d->present_us, &page)) return;
     if (lesson_say_astray(d, &astray)) return;
-    const int asked = page.wants == PAGE_KEY ? code_by_name(page.text, strlen(page.text)) : 0;
+    const struct key_row *deed = page.wants == PAGE_DEED ? key_of_deed(d, page.text) : NULL;
+    const int asked = page.wants == PAGE_KEY ? code_by_name(page.text, strlen(page.text))
+                      : deed != NULL         ? deed->codes[0]
+                                             : CODE_NONE;
     bool is_there = asked == CODE_NONE;
     for (int i = 0; i < PLACES; i++) is_there |= shown[i].code == key_place(asked);
-    if (!is_there) shown[0] = (struct shown){ key_place(asked), "press", true };
+    if (!is_there) shown[0] = (struct shown){ key_place(asked), deed ? deed->word : "press", true };
     _Static_assert((int)CHOICES_MAX <= (int)PLACES, "a place for each");
     for (int i = 0; page.wants == PAGE_GUESS && i < page.choice_count; i++)
         shown[i] = (struct shown){ '1' + i, "answer", true };
@@ -123,17 +136,37 @@ static void write_keys(const struct key_row *row, struct json *json) {
     json_end(json, ']');
 }
 
-static bool is_for_buttons(const struct key_row *row) {
-    static key_function *const not_for_them[] = {
-        key_click, key_select, key_edit, key_continue, key_redraw,
+static bool is_among(key_function *function, key_function *const *list) {
+    while (*list != NULL && *list != function) list++;
+    return *list != NULL;
+}
+
+static bool is_for_buttons(const struct dashboard *d, const struct key_row *row) {
+    static key_function *const never[] = {
+        key_click, key_select, key_edit, key_continue, key_redraw, key_previous, NULL,
     };
-    for (size_t i = 0; i < sizeof not_for_them / sizeof not_for_them[0]; i++) {
-        if (row->function == not_for_them[i]) return false;
-    }
+    static key_function *const of_lessons[] = {
+        key_read_on, key_act_again, key_act_before, key_act_next, key_act_first, key_notes, NULL,
+    };
+    if (is_among(row->function, never)) return false;
+    if (is_among(row->function, of_lessons) && d->session->player.count == 0) return false;
     return row->word[0] != '\0' || row->help[0] != '\0';
 }
 
-void buttons_write(const struct dashboard *d, struct json *json) {
+/* In the past a footer names only the keys of time.  But a finger has no other way to a fault
+ * there, and so to a branch: they are asked for as if this moment were the present. */
+static bool is_of_use(struct dashboard *d, const struct key_row *row, struct key_row *out) {
+    if (key_is_useful(d, row, out)) return true;
+    const bool of_clock = row->function == key_pause || row->function == key_step;
+    const bool acts = (row->acts && !of_clock) || row->function == key_prompt;
+    if (!d->playhead.past || !acts || why_not_act(d) != NULL) return false;
+    d->playhead.past = false;
+    const bool useful = key_is_useful(d, row, out);
+    d->playhead.past = true;
+    return useful;
+}
+
+void buttons_write(struct dashboard *d, struct json *json) {
     struct shown shown[PLACES];
     for (int i = 0; i < PLACES; i++) shown[i] = shown_at(d, i);
     follow_lesson(d, shown);
@@ -152,10 +185,10 @@ void buttons_write(const struct dashboard *d, struct json *json) {
     json_begin(json, "more", '[');
     for (const struct key_row *each = d->keys; each->function != NULL; each++) {
         struct key_row row;
-        if (!key_is_useful(d, each, &row) || !is_for_buttons(&row)) continue;
+        if (!is_of_use(d, each, &row) || !is_for_buttons(d, &row)) continue;
         json_begin(json, NULL, '[');
         write_keys(&row, json);
-        json_put(json, NULL, row.word);
+        json_put(json, NULL, row.function == key_cut ? "cut one link" : row.word);
         json_put(json, NULL, row.help);
         json_end(json, ']');
     }

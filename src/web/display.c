@@ -100,7 +100,7 @@ static uint32_t news_of(const struct dashboard *d) {
 }
 
 /* False: there is no memory for it. */
-static bool send_frame(const struct dashboard *d, bool themed) {
+static bool send_frame(struct dashboard *d, bool themed) {
     char *json = NULL;
     size_t length = 0;
     FILE *out = open_memstream(&json, &length);

@@ -63,7 +63,7 @@ static void write_strokes(struct json *json) {
     json_end(json, '}');
 }
 
-void frame_write(const struct dashboard *d, bool keyed, bool themed, FILE *out) {
+void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
     const struct cells *cells = &d->cells;
     const enum page page = page_on_top(d);
     struct json json = { .out = out };

@@ -2,6 +2,7 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "web/frame.h"
+#include "why/words.h"
 
 enum { SHEET_BYTES = 4096 };
 
@@ -22,6 +23,30 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
     }
 }
 
+/* "B: follower, term 2, follows A, does not reach C D. " */
+static void say_node(const struct dashboard *d, uint8_t node, struct text *out) {
+    const struct state *state = d->view->state;
+    const uint8_t leader = state_acknowledged(state, node, d->now_us);
+    struct node_set unreached = SET_EMPTY;
+    text_addf(out, "%s: %s, term %u", node_name(node),
+              status_word(state_status(state, node, d->now_us)), (unsigned)state->node[node].term);
+    if (leader != NODE_NONE && leader != node) text_addf(out, ", follows %s", node_name(leader));
+    for (uint8_t other = 0; other < d->view->nodes; other++) {
+        if (other != node && !cuts_reach(&state->cuts, node, other))
+            unreached = set_with(unreached, other);
+    }
+    if (!set_is_empty(unreached)) text_add(out, ", does not reach ");
+    if (!set_is_empty(unreached)) text_add_set(out, unreached, " ");
+    text_add(out, ". ");
+}
+
+static void say_ring(const struct dashboard *d, struct text *out) {
+    if (d->playhead.past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).at);
+    else if (d->paused) text_add(out, "The clock stands. ");
+    text_add(out, "Selected is ");
+    say_node(d, d->selected, out);
+}
+
 /* What a key has opened or moved, as it is at this moment. */
 static void say_opened(const struct dashboard *d, struct text *out) {
     const unsigned page = 1u << page_on_top(d);
@@ -35,7 +60,17 @@ static void say_opened(const struct dashboard *d, struct text *out) {
         add_rows(&d->cells, layout.message.row, d->cells.rows, out);
     } else if (page == IN_HELP) {
         add_rows(&d->cells, 0, layout.message.row - layout.timeline.rows, out);
-    } else if (page & (IN_SHEETS | IN_BELIEFS)) {
+    } else if (page == IN_MAIN) {
+        say_ring(d, out);
+    } else if (page == IN_BELIEFS) {
+        for (uint8_t node = 0; node < d->view->nodes; node++) say_node(d, node, out);
+        text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
+                  node_name(d->link_to));
+    } else if (page == IN_EVENTS) {
+        events_say_lowest(d, out);
+    } else if (page == IN_SPACE_TIME) {
+        add_rows(&d->cells, layout.message.row, d->cells.rows, out);
+    } else if (page & IN_SHEETS) {
         add_rows(&d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
     } else if (page == IN_PROMPT) {
         text_add(out, d->prompt.wrong);
@@ -70,7 +105,6 @@ static void write_lesson(const struct dashboard *d, struct json *json) {
 void spoken_write(const struct dashboard *d, bool keyed, struct json *json) {
     static char opened[SHEET_BYTES];
     const struct story story = scene_story(d);
-    struct text words = text_local(ANSWER_BYTES);
     if (keyed) {
         struct text anew = text_in(opened, sizeof opened);
         say_opened(d, &anew);
@@ -79,8 +113,6 @@ void spoken_write(const struct dashboard *d, bool keyed, struct json *json) {
     json_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
     json_put(json, NULL, page_on_top(d) == PAGE_MAIN ? "" : page_title(page_on_top(d)));
     json_put(json, NULL, opened);
-    text_addf(&words, "%s is selected", node_name(d->selected));
-    json_put(json, NULL, words.at);
     write_lesson(d, json);
     write_story(&story, "", json);
     if (d->beside != NULL)

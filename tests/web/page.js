@@ -53,7 +53,11 @@ await claims({
     const told = await text(page, '#told'), since = await clock(page);
     await until('time to pass', async () => await clock(page) > since + 2);
     assert.equal(await text(page, '#told'), told);
-    await page.keyboard.press('y');
+    await page.keyboard.press('b');
+    await shows(page, 'C: follower, term 2, follows B', '#told');
+    await page.keyboard.type('b,');
+    await shows(page, 'In the past, at', '#told');
+    await page.keyboard.type('ny');
     await shows(page, 'why does B lead?', '#told');
     await page.keyboard.press('q');
     await shows(page, 'no such key');
@@ -93,11 +97,29 @@ await claims({
     assert.deepEqual(await places(), before);
     const line = await page.getByText('✂').last().boundingBox();
     await swipe(page, [200, line.y + 5], [10, line.y + 5]);
-    await shows(page, '★ A leads term 1 ');
+    await shows(page, /^(?![^]*C leads)[^]*PAST/);
     await tap(page, 'why?');
+    await shows(page, '─ why');
+    await page.keyboard.press('?');
+    await shows(page, 'help 1/');
+    await tap(page, 'next');
     await shows(page, / 1–\d+ of/);
     await swipe(page, [180, 400], [180, 200]);
     await shows(page, / \d\d–\d+ of/);
+  },
+
+  async 'fingers change the past, read whole events, and have the key that a lesson asks for'() {
+    const page = await led(FAST, PHONE);
+    await shows(page, /"I am the[^]*leader!"/);
+    for (const word of ['back', 'more', 'kill the leader', 'more', 'events']) {
+      await tap(page, word);
+      if (word === 'back') await shows(page, 'PAST');
+      if (word === 'kill the leader') await shows(page, 'branch 2: kill A');
+    }
+    await shows(page, /─ events [^…]*$/);
+    const lesson = await open("#--scenario '+0s kill A; say Bring it back.; ask revive A'", PHONE);
+    await shows(lesson, 'now you: revive A');
+    await shows(lesson, 'revive', '#steady');
   },
 
   async 'a phone types a statement, though its keyboard tells no keys'() {

@@ -54,6 +54,8 @@ bool key_is_useful(const struct dashboard *d, const struct key_row *row, struct 
 /* ---- asked for from elsewhere */
 /* Of logs: the event under the cursor of the list, by its number in the history; SIZE_MAX. */
 size_t events_pointed_at(const struct dashboard *d);
+/* The lowest line of the list, in words. */
+void events_say_lowest(const struct dashboard *d, struct text *out);
 void why_open(struct dashboard *d);
 /* The same about this node (NODE_NONE: as the key chooses) and this event (SIZE_MAX: the same). */
 void why_open_about(struct dashboard *d, uint8_t node, size_t number);

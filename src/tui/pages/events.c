@@ -4,7 +4,14 @@
 #include "tui/pages/logs.h"
 #include "why/words.h"
 
-enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320, SHEET_COLS = 110 };
+enum {
+    TIME_COLS = 8,
+    TEXT_COL = 11,
+    LINE_BYTES = 320,
+    SHEET_COLS = 110,
+    WRAP_COLS = 56,
+    WRAP_ROWS = 12
+};
 
 static bool is_word(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
@@ -165,6 +172,45 @@ static void draw_line(const struct view *view, const struct view_line *line, str
     (void)draw_times(cells, rect, row, TEXT_COL + (width < room ? width : room), line);
 }
 
+/* Where little of a line would fit, it takes several rows.  cells: NULL only counts them. */
+static int draw_entry(const struct view *view, const struct view_line *line, struct cells *cells,
+                      struct rect rect, int row) {
+    char buffer[LINE_BYTES];
+    int rows = 0;
+    if (rect.cols >= WRAP_COLS || rect.rows < WRAP_ROWS) {
+        if (cells != NULL) draw_line(view, line, cells, rect, row);
+        return 1;
+    }
+    say(view, line, buffer, sizeof buffer);
+    struct text words = text_local(LINE_BYTES);
+    text_addf(&words, line->times > 1 ? "%s ×%u" : "%s", buffer, line->times);
+    for (const char *at = words.at; *at != '\0'; rows++)
+        (void)draw_wrap(at, rect.cols - TEXT_COL - 1, &at);
+    if (cells == NULL) return rows;
+    const struct log_sign mark = sign_of(&line->event);
+    draw_time(cells, rect, row, line->event.t_us);
+    (void)cells_text(cells, rect, row, TEXT_COL - 2, mark.style, mark.glyph);
+    rect.col += TEXT_COL - 1;
+    rect.cols -= TEXT_COL - 1;
+    (void)draw_lines(cells, rect, row, mark.text_style, words.at);
+    return rows;
+}
+
+/* How many of the oldest lines that pass fit, but for the `skip` newest.  *rows: what they take,
+ * with the first that does not. */
+static int count_fitting(const struct view *view, const char *filter, struct rect rect, int skip,
+                         int *rows) {
+    int count = 0, left = count_passing(view, filter) - skip;
+    *rows = 0;
+    for (int back = view_log_count(view); back-- > 0 && left > 0 && *rows < rect.rows;) {
+        if (!passes(view, filter, back)) continue;
+        *rows += draw_entry(view, view_log_at(view, back), NULL, rect, 0);
+        count += *rows <= rect.rows;
+        left--;
+    }
+    return count;
+}
+
 /* Is it one of those that the beat under the cursor tells of? */
 static bool is_behind_beat(const struct dashboard *d, const struct view_line *line) {
     if (!d->beats.picked || line->event.seq == 0) return false;
@@ -174,15 +220,16 @@ static bool is_behind_beat(const struct dashboard *d, const struct view_line *li
 
 void log_draw(const struct dashboard *d, const struct view *view, const char *filter, int scroll,
               struct rect rect, struct cells *cells) {
-    const int count = view_log_count(view), left = count_passing(view, filter) - scroll;
-    int row = (left < rect.rows ? left : rect.rows) - 1, skip = scroll;
-    for (int back = 0; back < count && row >= 0; back++) {
+    int row, skip = scroll;
+    (void)count_fitting(view, filter, rect, scroll, &row);
+    if (row > rect.rows) row = rect.rows;
+    for (int back = 0; back < view_log_count(view) && row > 0; back++) {
         if (!passes(view, filter, back) || skip-- > 0) continue;
         const struct view_line *line = view_log_at(view, back);
-        draw_line(view, line, cells, rect, row);
+        row -= draw_entry(view, line, NULL, rect, 0);
+        (void)draw_entry(view, line, cells, rect, row);
         if (view == d->view && is_behind_beat(d, line))
             cells_mark(cells, rect, row, 0, TIME_COLS + 1, true);
-        row--;
     }
 }
 
@@ -194,6 +241,14 @@ static const struct view_line *passing_at(const struct dashboard *d, int skip) {
         if (passes(d->view, d->filter.text, back) && skip-- == 0) return view_log_at(d->view, back);
     }
     return NULL;
+}
+
+void events_say_lowest(const struct dashboard *d, struct text *out) {
+    const struct view_line *line = passing_at(d, d->log_scroll);
+    char buffer[LINE_BYTES];
+    if (line == NULL) return;
+    say(d->view, line, buffer, sizeof buffer);
+    text_addf(out, "%s: %s", short_time(line->event.t_us).at, buffer);
 }
 
 size_t events_pointed_at(const struct dashboard *d) {
@@ -245,9 +300,13 @@ static void add_position(const struct dashboard *d, int passing, int scroll, str
 void events_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct text position = text_local(LINE_BYTES + 64);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
-    const int passing = count_passing(d->view, d->filter.text), rows = outer.rows - 2;
+    const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
+    const int passing = count_passing(d->view, d->filter.text);
     const bool logs = d->view->header.elect.logs;
-    const int most = logs && passing > 0 ? passing - 1 : passing > rows ? passing - rows : 0;
+    int rows;
+    const int most = logs && passing > 0
+                         ? passing - 1
+                         : passing - count_fitting(d->view, d->filter.text, inner, 0, &rows);
     if (d->log_scroll > most) d->log_scroll = most;
     add_position(d, passing, d->log_scroll, &position);
     const struct rect rect = draw_sheet(cells, outer, "events", position.at);

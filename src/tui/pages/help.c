@@ -323,6 +323,7 @@ static void help_prompt(const struct dashboard *d, struct help *help) {
     help_heading(help, "After : the words of the dashboard");
     for (int i = 0; i < own_word_count; i++) {
         if (own_words[i].help[0] == '\0' || !words_suit(d, &own_words[i])) continue;
+        if (display_is_page() && own_words[i].function == exec_open) continue;
         help_add_words(help, own_words[i].word, own_words[i].syntax, own_words[i].help);
     }
 }

@@ -49,28 +49,30 @@ bool reader_say_wants(const struct dashboard *d, const struct player_page *page,
 }
 
 /* The last row: what is to be done, and what there is to remark on.
- *   spare  the row above it is free for what does not fit */
+ *   spare  so many rows above it are free for what does not fit */
 static void draw_wants(const struct dashboard *d, const struct player_page *page,
-                       struct cells *cells, struct rect rect, bool spare) {
+                       struct cells *cells, struct rect rect, int spare) {
     const struct player *player = &d->session->player;
     struct text text = text_local(TEXT_BYTES);
     const bool astray = reader_say_wants(d, page, &text);
     const enum style style = astray ? STYLE_WARN : STYLE_KEY;
-    const int rows = spare && cells_width(text.at) > rect.cols - 4 ? 2 : 1;
-    int row = rect.rows - rows, col = 6 + cells_width(text.at);
+    const int rows = spare > 0 && cells_width(text.at) > rect.cols - 4 ? 2 : 1;
+    const int row = rect.rows - rows, col = 6 + cells_width(text.at);
     (void)cells_text(cells, rect, row, 1, style, "▸");
     (void)draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0,
                      style, text.at);
     const bool remarks = player->here.remark[0] != '\0';
     const char *remark =
         remarks ? player->here.remark : "you changed the ring: the text may be off";
-    if (spare && rows == 1 && col + cells_width(remark) >= rect.cols) {
-        row--;
-        col = 1;
+    const enum style tone = remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN;
+    if (astray || !(remarks || d->lesson.differs)) return;
+    if (spare >= rows && col + cells_width(remark) >= rect.cols) {
+        rect.rows = row;
+        const bool two = spare > rows && cells_width(remark) > rect.cols - 2;
+        (void)draw_lines(cells, rect, row - (two ? 2 : 1), tone, remark);
+    } else if (rows == 1 && col < rect.cols - 2) {
+        draw_text_cut(cells, rect, row, col, rect.cols - col - 1, tone, remark);
     }
-    if (astray || col >= rect.cols - 2 || !(remarks || d->lesson.differs)) return;
-    draw_text_cut(cells, rect, row, col, rect.cols - col - 1,
-                  remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN, remark);
 }
 
 void reader_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -97,7 +99,7 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
         lesson_words(d, &page, NULL, words, style) <= words.rows || page.line_count == 0;
     if (!fits && shown.rows > 0) shown.rows--;
     const int used = lesson_words(d, &page, cells, shown, style);
-    draw_wants(d, &page, cells, rect, used < shown.rows);
+    draw_wants(d, &page, cells, rect, shown.rows - used);
     if (fits) return;
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = words.rows > 0 ? 1 : rect.cols - cells_width(enlarge);

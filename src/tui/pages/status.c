@@ -184,7 +184,7 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     if (elsewhere) cells_mark(cells, rect, 0, 0, rect.cols, true);
     for (int i = 0; i < strip.count; i++) {
         const struct strip_item *item = &strip.item[i];
-                if (item->style != STYLE_WARN || item->cols == 0) continue;
+        if (item->style != STYLE_WARN || item->cols == 0) continue;
         cells_put(cells, rect, 0, item->col - 1, ' ', STYLE_WARN);
         cells_put(cells, rect, 0, item->col + item->cols, ' ', STYLE_WARN);
         cells_mark(cells, rect, 0, item->col - 1, item->cols + 2, true);
