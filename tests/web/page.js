@@ -104,8 +104,10 @@ await claims({
     await shows(page, 'help 1/');
     await tap(page, 'next');
     await shows(page, / 1–\d+ of/);
-    await swipe(page, [180, 400], [180, 200]);
-    await shows(page, / \d\d–\d+ of/);
+    await until('a swipe to scroll', async () => { // a browser learns late that it may not pan
+      await swipe(page, [180, 400], [180, 200]);
+      return / \d\d–\d+ of/.test(await text(page));
+    });
   },
 
   async 'fingers change the past, read whole events, and have the key that a lesson asks for'() {
