@@ -135,6 +135,13 @@ static void help_add_all(const struct dashboard *d, struct help *help,
     for (size_t i = 0; i < bytes / sizeof *lines; i++) help_add_first(d, help, &lines[i]);
 }
 
+static void help_add_absent(struct help *help) {
+    help_add(help, "", STYLE_PLAIN, "");
+    help_add(help, "Not here", STYLE_DIM,
+             "threads, programs in other languages, real systems, and commands such as "
+             "`ringleader list`; " PAGE_ADVICE);
+}
+
 static void help_first(const struct dashboard *d, struct help *help) {
 #define KEY(function, text, more)                                                                  \
     { function, NULL, STYLE_KEY, text, more }
@@ -231,12 +238,7 @@ static void help_first(const struct dashboard *d, struct help *help) {
     else if (elect->system) help_add_all(d, help, of_systems, sizeof of_systems);
     else if (elect->programs) help_add_all(d, help, of_programs, sizeof of_programs);
     else help_add_all(d, help, lines, sizeof lines);
-    if (display_is_page()) {
-        help_add(help, "", STYLE_PLAIN, "");
-        help_add(help, "Not here", STYLE_DIM,
-                 "threads, programs in other languages, real systems, and commands such as "
-                 "`ringleader list`; " PAGE_ADVICE);
-    }
+    if (display_is_page()) help_add_absent(help);
     help->found = help->count;
 }
 
