@@ -11,18 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "app/commands.h"
-#include "app/manual.h"
-#include "app/output.h"
-#include "app/programs.h"
-#include "app/setup.h"
-#include "app/version.h"
-#include "base/check.h"
-#include "systems/member.h"
-#include "tui/press.h"
-#include "tui/remember.h"
-#include "tui/terminal/tty.h"
-#include "tui/tui.h"
+#include "systems.h"
+#include "tui.h"
 
 /* With 0, 1 or 2 closed the first pipe would become stdin or stdout and our text
  * would end up on the ring. */
@@ -45,7 +35,7 @@ static void on_check_failed(const char *text) {
     static const char advice[] =
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
         "with the command line and the seed of the run (first line of its output or trace)\n";
-    tty_give_back();
+    tui_restore_terminal();
     if (write(STDERR_FILENO, text, strlen(text)) < 0) return;
     if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0) return;
 }

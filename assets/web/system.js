@@ -161,7 +161,7 @@ function systemCalls(words, options, memory) {
 //   files   { name: text or bytes } that are there at the beginning
 //   said(text, fd), saved(name, bytes)  it has printed something; it has written a file
 //   nowMs() its monotonic clock
-//   page(memory)  gives the functions of include/web/page.h; wait(ms) returns a promise
+//   page(memory)  gives the functions of src/web/page.h; wait(ms) returns a promise
 export async function main(module, words, options) {
   const memory = new Memory(), page = options.page(memory);
   let program, waiting = null;

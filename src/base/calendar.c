@@ -1,4 +1,4 @@
-#include "base/calendar.h"
+#include "base.h"
 
 static bool is_leap(int year) {
     return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);

@@ -1,10 +1,10 @@
-#include "base/check.h"
+#include "base.h"
 
 #include <stddef.h>
 
 void (*check_on_failure)(const char *text);
 
-/* Needs nothing, not even base/text.h: that is checked, too. */
+/* Needs nothing, not even base/text.c: that is checked, too. */
 void check_failed(const char *kind, const char *expr, const char *file, int line) {
     char buffer[256], digits[12] = "", *number = &digits[sizeof digits - 1];
     for (; line > 0; line /= 10) *--number = (char)('0' + line % 10);

@@ -1,7 +1,4 @@
-#include "base/choose.h"
-
-#include "base/check.h"
-#include "base/ids.h"
+#include "base.h"
 
 uint64_t choose_splitmix64(uint64_t *state) {
     *state += UINT64_C(0x9e3779b97f4a7c15);

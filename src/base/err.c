@@ -1,6 +1,4 @@
-#include "base/err.h"
-
-#include "base/check.h"
+#include "base.h"
 
 static const struct {
     const char *text;
@@ -28,4 +26,19 @@ const char *err_text(enum err err) {
 enum exit_code err_exit_code(enum err err) {
     REQUIRE(err < ERR_COUNT);
     return rows[err].code;
+}
+
+static int rank(int code) {
+    switch (code) {
+    case EXIT_HOLDS: return 0;
+    case EXIT_INCONCLUSIVE: return 1;
+    case EXIT_USAGE: return 2;
+    case EXIT_ENVIRONMENT: return 3;
+    case EXIT_VIOLATED: return 5;
+    default: return 4;
+    }
+}
+
+int exit_code_worse(int a, int b) {
+    return rank(b) > rank(a) ? b : a;
 }

@@ -1,6 +1,4 @@
-#include "base/json.h"
-
-#include "base/check.h"
+#include "base.h"
 
 static bool is_blank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';

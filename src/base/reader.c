@@ -1,9 +1,6 @@
-#include "base/reader.h"
+#include "base.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "base/json.h"
 
 enum { QUOTE_CHARACTERS_MAX = 40, WORD_MAX = 32, TIMERS_COUNTED_MAX = 1000 };
 

@@ -1,9 +1,7 @@
-#include "base/text.h"
+#include "base.h"
 
 #include <stdarg.h>
 #include <string.h>
-
-#include "base/check.h"
 
 struct text text_in(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);

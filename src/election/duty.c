@@ -1,4 +1,4 @@
-#include "election/duty.h"
+#include "election.h"
 
 void duty_init(struct duty *self) {
     *self = (struct duty){ .next_us = TIME_PAST };

@@ -1,6 +1,5 @@
 /* What may be asked of a node without a step. */
-#include "base/check.h"
-#include "election/elect.h"
+#include "election.h"
 
 static int64_t earlier(int64_t a_us, int64_t b_us) {
     return a_us < b_us ? a_us : b_us;

@@ -1,6 +1,4 @@
-#include "election/message.h"
-
-#include "base/check.h"
+#include "election.h"
 
 static const struct {
     const char *name, *words;

@@ -1,6 +1,4 @@
-#include "election/protocol.h"
-
-#include "base/check.h"
+#include "election.h"
 
 static const struct {
     const char *name, *when, *what, *function;

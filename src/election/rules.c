@@ -1,7 +1,4 @@
-#include "election/rules.h"
-
-#include "base/check.h"
-#include "base/text.h"
+#include "election.h"
 
 static const struct {
     int number;

@@ -1,6 +1,5 @@
 /* The names of election's tables. */
-#include "base/check.h"
-#include "election/elect.h"
+#include "election.h"
 
 static const char *const role_names[] = {
 #define X(symbol, name) [ROLE_##symbol] = name,

@@ -1,6 +1,4 @@
-#include "election/timers.h"
-
-#include "base/check.h"
+#include "election.h"
 
 static int64_t max_time(int64_t a, int64_t b) {
     return a > b ? a : b;

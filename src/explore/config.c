@@ -1,6 +1,4 @@
-#include "explore/config.h"
-
-#include "base/check.h"
+#include "explore.h"
 
 static int64_t larger(int64_t a, int64_t b) {
     return a > b ? a : b;

@@ -3,9 +3,6 @@
 
 #include <string.h>
 
-#include "base/check.h"
-#include "explore/store.h"
-
 static uint8_t flags_of(const struct explore_state *state) {
     switch (explore_agreement(state)) {
     case AGREEMENT_NOT_OWED: return 0;

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "base/check.h"
-
 /* ---- what can still matter ---------------------------------------------------------- */
 
 /* A broken rule may let a node fall to an older term: then nothing of the past is forgotten. */

@@ -1,6 +1,3 @@
-#include "explore/moves.h"
-
-#include "base/check.h"
 #include "explore/order.h"
 #include "explore/normalize.h"
 #include "explore/reduce.h"

@@ -1,11 +1,8 @@
-#include "explore/pack.h"
-
 #include <string.h>
 
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
-#include "base/check.h"
 #include "explore/normalize.h"
 
 enum { NIBBLE_NONE = 15, UNPACK_AT_TICKS = 1000 };

@@ -1,8 +1,5 @@
-#include "explore/replay.h"
-
 #include <string.h>
 
-#include "base/check.h"
 #include "explore/normalize.h"
 
 /* The judge of channels must know of a message when it is sent that it will be overtaken.  That

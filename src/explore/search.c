@@ -1,13 +1,9 @@
-#include "explore/search.h"
-
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
 #include "explore/expand.h"
 #include "explore/search_liveness.h"
-#include "explore/store.h"
 
 enum {
     BLOCK_BYTES = 1 << 16,

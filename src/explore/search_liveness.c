@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
-
 enum { BLOCK_EDGES = 1 << 15, TICKS_CAP = 60000 };
 
 /* ---- collecting -------------------------------------------------------------------- */

@@ -1,7 +1,6 @@
 /* The way to a state, found by the parents in the store. */
 #include <string.h>
 
-#include "base/check.h"
 #include "explore/search_liveness.h"
 
 /* The moves that first led to the state. */

@@ -1,7 +1,5 @@
 /* The states an exploration begins with: numbered, each digit of the number a choice. */
-#include "base/check.h"
-#include "explore/explore.h"
-#include "ring/describe.h"
+#include "explore.h"
 
 /* Takes one mixed-radix digit off the index. */
 static uint64_t draw(uint64_t *index, uint64_t bound) {

@@ -1,12 +1,10 @@
-#include "explore/store.h"
+#include "explore.h"
 
 #include <stdlib.h>
 #include <string.h>
 #if defined(__linux__)
 #include <sys/mman.h>
 #endif
-
-#include "base/check.h"
 
 __extension__ typedef unsigned __int128 wide;
 

@@ -4,8 +4,6 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/check.h"
-
 enum { AUTHORS_MAX = 256 };     /* of one input; all further ones count as one without a name */
 enum { LINES_IN_ONE_MAX = 64 }; /* with no line break between them */
 

@@ -20,7 +20,7 @@ struct alias {
     bool of_file; /* no line has it */
 };
 
-struct roster {
+struct member_list {
     struct account *account;
     struct part *parts;
     struct alias alias[ALIASES_MAX];
@@ -54,7 +54,7 @@ static bool is_short_for(struct slice a, struct slice b) {
            strspn(a.at, "0123456789.") < a.length && strncasecmp(a.at, b.at, a.length) == 0;
 }
 
-static bool is_crowded(const struct roster *self, struct slice host) {
+static bool is_crowded(const struct member_list *self, struct slice host) {
     for (int i = 0; i < self->crowded_count; i++) {
         if (is_same(self->crowded[i], host)) return true;
     }
@@ -63,7 +63,7 @@ static bool is_crowded(const struct roster *self, struct slice host) {
 
 /* How sure it is that both are one: 4 the same name, 3 that of its file, 2 the same host, 1 nearly,
  * 0 not at all. */
-static int likeness(const struct roster *self, const struct alias *alias, const char *name,
+static int likeness(const struct member_list *self, const struct alias *alias, const char *name,
                     struct slice host) {
     if (alias->name == name || strcasecmp(alias->name, name) == 0) return alias->of_file ? 3 : 4;
     if (alias->of_file && set_has(self->named, alias->member)) return 0;
@@ -73,7 +73,7 @@ static int likeness(const struct roster *self, const struct alias *alias, const 
 }
 
 /* NODE_NONE: nobody's, or that of several. */
-static uint8_t member_called(const struct roster *self, const char *name) {
+static uint8_t member_called(const struct member_list *self, const char *name) {
     const struct slice host = host_of(name);
     uint8_t found = NODE_NONE;
     int best = 0;
@@ -86,7 +86,7 @@ static uint8_t member_called(const struct roster *self, const char *name) {
     return found;
 }
 
-static bool add_alias(struct roster *self, const char *name, uint8_t member, bool watcher) {
+static bool add_alias(struct member_list *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX) return false;
     for (int i = 0; i < self->alias_count; i++) {
         if (self->alias[i].member != member || strcmp(self->alias[i].name, name) != 0) continue;
@@ -99,14 +99,14 @@ static bool add_alias(struct roster *self, const char *name, uint8_t member, boo
 }
 
 /* A name that the logs themselves use for it.  False: it is nothing new. */
-static bool add_name(struct roster *self, const char *name, uint8_t member, bool watcher) {
+static bool add_name(struct member_list *self, const char *name, uint8_t member, bool watcher) {
     if (name[0] == '\0' || member == NODE_NONE) return false;
     if (!watcher) self->named = set_with(self->named, member);
     return add_alias(self, name, member, watcher);
 }
 
 /* The member of this name, a new one if need be. */
-static uint8_t member_named(struct roster *self, const char *name, bool has_log) {
+static uint8_t member_named(struct member_list *self, const char *name, bool has_log) {
     struct account *account = self->account;
     char kept[MEMBER_NAME_BYTES];
     text_copy(kept, sizeof kept, name);
@@ -125,11 +125,11 @@ static uint8_t member_named(struct roster *self, const char *name, bool has_log)
 
 /* ---- whose log it is ------------------------------------------------------------------------- */
 
-static struct entry *entries_of(const struct roster *self, size_t log) {
+static struct entry *entries_of(const struct member_list *self, size_t log) {
     return self->account->entries + self->parts[log].first;
 }
 
-static bool is_watchers(const struct roster *self, size_t log) {
+static bool is_watchers(const struct member_list *self, size_t log) {
     uint32_t means = 0, own = 0;
     for (size_t i = 0; i < self->parts[log].count; i++) {
         const struct entry *entry = &entries_of(self, log)[i];
@@ -140,7 +140,7 @@ static bool is_watchers(const struct roster *self, size_t log) {
 }
 
 /* Do other lines of its file begin with another's name? */
-static bool shares_its_file(const struct roster *self, size_t log) {
+static bool shares_its_file(const struct member_list *self, size_t log) {
     const struct facts *facts = self->account->facts;
     const struct log *own = &facts->logs[log];
     for (size_t i = 0; i < facts->log_count && own->source[0] != '\0'; i++) {
@@ -152,7 +152,7 @@ static bool shares_its_file(const struct roster *self, size_t log) {
     return false;
 }
 
-static const struct fact *first_me(const struct roster *self, size_t log,
+static const struct fact *first_me(const struct member_list *self, size_t log,
                                    const struct log_rule *rule) {
     for (size_t i = 0; i < self->parts[log].count; i++) {
         const struct fact *fact = entries_of(self, log)[i].fact;
@@ -162,7 +162,7 @@ static const struct fact *first_me(const struct roster *self, size_t log,
 }
 
 /* Do the writers of two logs call themselves differently in the same kind of line? */
-static bool are_two(const struct roster *self, size_t one, size_t other) {
+static bool are_two(const struct member_list *self, size_t one, size_t other) {
     enum { LOOKED_AT = 200 };
     for (size_t i = 0; i < self->parts[one].count && i < LOOKED_AT; i++) {
         const struct fact *own = entries_of(self, one)[i].fact;
@@ -172,7 +172,7 @@ static bool are_two(const struct roster *self, size_t one, size_t other) {
     return false;
 }
 
-static const char *name_of_log(const struct roster *self, size_t log) {
+static const char *name_of_log(const struct member_list *self, size_t log) {
     const struct facts *facts = self->account->facts;
     const struct log *own = &facts->logs[log];
     const struct fact *me = first_me(self, log, NULL);
@@ -185,7 +185,7 @@ static const char *name_of_log(const struct roster *self, size_t log) {
 }
 
 /* A log without a fact is a rotated part, a quiet member, or something else in the folder. */
-static void place_quiet_log(struct roster *self, size_t log) {
+static void place_quiet_log(struct member_list *self, size_t log) {
     enum { QUIET_MEMBERS_MAX = 5 };
     const struct facts *facts = self->account->facts;
     const struct log *own = &facts->logs[log];
@@ -210,7 +210,7 @@ static void place_quiet_log(struct roster *self, size_t log) {
 }
 
 /* The lines of several members, mixed, with nothing but {me} to tell them apart: A, B and A. */
-static bool is_mixed(const struct roster *self, size_t log) {
+static bool is_mixed(const struct member_list *self, size_t log) {
     const struct fact *first = first_me(self, log, NULL);
     bool other = false;
     for (size_t i = 0; first != NULL && i < self->parts[log].count; i++) {
@@ -222,7 +222,7 @@ static bool is_mixed(const struct roster *self, size_t log) {
     return false;
 }
 
-static void place_log(struct roster *self, size_t log, bool alone) {
+static void place_log(struct member_list *self, size_t log, bool alone) {
     const struct log *own = &self->account->facts->logs[log];
     struct part *part = &self->parts[log];
     const bool mixed = alone && is_mixed(self, log);
@@ -246,7 +246,7 @@ static void place_log(struct roster *self, size_t log, bool alone) {
     }
 }
 
-static void place_logs(struct roster *self) {
+static void place_logs(struct member_list *self) {
     const size_t logs = self->account->facts->log_count;
     size_t with_facts = 0;
     for (size_t i = 0; i < logs; i++) with_facts += self->parts[i].count > 0;
@@ -260,7 +260,7 @@ static void place_logs(struct roster *self) {
 
 /* ---- whose name it is ------------------------------------------------------------------------ */
 
-static void find_crowded_hosts(struct roster *self) {
+static void find_crowded_hosts(struct member_list *self) {
     const char *seen[4 * NODES_MAX];
     int count = 0;
     for (const struct entry *e = self->account->entries; e < entries_end(self->account); e++) {
@@ -278,7 +278,7 @@ static void find_crowded_hosts(struct roster *self) {
 }
 
 /* Lines that give two names of one member. */
-static void join_names(struct roster *self) {
+static void join_names(struct member_list *self) {
     for (bool news = true; news;) {
         news = false;
         for (const struct entry *e = self->account->entries; e < entries_end(self->account); e++) {
@@ -292,7 +292,7 @@ static void join_names(struct roster *self) {
 }
 
 /* The member without a name that says, about when this line names a leader, that it leads. */
-static uint8_t leader_meant(const struct roster *self, const struct entry *naming) {
+static uint8_t leader_meant(const struct member_list *self, const struct entry *naming) {
     const uint32_t own = MEANS(LEADER) | (entry_means(naming, MEANS(RIVAL)) ? MEANS(LEADS) : 0);
     int64_t nearest_us = NEAR_US;
     uint8_t found = NODE_NONE;
@@ -311,7 +311,7 @@ static uint8_t leader_meant(const struct roster *self, const struct entry *namin
 }
 
 /* Nobody follows itself: is only one left that has no name, and has led? */
-static uint8_t only_one_left(const struct roster *self, const char *name) {
+static uint8_t only_one_left(const struct member_list *self, const char *name) {
     struct node_set left = SET_EMPTY, speak = SET_EMPTY;
     for (const struct entry *e = self->account->entries; e < entries_end(self->account); e++) {
         if (e->member == NODE_NONE || e->watcher) continue;
@@ -324,7 +324,7 @@ static uint8_t only_one_left(const struct roster *self, const char *name) {
 
 enum guess { BY_TIME, BY_ELIMINATION, AS_LEADER, AS_PEER, GUESS_COUNT };
 
-static uint8_t guess_member(struct roster *self, const struct entry *entry, enum guess guess) {
+static uint8_t guess_member(struct member_list *self, const struct entry *entry, enum guess guess) {
     const struct log_rule *rule = entry->fact->rule;
     const bool leads = entry_means(entry, MEANS_WHO_LEADS);
     const bool peer = rule->sends[0] != '\0' || rule->receives[0] != '\0' ||
@@ -338,7 +338,7 @@ static uint8_t guess_member(struct roster *self, const struct entry *entry, enum
 }
 
 /* The surer ways first.  What is left are members without a log. */
-static void guess_names(struct roster *self) {
+static void guess_names(struct member_list *self) {
     enum { TRIES_MAX = 200 }; /* each reads all entries */
     for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++) {
         int tries = 0;
@@ -356,7 +356,7 @@ static void guess_names(struct roster *self) {
 
 /* What a line says of its own writer has another meaning.  Some take a name or a term from the
  * lines before. */
-static void read_names(struct roster *self) {
+static void read_names(struct member_list *self) {
     struct account *account = self->account;
     struct node_set runs = SET_EMPTY;
     const char *voted[NODES_MAX] = { NULL }; /* whom the last vote that it has heard of was for */
@@ -388,7 +388,7 @@ static void read_names(struct roster *self) {
 }
 
 enum err members_find(struct inquiry *inquiry, struct err_info *info) {
-    struct roster self = { .account = inquiry->account, .parts = inquiry->parts };
+    struct member_list self = { .account = inquiry->account, .parts = inquiry->parts };
     place_logs(&self);
     if (self.full)
         return err_say(info, ERR_TRACE,

@@ -1,17 +1,17 @@
 #include "logs/pattern.h"
 
 enum shape {
-    SHAPE_TEXT,
-    SHAPE_CHOICE,
-    SHAPE_GAP,
-    SHAPE_END,
-    SHAPE_WORD, /* from here on: of fields */
-    SHAPE_KEY,
-    SHAPE_DIGITS,
-    SHAPE_HEX,
-    SHAPE_NUMBER,
-    SHAPE_DURATION,
-    SHAPE_PHRASE
+    CAPTURE_TEXT,
+    CAPTURE_CHOICE,
+    CAPTURE_GAP,
+    CAPTURE_END,
+    CAPTURE_WORD, /* from here on: of fields */
+    CAPTURE_KEY,
+    CAPTURE_DIGITS,
+    CAPTURE_HEX,
+    CAPTURE_NUMBER,
+    CAPTURE_DURATION,
+    CAPTURE_PHRASE
 };
 
 enum { STEPS_AT_LEAST = 4000, STEPS_PER_BYTE = 16 };
@@ -23,7 +23,7 @@ static const char *const field_names[] = {
 #undef X
 };
 static const uint8_t field_shapes[] = {
-#define X(symbol, name, shape) SHAPE_##shape,
+#define X(symbol, name, shape) CAPTURE_##shape,
     PATTERN_FIELDS(X)
 #undef X
 };
@@ -57,14 +57,14 @@ static struct piece in_braces(struct piece text, size_t at) {
 
 /* The bytes of the token that begins at `at`; 0: plain text stands there. */
 static size_t special_at(struct piece text, size_t at, struct pattern_token *out) {
-    *out = (struct pattern_token){ .shape = SHAPE_END };
+    *out = (struct pattern_token){ .shape = CAPTURE_END };
     if (text.at[at] == '$') return at + 1 == text.length ? 1 : 0;
-    out->shape = SHAPE_GAP;
+    out->shape = CAPTURE_GAP;
     if (text.at[at] == '.')
         return text.length - at >= 3 && text_starts(text.at + at, "...") ? 3 : 0;
     const struct piece inner = in_braces(text, at);
     if (inner.length == 0) return 0;
-    *out = (struct pattern_token){ SHAPE_CHOICE, 0, (uint16_t)(at + 1), (uint16_t)inner.length };
+    *out = (struct pattern_token){ CAPTURE_CHOICE, 0, (uint16_t)(at + 1), (uint16_t)inner.length };
     if (memchr(inner.at, '|', inner.length) != NULL) return inner.length + 2;
     for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
         if (!piece_is(inner, field_names[field])) continue;
@@ -88,13 +88,13 @@ static bool is_slip(struct piece inner, struct text *message) {
 
 static bool add_token(struct pattern *self, struct pattern_token token) {
     struct pattern_token *last = self->count > 0 ? &self->tokens[self->count - 1] : NULL;
-    if (token.shape == SHAPE_GAP && (last == NULL || last->shape == SHAPE_GAP)) return true;
-    if (token.shape == SHAPE_TEXT && last != NULL && last->shape == SHAPE_TEXT) {
+    if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP)) return true;
+    if (token.shape == CAPTURE_TEXT && last != NULL && last->shape == CAPTURE_TEXT) {
         last->length++;
         return true;
     }
     if (self->count == PATTERN_TOKENS_MAX) return false;
-    if (token.shape >= SHAPE_WORD) {
+    if (token.shape >= CAPTURE_WORD) {
         self->repeats |= is_kept(token.field) && (self->fields >> token.field & 1u) != 0;
         self->fields |= 1u << token.field;
     }
@@ -114,7 +114,7 @@ bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct
         const size_t bytes = special_at(text, at, &token);
         *wrong = at;
         if (bytes == 0 && is_slip(in_braces(text, at), message)) return false;
-        if (bytes == 0) token = (struct pattern_token){ SHAPE_TEXT, 0, (uint16_t)at, 1 };
+        if (bytes == 0) token = (struct pattern_token){ CAPTURE_TEXT, 0, (uint16_t)at, 1 };
         if (!add_token(self, token)) {
             text_addf(message, "a pattern has at most %d parts", PATTERN_TOKENS_MAX);
             return false;
@@ -128,7 +128,7 @@ bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct
         return false;
     }
     struct pattern_token *last = &self->tokens[self->count - 1];
-    if (last->shape == SHAPE_PHRASE) last->shape = SHAPE_WORD;
+    if (last->shape == CAPTURE_PHRASE) last->shape = CAPTURE_WORD;
     return true;
 }
 
@@ -139,7 +139,7 @@ static size_t clues_of(const struct pattern *self, const struct pattern_token *t
     size_t shortest = rest.length;
     out[0] = rest;
     *count = 1;
-    if (token->shape != SHAPE_CHOICE) return token->shape == SHAPE_TEXT ? shortest : 0;
+    if (token->shape != CAPTURE_CHOICE) return token->shape == CAPTURE_TEXT ? shortest : 0;
     for (*count = 0; rest.at != NULL; ++*count) {
         if (*count == PATTERN_CLUES_MAX) return 0;
         out[*count] = next_choice(&rest);
@@ -170,10 +170,11 @@ static bool is_hex(char c) {
 
 static bool belongs(unsigned shape, char c) {
     switch (shape) {
-    case SHAPE_WORD: return is_wordy(c) || c == '.' || c == ':' || c == '@' || c == '/' || c == '-';
-    case SHAPE_KEY: return is_wordy(c) || c == '.';
-    case SHAPE_HEX: return is_hex(c);
-    case SHAPE_PHRASE: return c != '\0' && c != '|' && c != '(';
+    case CAPTURE_WORD:
+        return is_wordy(c) || c == '.' || c == ':' || c == '@' || c == '/' || c == '-';
+    case CAPTURE_KEY: return is_wordy(c) || c == '.';
+    case CAPTURE_HEX: return is_hex(c);
+    case CAPTURE_PHRASE: return c != '\0' && c != '|' && c != '(';
     default: return is_digit(c);
     }
 }
@@ -229,11 +230,11 @@ static size_t bracketed_address(const char *at) {
 /* How many bytes a field can take at most. */
 static size_t reach_of(unsigned shape, const char *at) {
     double value;
-    if (shape == SHAPE_NUMBER) return (size_t)(read_number(at, &value) - at);
-    if (shape == SHAPE_DURATION) return (size_t)(read_duration(at, &value) - at);
-    if (shape == SHAPE_WORD && *at == '[') return bracketed_address(at);
-    if (shape == SHAPE_PHRASE && is_blank(*at)) return 0;
-    size_t length = shape == SHAPE_HEX && at[0] == '0' && at[1] == 'x' && is_hex(at[2]) ? 2 : 0;
+    if (shape == CAPTURE_NUMBER) return (size_t)(read_number(at, &value) - at);
+    if (shape == CAPTURE_DURATION) return (size_t)(read_duration(at, &value) - at);
+    if (shape == CAPTURE_WORD && *at == '[') return bracketed_address(at);
+    if (shape == CAPTURE_PHRASE && is_blank(*at)) return 0;
+    size_t length = shape == CAPTURE_HEX && at[0] == '0' && at[1] == 'x' && is_hex(at[2]) ? 2 : 0;
     while (length < PATTERN_FIELD_BYTES_MAX && belongs(shape, at[length])) length++;
     return length;
 }
@@ -241,9 +242,9 @@ static size_t reach_of(unsigned shape, const char *at) {
 /* May it take fewer than the `most` bytes that it can? */
 static bool may_take(unsigned shape, struct piece taken, size_t most) {
     const char last = taken.at[taken.length - 1];
-    if (shape == SHAPE_WORD)
+    if (shape == CAPTURE_WORD)
         return *taken.at == '[' ? last == ']' || taken.length == most : is_wordy(last);
-    if (shape == SHAPE_NUMBER || shape == SHAPE_DURATION) return taken.length == most;
+    if (shape == CAPTURE_NUMBER || shape == CAPTURE_DURATION) return taken.length == most;
     return true;
 }
 
@@ -273,7 +274,7 @@ static const char *find_texts(const struct pattern *pattern, int index, struct p
     const char *first = NULL;
     for (struct piece rest = text_of(pattern, token); rest.at != NULL;) {
         struct piece text = rest;
-        if (token->shape == SHAPE_CHOICE) text = next_choice(&rest);
+        if (token->shape == CAPTURE_CHOICE) text = next_choice(&rest);
         else rest.at = NULL;
         const char *at = text.length > 0 ? piece_find(line, text) : line.at;
         if (at == NULL) continue;
@@ -287,15 +288,15 @@ static const char *find_texts(const struct pattern *pattern, int index, struct p
 static const char *fits_somewhere(struct search *self, int index, const char *from) {
     const unsigned shape = self->pattern->tokens[index].shape;
     for (const char *at = from; at <= self->end && self->steps > 0; at++) {
-        if (shape == SHAPE_TEXT || shape == SHAPE_CHOICE) {
+        if (shape == CAPTURE_TEXT || shape == CAPTURE_CHOICE) {
             const char *end,
                 *next = find_texts(self->pattern, index, piece_between(at, self->end), &end);
             self->steps -=
-                ((shape == SHAPE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
+                ((shape == CAPTURE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
             if (next == NULL) return NULL;
             at = next;
-        } else if (shape >= SHAPE_WORD && at > from && belongs(shape, at[-1]) &&
-                   belongs(shape, *at) && (shape != SHAPE_PHRASE || at[-1] != ' ')) {
+        } else if (shape >= CAPTURE_WORD && at > from && belongs(shape, at[-1]) &&
+                   belongs(shape, *at) && (shape != CAPTURE_PHRASE || at[-1] != ' ')) {
             self->steps--;
             continue; /* no field begins in the middle of its like */
         }
@@ -319,7 +320,7 @@ static bool fits_field(struct search *self, int index, const char *at) {
     const size_t most = reach_of(token->shape, at);
     self->steps -= (long)most / 4;
     for (size_t i = 0; i < most && self->steps > 0; i++) {
-        const struct piece taken = { at, token->shape == SHAPE_PHRASE ? i + 1 : most - i };
+        const struct piece taken = { at, token->shape == CAPTURE_PHRASE ? i + 1 : most - i };
         if (!may_take(token->shape, taken, most)) continue;
         if (before.at != NULL && is_kept(token->field) && !piece_equal(before, taken)) continue;
         *field = taken;
@@ -338,10 +339,10 @@ static bool fits(struct search *self, int index, const char *at) {
     const struct pattern_token *token = &self->pattern->tokens[index];
     struct piece text = text_of(self->pattern, token);
     switch (token->shape) {
-    case SHAPE_TEXT: return *at == *text.at && fits_text(self, index, at, text);
-    case SHAPE_GAP: return fits_gap(self, index, at);
-    case SHAPE_END: return at == self->end && fits(self, index + 1, at);
-    case SHAPE_CHOICE:
+    case CAPTURE_TEXT: return *at == *text.at && fits_text(self, index, at, text);
+    case CAPTURE_GAP: return fits_gap(self, index, at);
+    case CAPTURE_END: return at == self->end && fits(self, index + 1, at);
+    case CAPTURE_CHOICE:
         while (text.at != NULL) {
             if (fits_text(self, index, at, next_choice(&text))) return true;
         }
@@ -354,7 +355,8 @@ static bool fits(struct search *self, int index, const char *at) {
 static bool has_texts(const struct pattern *self, struct piece line) {
     for (int i = 0; i < self->count; i++) {
         const char *end;
-        if (self->tokens[i].shape != SHAPE_TEXT && self->tokens[i].shape != SHAPE_CHOICE) continue;
+        if (self->tokens[i].shape != CAPTURE_TEXT && self->tokens[i].shape != CAPTURE_CHOICE)
+            continue;
         if (find_texts(self, i, line, &end) == NULL) return false;
         line = piece_between(end, line.at + line.length);
     }
@@ -377,7 +379,7 @@ bool pattern_find(const struct pattern *self, struct piece line, struct pattern_
 
 uint32_t pattern_number(const struct pattern_fit *fit, enum pattern_field field, uint32_t none) {
     const struct piece digits = fit->field[field];
-    const unsigned base = field_shapes[field] == SHAPE_HEX ? 16 : 10;
+    const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
     uint64_t value = 0;
     for (size_t i = 0; i < digits.length; i++) {
         const char c = digits.at[i];

@@ -1,4 +1,4 @@
-#include "logs/pool.h"
+#include "logs.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,9 +1,7 @@
 /* The reader itself, and its answer: the writers of all inputs as `struct facts`. */
-#include "logs/reader.h"
 
 #include <stdlib.h>
 
-#include "base/check.h"
 #include "logs/input.h"
 #include "logs/stems.h"
 

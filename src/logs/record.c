@@ -1,7 +1,5 @@
 #include "logs/record.h"
 
-#include "base/json.h"
-
 struct walk {
     const char *at;
     char *to; /* in the pairs */

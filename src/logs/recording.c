@@ -1,11 +1,9 @@
 /* Each item of the schedule becomes an event, with how its member stands after it. */
-#include "logs/recording.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "logs/schedule.h"
-#include "trace/ledger.h"
 
 /* What is known of a member at the item at hand. */
 struct known {

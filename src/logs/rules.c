@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-#include "base/reader.h"
-
 enum { RULES_MAX = 1000, TIMEOUTS_MAX = 1000 };
 
 static const char *const meaning_words[] = {

@@ -1,7 +1,5 @@
 #include "logs/stamp.h"
 
-#include "logs/pool.h"
-
 enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };
 
 /* Each of these takes what it reads off *at, and leaves *at alone if that is not there. */

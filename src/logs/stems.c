@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-#include "base/text.h"
-
 /* ---- the parts of a path -------------------------------------------------------------------- */
 
 static const char *base_of(const char *path) {

@@ -1,7 +1,6 @@
 /* The story: what came first, who led, whether two did, how the clocks differ. */
 #include <string.h>
 
-#include "base/calendar.h"
 #include "logs/teller.h"
 
 enum { BEFORE_US = 60000000 }; /* what happened so shortly before may be a cause */

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "base/calendar.h"
-
 void teller_init(struct teller *self, const struct account *account, struct listener *to) {
     *self = (struct teller){ .account = account, .to = to, .day_us = account->logs.from_us };
     self->line = text_in(self->buffer, sizeof self->buffer);

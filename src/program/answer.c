@@ -1,11 +1,9 @@
-#include "program/answer.h"
+#include "program.h"
 
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
-
-#include "threads/sys.h"
 
 #define SECOND_NS INT64_C(1000000000)
 #define LAST_NS SECOND_NS

@@ -1,7 +1,7 @@
 /* What the author of a broken program is told. */
 #include <string.h>
 
-#include "program/host.h"
+#include "program.h"
 
 void host_complain(struct host *self, uint8_t node, enum host_mistake mistake, const char *format,
                    ...) {

@@ -1,4 +1,4 @@
-#include "program/explore_index.h"
+#include "program.h"
 
 #include <stdlib.h>
 

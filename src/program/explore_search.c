@@ -3,9 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
-#include "explore/pack.h"
-
 enum {
     QUEUE = 32, /* states on their way into the store: so long does memory take */
     HALF = QUEUE / 2,

@@ -3,9 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
-#include "explore/pack.h"
-
 enum {
     ARRIVALS_MAX = 1000,  /* who still talks then will go on for ever */
     TRIED_MAX = 20,       /* states from which every continuation is tried … */

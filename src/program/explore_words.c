@@ -1,12 +1,7 @@
-#include "program/explore_words.h"
+#include "program.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-#include "base/check.h"
-#include "base/json.h"
-#include "explore/pack.h"
-#include "program/spoken.h"
 
 enum { FIRST_WORDS = 256 };
 

@@ -1,8 +1,6 @@
-#include "program/explore_world.h"
+#include "program.h"
 
 #include <string.h>
-
-#include "trace/followed.h"
 
 /* What the budget is counted in: BOUND_MAX of each. */
 enum { KILL = 1, LOSS = BOUND_MAX + 1, DUPLICATE = LOSS * LOSS, RESIGN = DUPLICATE * LOSS };

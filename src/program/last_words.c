@@ -1,4 +1,4 @@
-#include "program/last_words.h"
+#include "program.h"
 
 #include <string.h>
 

@@ -1,5 +1,3 @@
-#include "program/launcher.h"
-
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -13,9 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/check.h"
 #include "program/rehearsal.h"
-#include "threads/sys.h"
 
 #ifndef __linux__ /* there unistd.h has it */
 extern char **environ;

@@ -1,4 +1,4 @@
-#include "program/process.h"
+#include "program.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -12,12 +12,6 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-#include "base/check.h"
-#include "base/json.h"
-#include "program/last_words.h"
-#include "program/spoken.h"
-#include "threads/sys.h"
 
 #ifndef __linux__ /* there unistd.h has it */
 extern char **environ;

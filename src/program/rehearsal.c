@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
-
 /* Requires: the launcher's lock is held. */
 static struct rehearsal *find(const struct launcher *launcher, const char *command) {
     struct rehearsal *self = launcher->rehearsal;

@@ -1,6 +1,4 @@
-#include "ring/clock.h"
-
-#include "base/ids.h"
+#include "ring.h"
 
 void node_clock_init(struct node_clock *self, int64_t start_us) {
     *self = (struct node_clock){ .local_us = start_us };

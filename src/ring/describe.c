@@ -1,8 +1,6 @@
-#include "ring/describe.h"
+#include "ring.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 void describe(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node) {
     memset(out, 0, sizeof *out);

@@ -1,6 +1,4 @@
-#include "ring/links.h"
-
-#include "base/check.h"
+#include "ring.h"
 
 /* A reordered message is held back by up to this many hop delays. */
 enum { REORDER_HOPS_MAX = 4 };

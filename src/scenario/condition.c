@@ -1,14 +1,11 @@
-#include "scenario/condition.h"
+#include "scenario.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "scenario/statement.h"
 
 enum { WHOSE, AMONG }; /* the WHOs of a condition */
 
 /* What a judge may look at. */
-struct question {
+struct query {
     const struct condition *condition;
     const struct condition_watch *watch;
     const struct state *state;
@@ -20,31 +17,31 @@ struct question {
 
 /* ---- judges ----------------------------------------------------------------------------- */
 
-static struct node_set leaders(const struct question *q) {
+static struct node_set leaders(const struct query *q) {
     return set_and(q->among, state_leaders(q->state, q->now_us));
 }
 
-static bool somebody_leads(struct question *q) {
+static bool somebody_leads(struct query *q) {
     return !set_is_empty(set_and(leaders(q), q->who));
 }
 
-static bool nobody_leads(struct question *q) {
+static bool nobody_leads(struct query *q) {
     return set_is_empty(leaders(q)) && !set_is_empty(q->among);
 }
 
 /* Nor does a word that means nobody yet. */
-static bool none_leads(struct question *q) {
+static bool none_leads(struct query *q) {
     return set_is_empty(leaders(q));
 }
 
-static bool all_agree(struct question *q) {
+static bool all_agree(struct query *q) {
     const uint8_t leader = state_leader(q->state, q->now_us);
     if (leader != NODE_NONE && !set_is_empty(state_silent(q->state, q->now_us)))
         q->again_us = state_heard_us(q->state, leader);
     return state_agreed(q->state, q->among, q->now_us) != NODE_NONE;
 }
 
-static bool leader_stays(struct question *q) {
+static bool leader_stays(struct query *q) {
     const uint8_t leader = q->watch->leader;
     return leader != NODE_NONE && state_leads(q->state, leader, q->now_us);
 }
@@ -54,7 +51,7 @@ static enum node_status status_of(const struct state *state, uint8_t node, int64
     return state->node[node].started ? state_status(state, node, now_us) : STATUS_FOLLOWER;
 }
 
-static bool all_have_role(struct question *q) {
+static bool all_have_role(struct query *q) {
     static const int statuses[] = {
 #define X(symbol, word, statuses) [CONDITION_ROLE_##symbol] = statuses,
         CONDITION_ROLE_WORDS(X)
@@ -72,7 +69,7 @@ static bool is_given(const struct condition *self, int i) {
     return self->said.who[i] != 0 || !set_is_empty(i == WHOSE ? self->who : self->among);
 }
 
-static bool term_is_reached(struct question *q) {
+static bool term_is_reached(struct query *q) {
     struct node_set reached = SET_EMPTY;
     for (uint8_t node = 0; node < q->state->elect.nodes; node++) {
         const uint32_t term = term_number(q->state->node[node].term);
@@ -82,7 +79,7 @@ static bool term_is_reached(struct question *q) {
     return !set_is_empty(reached) && (!is_given(q->condition, WHOSE) || set_equal(reached, q->who));
 }
 
-static bool lease_runs_out(struct question *q) {
+static bool lease_runs_out(struct query *q) {
     const int64_t limit_us = timers_duration_us(&q->state->elect.timers, q->condition->limit);
     for (uint8_t node = 0; node < q->state->elect.nodes; node++) {
         const int64_t lease_us = q->state->node[node].lease_us;
@@ -94,7 +91,7 @@ static bool lease_runs_out(struct question *q) {
     return false;
 }
 
-static bool is_violated(struct question *q) {
+static bool is_violated(struct query *q) {
     for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
         const bool asked = q->condition->property == i || q->condition->property == PROPERTY_COUNT;
         if (asked && q->state->broken[i] > q->watch->broken[i]) return true;
@@ -102,7 +99,7 @@ static bool is_violated(struct question *q) {
     return false;
 }
 
-static bool write_is_refused(struct question *q) {
+static bool write_is_refused(struct query *q) {
     return q->state->refused > q->watch->refused;
 }
 
@@ -110,7 +107,7 @@ static bool is_read_back(const struct condition_watch *watch, const struct state
     return state->writes.checked_us >= watch->begun_us;
 }
 
-static bool nothing_is_lost(struct question *q) {
+static bool nothing_is_lost(struct query *q) {
     return is_read_back(q->watch, q->state) && q->state->writes.gone == 0;
 }
 
@@ -127,7 +124,7 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
 }
 
 /* While nobody can act, it may yet become too long. */
-static bool outage_is_over(struct question *q) {
+static bool outage_is_over(struct query *q) {
     const struct state_spent spent = state_spent(q->state, q->now_us);
     const int64_t limit_us = timers_duration_us(&q->state->elect.timers, q->condition->limit);
     const int64_t from_us =
@@ -144,7 +141,7 @@ static bool outage_is_over(struct question *q) {
 static const struct {
     const char *words, *syntax, *help;
     enum condition_shape shape;
-    bool (*judge)(struct question *q);
+    bool (*judge)(struct query *q);
 } rows[CONDITION_COUNT] = {
 #define X(symbol, words, shape, judge, syntax, help)                                               \
     [CONDITION_##symbol] = { words, syntax, help, CONDITION_##shape, judge },
@@ -201,7 +198,7 @@ static struct node_set meant(const struct condition *self, int i,
 
 static bool is_so(struct condition_watch *self, const struct condition *condition,
                   const struct state *state, int64_t now_us) {
-    struct question question = {
+    struct query question = {
         .condition = condition,
         .watch = self,
         .state = state,

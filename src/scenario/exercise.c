@@ -1,4 +1,4 @@
-#include "scenario/exercise.h"
+#include "scenario.h"
 
 static const char *const words[] = {
 #define X(symbol, word, title) word,

@@ -1,8 +1,6 @@
-#include "scenario/player.h"
+#include "scenario.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 enum { WAIT_PROMISES = 20 }; /* so long a `wait` that nobody reads takes at most */
 

@@ -1,7 +1,5 @@
 /* What the reader sees of a scenario, and what the reader's keys do to it. */
-#include "scenario/player.h"
-
-#include "base/check.h"
+#include "scenario.h"
 
 static const char page_key[] = "Enter"; /* turns the page */
 

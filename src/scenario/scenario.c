@@ -1,9 +1,6 @@
-#include "scenario/scenario.h"
+#include "scenario.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "base/reader.h"
 
 /* Errors on their way out; those that do not fit are not counted. */
 struct errors {

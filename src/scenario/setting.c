@@ -1,8 +1,6 @@
-#include "scenario/setting.h"
+#include "scenario.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 static const struct {
     const char *word, *argument, *help;

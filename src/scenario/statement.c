@@ -1,9 +1,6 @@
-#include "scenario/statement.h"
+#include "scenario.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "scenario/setting.h"
 
 static const char *const reader_words[] = {
 #define X(symbol, word, syntax, help) [STATEMENT_##symbol] = word,

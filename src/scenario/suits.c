@@ -1,5 +1,5 @@
 /* What only the built-in election knows, and what only programs do. */
-#include "scenario/scenario.h"
+#include "scenario.h"
 
 /* What programs lack; NULL: nothing. */
 static const char *why_no_program(const struct statement *self, const struct elect_config *nodes) {

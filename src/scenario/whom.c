@@ -1,6 +1,5 @@
 /* From whom a statement says to whom it means: words become names, and links commands. */
-#include "base/check.h"
-#include "scenario/statement.h"
+#include "scenario.h"
 
 /* These mean the same nodes from the first line on that needs a leader. */
 enum {

@@ -1,9 +1,7 @@
-#include "sim/faults.h"
+#include "sim.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-#include "base/check.h"
 
 static const int kinds[] = { /* the policies that survive them */
 #define X(symbol, name, policies, help) [FAULT_##symbol] = (policies),

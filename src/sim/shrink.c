@@ -1,8 +1,6 @@
 /* Making a failing plan shorter: delta debugging (Zeller & Hildebrandt, IEEE TSE
  * 28(2), 2002) over its faults, then over its nodes. */
-#include "sim/trial.h"
-
-#include "base/check.h"
+#include "sim.h"
 
 struct shrinking {
     struct trial *trial;

@@ -1,8 +1,6 @@
-#include "sim/sometimes.h"
+#include "sim.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 static const struct {
     const char *name, *help;

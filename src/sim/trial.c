@@ -1,8 +1,6 @@
-#include "sim/trial.h"
+#include "sim.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 enum { ASK_EVERY = 1024 }; /* steps, which take about a millisecond */
 

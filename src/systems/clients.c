@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "ring/describe.h"
+#include "ring.h"
 
 #define BATCH_US US_PER_S
 #define REPLICATION_US US_PER_S /* younger writes are left to the next read */

@@ -1,4 +1,4 @@
-#include "systems/member.h"
+#include "systems.h"
 
 #include <unistd.h>
 
@@ -13,10 +13,8 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 
-#include "program/process.h"
 #include "systems/disk.h"
 #include "systems/sandbox.h"
-#include "threads/sys.h"
 
 #define TICK_US (50 * US_PER_MS)
 #define RESTART_US (200 * US_PER_MS) /* of a state command or a client that has ended */

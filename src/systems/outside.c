@@ -4,9 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/calendar.h"
 #include "systems/sandbox.h"
-#include "threads/sys.h"
 
 static void add_variable(struct text *out, const char *name, const char *value) {
     if (value[0] == '\0') return;

@@ -2,8 +2,7 @@
 
 #include <string.h>
 
-#include "base/text.h"
-#include "trace/event.h"
+#include "trace.h"
 
 #define COUNT(array) (sizeof(array) / sizeof(array)[0])
 /* clang-format off */

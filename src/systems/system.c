@@ -1,5 +1,3 @@
-#include "systems/system.h"
-
 #include <errno.h>
 #include <ftw.h>
 #include <inttypes.h>
@@ -9,13 +7,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "program/host.h"
 #include "systems/clients.h"
 #include "systems/disk.h"
 #include "systems/outside.h"
 #include "systems/sandbox.h"
 #include "systems/traffic.h"
-#include "threads/sys.h"
 
 #define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
 #define START_MIN_US (60 * US_PER_S)

@@ -2,9 +2,6 @@
 
 #include <string.h>
 
-#include "base/check.h"
-#include "base/text.h"
-
 /* A token bucket. */
 struct rate {
     int64_t every_ms, burst;

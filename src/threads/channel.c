@@ -1,9 +1,6 @@
-#include "threads/channel.h"
+#include "threads.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "threads/sys.h"
 
 bool channel_open(struct channel *self, size_t record_bytes) {
     REQUIRE(record_bytes >= 1 && record_bytes <= CHANNEL_RECORD_MAX);

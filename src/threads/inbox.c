@@ -1,8 +1,6 @@
-#include "threads/inbox.h"
+#include "threads.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 static bool later(const struct frame *a, const struct frame *b) {
     return a->due_us != b->due_us ? a->due_us > b->due_us : a->id > b->id;

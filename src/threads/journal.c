@@ -1,9 +1,6 @@
-#include "threads/journal.h"
+#include "threads.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "threads/sys.h"
 
 struct journal_chunk {
     struct journal_chunk *next;

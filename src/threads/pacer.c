@@ -1,7 +1,4 @@
-#include "threads/pacer.h"
-
-#include "base/check.h"
-#include "base/ids.h"
+#include "threads.h"
 
 #define WAIT_US_MAX (INT64_C(3600) * US_PER_S)
 /* Readings are products of real time and speed; this far apart they stay small. */

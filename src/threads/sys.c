@@ -1,4 +1,4 @@
-#include "threads/sys.h"
+#include "threads.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -14,8 +14,6 @@
 #ifdef __linux__
 #include <sys/eventfd.h>
 #endif
-
-#include "base/check.h"
 
 enum { STACK_BYTES = 512 * 1024, FIRST_FREE_FD = 3 };
 #define NS_PER_S INT64_C(1000000000)

@@ -1,11 +1,8 @@
-#include "threads/task.h"
+#include "threads.h"
 
 #include <errno.h>
 #include <stdint.h>
 #include <unistd.h>
-
-#include "base/check.h"
-#include "threads/sys.h"
 
 bool wake_open(struct wake *self) {
     return sys_wake_pair(self->fds);

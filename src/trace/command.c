@@ -1,8 +1,6 @@
-#include "trace/command.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 static const struct {
     const char *word, *syntax, *help;

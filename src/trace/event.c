@@ -1,7 +1,4 @@
-#include "trace/event.h"
-
-#include "base/check.h"
-#include "trace/writes.h"
+#include "trace.h"
 
 struct short_text short_term(uint32_t term) {
     struct short_text out;

@@ -1,9 +1,4 @@
-#include "trace/fields.h"
-
-#include "base/calendar.h"
-#include "base/check.h"
-#include "trace/logged.h"
-#include "trace/property.h"
+#include "trace.h"
 
 /* ---- words: symbol, what gives them, of which type, how many ------------------------------ */
 

@@ -1,4 +1,4 @@
-#include "trace/judge.h"
+#include "trace.h"
 
 void judge_init(struct judge *self, const struct trace_header *header) {
     judge_safety_init(&self->safety, header);

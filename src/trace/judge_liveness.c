@@ -1,4 +1,4 @@
-#include "trace/judge_liveness.h"
+#include "trace.h"
 
 /* What one call works on. */
 struct judging {

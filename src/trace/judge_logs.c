@@ -1,4 +1,4 @@
-#include "trace/judge_logs.h"
+#include "trace.h"
 
 void judge_logs_init(struct judge_logs *self, const struct trace_header *header) {
     *self = (struct judge_logs){ .logs = header->logs };

@@ -1,8 +1,6 @@
-#include "trace/judge_programs.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "trace/followed.h"
 
 /* Two lead for about one hop when the best of them returns; machines are slower than virtual time.
  */

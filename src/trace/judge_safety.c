@@ -1,6 +1,4 @@
-#include "trace/judge_safety.h"
-
-#include "base/check.h"
+#include "trace.h"
 
 /* What one call works on. */
 struct judging {

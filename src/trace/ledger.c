@@ -1,8 +1,6 @@
-#include "trace/ledger.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "base/err.h"
 
 /* ---- the verdict ------------------------------------------------------------------------ */
 

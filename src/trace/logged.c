@@ -1,8 +1,5 @@
 /* The tables of what logs say, their fold, and their words. */
-#include "trace/logged.h"
-
-#include "base/calendar.h"
-#include "base/check.h"
+#include "trace.h"
 
 static const struct {
     const char *name, *sign;

@@ -1,8 +1,7 @@
 /* The names of members, shortened so that they stay apart. */
 #include <string.h>
 
-#include "base/check.h"
-#include "trace/logged.h"
+#include "trace.h"
 
 /* A name as the characters that show it. */
 struct spelling {

@@ -1,9 +1,6 @@
-#include "trace/json.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "base/json.h"
-#include "trace/fields.h"
 
 enum { STRING_BYTES = 512, SHOWN_BYTES = 80 }; /* our own strings are shorter */
 

@@ -1,4 +1,4 @@
-#include "trace/sides.h"
+#include "trace.h"
 
 /* Other sides than before have other clients. */
 static void on_links(struct side_clients *self, const struct state *before,

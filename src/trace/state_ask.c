@@ -1,9 +1,7 @@
 /* What may be asked of the state of the ring, at a time. */
-#include "trace/state.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 static const char *const standing_words[] = {
 #define X(symbol, word) [STATUS_##symbol] = word,

@@ -1,9 +1,7 @@
 /* The fold: which beats an incident has.  Their words stand in story_say.c. */
-#include "trace/story.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "base/check.h"
 
 void story_init(struct story *self) {
     memset(self, 0, sizeof *self);

@@ -1,6 +1,5 @@
 /* The words of a beat. */
-#include "base/check.h"
-#include "trace/story.h"
+#include "trace.h"
 
 static const struct {
     const char *sign;

@@ -1,7 +1,5 @@
 /* The names of trace's tables, both ways. */
-#include "base/check.h"
-#include "base/text.h"
-#include "trace/property.h"
+#include "trace.h"
 
 static const struct {
     const char *name, *help;

@@ -1,9 +1,6 @@
-#include "trace/view.h"
+#include "trace.h"
 
 #include <string.h>
-
-#include "base/check.h"
-#include "base/text.h"
 
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
     memset(self, 0, sizeof *self);

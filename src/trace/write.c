@@ -1,7 +1,4 @@
-#include "trace/json.h"
-
-#include "base/check.h"
-#include "trace/fields.h"
+#include "trace.h"
 
 /* ---- JSON, as much as a flat record needs ------------------------------------------ */
 

@@ -1,4 +1,4 @@
-#include "trace/writes.h"
+#include "trace.h"
 
 #include <string.h>
 

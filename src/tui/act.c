@@ -1,7 +1,6 @@
 /* Acting on the ring: now, or in the past, where the run branches. */
 #include <stdlib.h>
 
-#include "base/check.h"
 #include "tui/dashboard.h"
 #include "tui/time.h"
 

@@ -1,6 +1,5 @@
 #include "tui/acts.h"
 
-#include "app/builtin.h"
 #include "tui/next.h"
 #include "tui/remember.h"
 

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "app/options.h"
-#include "base/check.h"
 #include "tui/moved.h"
 #include "tui/time.h"
 

@@ -4,20 +4,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "app/clock.h"
-#include "app/commands.h"
-#include "app/engine.h"
-#include "app/output.h"
-#include "app/report.h"
-#include "app/setup.h"
-#include "app/trace_file.h"
 #include "tui/draw/picture.h"
 #include "tui/link.h"
 #include "tui/next.h"
 #include "tui/notes.h"
 #include "tui/remember.h"
 #include "tui/terminal/tty.h"
-#include "tui/tui.h"
+#include "tui/loop.h"
 
 /* ---- opening ------------------------------------------------------------------------------ */
 
@@ -226,7 +219,7 @@ int tui_main(const struct options *options) {
     while (next.begins) { /* with --strict one run may violate, and the next begins all the same */
         const int shown =
             show(&next, &beginning, keys != NULL ? &script : NULL, record != NULL ? &cast : NULL);
-        code = shown > EXIT_SIGNAL_BASE ? shown : outcome_worse(code, shown);
+        code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
         next.begins = next.begins && shown <= EXIT_VIOLATED;
     }
     free(next.scenario); /* of a run that did not begin after all */
@@ -235,7 +228,7 @@ int tui_main(const struct options *options) {
     if (code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const int closed = setup_fail(cast_close(&cast, record, &info), &info);
-        code = outcome_worse(code, closed);
+        code = exit_code_worse(code, closed);
     }
     return alone ? output_end(code) : code;
 }

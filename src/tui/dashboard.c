@@ -1,6 +1,5 @@
 #include "tui/dashboard.h"
 
-#include "base/check.h"
 #include "tui/terminal/display.h"
 
 /* ---- answers -------------------------------------------------------------------------- */

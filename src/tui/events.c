@@ -1,9 +1,6 @@
 /* What happens while somebody watches: events of the present, and the past played once more. */
-#include "app/clock.h"
-#include "base/check.h"
 #include "tui/dashboard.h"
 #include "tui/time.h"
-#include "why/words.h"
 
 enum {
     EVENTS_PER_TURN = 5000,  /* a flood of events must not keep a key waiting */

@@ -1,6 +1,5 @@
 /* Keys that do something to the ring: kill, stall, isolate, heal ... */
 #include "tui/dashboard.h"
-#include "why/words.h"
 
 static void act_on(struct dashboard *d, enum command_kind kind, uint8_t node) {
     struct command command = command_of(kind);

@@ -5,8 +5,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "app/builtin.h"
-#include "app/setup.h"
 #include "tui/acts.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
@@ -83,7 +81,7 @@ void key_read_on(struct dashboard *d, int code) {
 /* What each row of the menu opens. */
 static char sources[MENU_ROWS_MAX][TYPED_BYTES];
 
-static void choose(struct dashboard *d, int row) {
+static void on_choice(struct dashboard *d, int row) {
     char why[ANSWER_BYTES];
     if (!next_open(d, sources[row], why)) answer_refuse(d, "%s", why);
 }
@@ -155,7 +153,7 @@ static void fill(struct dashboard *d) {
 
 void key_library(struct dashboard *d, int code) {
     (void)code;
-    menu_open(d, "library: ✓ done, ▸ next", choose);
+    menu_open(d, "library: ✓ done, ▸ next", on_choice);
     d->menu.fill = fill;
     line_set(&d->search, "");
     menu_refill(d);

@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/text.h"
 #include "tui/terminal/term.h"
 
 void line_set(struct line *line, const char *string) {

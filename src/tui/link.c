@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "app/print.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"

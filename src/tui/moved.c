@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/check.h"
 #include "tui/press.h"
 
 enum { KEYS = 128 };

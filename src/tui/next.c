@@ -3,10 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/builtin.h"
-#include "app/output.h"
-#include "app/report.h"
-#include "app/systems.h"
 #include "tui/acts.h"
 #include "tui/terminal/display.h"
 
@@ -209,7 +205,7 @@ static int check_acts(const struct next_run *first) {
         if (strcmp(next_source(&act), "-") == 0)
             return setup_refuse("an act cannot come from stdin: it could not be read again");
         if (!prepare(&act)) {
-            code = outcome_worse(code, setup_say(&act.wrong));
+            code = exit_code_worse(code, setup_say(&act.wrong));
             if (act.wrong.complaint[0].line == 0 && act.scenario != NULL)
                 (void)setup_refuse("that is about act %d, %s", i + 1, next_source(&act));
         }

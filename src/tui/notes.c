@@ -6,8 +6,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "app/output.h"
-#include "app/setup.h"
 #include "tui/acts.h"
 
 static int file = -1;

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "app/print.h"
-#include "base/check.h"
 #include "tui/acts.h"
 #include "tui/draw/strip.h"
 #include "tui/library.h"

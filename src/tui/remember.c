@@ -8,7 +8,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/check.h"
 #include "tui/moved.h"
 #include "tui/next.h"
 #include "tui/terminal/display.h"
@@ -82,7 +81,7 @@ static const char *next_line(const struct file *self, size_t *at, size_t *length
     return line;
 }
 
-static void choose(struct choices *out, const struct choice *choice) {
+static void apply_choice(struct choices *out, const struct choice *choice) {
     if (choice->kind == CHOICE_THEME) out->theme = choice->theme;
     if (choice->kind == CHOICE_SPEED) out->speed_permille = choice->speed_permille;
     if (choice->kind == CHOICE_KEY) keys_swap(choice->key[0], choice->key[1]);
@@ -103,7 +102,7 @@ void remembered(struct choices *out, char wrong[ANSWER_BYTES]) {
         struct choice choice;
         struct statement_error error;
         const char *line = next_line(&file, &at, &length);
-        if (choice_parse(line, length, &choice, &error)) choose(out, &choice);
+        if (choice_parse(line, length, &choice, &error)) apply_choice(out, &choice);
         else if (said.length == 0)
             text_addf(&said, "%s:%zu:%u: %s", file.shown, number, error.column, error.message);
     }

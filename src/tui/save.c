@@ -4,7 +4,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "app/output.h"
 #include "tui/draw/picture.h"
 #include "tui/link.h"
 

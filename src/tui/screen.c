@@ -2,8 +2,7 @@
 
 #include <string.h>
 
-#include "base/check.h"
-#include "tui/pages/logs.h"
+#include "tui/logs/logs.h"
 #include "tui/terminal/display.h"
 
 /* What each page draws.  Dialogs of one line draw into the last two rows (footer.c). */

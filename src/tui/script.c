@@ -3,10 +3,6 @@
 #include <errno.h>
 #include <string.h>
 
-#include "app/print.h"
-#include "base/check.h"
-#include "base/reader.h"
-
 enum { TIMEOUT_US = 20 * 1000000 };
 
 static const struct {

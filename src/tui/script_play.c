@@ -1,9 +1,6 @@
 /* A script while it runs: one step after the other, each when its time has come. */
 #include <string.h>
 
-#include "app/output.h"
-#include "app/print.h"
-#include "base/check.h"
 #include "tui/draw/picture.h"
 #include "tui/script.h"
 #include "tui/keys.h"

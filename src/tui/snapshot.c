@@ -1,12 +1,8 @@
 /* `snapshot`: one screen of the dashboard, drawn from a trace without a terminal. */
-#include "app/engine.h"
-#include "app/print.h"
-#include "app/trace_file.h"
-#include "app/setup.h"
 #include "tui/draw/picture.h"
 #include "tui/pages/pages.h"
 #include "tui/screen.h"
-#include "tui/tui.h"
+#include "tui/loop.h"
 
 /* Reads all of it, and goes to that moment; false: it cannot be read. */
 static bool read_until(struct dashboard *d, int64_t at_us, FILE *talk) {

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "base/check.h"
-#include "scenario/statement.h"
 #include "tui/draw/picture.h"
 #include "tui/choices.h"
 #include "tui/library.h"

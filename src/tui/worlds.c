@@ -1,7 +1,6 @@
 /* Two worlds: the same run with other settings or other nodes, beside the one that is shown. */
 #include "tui/worlds.h"
 
-#include "app/builtin.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
@@ -120,7 +119,7 @@ const char *worlds_name(int i) {
 }
 
 /* A row's name is what could be typed; the last row lets one type. */
-static void choose(struct dashboard *d, int row) {
+static void on_choice(struct dashboard *d, int row) {
     char why[ANSWER_BYTES];
     struct settings over;
     struct statement_error error;
@@ -135,7 +134,7 @@ static void choose(struct dashboard *d, int row) {
 void key_worlds_choose(struct dashboard *d, int code) {
     const bool system = d->session->header.elect.system;
     (void)code;
-    menu_open(d, "which world beside this one? It gets the same faults", choose);
+    menu_open(d, "which world beside this one? It gets the same faults", on_choice);
     if (system) {
         for (int i = 0; i < system_count; i++) menu_add(d, systems[i].name, systems[i].title);
     } else {

@@ -1,11 +1,4 @@
 /* What a page does not have: threads, real systems, log files.  Whoever asks learns where it is. */
-#include "app/builtin.h"
-#include "app/engine.h"
-#include "app/errand.h"
-#include "app/logs.h"
-#include "app/systems.h"
-#include "base/check.h"
-#include "logs/recording.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"

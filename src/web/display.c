@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/clock.h"
 #include "tui/next.h"
 #include "tui/terminal/guard.h"
 #include "tui/terminal/tty.h"

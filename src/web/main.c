@@ -1,14 +1,7 @@
 /* ringleader in a page: those of its commands that need neither threads nor processes. */
 #include <stdio.h>
 
-#include "app/commands.h"
-#include "app/output.h"
-#include "app/print.h"
-#include "app/programs.h"
-#include "app/setup.h"
-#include "app/version.h"
-#include "base/check.h"
-#include "tui/tui.h"
+#include "tui.h"
 #include "web/page.h"
 
 static void on_check_failed(const char *text) {

@@ -1,11 +1,9 @@
-/* Nodes' programs in a page (app/programs.h, program/process.h): functions of JavaScript, which
+/* Nodes' programs in a page (run/programs.c, program/process.c): functions of JavaScript, which
  * answer at once.  assets/web/nodes.js is the other half. */
-#include "app/programs.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "program/process.h"
 #include "program/rehearsal.h"
 #include "web/page.h"
 

@@ -2,7 +2,6 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "web/frame.h"
-#include "why/words.h"
 
 enum { SHEET_BYTES = 4096 };
 

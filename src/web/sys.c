@@ -1,11 +1,9 @@
-/* threads/sys.h where there is one thread, and what WASI's C library lacks (libc/missing.h). */
-#include "threads/sys.h"
+/* threads/sys.c where there is one thread, and what WASI's C library lacks (libc/missing.h). */
+#include "threads.h"
 
 #include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
-
-#include "base/check.h"
 
 /* Time that was waited for: here nothing can come meanwhile, so waiting takes none. */
 static int64_t waited_ns;

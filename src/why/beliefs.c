@@ -1,8 +1,4 @@
-#include "why/beliefs.h"
-
-#include "why/parts.h"
-#include "why/told.h"
-#include "why/words.h"
+#include "why.h"
 
 /* ---- who reaches whom ------------------------------------------------------------- */
 

@@ -1,6 +1,5 @@
 /* What a statement did to the ring, and what that means for it. */
-#include "base/check.h"
-#include "why/parts.h"
+#include "why.h"
 
 /* "can elect"; of those who cannot: whether one of them leads now, and for how long. */
 static const char *outlook(const struct state *before, struct node_set group) {

@@ -1,6 +1,5 @@
 /* What the protocol decided: the reason it gave, turned into rule, guards and what-ifs. */
-#include "base/check.h"
-#include "why/parts.h"
+#include "why.h"
 
 /* ---- what would have changed it ------------------------------------------------------------ */
 

@@ -1,5 +1,5 @@
 /* What follows from a decision, and the token it was about. */
-#include "why/parts.h"
+#include "why.h"
 
 /* ---- the token ------------------------------------------------------------------------------- */
 

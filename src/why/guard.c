@@ -1,4 +1,4 @@
-#include "why/parts.h"
+#include "why.h"
 
 static const struct state_node *node_of(const struct about *a) {
     return &a->state->node[a->node];

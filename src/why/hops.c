@@ -1,5 +1,5 @@
 /* Hops and the channel: rule 7, and what happens to messages outside of the protocol. */
-#include "why/parts.h"
+#include "why.h"
 
 void why_hopack(const struct state *before, const struct event *event, struct why *out) {
     const char *from = node_name(event->from), *to = node_name(event->to);

@@ -1,7 +1,4 @@
-#include "why/logs.h"
-
-#include "why/parts.h"
-#include "why/words.h"
+#include "why.h"
 
 /* ---- all members ----------------------------------------------------------------------------- */
 

@@ -1,8 +1,6 @@
 /* Why a node leads, or why it does not: the first step on the way to a lease that it has
  * not made, from its state as events tell it. */
-#include "base/check.h"
-#include "why/parts.h"
-#include "why/told.h"
+#include "why.h"
 
 /* ---- the steps on the way ------------------------------------------------------------ */
 

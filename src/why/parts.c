@@ -1,11 +1,8 @@
 /* Lines, guards and what-ifs of the answers to "why?". */
-#include "why/parts.h"
+#include "why.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
-
-#include "base/check.h"
-#include "why/words.h"
 
 static const struct {
     int place; /* in an answer */

@@ -1,8 +1,5 @@
 /* What a person may want to know beside who leads: why it is so, or what comes next. */
-#include "why/beliefs.h"
-#include "why/parts.h"
-#include "why/told.h"
-#include "why/words.h"
+#include "why.h"
 
 /* What brings enough nodes together again. */
 static enum remedy way_out(const struct state *state) {

@@ -1,8 +1,4 @@
-#include "why/told.h"
-
-#include "why/logs.h"
-#include "why/parts.h"
-#include "why/words.h"
+#include "why.h"
 
 /* ---- who leads --------------------------------------------------------------------- */
 

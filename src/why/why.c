@@ -1,9 +1,5 @@
 /* Why an event happened: what nodes do, and what is done to them. */
-#include "why/why.h"
-
-#include "base/check.h"
-#include "why/parts.h"
-#include "why/told.h"
+#include "why.h"
 
 /* ---- starting, ending ------------------------------------------------------------- */
 

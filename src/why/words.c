@@ -1,4 +1,4 @@
-#include "why/words.h"
+#include "why.h"
 
 #include <inttypes.h>
 

@@ -1,5 +1,5 @@
 /* tests/fuzz/account.c - any bytes as the logs of up to four members: whatever they say, in
- * whatever order and by whatever clocks, the account keeps the promises of logs/account.h.
+ * whatever order and by whatever clocks, the account keeps the promises of logs/account.c.
  *
  * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
@@ -8,9 +8,7 @@
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
-#include "logs/reader.h"
-#include "logs/recording.h"
-#include "logs/tell.h"
+#include "logs.h"
 
 enum { MEMBERS = 4, LINES_MAX = 200 };
 

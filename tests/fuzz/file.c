@@ -5,9 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "app/commands.h"
 #include "fuzz/fuzz.h"
-#include "tui/tui.h"
+#include "tui/loop.h"
 
 static FILE *nowhere;
 

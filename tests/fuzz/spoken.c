@@ -7,9 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/json.h"
 #include "fuzz/fuzz.h"
-#include "program/spoken.h"
+#include "program.h"
 
 static void must(int holds, const char *what) {
     if (holds) return;

@@ -6,8 +6,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "trace/json.h"
-#include "trace/ledger.h"
+#include "trace.h"
 
 static struct ledger ledger;
 
@@ -57,7 +56,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         }
         read_again(&record, &header);
         if (record.kind != LINE_EVENT) continue;
-        if (record.event.t_us < t_us) return 0; /* app/trace_file.c refuses it */
+        if (record.event.t_us < t_us) return 0; /* run/trace_file.c refuses it */
         t_us = record.event.t_us;
         ledger_take(&ledger, &record.event);
     }

@@ -8,17 +8,17 @@ export LC_ALL=C
 export CALLS='
 (fork|vfork|system|popen|daemon) | src/systems/member | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
-(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base/text.h, snprintf
-(s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base/choose.h is the only chance
-alloca | - | everything is bounded: a _MAX in base/ids.h
+(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base.h, snprintf
+(s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base.h is the only chance
+alloca | - | everything is bounded: a _MAX in base.h
 signal | - | sigaction
 u?sleep | - | wait in poll, with a deadline
-(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: base/text.h, mkstemp, localtime_r
+(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: base.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
-assert | - | base/check.h stays on in every build
-(secure_)?getenv | src/(app|tui)/|src/main|src/systems/member | read the environment in app or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/app/(print|manual|trace_file)[.]c|src/tui/draw/ | print() of app/print.h: foreign text may hold orders to the terminal
-(exit|_exit|_Exit|quick_exit|abort) | src/(app|tui|web)/|src/main|src/systems/member | return an error, or REQUIRE'
+assert | - | base.h stays on in every build
+(secure_)?getenv | src/(io|run|commands|tui)/|src/main|src/systems/member | read the environment in io, run, commands or tui
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|commands/manual|run/trace_file)[.]c|src/tui/draw/ | print() of io.h: foreign text may hold orders to the terminal
+(exit|_exit|_Exit|quick_exit|abort) | src/(run|commands|tui|web)/|src/main|src/systems/member | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '
@@ -51,8 +51,8 @@ awk '
             instead[i] = column[3]
         }
     }
-    FNR == 1 { in_comment = 0; most = FILENAME ~ /^tests/ ? 800 : 600 } # tests are lists of cases
-    FNR == most + 1 { complain("more than " most " lines (better 500): split it") }
+    FNR == 1 { in_comment = 0; most = FILENAME ~ /^tests/ ? 800 : FILENAME ~ /^include/ ? 2000 : 1000 }
+    FNR == most + 1 { complain("more than " most " lines: split it") }
     {
         columns = $0
         gsub(/[\200-\277]/, "", columns) # the later bytes of a UTF-8 character
@@ -61,8 +61,8 @@ awk '
     /\t/ { complain("a tab; four blanks") }
     /[ \t\r]$/ { complain("blanks at the end") }
     /[Ii]n sync with/ { complain("make both from one table, or assert that they agree") }
-    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_say() of base/err.h") }
-    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|reason[.]h/ {
+    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_say() of base.h") }
+    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|election[.]h/ {
         complain("a word of our own: say heartbeat, candidacy, vote (`?`, Words)")
     }
     FILENAME !~ /^tests/ {

@@ -1,25 +1,18 @@
 #!/bin/sh
-# Every header compiles alone, and is guarded by its own path: include/base/text.h by BASE_TEXT_H.
-# A source that includes its own header first proves it; the other headers are compiled here.
+# include/ has one header for each room, and nothing else.  Every header compiles alone and is guarded by its path:
+# src/tui/keys.h by TUI_KEYS_H.  A file name exists once.
 set -eu
 export LC_ALL=C
 status=0
-# shellcheck disable=SC2046
-proven=$(awk 'FNR == 1 { n = 0 } /^#include/ && ++n == 1 { gsub(/"/, ""); print $2 }' $(find src -name '*.c'))
-flags=$(pkg-config --cflags ncursesw)
-for header in $(find include -name '*.h' | sort); do
-    name=${header#include/}
-    echo "$proven" | grep -qx "$name" && continue
-    # shellcheck disable=SC2086
-    echo "#include \"$name\"" | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -Iinclude $flags -fsyntax-only -x c - || status=1
+complain() { echo "$1"; status=1; }
+for door in include/*; do
+    [ -d "src/$(basename "$door" .h)" ] || complain "$door: is not the header of a room"
 done
-# shellcheck disable=SC2046
-awk '
-    function end_of_file() { if (NR > 1 && directive < 2) { print last ": has no include guard"; bad = 1 } }
-    FNR == 1 { end_of_file(); last = FILENAME; guard = toupper(substr(FILENAME, 9)); gsub(/[.\/]/, "_", guard); directive = 0 }
-    /^#/ && ++directive <= 2 && $0 != (directive == 1 ? "#ifndef " : "#define ") guard {
-        print FILENAME ":" FNR ": the include guard should be " guard
-        bad = 1
-    }
-    END { end_of_file(); exit bad }' $(find include -name '*.h') || status=1
+flags=$(pkg-config --cflags ncursesw)
+for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
+    guard=$(echo "${header#*/}" | tr 'a-z./' 'A-Z__')
+    grep -qx "#define $guard" "$header" || complain "$header: the include guard should be $guard"
+    # shellcheck disable=SC2086
+    ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -x c "$header" || status=1
+done
 exit $status

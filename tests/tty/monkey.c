@@ -22,7 +22,7 @@ static struct pty pty;
 static uint64_t chance;
 static int codes[CODES_MAX], code_count;
 
-static unsigned choose(unsigned below) {
+static unsigned pick(unsigned below) {
     chance = chance * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
     return (unsigned)(chance >> 33) % below;
 }
@@ -116,47 +116,47 @@ static const char *bytes_of(int code) {
 static void slowly(const char *string) {
     for (; *string != '\0'; string++) {
         pty_send(&pty, string, 1);
-        if (choose(4) == 0) pty_take(&pty, 1);
+        if (pick(4) == 0) pty_take(&pty, 1);
     }
 }
 
 static void click(void) {
     char bytes[40];
-    const unsigned row = choose(60) + 1, col = choose(200) + 1;
-    if (choose(2) == 0) snprintf(bytes, sizeof bytes, "\033[<0;%u;%uM", col, row);
+    const unsigned row = pick(60) + 1, col = pick(200) + 1;
+    if (pick(2) == 0) snprintf(bytes, sizeof bytes, "\033[<0;%u;%uM", col, row);
     else snprintf(bytes, sizeof bytes, "\033[M %c%c", (char)(32 + col % 90), (char)(32 + row % 90));
     pty_type(&pty, bytes);
 }
 
 static void paste(void) {
     pty_type(&pty, "\033[200~");
-    pty_type(&pty, lines[choose(LINE_COUNT)]);
-    pty_type(&pty, choose(3) == 0 ? "\n\n" : "");
-    if (choose(5) != 0) pty_type(&pty, "\033[201~"); /* or its end never comes */
+    pty_type(&pty, lines[pick(LINE_COUNT)]);
+    pty_type(&pty, pick(3) == 0 ? "\n\n" : "");
+    if (pick(5) != 0) pty_type(&pty, "\033[201~"); /* or its end never comes */
 }
 
 static void one_key(void) {
-    const unsigned kind = choose(100);
+    const unsigned kind = pick(100);
     if (kind < 72) {
-        pty_type(&pty, bytes_of(codes[choose((unsigned)code_count)]));
+        pty_type(&pty, bytes_of(codes[pick((unsigned)code_count)]));
     } else if (kind < 84) {
         slowly(":");
-        slowly(lines[choose(LINE_COUNT)]);
-        slowly(choose(3) == 0 ? "\t\r" : "\r");
+        slowly(lines[pick(LINE_COUNT)]);
+        slowly(pick(3) == 0 ? "\t\r" : "\r");
     } else if (kind < 88) {
         slowly("/");
-        slowly(lines[choose(LINE_COUNT)]);
+        slowly(lines[pick(LINE_COUNT)]);
         slowly("\r");
     } else if (kind < 92) {
         click();
     } else if (kind < 95) {
         paste();
     } else if (kind < 99) {
-        pty_resize(&pty, 1 + (int)choose(60), 1 + (int)choose(200));
+        pty_resize(&pty, 1 + (int)pick(60), 1 + (int)pick(200));
     } else {
         pty_type(&pty, "\033[1;5A\033[99~\300\200\377"); /* nothing that means anything */
     }
-    if (choose(3) == 0) pty_take(&pty, 1 + (int)choose(3));
+    if (pick(3) == 0) pty_take(&pty, 1 + (int)pick(3));
 }
 
 /* Out of every dialog, back to the present, at a size where its name is shown. */

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "base/calendar.h"
+#include "base.h"
 
 static void known_days_have_their_dates(void **state) {
     assert_int_equal(calendar_days((struct date){ 1970, 1, 1 }), 0);

@@ -9,8 +9,7 @@
 
 #include <cmocka.h>
 
-#include "base/choose.h"
-#include "base/ids.h"
+#include "base.h"
 
 static void splitmix64_gives_the_published_numbers(void **state) {
     static const uint64_t expected[] = {

@@ -10,9 +10,7 @@
 
 #include <cmocka.h>
 
-#include "base/check.h"
-#include "base/err.h"
-#include "base/ids.h"
+#include "base.h"
 
 static void sets_hold_what_was_put_in(void **state) {
     struct node_set set = SET_EMPTY;

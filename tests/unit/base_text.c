@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/text.h"
+#include "base.h"
 
 /* ---- building --------------------------------------------------------------------- */
 

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/check.h"
+#include "base.h"
 #include "election_rig.h"
 
 static const struct elect_config *majority(void) {

@@ -8,8 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/choose.h"
-#include "election/message.h"
+#include "election.h"
 
 static struct frame sample(void) {
     struct frame frame;

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "election/protocol.h"
+#include "election.h"
 
 static void rules_come_by_their_numbers(void **state) {
     static const char *const names[] = { "boot and revival", "stand for election",

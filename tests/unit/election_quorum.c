@@ -6,9 +6,7 @@
 
 #include <cmocka.h>
 
-#include "base/choose.h"
-#include "base/text.h"
-#include "election/quorum.h"
+#include "election.h"
 
 static void majority_takes_more_than_half_of_the_configured_nodes(void **state) {
     static const uint8_t needed[NODES_MAX + 1] = { 0, 0, 2, 2, 3, 3, 4, 4, 5, 5, 6 };

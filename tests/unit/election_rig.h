@@ -22,8 +22,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "election/duty.h"
-#include "election/elect.h"
+#include "election.h"
 
 #define MS(ms) ((ms)*US_PER_MS)
 

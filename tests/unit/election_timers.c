@@ -8,8 +8,7 @@
 
 #include <cmocka.h>
 
-#include "base/ids.h"
-#include "election/timers.h"
+#include "election.h"
 
 static struct timers defaults(uint8_t nodes, enum quorum_policy policy) {
     const struct timers wanted = { .drift_ppm = DRIFT_PPM_DEFAULT };

@@ -4,10 +4,7 @@
 
 #include <string.h>
 
-#include "base/choose.h"
 #include "explore/judging.h"
-#include "explore/moves.h"
-#include "explore/pack.h"
 
 struct kit {
     uint8_t nodes;

@@ -11,7 +11,6 @@
 
 #include "explore/normalize.h"
 #include "explore_kit.h"
-#include "trace/header.h"
 
 enum { WALKS = 60, STEPS = 250 };
 

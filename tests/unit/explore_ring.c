@@ -10,7 +10,6 @@
 
 #include "explore/normalize.h"
 #include "explore_kit.h"
-#include "ring/ring.h"
 
 enum { WALKS = 40, STEPS = 300, MESSAGES_MAX = 10000 };
 

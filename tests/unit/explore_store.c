@@ -9,8 +9,7 @@
 #include <pthread.h>
 #include <string.h>
 
-#include "base/choose.h"
-#include "explore/store.h"
+#include "explore.h"
 
 static struct store store;
 

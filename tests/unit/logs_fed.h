@@ -13,7 +13,7 @@
 
 #include "logs/input.h"
 
-#define RULES                                                                                      \
+#define LOG_RULES                                                                                  \
     "leader  became leader{ at term |}{term}\n"                                                    \
     "leads  I lead\n"                                                                              \
     "follows  owner {who}; I am {me}\n"                                                            \
@@ -41,7 +41,7 @@ static inline enum err begin_with(const char *rules) {
 
 /* A file that was last written to on 6 March 2024. */
 static inline void begin_file(void) {
-    assert_int_equal(begin_with(RULES), ERR_NONE);
+    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
     input = log_reader_input(reader, "a.log", NULL);
     input->written_us = MARCH_5_US + US_PER_DAY;
 }

@@ -73,7 +73,7 @@ static int leave(void **state) {
 }
 
 static enum err read_path(const char *path) {
-    assert_int_equal(begin_with(RULES), ERR_NONE);
+    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
     const enum err err = log_reader_path(reader, path, &info);
     return err != ERR_NONE ? err : log_reader_check(reader, &info);
 }
@@ -103,7 +103,7 @@ static void bytes_that_were_read_already_count(void **state) {
     char head[3];
     const int fd = open("zstd", O_RDONLY);
     assert_int_equal(read(fd, head, sizeof head), sizeof head);
-    assert_int_equal(begin_with(RULES), ERR_NONE);
+    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
     assert_int_equal(log_reader_descriptor(reader, "stdin", fd, head, sizeof head, &info),
                      ERR_NONE);
     assert_int_equal(log_reader_facts(reader)->lines, LINES);

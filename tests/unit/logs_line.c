@@ -110,7 +110,7 @@ static void patterns_see_the_line_without_its_stamps(void **state) {
         { "{\"msg\":\"m\",\"k\":1,\"term\":12", "m k=1" },
         { "{\"msg\":\"leader at term 12", "leader at term" },
     };
-    assert_int_equal(begin_with(RULES), ERR_NONE);
+    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct log_explanation told;
         assert_int_equal(log_reader_explain(reader, cases[i][0], &told, &info), ERR_NONE);

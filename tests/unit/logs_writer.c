@@ -211,7 +211,7 @@ static void names_order_the_parts_where_stamps_cannot(void **state) {
                                          "b.log-20240305", "a.log.2", "b.log-20240304.bz2",
                                          "a.log.1" };
     struct text order = text_local(200);
-    assert_int_equal(begin_with(RULES), ERR_NONE);
+    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         input = log_reader_input(reader, paths[i], NULL);
         feed(text_equal(paths[i], "a.log.1") ? DAY "00 x\n" DAY "01 x\n" : DAY "01 x\n");

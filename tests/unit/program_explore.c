@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "program/explore.h"
+#include "program.h"
 
 #define TO_US "{\"dest\":\"ringleader\",\"body\":"
 #define STATE(fields) "echo '" TO_US "{\"type\":\"state\",\"memory\":0" fields "}}'\n"

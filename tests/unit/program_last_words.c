@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "program/last_words.h"
+#include "program.h"
 
 static void check(const char *log, const char *last, const char *reason) {
     struct text text = text_local(300), end = text_local(300);

@@ -16,8 +16,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "program/process.h"
-#include "threads/sys.h"
+#include "program.h"
 
 #define PATIENCE_MS 30000
 #define PATIENCE_NS (PATIENCE_MS * INT64_C(1000000))

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "program/spoken.h"
+#include "program.h"
 
 static struct trace_header header = { .elect = { .nodes = 3, .programs = true } };
 static struct spoken spoken;

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "program/standing.h"
+#include "program.h"
 
 static const struct trace_header header = { .elect = { .nodes = 3, .programs = true } };
 static struct standing node;

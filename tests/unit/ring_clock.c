@@ -7,9 +7,7 @@
 
 #include <cmocka.h>
 
-#include "base/choose.h"
-#include "base/ids.h"
-#include "ring/clock.h"
+#include "ring.h"
 
 static void an_exact_clock_adds_its_start(void **state) {
     struct node_clock clock;

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "ring/describe.h"
+#include "ring.h"
 
 enum { ME = 1, OTHER = 2, NOW = 1000000 };
 

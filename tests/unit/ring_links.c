@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "ring/links.h"
+#include "ring.h"
 
 enum { A, B, C, HOP = 1000 };
 

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario/statement.h"
+#include "scenario.h"
 
 enum { NODES = 5 };
 

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario/setting.h"
+#include "scenario.h"
 
 static struct settings settings;
 static struct statement_error error;

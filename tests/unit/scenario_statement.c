@@ -5,7 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario/statement.h"
+#include "scenario.h"
 
 static bool parse(const char *text, uint8_t nodes, struct statement *out,
                   struct statement_error *error) {

@@ -3,7 +3,7 @@
  * Method: a thousand plans for each policy. */
 #include "unit/sim_scene.h"
 
-#include "sim/faults.h"
+#include "sim.h"
 
 enum { SEEDS = 1000 };
 

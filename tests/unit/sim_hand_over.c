@@ -1,7 +1,6 @@
 /* Goal: when a leader resigns another leads within three ring times, N*d each, and all follow it;
  * there are never two leases.  Method: virtual time; rings of 2 to 10 nodes in random order. */
-#include "sim/sim.h"
-#include "trace/state.h"
+#include "sim.h"
 #include "unit/sim_scene.h"
 
 enum { RINGS = 60 };

@@ -11,8 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/sim.h"
-#include "trace/json.h"
+#include "sim.h"
 
 enum { RECORD_MAX = 20000 };
 

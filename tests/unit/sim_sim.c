@@ -1,7 +1,7 @@
 /* Goal: virtual time goes from one due thing to the next, ties in the stated order
  * or drawn, never out of a channel's order.
  * Method: small rings; the order of what is told. */
-#include "trace/state.h"
+#include "trace.h"
 #include "unit/sim_scene.h"
 
 static struct scene scene, other;

@@ -3,8 +3,7 @@
  * Method: rings in virtual time; a sweep of random faults for what must hold of all stories. */
 #include "unit/sim_scene.h"
 
-#include "sim/trial.h"
-#include "trace/story.h"
+#include "sim.h"
 
 static struct scene scene;
 static struct state state;

@@ -12,8 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/sim.h"
-#include "trace/json.h"
+#include "sim.h"
 
 static const char path[] = "tests/unit/sim_seed42.jsonl";
 

@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "sim/trial.h"
+#include "sim.h"
 
 static struct trial trial;
 static struct fault_plan plan, scratch;

@@ -8,7 +8,6 @@
 
 #include <cmocka.h>
 
-#include "base/text.h"
 #include "systems/traffic.h"
 
 #define BYTES(literal) literal, sizeof(literal) - 1

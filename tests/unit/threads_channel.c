@@ -10,9 +10,7 @@
 #include <signal.h>
 #include <string.h>
 
-#include "election/message.h"
-#include "threads/channel.h"
-#include "threads/sys.h"
+#include "threads.h"
 
 static void frame_bytes(uint64_t id, uint8_t bytes[FRAME_BYTES]) {
     const struct frame frame = { .message = { .kind = MESSAGE_LEADER, .term = (uint32_t)id },

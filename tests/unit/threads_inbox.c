@@ -4,8 +4,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "base/choose.h"
-#include "threads/inbox.h"
+#include "threads.h"
 
 static struct inbox inbox;
 

@@ -7,8 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "threads/journal.h"
-#include "threads/sys.h"
+#include "threads.h"
 
 enum { PRODUCERS = 4, STEPS = 400 };
 

@@ -4,9 +4,7 @@
 #include <setjmp.h>
 #include <cmocka.h>
 
-#include "base/choose.h"
-#include "base/ids.h"
-#include "threads/pacer.h"
+#include "threads.h"
 
 #define MS INT64_C(1000000)
 #define START (1000 * MS)

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "trace/cuts.h"
+#include "trace.h"
 
 static void canonical_texts_are_read_and_printed_the_same(void **state) {
     static const char *const texts[] = {

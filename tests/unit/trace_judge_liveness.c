@@ -1,5 +1,5 @@
 /* Goal: L1-L3 are found when they are broken and asserted nowhere else.
- * Method: hand-made events (trace_rig.h); the bounds come from election/timers.h.
+ * Method: hand-made events (trace_rig.h); the bounds come from election/timers.c.
  * Ring of three, majority: R 28, H 100, L 228, P 233, E 56 ms. */
 #include <stdarg.h>
 #include <stddef.h>

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "trace/ledger.h"
+#include "trace.h"
 
 static struct ledger ledger;
 static struct event told[16];

@@ -5,10 +5,7 @@
 
 #include <string.h>
 
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/logged.h"
-#include "trace/property.h"
+#include "trace.h"
 
 static inline struct trace_header sample_header(enum quorum_policy policy) {
     struct trace_header header;

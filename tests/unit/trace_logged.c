@@ -8,8 +8,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "base/calendar.h"
-#include "trace/ledger.h"
+#include "trace.h"
 
 static struct trace_header header;
 

@@ -6,8 +6,7 @@
 
 #include <cmocka.h>
 
-#include "trace/json.h"
-#include "trace/ledger.h"
+#include "trace.h"
 
 static const struct trace_header header = {
     .elect = { .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers = { .hop_us = 5000 } },

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "trace/json.h"
+#include "trace.h"
 
 static struct trace_line record;
 static struct err_info info;

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "trace/judge.h"
+#include "trace.h"
 
 #define BROKE(name) (UINT32_C(1) << PROPERTY_##name)
 #define NOTHING UINT32_C(0)

@@ -5,8 +5,7 @@
 
 #include <string.h>
 
-#include "trace/header.h"
-#include "trace/state.h"
+#include "trace.h"
 
 struct scene {
     struct trace_header header;

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "trace/state.h"
+#include "trace.h"
 
 enum { A, B, C, D, E, NODES };
 enum { STAND_US = 50000 };

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "trace/json.h"
+#include "trace.h"
 #include "trace_lines.h"
 
 static struct trace_header header;

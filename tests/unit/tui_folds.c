@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "base/calendar.h"
+#include "base.h"
 #include "tui/view/folds.h"
 
 static void short_pauses_are_not_folded(void **state) {

@@ -2,7 +2,6 @@
  * each is pressed there, on a simulated ring; the screen must answer. */
 #include "tui_rig.h"
 
-#include "scenario/statement.h"
 #include "tui/pages/pages.h"
 #include "tui/words.h"
 #include "tui/press.h"

@@ -6,9 +6,6 @@
 #include <stdlib.h>
 #include <wordexp.h>
 
-#include "app/builtin.h"
-#include "base/choose.h"
-#include "trace/json.h"
 #include "tui/acts.h"
 #include "tui/link.h"
 #include "tui/next.h"

@@ -1,6 +1,5 @@
 /* Goal: whoever is elected is seen to be, from standing to leading, and the clock never forgets to
  * go on. */
-#include "base/choose.h"
 #include "sim_scene.h"
 #include "tui/view/pace.h"
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "base/choose.h"
+#include "base.h"
 #include "tui/draw/paint.h"
 
 enum { ROWS = 6, COLS = 30, ROUNDS = 2000 };

@@ -8,7 +8,7 @@
 
 #include "tui/draw/parts.h"
 #include "tui/draw/strip.h"
-#include "why/words.h"
+#include "why.h"
 
 static void durations_are_rounded_alike_and_never_wide(void **state) {
     static const struct {

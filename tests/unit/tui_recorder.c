@@ -4,8 +4,7 @@
 
 #include <stdlib.h>
 
-#include "app/output.h"
-#include "base/choose.h"
+#include "run.h"
 
 /* The scenario as it would be saved now; static. */
 static const char *written(void) {

@@ -11,10 +11,8 @@
 
 #include <cmocka.h>
 
-#include "app/clock.h"
-#include "app/setup.h"
 #include "tui/screen.h"
-#include "tui/tui.h"
+#include "tui/loop.h"
 #include "tui/press.h"
 
 static struct dashboard d;

@@ -2,7 +2,6 @@
  * be clicked.  Method: the dashboard on a simulated ring; random keys from a seed. */
 #include "tui_rig.h"
 
-#include "base/choose.h"
 #include "tui/draw/stage.h"
 #include "tui/press.h"
 

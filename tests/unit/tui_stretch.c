@@ -7,7 +7,6 @@
 
 #include <cmocka.h>
 
-#include "base/choose.h"
 #include "tui/view/stretch.h"
 #include "trace_scene.h"
 

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "trace_scene.h"
-#include "why/beliefs.h"
+#include "why.h"
 
 enum { A, B, C, D, E };
 

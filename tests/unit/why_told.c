@@ -7,9 +7,7 @@
 
 #include <cmocka.h>
 
-#include "base/check.h"
-#include "trace/view.h"
-#include "why/told.h"
+#include "why.h"
 
 static const struct trace_header header = {
     .elect = { .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers = { .hop_us = 5000 } },

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "why/why.h"
+#include "why.h"
 #include "trace_scene.h"
 
 enum { A, B, C, D, E };

@@ -3,9 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/clock.h"
-#include "app/json.h"
-#include "app/output.h"
 #include "tui/draw/film.h"
 #include "tui/draw/picture.h"
 

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "base/text.h"
+#include "base.h"
 
 static int clamp(int value, int low, int high) {
     return value < low ? low : value > high ? high : value;

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/check.h"
 #include "tui/draw/picture.h"
 
 /* ---- frames --------------------------------------------------------------------------- */

@@ -96,7 +96,7 @@ static void put_xml(FILE *out, uint32_t rune) {
 }
 
 /* Nothing is seen there; the ground of the status line is. */
-static bool is_blank(const struct cell *cell) {
+static bool is_empty_cell(const struct cell *cell) {
     return cell->rune == ' ' && !cell->reverse && cell->style != STYLE_STATUS;
 }
 
@@ -107,7 +107,7 @@ int picture_piece_end(const struct cell *line, int col, int cols) {
         blanks = line[end].rune == ' ' ? blanks + 1 : 0;
         end++;
     }
-    while (end > col && is_blank(&line[end - 1])) end--;
+    while (end > col && is_empty_cell(&line[end - 1])) end--;
     return end;
 }
 

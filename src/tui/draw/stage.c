@@ -2,8 +2,6 @@
 
 #include <stddef.h>
 
-#include "base/check.h"
-
 enum {
     PANEL_COLS_MIN = 20,
     SLIM_PANEL_COLS = 18, /* where those leave no room for a link, as on a phone */

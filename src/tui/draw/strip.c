@@ -1,7 +1,5 @@
 #include "tui/draw/strip.h"
 
-#include "base/check.h"
-
 static struct strip_item *strip_add(struct strip *self, int weight, enum style style) {
     REQUIRE(self->count < STRIP_ITEMS_MAX);
     struct strip_item *item = &self->item[self->count++];

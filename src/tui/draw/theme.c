@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-#include "base/check.h"
-
 enum {
     NONE = THEME_DEFAULT,
     B = THEME_BOLD,

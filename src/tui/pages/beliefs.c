@@ -2,9 +2,6 @@
 
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
-#include "why/words.h"
-#include "why/told.h"
-#include "why/parts.h"
 
 enum {
     NAME_COLS = 5,   /* "▸A ● " */

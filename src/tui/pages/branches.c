@@ -1,6 +1,5 @@
 /* The list of branches: where each came from, what was done there, and how it went. */
 #include "tui/pages/pages.h"
-#include "why/words.h"
 
 /* How the run went, in a line: "up to 5.2 s: B leads term 2, nothing broken". */
 static void add_outcome(const struct playhead *playhead, struct text *out) {

@@ -1,8 +1,7 @@
 /* What happened, one event a line, newest at the bottom: a sheet, and on large screens a part of
  * the main page. */
 #include "tui/draw/parts.h"
-#include "tui/pages/logs.h"
-#include "why/words.h"
+#include "tui/logs/logs.h"
 
 enum {
     TIME_COLS = 8,

@@ -2,15 +2,11 @@
  * and what a newcomer could try first. */
 #include <string.h>
 
-#include "base/check.h"
-#include "scenario/statement.h"
 #include "tui/draw/parts.h"
 #include "tui/moved.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
 #include "tui/words.h"
-
-#include "why/words.h"
 
 struct help_line {
     const char *label, *text;

@@ -1,5 +1,4 @@
 /* The main page: the ring and its story; selecting nodes and beats. */
-#include "base/check.h"
 #include "tui/draw/parts.h"
 #include "tui/library.h"
 #include "tui/pages/pages.h"

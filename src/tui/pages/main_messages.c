@@ -48,7 +48,7 @@ static void course_of(const struct scene *self, const struct state_flight *fligh
 
 /* ---- where it is --------------------------------------------------------------------------- */
 
-struct spoken {
+struct sent {
     struct state_flight flight;
     bool died, routine;
     int at, progress; /* cell of its course; of a thousand */
@@ -67,7 +67,7 @@ static int stop_of(const struct scene *self, const struct course *course,
 
 /* False: it is not seen, or not any more. */
 static bool place(const struct scene *self, const struct state_flight *flight,
-                  enum drop_reason reason, struct spoken *out) {
+                  enum drop_reason reason, struct sent *out) {
     const uint8_t nodes = self->view->nodes;
     const int64_t whole_us = flight->due_us - flight->sent_us;
     const int64_t gone_us = self->now_us - flight->sent_us;
@@ -119,13 +119,13 @@ static bool is_free(const struct scene *self, int row, int col, const struct cel
            (col < words_from[row] || col >= words_to[row]);
 }
 
-static enum style style_of(const struct scene *self, const struct spoken *spoken) {
+static enum style style_of(const struct scene *self, const struct sent *spoken) {
     if (spoken->died) return spoken->routine ? STYLE_DIM : STYLE_BAD;
     return spoken->routine ? STYLE_DIM : scene_message_style(self, &spoken->flight);
 }
 
 /* A heavy line on a link; across the middle dots, back to where it comes from. */
-static void draw_trail(const struct scene *self, const struct spoken *spoken, struct cells *cells) {
+static void draw_trail(const struct scene *self, const struct sent *spoken, struct cells *cells) {
     const struct course *course = &spoken->course;
     const enum style style = style_of(self, spoken);
     struct stage_cell last = course->cell[spoken->at];
@@ -165,7 +165,7 @@ static bool has_room(const struct scene *self, int row, int col, int cols,
 }
 
 /* Its type as near to its place as there is room; else a sign, if that is not hidden. */
-static void draw_label(const struct scene *self, const struct spoken *spoken, struct cells *cells) {
+static void draw_label(const struct scene *self, const struct sent *spoken, struct cells *cells) {
     const struct stage_cell at = spoken->course.cell[spoken->at];
     const enum style style = style_of(self, spoken);
     struct text text = text_local(LABEL_BYTES);
@@ -187,12 +187,12 @@ static void draw_label(const struct scene *self, const struct spoken *spoken, st
 /* ---- all of them ----------------------------------------------------------------------------- */
 
 /* What is new comes first, then whoever is further on its way: it takes the room. */
-static bool comes_before(const struct spoken *a, const struct spoken *b) {
+static bool comes_before(const struct sent *a, const struct sent *b) {
     if (a->routine != b->routine) return b->routine;
     return a->progress > b->progress;
 }
 
-static void add(struct spoken *all, int *count, const struct spoken *spoken) {
+static void add(struct sent *all, int *count, const struct sent *spoken) {
     if (*count == MESSAGES_MAX) {
         if (!comes_before(spoken, &all[MESSAGES_MAX - 1])) return;
         --*count;
@@ -203,7 +203,7 @@ static void add(struct spoken *all, int *count, const struct spoken *spoken) {
 }
 
 void messages_of_programs_draw(const struct scene *self, struct cells *cells) {
-    static struct spoken all[MESSAGES_MAX], spoken;
+    static struct sent all[MESSAGES_MAX], spoken;
     const struct state *state = self->view->state;
     int count = 0;
     for (int i = view_end_count(self->view); i-- > 0;) {

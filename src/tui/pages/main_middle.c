@@ -2,8 +2,6 @@
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
-#include "why/told.h"
-#include "why/words.h"
 
 /* ---- the headline ------------------------------------------------------------------------- */
 

@@ -2,7 +2,6 @@
 #include "tui/draw/parts.h"
 #include "tui/pages/panel.h"
 #include "tui/terminal/display.h"
-#include "why/words.h"
 
 enum { BAR_COLS_MIN = 4, HEARTBEAT_COLS = 26 };
 

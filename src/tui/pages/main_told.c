@@ -1,7 +1,6 @@
 /* Main page: what stands on the panel of a node that is somebody else's program: what it says. */
 #include "tui/draw/parts.h"
 #include "tui/pages/panel.h"
-#include "why/words.h"
 
 enum { HEARTBEAT_COLS = 26, SAYING_COLS = 23, BRIEF_COLS = 19, OVERDUE_HOPS = 60 };
 

@@ -1,5 +1,4 @@
 /* A list to choose from, on top of a page. */
-#include "base/check.h"
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
 
@@ -139,9 +138,9 @@ void menu_draw(struct dashboard *d, const struct layout *layout, struct cells *c
 /* ---- filling it ---------------------------------------------------------------------------- */
 
 void menu_open(struct dashboard *d, const char *title,
-               void (*choose)(struct dashboard *d, int row)) {
+               void (*on_choice)(struct dashboard *d, int row)) {
     d->menu.title = title;
-    d->menu.choose = choose;
+    d->menu.choose = on_choice;
     d->menu.fill = NULL;
     d->menu.count = d->menu.at = 0;
     page_open(d, PAGE_MENU);

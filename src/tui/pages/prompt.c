@@ -2,7 +2,6 @@
  * and the question that a destructive statement asks once. */
 #include <string.h>
 
-#include "base/check.h"
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
 #include "tui/words.h"

@@ -2,9 +2,8 @@
 #include "tui/pages/scene.h"
 
 #include "tui/draw/parts.h"
-#include "tui/pages/logs.h"
+#include "tui/logs/logs.h"
 #include "tui/time.h"
-#include "why/words.h"
 
 enum { LEGEND_ROWS = 22 };   /* with fewer the story needs the row of the bars' legend */
 enum { GLANCE_US = 600000 }; /* of real time */

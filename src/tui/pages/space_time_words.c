@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include "tui/pages/diagram.h"
-#include "why/words.h"
 
 enum { WORD_BYTES = 400 };
 

@@ -1,15 +1,12 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "election/rules.h"
 #include "tui/acts.h"
 #include "tui/draw/parts.h"
 #include "tui/draw/strip.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "tui/time.h"
-#include "why/told.h"
-#include "why/words.h"
 
 /* ---- title -------------------------------------------------------------------------- */
 

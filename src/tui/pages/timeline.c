@@ -5,7 +5,6 @@
 #include "tui/pages/pages.h"
 #include "tui/screen.h"
 #include "tui/time.h"
-#include "why/words.h"
 
 enum { LABEL_COLS = 9, LINE_COL = 1 };
 

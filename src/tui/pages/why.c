@@ -1,12 +1,9 @@
 /* The answers to "why?": why an event happened, why a node does not lead. */
 #include <inttypes.h>
 
-#include "app/why_look.h"
 #include "tui/draw/parts.h"
-#include "tui/pages/logs.h"
+#include "tui/logs/logs.h"
 #include "tui/time.h"
-#include "why/parts.h"
-#include "why/told.h"
 
 enum { WHY_ROWS_MAX = 256, LABEL_COLS = 9, WHY_COLS = 104, WHY_COLS_MIN = 12, HEADING_BYTES = 96 };
 

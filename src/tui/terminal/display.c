@@ -3,12 +3,10 @@
 #include <errno.h>
 #include <poll.h>
 
-#include "app/clock.h"
-#include "base/check.h"
 #include "tui/terminal/guard.h"
 #include "tui/terminal/tty.h"
 
-/* Longer steps would be a suspended process (threads/pacer.h), and frames would be lost. */
+/* Longer steps would be a suspended process (threads/pacer.c), and frames would be lost. */
 enum { STILL_STEP_MS = 66 };
 
 static bool no_terminal;

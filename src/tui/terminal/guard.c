@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/check.h"
+#include "tui.h"
 #include "tui/terminal/tty.h"
 
 typedef void handler(int number);
@@ -115,4 +115,8 @@ void guard_stop_process(void) {
     raise(SIGTSTP);
     pthread_sigmask(SIG_SETMASK, &mask, NULL);
     sigaction(SIGTSTP, &ours, NULL);
+}
+
+void tui_restore_terminal(void) {
+    tty_give_back();
 }

@@ -1,9 +1,5 @@
 /* The only file that knows curses: what terminals want to be told, and what their keys send. */
 #define NCURSES_WIDECHAR 1
-#include <curses.h>
-/* after curses.h */
-#include <term.h>
-
 #include <errno.h>
 #include <fcntl.h>
 #include <langinfo.h>
@@ -14,12 +10,15 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/check.h"
-#include "base/text.h"
 #include "tui/draw/paint.h"
 #include "tui/draw/theme.h"
 #include "tui/terminal/term.h"
 #include "tui/terminal/tty.h"
+
+/* Last: <term.h> makes macros of words such as `lines`. */
+#include <curses.h>
+/* after curses.h */
+#include <term.h>
 
 /* The names that curses.h takes as macros would otherwise be ours, too. */
 enum {

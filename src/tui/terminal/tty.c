@@ -8,7 +8,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "base/check.h"
+#include "base.h"
 
 enum { PATIENCE_MS = 1000, PATH_BYTES = 256 };
 

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "trace/logged.h"
-
 void marks_init(struct marks *self) {
     *self = (struct marks){ .bin_us = MARKS_BIN_US };
 }

@@ -1,7 +1,5 @@
 #include "tui/view/playhead.h"
 
-#include "base/check.h"
-
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded) {
     *self = (struct playhead){
         .header = header, .recorded = recorded, .past = recorded, .bad = SIZE_MAX

@@ -2,9 +2,8 @@
 
 #include <string.h>
 
-#include "app/print.h"
-#include "base/check.h"
-#include "scenario/scenario.h"
+#include "io.h"
+#include "scenario.h"
 
 static struct recorded *add_row(struct recorder *self, int64_t t_us) {
     if (self->count == RECORDED_MAX) {

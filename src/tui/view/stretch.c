@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "base/check.h"
-
 /* ---- the stretch ------------------------------------------------------------------------ */
 
 static struct stretch_cell look_of(const struct state *state, uint8_t node, int64_t t_us) {

@@ -1,6 +1,6 @@
 #include "tui/view/until.h"
 
-#include "why/words.h"
+#include "why.h"
 
 void until_set(struct until *self, const struct condition *condition, const struct state *state,
                int64_t now_us) {

@@ -11,8 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/engine.h"
-#include "trace/state.h"
+#include "run.h"
 
 enum { KILLS = 200, NODES = 5, PATIENCE = 10, SPEED_PERMILLE = 4000 };
 

@@ -12,8 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "election/message.h"
-#include "threads/channel.h"
+#include "threads.h"
 
 enum { BATCHES = 21, ROUND_TRIPS = 3000 };
 

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/choose.h"
+#include "base.h"
 
 static double now_s(void) {
     struct timespec now;

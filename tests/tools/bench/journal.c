@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "threads/journal.h"
+#include "threads.h"
 
 enum { ROUNDS = 15, PRODUCERS = 2, STEPS = 20000, EVENTS_A_STEP = 4, PLAIN_EVENTS = 1024 };
 

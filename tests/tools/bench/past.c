@@ -6,9 +6,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "app/engine.h"
-#include "app/why_look.h"
-#include "base/choose.h"
 #include "tui/view/playhead.h"
 
 enum { NODES = 10, LOOKS = 1000, HOURS = 24, KILL_EVERY_S = 600 };

@@ -1,3 +1,0 @@
-#include "app/version.h"
-
-const char *program_version = "ringleader";

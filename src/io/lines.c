@@ -1,0 +1,120 @@
+#include "io.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
+
+enum err lines_refuse(const struct lines *self, int column, const char *message,
+                      struct err_info *info) {
+    char text[sizeof info->text];
+    text_copy(text, sizeof text, message);
+    return err_say(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
+                   column, text);
+}
+
+static enum err cannot_read(const char *path, struct err_info *info) {
+    const int error = errno;
+    err_info_say(info, "cannot read %.200s: %s", path, strerror(error));
+    return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
+}
+
+enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
+    struct stat about;
+    const bool is_stdin = strcmp(path, "-") == 0;
+    *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
+    self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
+                        : open(path, O_RDONLY | O_CLOEXEC);
+    if (self->fd < 0) return cannot_read(path, info);
+    if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode)) self->file_bytes = about.st_size;
+    self->room = 2 * READ_BYTES;
+    self->buffer = malloc(self->room);
+    return self->buffer != NULL ? ERR_NONE : ERR_NO_MEMORY;
+}
+
+void lines_close(struct lines *self) {
+    if (self->fd > STDIN_FILENO) close(self->fd);
+    self->fd = -1;
+    free(self->buffer);
+    self->buffer = NULL;
+}
+
+/* More of the file, behind the bytes that are still to be taken. */
+static enum err read_more(struct lines *self, bool *ended, struct err_info *info) {
+    ssize_t count;
+    memmove(self->buffer, self->buffer + self->begin, self->end - self->begin);
+    self->end -= self->begin;
+    self->begin = 0;
+    if (self->room < self->end + READ_BYTES) {
+        char *more = realloc(self->buffer, 2 * self->room);
+        if (more == NULL) return ERR_NO_MEMORY;
+        self->buffer = more;
+        self->room *= 2;
+    }
+    do count = read(self->fd, self->buffer + self->end, READ_BYTES);
+    while (count < 0 && errno == EINTR);
+    *ended = count == 0;
+    if (count < 0) return cannot_read(self->path, info);
+    self->end += (size_t)count;
+    return ERR_NONE;
+}
+
+enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info) {
+    const char *newline = NULL;
+    bool ended = false;
+    for (size_t seen = 0; newline == NULL && !ended;) {
+        newline = memchr(self->buffer + self->begin + seen, '\n', self->end - self->begin - seen);
+        if (newline != NULL) break;
+        seen = self->end - self->begin;
+        if (seen > self->bytes_max) {
+            char message[80];
+            self->line_no++;
+            snprintf(message, sizeof message, "the line is longer than %zu MiB",
+                     self->bytes_max >> 20);
+            return lines_refuse(self, 1, message, info);
+        }
+        const enum err err = read_more(self, &ended, info);
+        if (err != ERR_NONE) return err;
+    }
+    *line = self->buffer + self->begin;
+    *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : self->end - self->begin;
+    self->begin += *bytes;
+    self->taken_bytes += (int64_t)*bytes;
+    if (*bytes > 0) self->line_no++;
+    return ERR_NONE;
+}
+
+enum err lines_peek(struct lines *self, struct err_info *info) {
+    enum err err = ERR_NONE;
+    bool ended = false, begun = false;
+    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
+        if (at == self->end) {
+            err = read_more(self, &ended, info);
+            continue;
+        }
+        const char c = self->buffer[at++];
+        if (begun && c == '\n') break;
+        begun |= c != '\n' && c != '\r';
+    }
+    return err;
+}
+
+bool lines_wait(struct lines *self) {
+    struct pollfd more = { .fd = self->fd, .events = POLLIN };
+    struct err_info info;
+    bool ended = false;
+    for (;;) {
+        const size_t bytes = self->end - self->begin;
+        const bool has_line = memchr(self->buffer + self->begin, '\n', bytes) != NULL;
+        if (has_line || ended || bytes > self->bytes_max) return false;
+        if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
+        if (read_more(self, &ended, &info) != ERR_NONE) return false; /* so it will be again */
+    }
+}

@@ -1,0 +1,3 @@
+#include "io.h"
+
+const char *program_version = "ringleader";

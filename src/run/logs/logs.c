@@ -1,0 +1,125 @@
+#include "run.h"
+
+#include <limits.h>
+#include <stdlib.h>
+
+enum { RULES_BYTES_MAX = 1 << 18 };
+
+/* ---- reading -------------------------------------------------------------------------------- */
+
+static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
+    struct lines lines;
+    char *text = malloc(RULES_BYTES_MAX);
+    size_t length = 0;
+    enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
+    if (text == NULL) err = err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
+        const char *line;
+        err = lines_next(&lines, &line, &bytes, info);
+        if (err == ERR_NONE && bytes > RULES_BYTES_MAX - length)
+            err = err_say(info, ERR_USAGE, "%s is too long for a file of rules", lines.path);
+        if (err == ERR_NONE && bytes > 0) memcpy(text + length, line, bytes);
+    }
+    if (err == ERR_NONE) err = log_reader_rules(reader, lines.path, text, length, info);
+    lines_close(&lines);
+    free(text);
+    return err == ERR_TRACE ? ERR_USAGE : err;
+}
+
+static enum err add_rules(struct log_reader *reader, const char *rules, struct err_info *info) {
+    enum err err = ERR_NONE;
+    for (const struct builtin *row = log_rules; err == ERR_NONE && row->name != NULL; row++)
+        err = log_reader_rules(reader, row->name, row->bytes, row->length, info);
+    while (err == ERR_NONE && rules != NULL && *rules != '\0') {
+        const size_t length = strcspn(rules, ",");
+        struct text path = text_local(PATH_MAX);
+        text_add_n(&path, rules, length);
+        if (length > 0) err = add_rules_file(reader, path.at, info);
+        rules += length + (rules[length] == ',');
+    }
+    return err;
+}
+
+enum err logs_read(struct log_reader **out, const char *rules, const char *const *paths, int count,
+                   struct err_info *info) {
+    struct log_reader *reader = log_reader_open();
+    enum err err = reader != NULL ? add_rules(reader, rules, info)
+                                  : err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+    for (int i = 0; err == ERR_NONE && i < count; i++)
+        err = log_reader_path(reader, paths[i], info);
+    if (err == ERR_NONE && count > 0) err = log_reader_check(reader, info);
+    if (err != ERR_NONE) log_reader_close(reader);
+    *out = err == ERR_NONE ? reader : NULL;
+    return err;
+}
+
+/* ---- explaining ----------------------------------------------------------------------------- */
+
+static void print_row(const char *name, const char *value) {
+    if (*value != '\0') print(stdout, "%-8s %s\n", name, value);
+}
+
+static void print_time(const struct log_explanation *line) {
+    if (!line->stamped) {
+        print_row("time", "none: the line lies between those around it");
+        return;
+    }
+    struct text words = text_local(120);
+    const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
+    int digits = 6;
+    for (int64_t width_us = line->at.to_us - line->at.from_us; width_us > 0; width_us /= 10)
+        digits--;
+    if (line->has_day) calendar_add_date(&words, wall_us, line->dated);
+    if (line->has_day) text_add_char(&words, ' ');
+    calendar_add_time(&words, wall_us, digits);
+    text_add(&words, line->zoned ? " " : ", no zone");
+    if (line->zoned) calendar_add_zone(&words, line->zone_s);
+    if (!line->dated) text_add(&words, line->has_day ? ", no year" : ", no date");
+    print_row("time", words.at);
+}
+
+static void print_meanings(const struct log_rule *rule) {
+    static const char *const meanings[] = {
+#define X(symbol, word, folds, says) word ": " says,
+        MEANINGS(X)
+#undef X
+    };
+    for (int i = 0; i < MEANING_COUNT; i++) {
+        if ((rule->means >> i & 1u) != 0) print_row("means", meanings[i]);
+    }
+    if (rule->receives[0] != '\0')
+        print(stdout, "%-8s a message `%s` has come from {who}\n", "means", rule->receives);
+    if (rule->sends[0] != '\0')
+        print(stdout, "%-8s a message `%s` leaves for {who}\n", "means", rule->sends);
+    print_row("words", rule->words);
+}
+
+static void print_fact(const struct fact *fact) {
+    const struct log_rule *rule = fact->rule;
+    struct text length = text_local(32);
+    print(stdout, "\n");
+    print_row("system", rule->system->title);
+    print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
+    print_meanings(rule);
+    print_row("{me}", fact->me);
+    print_row("{who}", fact->who);
+    print_row("{as}", fact->as);
+    print_row("{group}", fact->group);
+    print_row("{key}", fact->key);
+    if (fact->term != FACT_NO_TERM) print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
+    if (fact->count != 0) print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
+    if (fact->long_us >= 0) text_add_duration(&length, fact->long_us);
+    print_row("{long}", length.at);
+}
+
+enum err logs_explain(struct log_reader *reader, const char *line, struct err_info *info) {
+    struct log_explanation told;
+    const enum err err = log_reader_explain(reader, line, &told, info);
+    if (err != ERR_NONE) return err;
+    print_time(&told);
+    print_row("writer", told.source);
+    print_row("text", behind_blanks(told.text));
+    for (int i = 0; i < told.fact_count; i++) print_fact(&told.facts[i]);
+    if (told.fact_count == 0) print(stdout, "\nNo rule fits this text.\n");
+    return ERR_NONE;
+}

@@ -1,0 +1,215 @@
+#include "run.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static const struct {
+    const char *name, *begins;
+} kinds[] = {
+#define X(symbol, name, begins) [OUTPUT_##symbol] = { name, begins },
+    OUTPUT_KINDS(X)
+#undef X
+};
+
+static enum err refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
+    return err_say(info, err, "cannot write %.200s: %s", path, reason);
+}
+
+/* ---- what may be replaced ------------------------------------------------------------------- */
+
+/* - is stdin. */
+static bool is_same(const char *path, const struct stat *status) {
+    struct stat other;
+    if (path == NULL) return false;
+    const int failed = strcmp(path, "-") == 0 ? fstat(STDIN_FILENO, &other) : stat(path, &other);
+    return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
+}
+
+/* Does the command read it, or write something else to it? */
+static bool is_in_use(const struct options *line, enum output_kind kind,
+                      const struct stat *status) {
+    for (int i = 0; i < line->operand_count; i++) {
+        if (is_same(line->operands[i], status)) return true;
+    }
+    return is_same(options_text(line, OPTION_KEYS), status) ||
+           (kind != OUTPUT_TRACE && is_same(options_text(line, OPTION_TRACE), status));
+}
+
+static bool begins_with(const char *path, const char *beginning) {
+    char bytes[40];
+    const size_t length = strlen(beginning);
+    const int file = open(path, O_RDONLY | O_CLOEXEC);
+    if (file < 0) return false;
+    const bool same =
+        read(file, bytes, length) == (ssize_t)length && memcmp(bytes, beginning, length) == 0;
+    close(file);
+    return same;
+}
+
+enum err output_check(const struct options *line, const char *path, enum output_kind kind,
+                      struct err_info *info) {
+    struct stat status;
+    char reason[160];
+    if (strcmp(path, "-") == 0 || stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
+        return ERR_NONE;
+    }
+    if (is_in_use(line, kind, &status)) {
+        return refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
+    }
+    if (status.st_size == 0 || options_has(line, OPTION_FORCE) ||
+        begins_with(path, kinds[kind].begins)) {
+        return ERR_NONE;
+    }
+    snprintf(reason, sizeof reason, "it exists and is no %s; name another file, or add --force",
+             kinds[kind].name);
+    return refuse(path, ERR_USAGE, reason, info);
+}
+
+/* ---- files --------------------------------------------------------------------------- */
+
+FILE *output_open(const struct options *line, const char *path, enum output_kind kind,
+                  struct err_info *info) {
+    if (output_check(line, path, kind, info) != ERR_NONE) return NULL;
+    FILE *file = strcmp(path, "-") == 0 ? stdout : fopen(path, "we");
+    if (file == NULL) (void)refuse(path, ERR_WRITE, strerror(errno), info);
+    return file;
+}
+
+/* The folder of `path`, opened step by step; *path becomes the name in it.  -1: errno, which is
+ * EXDEV for a way that leads out. */
+static int open_folder_below(const char **path) {
+    int folder = open(".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    for (const char *slash; folder >= 0 && (slash = strchr(*path, '/')) != NULL;) {
+        char name[256];
+        const int length = snprintf(name, sizeof name, "%.*s", (int)(slash - *path), *path);
+        int next = -1;
+        if (length >= (int)sizeof name) errno = ENAMETOOLONG;
+        else if (length == 0 || strcmp(name, "..") == 0) errno = EXDEV;
+        else next = openat(folder, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+        const int error = errno;
+        close(folder);
+        errno = error;
+        folder = next;
+        *path = slash + 1;
+    }
+    return folder;
+}
+
+FILE *output_new(const char *path, bool below, struct err_info *info) {
+    const char *name = path;
+    const int folder = below ? open_folder_below(&name) : AT_FDCWD;
+    const int flags = O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC;
+    const int fd = folder == -1 ? -1 : openat(folder, name, flags, 0666);
+    FILE *file = fd < 0 ? NULL : fdopen(fd, "w");
+    const char *reason = strerror(errno);
+    if (file == NULL && errno == EEXIST) reason = "it exists already";
+    if (folder == -1 && (errno == EXDEV || errno == ELOOP || errno == ENOTDIR))
+        reason = "a script writes only below the folder it was started in, and through no links";
+    if (folder >= 0) close(folder);
+    if (file != NULL) return file;
+    if (fd >= 0) close(fd);
+    (void)refuse(path, ERR_WRITE, reason, info);
+    return NULL;
+}
+
+static int output_errno;
+
+void output_note(FILE *out) {
+    if (ferror(out) && output_errno == 0) output_errno = errno;
+}
+
+enum err output_close(FILE *file, const char *path, struct err_info *info) {
+    const bool written = fflush(file) == 0 && !ferror(file);
+    if (!written) output_note(file);
+    if ((file == stdout || fclose(file) == 0) && written) return ERR_NONE;
+    return refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
+}
+
+/* ---- the logs of a real system ------------------------------------------------------- */
+
+static void name_logs(const struct options *line, const char *run, struct text *out) {
+    text_add(out, options_text(line, OPTION_LOGS));
+    if (run != NULL) output_trace_name("/%", run, out);
+}
+
+/* The next file that a run may have left, also one of more nodes: A.log, A.sentinel.log. */
+static const char *next_log(DIR *folder) {
+    _Static_assert(NODES_MAX == 10, "A to J");
+    for (const struct dirent *file; folder != NULL && (file = readdir(folder)) != NULL;) {
+        if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
+            fnmatch("*.log", file->d_name, 0) == 0)
+            return file->d_name;
+    }
+    return NULL;
+}
+
+enum err output_check_logs(const struct options *line, const char *run,
+                           const struct trace_header *header, struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    enum err err = ERR_NONE;
+    if (!options_has(line, OPTION_LOGS)) return ERR_NONE;
+    if (!header->elect.system)
+        return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
+    name_logs(line, run, &path);
+    DIR *folder = opendir(path.at);
+    if (folder == NULL)
+        return errno == ENOENT ? ERR_NONE
+                               : refuse(path.at, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                                        strerror(errno), info);
+    const char *log = options_has(line, OPTION_FORCE) ? NULL : next_log(folder);
+    if (log != NULL)
+        err = err_say(info, ERR_USAGE,
+                      "--logs: %.200s has %.60s already; name another folder, or add --force",
+                      path.at, log);
+    closedir(folder);
+    return err;
+}
+
+enum err output_open_logs(const struct options *line, const char *run, struct trace_header *header,
+                          struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    char whole[PATH_MAX];
+    enum err err = output_check_logs(line, run, header, info);
+    if (err != ERR_NONE || !options_has(line, OPTION_LOGS)) return err;
+    name_logs(line, run, &path);
+    const bool made = (mkdir(options_text(line, OPTION_LOGS), 0777) == 0 || errno == EEXIST) &&
+                      (mkdir(path.at, 0777) == 0 || errno == EEXIST);
+    DIR *folder = made && realpath(path.at, whole) != NULL ? opendir(whole) : NULL;
+    if (folder == NULL) return refuse(path.at, ERR_WRITE, strerror(errno), info);
+    if (strlen(whole) >= sizeof header->log_folder)
+        err = refuse(path.at, ERR_WRITE, strerror(ENAMETOOLONG), info);
+    for (const char *log; err == ERR_NONE && (log = next_log(folder)) != NULL;) {
+        if (unlinkat(dirfd(folder), log, 0) != 0)
+            err = err_say(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.at, log,
+                          strerror(errno));
+    }
+    closedir(folder);
+    text_copy(header->log_folder, sizeof header->log_folder, whole);
+    return err;
+}
+
+/* ---- stdout -------------------------------------------------------------------------- */
+
+int output_end(int exit_code) {
+    if (fflush(stdout) == 0 && !ferror(stdout)) return exit_code;
+    output_note(stdout);
+    if (output_errno == 0) output_errno = errno; /* fflush() failed without marking the stream */
+    if (output_errno == EPIPE) return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
+    print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
+    return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
+}
+
+void output_trace_name(const char *pattern, const char *name, struct text *out) {
+    const size_t before = strcspn(pattern, "%");
+    text_add_n(out, pattern, before);
+    if (pattern[before] == '\0') return;
+    for (; *name != '\0'; name++) text_add_n(out, *name == '/' ? "-" : name, 1);
+    text_add(out, pattern + before + 1);
+}

@@ -1,0 +1,264 @@
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "commands.h"
+#include "systems.h"
+
+#define FAILOVER_US (3 * US_PER_S) /* P, where nobody tells it */
+#define OVERLAP_US (2 * US_PER_S)  /* S2 without clients: far above what asking adds */
+#define VERSION_NS INT64_C(60000000000)
+enum { NODES_DEFAULT = 3 };
+
+/* ---- the file --------------------------------------------------------------------------- */
+
+struct system_file {
+    char head[2048];               /* "": the command names no such file */
+    const struct builtin *builtin; /* NULL: the user's */
+    const char *options;           /* the rest of the command */
+};
+
+struct value {
+    char at[300];
+};
+
+/* Of the line "# KEY: VALUE"; "" where there is none. */
+static struct value value_of(const struct system_file *file, const char *key) {
+    struct value value;
+    struct text begin = text_local(32), text = text_in(value.at, sizeof value.at);
+    text_addf(&begin, "\n# %s: ", key);
+    const char *line = strstr(file->head, begin.at);
+    if (line != NULL) text_add_n(&text, line + begin.length, strcspn(line + begin.length, "\r\n"));
+    return value;
+}
+
+/* It is the command's first word, or the second, behind an interpreter. */
+static bool find_file(const char *command, struct system_file *out) {
+    *out = (struct system_file){ .builtin = system_find(command), .options = command };
+    if (out->builtin != NULL) {
+        text_copy(out->head, sizeof out->head, out->builtin->bytes);
+        out->options += strlen(out->builtin->name);
+        return true;
+    }
+    /* a name of the gallery is never a file that happens to lie here */
+    for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
+        struct text path = text_local(PATH_MAX);
+        struct stat status;
+        out->options += strspn(out->options, " ");
+        for (bool quoted = false; *out->options != '\0' && (quoted || *out->options != ' ');
+             out->options++) {
+            if (*out->options == '\'') quoted = !quoted;
+            else text_add_char(&path, *out->options);
+        }
+        FILE *file =
+            stat(path.at, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path.at, "re") : NULL;
+        if (file == NULL) continue;
+        out->head[fread(out->head, 1, sizeof out->head - 1, file)] = '\0';
+        fclose(file);
+        if (value_of(out, "system").at[0] != '\0') return true;
+    }
+    out->head[0] = '\0';
+    return false;
+}
+
+bool systems_meant(const struct programs *programs) {
+    struct system_file file;
+    return programs->command[0] != '\0' &&
+           (programs->state[0] != '\0' || find_file(programs->command, &file));
+}
+
+/* What `install` puts into a folder of its own (-p FOLDER) comes first: nothing is activated. */
+static void add_path(const struct system_file *file, struct text *out) {
+    const struct value install = value_of(file, "install");
+    const char *folder = strstr(install.at, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
+    if (folder != NULL) folder += strlen(" -p ");
+    if (folder != NULL && home != NULL) {
+        if (folder[0] == '~') text_add(out, home);
+        folder += folder[0] == '~';
+        text_add_n(out, folder, strcspn(folder, " "));
+        text_add(out, "/bin:");
+    }
+    text_add(out, path != NULL ? path : "/usr/bin:/bin");
+    text_add(out, ":/usr/sbin:/sbin");
+}
+
+/* "exec FILE VERB OPTIONS".  A built-in file is given to its interpreter: /tmp may be noexec. */
+static enum err write_call(const struct system_file *file, const char *command, const char *verb,
+                           char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
+    struct text text = text_in(out, PROGRAM_COMMAND_BYTES), path = text_local(PATH_MAX);
+    enum err err = ERR_NONE;
+    text_add(&text, "exec ");
+    if (file->builtin != NULL) {
+        err = programs_unpack(file->builtin, "-system.py", &path, info);
+        text_add_n(&text, file->head + 2, strcspn(file->head + 2, "\n"));
+        text_add_char(&text, ' ');
+        text_add_argument(&text, path.at);
+    } else {
+        text_add_n(&text, command, (size_t)(file->options - command));
+    }
+    text_addf(&text, " %s", verb);
+    if (!text_equal(verb, "version")) text_add(&text, file->options);
+    return err;
+}
+
+/* ---- is it installed? ------------------------------------------------------------------- */
+
+static enum err ask_version(const struct system_file *file, const char *command,
+                            struct process *out, struct err_info *info) {
+    char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
+    struct text path = text_in(variables, sizeof variables - 1);
+    struct launcher *launcher;
+    text_add(&path, "PATH=");
+    add_path(file, &path);
+    *out = (struct process){ .in = -1, .out = -1, .variables = variables };
+    enum err err = programs_launcher(&launcher, info);
+    if (err == ERR_NONE) err = write_call(file, command, "version", call, info);
+    if (err == ERR_NONE) err = process_start(out, launcher, call, info);
+    out->variables = NULL;
+    return err;
+}
+
+/* Closes the process.  False: something is missing, and *out has its last words. */
+static bool hear_version(struct process *process, struct text *out) {
+    const int64_t until_ns = sys_real_ns() + VERSION_NS;
+    enum process_heard heard = PROCESS_NOTHING;
+    while (heard != PROCESS_ENDED && sys_real_ns() < until_ns) {
+        const char *line;
+        size_t length;
+        heard = process_hear(process, &line, &length);
+        if (heard == PROCESS_LINE && out->length == 0) text_add_n(out, line, length);
+        if (heard == PROCESS_NOTHING) (void)sys_poll(NULL, 0, 5000000);
+    }
+    const bool installed = heard == PROCESS_ENDED && process->status == 0 && out->length > 0;
+    if (!installed) {
+        *out = text_in(out->at, out->bytes);
+        process_last_words(process, out);
+    }
+    process_close(process);
+    return installed;
+}
+
+static enum err find_version(const struct system_file *file, struct programs *programs,
+                             struct err_info *info) {
+    const struct value title = value_of(file, "system"), install = value_of(file, "install");
+    struct text said = text_local(150);
+    struct process process;
+    const enum err err = ask_version(file, programs->command, &process, info);
+    if (err != ERR_NONE) return err;
+    if (hear_version(&process, &said)) {
+        text_copy(programs->system, sizeof programs->system, said.at);
+        return ERR_NONE;
+    }
+    if (file->builtin != NULL)
+        return err_say(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
+    return err_say(info, ERR_USAGE, "%s tells no `version` (%s)%s%s", title.at,
+                   said.length > 0 ? said.at : "it prints nothing",
+                   install.at[0] != '\0' ? "; to install it: " : "", install.at);
+}
+
+void systems_list(struct manual *out) {
+    for (int i = 0; i < system_count; i++) {
+        struct programs programs = { .system = "not installed" };
+        struct system_file file;
+        struct err_info info;
+        (void)find_file(systems[i].name, &file);
+        (void)find_version(&file, &programs, &info);
+        manual_row(out, systems[i].name, systems[i].title, programs.system,
+                   value_of(&file, "install").at);
+    }
+}
+
+/* ---- settings --------------------------------------------------------------------------- */
+
+/* The head's value for a setting of the same name; of `failover`, which has two, one. */
+static enum err read_default(const struct system_file *file, enum setting setting, bool shipped,
+                             struct settings *out, struct err_info *info) {
+    const struct value value = value_of(file, setting_word(setting));
+    const char *second = strchr(value.at, ' '),
+               *word = shipped && second != NULL ? second + 1 : value.at;
+    struct statement_error error;
+    if (word[0] == '\0' || settings_set(out, setting, word, strcspn(word, " "), &error))
+        return ERR_NONE;
+    return err_say(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
+                   setting_word(setting), value.at, error.message);
+}
+
+static enum err check_commands(const struct system_file *file, const struct programs *programs,
+                               struct err_info *info) {
+    enum err err = programs_refuse_stranger(programs->command, info);
+    if (err == ERR_NONE && file->builtin == NULL) err = programs_find(programs->command, info);
+    if (err == ERR_NONE) err = programs_find(programs->state, info);
+    if (err == ERR_NONE && !text_equal(programs->client, "none"))
+        err = programs_find(programs->client, info);
+    return err;
+}
+
+enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info) {
+    static const enum setting defaults[] = { SETTING_NODES, SETTING_FAILOVER, SETTING_OVERLAP };
+    struct programs *programs = &settings->programs;
+    struct system_file file;
+    const bool has_file = find_file(programs->command, &file);
+    const bool shipped = text_equal(programs->timeouts, "shipped");
+    *has_clients = programs->client[0] != '\0' ? !text_equal(programs->client, "none") : has_file;
+    struct settings own = { .nodes = NODES_DEFAULT,
+                            .programs = { .failover_us = FAILOVER_US,
+                                          .overlap_us = *has_clients ? 0 : OVERLAP_US } };
+#ifndef __linux__
+    return err_say(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
+#endif
+    if (settings->engine != ENGINE_THREADS) return programs_refuse_system(info);
+    enum err err = check_commands(&file, programs, info);
+    for (size_t i = 0; err == ERR_NONE && i < sizeof defaults / sizeof defaults[0]; i++)
+        err = read_default(&file, defaults[i], shipped, &own, info);
+    if (err != ERR_NONE) return err;
+    if (!settings_have(settings, SETTING_NODES)) settings->nodes = own.nodes;
+    if (settings_have(&own, SETTING_NODES) && settings->nodes < own.nodes)
+        return err_say(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
+                       value_of(&file, "system").at, own.nodes, own.nodes);
+    if (programs->failover_us == 0) programs->failover_us = own.programs.failover_us;
+    if (programs->overlap_us == 0) programs->overlap_us = own.programs.overlap_us;
+    if (!shipped) text_copy(programs->timeouts, sizeof programs->timeouts, "short");
+    return has_file ? find_version(&file, programs, info) : ERR_NONE;
+}
+
+/* ---- running it ------------------------------------------------------------------------- */
+
+enum err systems_open(const struct trace_header *header, struct cluster **out,
+                      struct err_info *info) {
+    static const char *const verbs[JOB_COUNT] = { "start", "state", "write", "read" };
+    const struct programs *programs = &header->programs;
+    struct system_config config = { .ports = "" };
+    struct text path = text_in(config.path, sizeof config.path);
+    struct system_file file;
+    struct launcher *launcher = NULL;
+    const char *given[JOB_COUNT] = { find_file(programs->command, &file) ? "" : programs->command,
+                                     programs->state, programs->client, programs->client };
+    add_path(&file, &path);
+    text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").at);
+    enum err err = programs_refuse_stranger(programs->command, info);
+    if (err == ERR_NONE) err = programs_launcher(&launcher, info);
+    for (int i = 0; err == ERR_NONE && i < (header->elect.clients ? JOB_COUNT : JOB_WRITE); i++) {
+        if (given[i][0] == '\0')
+            err = write_call(&file, programs->command, verbs[i], config.command[i], info);
+        else
+            snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", given[i],
+                     i >= JOB_WRITE ? verbs[i] : "");
+    }
+    return err == ERR_NONE ? system_open(header, &config, launcher, out, info) : err;
+}
+
+int exec_main(const struct options *options) {
+    const char *name = options->operands[0];
+    const uint8_t node = (uint8_t)((name[0] & ~32) - 'A');
+    struct err_info info;
+    int status = 0;
+    if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
+        return setup_refuse(
+            "exec: expected a node and a command: ringleader exec B -- redis-cli info");
+    const enum err err = member_exec((long)options_number(options, OPTION_RUN, 0), node,
+                                     options->operands + 1, &status, &info);
+    /* Half in a sandbox, handlers at exit must not run: that of LeakSanitizer would hang. */
+    _exit(err == ERR_NONE ? status : setup_fail(err, &info));
+}

@@ -1,0 +1,247 @@
+/* Goal: whatever drove a run and whatever went wrong in it, from any of its events on it can go on
+ * otherwise: retraced up to there it comes out as it was, and what follows is a legal run. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+#include <string.h>
+
+#include "run.h"
+
+enum { FORKS = 6, SIM_RUNS = 40, THREAD_RUNS = 9 };
+#define FAULTS_US (3 * US_PER_S)
+#define ON_US (2 * US_PER_S)
+
+/* A run, and all that was told of it. */
+struct run {
+    struct event_sink sink;
+    struct trace_header header;
+    struct history history;
+};
+
+static struct run threads[THREAD_RUNS];
+static struct fault_plan plan;
+static struct event event;
+
+static void add(struct run *self, const struct event *told) {
+    event = *told;
+    event.seq = self->history.count + 1;
+    history_add(&self->history, &event);
+}
+
+static void put(struct event_sink *sink, const struct event *told) {
+    add((struct run *)sink, told); /* its first member */
+}
+
+static void draw(struct run *self, uint64_t seed, int64_t faults_us) {
+    const struct plan_options wish = { .nodes_min = NODES_MIN,
+                                       .nodes_max = NODES_MAX,
+                                       .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
+                                       .timers = { .drift_ppm = DRIFT_PPM_DEFAULT },
+                                       .faults_us = faults_us };
+    plan_draw(&plan, &wish, seed);
+    self->sink.put = put;
+    self->header = plan_header(&plan, "");
+    assert_true(history_open(&self->history, &self->header));
+}
+
+/* ---- recording ----------------------------------------------------------------------- */
+
+static void take_until(struct run *self, struct engine *engine, int64_t until_us) {
+    for (;;) {
+        const enum engine_answer answer = engine->ops->next(engine, until_us, true, &event);
+        if (answer == ENGINE_EVENT) add(self, &event);
+        else if (answer != ENGINE_IDLE) return;
+    }
+}
+
+static void record_threads(struct run *self, uint64_t seed) {
+    struct err_info info;
+    struct engine *engine;
+    draw(self, seed, FAULTS_US);
+    self->header.engine = ENGINE_THREADS;
+    assert_int_equal(engine_threads_open(&self->header, &engine, &info), ERR_NONE);
+    engine->ops->speed(engine, 10000, TIME_NEVER, 0);
+    for (int i = 0; i < plan.count; i++) {
+        take_until(self, engine, plan.fault[i].at_us);
+        engine->ops->submit(engine, &plan.fault[i].command, 1);
+    }
+    take_until(self, engine, plan.calm_us + US_PER_S);
+    engine->ops->stop(engine);
+    take_until(self, engine, TIME_NEVER);
+    engine->ops->close(engine);
+}
+
+static int record_all_threads(void **state) {
+    for (int i = 0; i < THREAD_RUNS; i++) record_threads(&threads[i], (uint64_t)i + 1);
+    sys_still(); /* from here on: what is simulated is paced by leaps */
+    return 0;
+}
+
+/* As a file keeps it. */
+static void write_and_read(struct run *self) {
+    static struct trace_line line;
+    static char buffer[TRACE_LINE_BYTES];
+    struct history kept = self->history;
+    struct err_info info;
+    int column;
+    assert_true(history_open(&self->history, &self->header));
+    for (size_t i = 0; i < kept.count; i++) {
+        struct text text = text_in(buffer, sizeof buffer);
+        write_event_line(history_get(&kept, i, &event), &self->header, &text);
+        assert_int_equal(
+            read_trace_line(buffer, text.length, &self->header.elect, &line, &column, &info),
+            ERR_NONE);
+        history_add(&self->history, &line.event);
+    }
+    history_close(&kept);
+}
+
+/* ---- branches ------------------------------------------------------------------------- */
+
+static uint64_t broken_safety(const struct session *session) {
+    uint64_t count = 0;
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (!property_is_liveness((enum property)i)) count += session->ledger.state.broken[i];
+    }
+    return count;
+}
+
+/* What comes next in a simulated run is no accident: unless somebody does something, a branch goes
+ * on as its parent did.  False: from here on they differ. */
+static bool is_parents(const struct history *history, size_t number) {
+    static struct event was;
+    if (number >= history->count) return false;
+    history_get(history, number, &was);
+    if (was.kind == EVENT_COMMAND) return false;
+    assert_int_equal(event.kind, was.kind);
+    assert_int_equal(event.t_us, was.t_us);
+    assert_int_equal(event.id, was.id);
+    return true;
+}
+
+/* parent: NULL, or what the branch does as long as nobody does anything. */
+static void go_on(struct session *session, const struct history *parent) {
+    size_t number = session->ledger.seq;
+    session->engine->ops->let(session->engine, ON_US);
+    for (int64_t done_us = 0; done_us <= ON_US; done_us += 50 * US_PER_MS) {
+        enum engine_answer answer;
+        while ((answer = session_next(session, false, &event)) != ENGINE_IDLE) {
+            assert_int_equal(answer, ENGINE_EVENT);
+            if (parent != NULL && !is_parents(parent, number++)) parent = NULL;
+        }
+        sys_leap(50 * US_PER_MS * 1000);
+    }
+}
+
+/* same: it goes on as it did. */
+static void begin(struct run *run, struct session *first, struct branches *branches) {
+    const struct session_options opening = { .header = &run->header };
+    assert_int_equal(session_open(first, &opening), ERR_NONE);
+    branches_open(branches, first);
+}
+
+static void end(struct run *run, struct session *first, struct branches *branches) {
+    branches_close(branches);
+    session_close(first);
+    history_close(&run->history);
+}
+
+static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
+    static struct session first;
+    struct branches branches;
+    struct chooser_seeded chance;
+    struct err_info info = { "" };
+    const struct command did = { .kind = COMMAND_NOTE };
+    chooser_seeded_init(&chance, seed);
+    begin(run, &first, &branches);
+    for (int i = 0; i < FORKS; i++) {
+        const uint32_t all = (uint32_t)run->history.count;
+        const uint32_t count = i == 0 ? all : choose(&chance.base, all) + 1;
+        const int64_t t_us = history_get(&run->history, count - 1, &event)->t_us;
+        const int to = branches_fork(&branches, &run->history, count, t_us, &did, &info);
+        if (to < 0)
+            fail_msg("seed %d, %d nodes, fork at %u: %s", (int)seed, run->header.elect.nodes, count,
+                     info.text);
+        struct session *session = branches.branch[to].session;
+        assert_int_equal(session->ledger.seq, count);
+        const uint64_t before = broken_safety(session);
+        go_on(session, same ? &run->history : NULL);
+        assert_true(session->now_us > t_us);
+        assert_int_equal(broken_safety(session), before);
+        branches_drop(&branches);
+    }
+    end(run, &first, &branches);
+}
+
+static void record_sim(struct run *run) {
+    static struct trial trial;
+    assert_true(trial_run(&trial, &plan, &run->sink));
+}
+
+static void a_simulated_run_branches_anywhere(void **state) {
+    static struct run run;
+    for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
+        draw(&run, seed, FAULTS_US);
+        record_sim(&run);
+        if (seed % 4 == 0) write_and_read(&run);
+        fork_anywhere(&run, seed, !plan.shuffle);
+    }
+}
+
+static void a_run_of_threads_branches_anywhere(void **state) {
+    for (int i = 0; i < THREAD_RUNS; i++) {
+        if (i % 2 == 0) write_and_read(&threads[i]);
+        fork_anywhere(&threads[i], (uint64_t)i + 1, false);
+    }
+}
+
+/* One event is missing, and one is another's. */
+static void damage(struct run *run, struct chooser *chance) {
+    struct history kept = run->history;
+    const uint32_t gone = choose(chance, (uint32_t)kept.count);
+    const uint32_t from = choose(chance, (uint32_t)kept.count);
+    const uint32_t to = choose(chance, (uint32_t)kept.count);
+    assert_true(history_open(&run->history, &run->header));
+    for (size_t i = 0; i < kept.count; i++) {
+        const int64_t t_us = history_get(&kept, i, &event)->t_us;
+        if (i == to) history_get(&kept, from, &event);
+        event.t_us = t_us;
+        if (i != gone) history_add(&run->history, &event);
+    }
+    history_close(&kept);
+}
+
+/* A trace may hold anything. */
+static void a_damaged_run_makes_no_branch_and_no_harm(void **state) {
+    static struct session first;
+    static struct run run;
+    struct branches branches;
+    const struct command did = { .kind = COMMAND_NOTE };
+    int refused = 0;
+    for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
+        struct chooser_seeded chance;
+        struct err_info info = { "" };
+        draw(&run, seed, FAULTS_US);
+        record_sim(&run);
+        chooser_seeded_init(&chance, seed);
+        damage(&run, &chance.base);
+        begin(&run, &first, &branches);
+        const int to = branches_fork(&branches, &run.history, run.history.count,
+                                     history_newest(&run.history)->state->now_us, &did, &info);
+        refused += to < 0;
+        end(&run, &first, &branches);
+    }
+    assert_true(refused > SIM_RUNS / 2);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_run_of_threads_branches_anywhere),
+        cmocka_unit_test(a_simulated_run_branches_anywhere),
+        cmocka_unit_test(a_damaged_run_makes_no_branch_and_no_harm),
+    };
+    return cmocka_run_group_tests(tests, record_all_threads, NULL);
+}

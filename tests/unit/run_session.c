@@ -1,0 +1,295 @@
+/* Goal: a session numbers, judges, writes and plays, and its verdict says what came of it.
+ * Method: on the simulator; liveness on an engine that plays events given to it. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "run.h"
+
+static struct session session;
+static struct scenario *scenario;
+static struct event event;
+
+static struct trace_header open_scenario(const char *text, FILE *trace) {
+    struct settings settings;
+    settings_init(&settings);
+    struct trace_header header;
+    struct scenario_error error;
+    scenario = malloc(sizeof *scenario);
+    assert_int_equal(scenario_parse(text, strlen(text), "t", scenario, &error, 1), 0);
+    assert_true(setup_header(&settings, scenario, "t.ring", &header, &(struct complaints){ 0 }));
+    const struct session_options opening = { .header = &header, .scenario = scenario };
+    assert_int_equal(session_open(&session, &opening), ERR_NONE);
+    if (trace != NULL) session_write(&session, trace);
+    return header;
+}
+
+static int close_session(void **state) {
+    session_close(&session);
+    free(scenario);
+    scenario = NULL;
+    return 0;
+}
+
+static enum engine_answer play_out(void) {
+    enum engine_answer answer;
+    while ((answer = session_next(&session, true, &event)) == ENGINE_EVENT) {
+    }
+    return answer;
+}
+
+/* ---- numbers and own events ------------------------------------------------------- */
+
+static void numbers_have_no_gaps_and_own_events_follow_their_cause(void **state) {
+    uint64_t seq = 0;
+    int64_t t_us = 0;
+    int expects = 0, violations = 0;
+    open_scenario("nodes 3\nengine sim\nseed 5\nquorum none\n0s expect leader within 2s\n"
+                  "+0s isolate leader\n+0s expect violation S2 within 10s\n",
+                  NULL);
+    while (session_next(&session, true, &event) == ENGINE_EVENT) {
+        assert_int_equal(event.seq, seq + 1);
+        assert_true(event.t_us >= t_us);
+        if (event.kind == EVENT_VIOLATION) {
+            assert_int_equal(event.line, seq); /* the event just before */
+            assert_int_equal(event.t_us, t_us);
+            violations++;
+        }
+        expects += event.kind == EVENT_EXPECT;
+        seq = event.seq;
+        t_us = event.t_us;
+    }
+    assert_int_equal(expects, 2);
+    assert_true(violations > 0);
+    assert_int_equal(session.ledger.verdict.events, seq);
+    assert_int_equal(session.ledger.verdict.expectations_met, 2);
+}
+
+/* ---- verdicts ------------------------------------------------------------------------ */
+
+#define SPLIT                                                                                      \
+    "nodes 3\nengine sim\nseed 5\nquorum none\n0s expect leader within 2s\n+0s isolate leader\n"
+
+static void an_expected_violation_does_not_fail_the_run(void **state) {
+    open_scenario(SPLIT "+0s expect violation S2 within 10s\n", NULL);
+    assert_int_equal(play_out(), ENGINE_END);
+    assert_true(session.ledger.state.broken[PROPERTY_S2] > 0);
+    assert_int_equal(session.ledger.verdict.violations, 0);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
+}
+
+static void an_unexpected_violation_does(void **state) {
+    open_scenario(SPLIT "+3s note over\n", NULL);
+    assert_int_equal(play_out(), ENGINE_END);
+    assert_true(session.ledger.verdict.violations > 0);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+}
+
+static void a_failed_expectation_fails_the_run_but_does_not_end_it(void **state) {
+    open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader B within 100ms\n"
+                  "+0s expect leader A within 1s\n",
+                  NULL);
+    assert_int_equal(play_out(), ENGINE_END);
+    assert_int_equal(session.ledger.verdict.expectations_met, 1);
+    assert_int_equal(session.ledger.verdict.expectations_failed, 1);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+}
+
+static void a_run_goes_on_to_the_time_asked_for(void **state) {
+    open_scenario("nodes 2\nengine sim\nseed 5\n0s note x\n", NULL);
+    session.for_us = 700 * US_PER_MS;
+    assert_int_equal(play_out(), ENGINE_END);
+    assert_true(session.now_us >= 700 * US_PER_MS);
+    assert_true(session.ledger.verdict.elections == 1);
+}
+
+/* ---- liveness: real time is nobody's promise -------------------------------------------- */
+
+struct deaf {
+    struct engine engine;
+    int next; /* two starts, then only time */
+};
+
+static enum engine_answer deaf_next(struct engine *engine, int64_t until_us, bool wait,
+                                    struct event *out) {
+    struct deaf *self = (struct deaf *)engine;
+    (void)wait;
+    if (self->next == 2) return until_us == TIME_NEVER ? ENGINE_END : ENGINE_TIME;
+    *out = (struct event){ .kind = EVENT_START, .node = (uint8_t)self->next++ };
+    return ENGINE_EVENT;
+}
+static void deaf_stop(struct engine *engine) {
+    (void)engine;
+}
+static const struct engine_ops deaf_ops = {
+    .next = deaf_next, .rest = deaf_stop, .stop = deaf_stop, .close = deaf_stop
+};
+
+/* Nobody ever leads: how does the run end? */
+static void play_leaderless(enum engine_kind kind, bool strict) {
+    static struct deaf deaf;
+    struct settings settings;
+    settings_init(&settings);
+    settings.nodes = 2;
+    settings.given = 1u << SETTING_NODES;
+    struct trace_header header;
+    assert_true(setup_header(&settings, NULL, NULL, &header, &(struct complaints){ 0 }));
+    const struct session_options opening = { .header = &header, .for_us = 60 * US_PER_S };
+    header.engine = ENGINE_SIM;
+    assert_int_equal(session_open(&session, &opening), ERR_NONE);
+    session.engine->ops->close(session.engine);
+    deaf = (struct deaf){ .engine = { .ops = &deaf_ops, .fd = -1 } };
+    session.engine = &deaf.engine;
+    session.ledger.engine = kind;
+    session.ledger.strict_liveness = strict;
+    assert_int_equal(play_out(), ENGINE_END);
+    assert_true(
+        session.ledger.state.broken[PROPERTY_L1] + session.ledger.state.broken[PROPERTY_L2] > 0);
+}
+
+static void liveness_is_only_reported_on_threads(void **state) {
+    play_leaderless(ENGINE_SIM, false);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+    play_leaderless(ENGINE_THREADS, false);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
+    assert_int_equal(session.ledger.verdict.violations, 0);
+    play_leaderless(ENGINE_THREADS, true);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+}
+
+/* ---- the trace ----------------------------------------------------------------------------- */
+
+static void a_trace_is_a_line_each_between_header_and_verdict(void **state) {
+    char *bytes = NULL;
+    size_t length;
+    FILE *trace = open_memstream(&bytes, &length);
+    open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader A within 1s\n", trace);
+    assert_int_equal(play_out(), ENGINE_END);
+    assert_int_equal(session_close(&session), ERR_NONE);
+    uint64_t lines = 0;
+    for (size_t i = 0; i < length; i++) lines += bytes[i] == '\n';
+    assert_int_equal(lines, session.ledger.verdict.events + 2);
+    assert_memory_equal(bytes, "{\"type\":\"header\"", 16);
+    assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\",\"exit\":0,"));
+    free(bytes);
+}
+
+static void a_full_disk_ends_the_run_with_the_environments_code(void **state) {
+    FILE *trace = fopen("/dev/full", "w");
+    if (trace == NULL) skip();
+    open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader A within 1s\n", trace);
+    assert_int_equal(play_out(), ENGINE_FAILED);
+    assert_int_equal(session.err, ERR_WRITE);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_ENVIRONMENT);
+    assert_non_null(strstr(session.info.text, "cannot write the trace: "));
+}
+
+static void a_reader_that_went_away_ends_the_run_quietly(void **state) {
+    int fds[2];
+    signal(SIGPIPE, SIG_IGN);
+    assert_int_equal(pipe(fds), 0);
+    close(fds[0]);
+    FILE *trace = fdopen(fds[1], "w");
+    open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader A within 1s\n", trace);
+    assert_int_equal(play_out(), ENGINE_FAILED);
+    assert_int_equal(session.err, ERR_PIPE_CLOSED);
+    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
+}
+
+static void a_run_that_is_ended_hands_out_its_last_events_and_its_verdict(void **state) {
+    int stops = 0;
+    enum engine_answer answer;
+    char *bytes = NULL;
+    size_t length;
+    FILE *trace = open_memstream(&bytes, &length);
+    open_scenario("nodes 3\nengine sim\nseed 5\n0s note x\n+100s note y\n", trace);
+    for (int i = 0; i < 50; i++) {
+        assert_int_equal(session_next(&session, true, &event), ENGINE_EVENT);
+    }
+    session_end(&session, 0);
+    session_end(&session, 0); /* again: nothing more */
+    while ((answer = session_next(&session, true, &event)) == ENGINE_EVENT) {
+        stops += event.kind == EVENT_STOP;
+    }
+    assert_int_equal(answer, ENGINE_END);
+    assert_int_equal(session_next(&session, true, &event), ENGINE_END);
+    assert_int_equal(stops, 0); /* the end is no kill */
+    assert_int_equal(session_close(&session), ERR_NONE);
+    assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\""));
+    free(bytes);
+}
+
+static void a_run_that_is_closed_early_is_written_to_its_end(void **state) {
+    char *bytes = NULL;
+    size_t length;
+    uint64_t lines = 0;
+    FILE *trace = open_memstream(&bytes, &length);
+    open_scenario("nodes 3\nengine sim\nseed 5\n+100s note y\n", trace);
+    for (int i = 0; i < 20; i++) {
+        assert_int_equal(session_next(&session, true, &event), ENGINE_EVENT);
+    }
+    session_end(&session, SIGTERM);
+    assert_int_equal(session_close(&session), ERR_NONE);
+    assert_int_equal(session_close(&session), ERR_NONE); /* again: nothing more */
+    for (size_t i = 0; i < length; i++) lines += bytes[i] == '\n';
+    assert_int_equal(lines, session.ledger.verdict.events + 2);
+    assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\",\"exit\":143,"));
+    free(bytes);
+}
+
+static void what_cannot_be_opened_says_why(void **state) {
+    char *const path = (char[]){ "/nowhere/x.jsonl" };
+    const struct options line = { .operands = &path, .operand_count = 1 };
+    const struct session_options opening = { .recording = &line };
+    scenario = NULL;
+    assert_int_equal(session_open(&session, &opening), ERR_TRACE);
+    assert_string_equal(session.info.text,
+                        "cannot read /nowhere/x.jsonl: No such file or directory");
+    assert_int_equal(session_next(&session, true, &event), ENGINE_FAILED);
+    assert_int_equal(session_close(&session), ERR_TRACE);
+}
+
+/* Somebody with one line is told what refuses it, not what is only warned of before. */
+static void a_warning_is_no_reason_why_not(void **state) {
+    static struct complaints wrong;
+    struct settings settings;
+    struct trace_header header;
+    struct scenario_error error;
+    struct text why = text_local(300);
+    const char text[] = "nodes 3\nlease 1ms\n0s drift A 50000\n";
+    settings_init(&settings);
+    scenario = malloc(sizeof *scenario);
+    assert_int_equal(scenario_parse(text, strlen(text), "t", scenario, &error, 1), 0);
+    assert_false(setup_header(&settings, scenario, "t.ring", &header, &wrong));
+    assert_true(wrong.complaint[0].warns);
+    assert_int_equal(wrong.exit, EXIT_USAGE);
+    setup_why_not(&wrong, &why);
+    assert_true(text_starts(why.at, "t.ring:2:1: L > H + R does not hold"));
+}
+
+int main(void) {
+#define CASE(name) cmocka_unit_test_teardown(name, close_session)
+    const struct CMUnitTest tests[] = {
+        CASE(numbers_have_no_gaps_and_own_events_follow_their_cause),
+        CASE(an_expected_violation_does_not_fail_the_run),
+        CASE(an_unexpected_violation_does),
+        CASE(a_failed_expectation_fails_the_run_but_does_not_end_it),
+        CASE(a_run_goes_on_to_the_time_asked_for),
+        CASE(liveness_is_only_reported_on_threads),
+        CASE(a_trace_is_a_line_each_between_header_and_verdict),
+        CASE(a_full_disk_ends_the_run_with_the_environments_code),
+        CASE(a_reader_that_went_away_ends_the_run_quietly),
+        CASE(a_run_that_is_ended_hands_out_its_last_events_and_its_verdict),
+        CASE(a_run_that_is_closed_early_is_written_to_its_end),
+        CASE(what_cannot_be_opened_says_why),
+        CASE(a_warning_is_no_reason_why_not),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
