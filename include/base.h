@@ -148,7 +148,7 @@ struct text text_in(char *buffer, size_t bytes);
 void text_add(struct text *self, const char *string);
 /* printf with %s, %c, %u, %d and, for positive numbers and with a precision, %f; with `-`, `0`, a
  * width, `l` and `z`.  The format is ours, what %s and %c stand for is made visible (see below);
- * width and precision count characters. */
+ * the width counts columns, the precision characters. */
 void text_addf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void text_add_arguments(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
@@ -181,7 +181,14 @@ void text_add_shell_word(struct text *self, const char *word);
 /* Anything, as it is, for a POSIX shell that is to run it. */
 void text_add_argument(struct text *self, const char *argument);
 void text_add_hex(struct text *self, uint32_t value, int digits);
-int text_columns(const char *string); /* that it takes when made visible */
+/* The columns that a text takes on a terminal once it is made visible.  Widths come from wcwidth(),
+ * which needs a UTF-8 locale (main() sets one); a character that it does not know counts as 1. */
+int text_columns(const char *string);
+/* The bytes of the longest prefix that fits into `columns`.  Combining marks stay with their base.
+ */
+size_t text_fit(const char *string, int columns);
+/* 0 for a combining mark, 1 or 2; -1 if the character is hidden or unknown. */
+int text_code_columns(uint32_t code);
 
 /* Texts to be put into a sentence at once: text_addf(out, "for %s", short_time(us).at). */
 struct short_text {

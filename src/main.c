@@ -75,7 +75,8 @@ int main(int argc, char **argv) {
     program_version = "ringleader " VERSION;
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0) member_main();
     open_standard_descriptors();
-    setlocale(LC_CTYPE, "");           /* not LC_NUMERIC: 0.5 stays 0.5 everywhere */
+    /* All our text is UTF-8, and its width must not depend on the user's locale. */
+    if (setlocale(LC_CTYPE, "C.UTF-8") == NULL) setlocale(LC_CTYPE, "");
     if (getenv("COMP_LINE") != NULL) { /* a shell asks what can stand there */
         return (int)completion_answer(getenv("COMP_LINE"));
     }

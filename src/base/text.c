@@ -1,7 +1,9 @@
+#define _XOPEN_SOURCE 700 /* for wcwidth() */
 #include "base.h"
 
 #include <stdarg.h>
 #include <string.h>
+#include <wchar.h>
 
 struct text text_in(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);
@@ -137,20 +139,34 @@ void text_add_argument(struct text *self, const char *argument) {
     if (quotes) text_add_char(self, '\'');
 }
 
-/* Of the first `most` characters, of all if that is negative. */
-static int columns(const char *string, int most) {
-    int count = 0;
-    size_t bytes;
+int text_code_columns(uint32_t code) {
+    return text_is_hidden(code) ? -1 : wcwidth((wchar_t)code);
+}
+
+/* The columns of the first character once it is made visible. */
+static int next_columns(const char *string, size_t *bytes) {
     bool hidden;
-    for (; *string != '\0' && most != 0; string += bytes, most--) {
-        const uint32_t code = next_code(string, &bytes, &hidden);
-        count += !hidden ? 1 : code > 0xffff ? 12 : 6;
-    }
-    return count;
+    *bytes = 1;
+    if (*string >= 0x20 && *string < 0x7f) return 1;
+    const uint32_t code = next_code(string, bytes, &hidden);
+    if (hidden) return code > 0xffff ? 12 : 6;
+    const int columns = wcwidth((wchar_t)code);
+    return columns < 0 ? 1 : columns;
 }
 
 int text_columns(const char *string) {
-    return columns(string, -1);
+    int columns = 0;
+    for (size_t bytes; *string != '\0'; string += bytes) columns += next_columns(string, &bytes);
+    return columns;
+}
+
+size_t text_fit(const char *string, int columns) {
+    size_t length = 0;
+    for (size_t bytes; string[length] != '\0'; length += bytes) {
+        columns -= next_columns(string + length, &bytes);
+        if (columns < 0) break;
+    }
+    return length;
 }
 
 /* ---- formats ------------------------------------------------------------------------- */
@@ -217,11 +233,13 @@ static void add_fraction(struct text *self, double value, int digits) {
 }
 
 static void add_padded(struct text *self, const struct conversion *as, const char *string) {
-    int room = as->width == 0 ? 0 : as->width - columns(string, as->precision);
+    const char *end = string;
+    int room = as->width;
+    size_t bytes;
+    for (int i = as->precision; *end != '\0' && i != 0; i--, end += bytes)
+        room -= next_columns(end, &bytes);
     for (; !as->left && room > 0; room--) text_add_char(self, as->zeros ? '0' : ' ');
-    for (int i = as->precision; *string != '\0' && i != 0; i--) {
-        string += text_add_visible(self, string);
-    }
+    while (string < end) string += text_add_visible(self, string);
     for (; room > 0; room--) text_add_char(self, ' ');
 }
 

@@ -9,7 +9,8 @@ export LC_ALL=C
 # memory and string functions that gcc and clang make out of loops, their checked forms, wide
 # division, the stack protector
 emitted='mem(cpy|set|cmp|move)|bcmp|strlen|rawmemchr|__mem(cpy|set|move)_chk|__u?(div|mod)ti3'
-emitted="$emitted|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?"
+# and a look into the table of the widths of characters
+emitted="$emitted|wcwidth|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?"
 
 # the Makefile knows who may see the operating system
 system=$(sed -n 's/^SYSTEM_OBJECTS = //p' Makefile | sed 's/%/.*/g; s/ /|/g')

@@ -235,8 +235,12 @@ static void prepare_goodbye(void) {
 
 /* By the locale, or by its name where it is not installed. */
 static bool is_utf8(void) {
-    if (strcmp(nl_langinfo(CODESET), "UTF-8") == 0) return true;
-    if (setlocale(LC_CTYPE, "") != NULL) return false;
+    const locale_t users = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
+    if (users != (locale_t)0) {
+        const bool utf8 = strcmp(nl_langinfo_l(CODESET, users), "UTF-8") == 0;
+        freelocale(users);
+        return utf8;
+    }
     const char *const names[] = { "LC_ALL", "LC_CTYPE", "LANG" };
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         const char *locale = getenv(names[i]);
