@@ -116,7 +116,7 @@ struct outcome {
     int incident_count;
     struct story incident[OUTCOME_INCIDENTS_MAX]; /* those in which something failed, whole */
     char look[OUTCOME_LINE_BYTES]; /* opens the place of the first failure; "": nothing does */
-    struct state_spent spent;      /* up to its end */
+    struct availability spent;     /* up to its end */
     struct writes writes;          /* of a real system's clients */
     struct logs_state logs;        /* of logs: what they tell of lengths, in the place of `spent` */
     struct unjudged unjudged;      /* what could not be judged */
@@ -133,7 +133,7 @@ void outcome_event(struct outcome *self, const struct state *before, const struc
 /* The run is over, at now_us.
  *   wanted  properties, as unjudged_any() takes them: a run that holds is incomplete without
  * (--judge) */
-void outcome_end(struct outcome *self, const struct ledger *ledger, int64_t now_us,
+void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  uint64_t wanted);
 
 /* Something is wrong with the run. */

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "judge.h"
 #include "ring.h"
 
 /* ==== What an exploration explores: the protocol, its timers in ticks, and which

@@ -8,7 +8,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "trace.h"
+#include "judge.h"
 
 /* ==== The scenarios of assets/scenarios/, the node programs of assets/nodes/ and the
  * manual's pages of assets/manual/, carried inside the program.

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "trace.h"
+#include "judge.h"
 
 /* ==== What the lines of a system's log mean: a file assets/systems/NAME.logs, read.
  *

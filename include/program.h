@@ -295,7 +295,7 @@ uint8_t relay_send(struct relay *self, int64_t now_us, uint8_t node, bool leads,
                    const struct spoken *spoken);
 
 static inline bool standing_leads(const struct standing *self) {
-    return role_said(self->role) == ROLE_LEADER;
+    return role_by_name(self->role) == ROLE_LEADER;
 }
 
 /* ==== Nodes that are other people's programs: a kind of node for ring/ring.c.

@@ -610,9 +610,9 @@ void recording_add_time(const struct trace_header *header, int64_t t_us, struct 
 int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
                         const char *command, FILE *talk);
 
-/* ==== One run, whole: engine, ledger, what plays, trace.
+/* ==== One run, whole: engine, monitor, what plays, trace.
  *
- * Takes events from an engine into its ledger, writes what comes out of that, and carries out
+ * Takes events from an engine into its monitor, writes what comes out of that, and carries out
  * what the scenario says.  There is no other way to a run: `run`, `compare`, the dashboard, its
  * branches and its second world open one, take what happens from session_next(), and close it.
  */
@@ -638,11 +638,11 @@ struct session_options {
 };
 
 struct session {
-    struct event_sink sink; /* the ledger tells here */
+    struct event_sink sink; /* the monitor tells here */
     struct event_sink *to;  /* borrowed: hears each event before the ring is changed by it; NULL */
     struct trace_header header;
     struct engine *engine; /* owned; NULL: closed */
-    struct ledger ledger;
+    struct monitor monitor;
     struct player player;
     const struct scenario *scenario; /* opened with; borrowed; NULL: none */
     int64_t replaced_us;             /* when it had to stop playing; TIME_NEVER: never */
@@ -716,7 +716,7 @@ const struct scenario *session_branches_with(const struct session *self, int64_t
 /* End the run: nodes are stopped, what is still to come comes out of session_next().
  *   signal  that ended it: 128 + this is the exit code of a run that holds so far; 0: none did */
 void session_end(struct session *self, int signal);
-/* After session_end() what is still to come is taken first.  The ledger, the state and why it
+/* After session_end() what is still to come is taken first.  The monitor, the state and why it
  * failed can still be read.  Returns self->err.  Closed once more, nothing happens. */
 enum err session_close(struct session *self);
 
@@ -788,7 +788,7 @@ void beside_pause(struct beside *self, bool paused);
 int64_t beside_us(const struct beside *self, int64_t now_us);
 
 /* How this world stood at that time, or where it is if that is earlier; valid until the next
- * question.  Who led how long, and whether two did: state_spent(&view->state, now_us). */
+ * question.  Who led how long, and whether two did: state_availability(&view->state, now_us). */
 const struct view *beside_view(struct beside *self, int64_t now_us);
 
 /* The partners for a command given now.
@@ -799,7 +799,7 @@ struct partners beside_partners(const struct beside *self, const struct state *f
 void partners_apply(const struct partners *self, struct command *command);
 
 /* What was judged of this world. */
-const struct ledger *beside_ledger(const struct beside *self);
+const struct monitor *beside_monitor(const struct beside *self);
 
 /* What tells the worlds apart, in few words: "quorum none" and "quorum active", "raft" and
  * "built-in". second  of this world; else of the first */

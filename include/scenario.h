@@ -79,7 +79,7 @@ struct condition {
     enum condition_kind kind;
     struct node_set who;      /* by name; empty, and no word for it: not given */
     struct node_set among;    /* `in WHO...`, likewise */
-    struct said said;         /* the words for them: [0] is `who`, [1] `among` */
+    struct unresolved said;   /* the words for them: [0] is `who`, [1] `among` */
     enum condition_role role; /* ROLES */
     uint32_t term;            /* TERMS */
     enum property property;   /* PROPERTY; PROPERTY_COUNT: any */
@@ -136,8 +136,8 @@ void condition_forget_outages(struct condition_watch *self, int64_t now_us);
 /* Begin with the next condition; what had happened stays as it was. */
 void condition_next(struct condition_watch *self);
 /* Words that go by a leader mean the same nodes from now on, if somebody leads. */
-void condition_fix(struct condition_watch *self, const struct said *said, const struct state *state,
-                   int64_t now_us);
+void condition_fix(struct condition_watch *self, const struct unresolved *said,
+                   const struct state *state, int64_t now_us);
 
 /* How is it now?  Ask with the state before an event at the event's time, too, and at
  * condition_again_us(); now_us never falls.  Answers since when the condition is true, with the
@@ -408,7 +408,7 @@ enum statement_kind {
 struct statement {
     enum statement_kind kind;
     struct command command;          /* COMMAND, ASK; its note: the text of SAY and CHOICE, a KEY */
-    struct said said;                /* what is open of it */
+    struct unresolved said;          /* what is open of it */
     struct condition condition;      /* EXPECT, WAIT, RIDDLE; else CONDITION_NONE */
     int number;                      /* ANSWER, SLOW */
     uint16_t name_column[NODES_MAX]; /* 1-based column where a node is first named, 0: nowhere */

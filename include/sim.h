@@ -2,6 +2,7 @@
 #ifndef SIM_H
 #define SIM_H
 
+#include "judge.h"
 #include "ring.h"
 
 /* ==== A ring in virtual time: the clock jumps from one thing that is due to the next.
@@ -306,11 +307,11 @@ static inline bool sometimes_saw(const struct sometimes *self, enum sometimes_ki
  */
 
 struct trial {
-    struct event_sink sink;    /* the ledger tells here */
+    struct event_sink sink;    /* the monitor tells here */
     struct event_sink *to;     /* borrowed: where its events go on to; may be NULL */
     bool (*interrupted)(void); /* for its owner to set: asked now and then; NULL: never */
     /* For its owner to set where the nodes run programs: runs self->plan, tells self->sink, and
-     * sets the ledger, err, broken_off, ended_us and recovered_us. */
+     * sets the monitor, err, broken_off, ended_us and recovered_us. */
     void (*play)(struct trial *self, const struct trace_header *header);
     enum err err; /* why it could not be played; then broken_off */
     struct err_info info;
@@ -318,7 +319,7 @@ struct trial {
     struct fault_plan done;        /* the same run, by the commands as they were carried out */
     struct sim sim;                /* of the built-in election */
     const struct state *state;     /* the ring before the event that is told */
-    struct ledger ledger;
+    struct monitor monitor;
     struct sometimes sometimes;
     uint64_t steps;
     int lives;       /* of all nodes: how often one started */

@@ -94,12 +94,14 @@ struct command {
 };
 
 const char *command_word(enum command_kind kind);
-const char *command_syntax(enum command_kind kind);
-const char *command_help(enum command_kind kind);
+extern const struct command_info {
+    const char *word, *syntax, *help;
+    enum command_shape shape;
+} command_info[COMMAND_COUNT];
 /* The help of its kind, or of its word in DISK_VERBS. */
 const char *command_means(const struct command *command);
 /* Is it about links, all or some? */
-bool command_is_of_links(enum command_kind kind);
+bool command_affects_links(enum command_kind kind);
 /* Does it do something to nodes or links? */
 static inline bool command_disturbs(enum command_kind kind) {
     return kind != COMMAND_NOTE && kind != COMMAND_READ;
@@ -122,11 +124,11 @@ enum who {
 #undef X
     WHO_COUNT
 };
-const char *who_word(enum who who);
+extern const char *const who_words[WHO_COUNT];
 
 /* What a statement leaves open until it is carried out; all 0: nothing.  Its names stand in
  * the statement itself. */
-struct said {
+struct unresolved {
     uint8_t who[NODES_MAX];     /* bits (enum who), for each WHO of the statement in turn */
     uint16_t column[NODES_MAX]; /* where each begins, 1-based */
     struct duration delay;      /* DELAY, DISK, when it is counted in timers */
@@ -135,14 +137,15 @@ struct said {
 /* Reads the WHO number i of a statement: names into *names, words into said; none twice.
  *   said  NULL: there may be nothing but names
  * False: there is none. */
-bool who_read(struct reader *in, int i, struct said *said, struct node_set *names);
+bool who_read(struct reader *in, int i, struct unresolved *said, struct node_set *names);
 /* " A C leader", or nothing. */
 void who_print(struct node_set names, uint8_t words, struct text *out);
 
 /* The canonical text: names in order, words separated by one blank. */
 void command_print(const struct command *command, struct text *out);
 /* The same with what was left open. */
-void command_print_said(const struct command *command, const struct said *said, struct text *out);
+void command_print_unresolved(const struct command *command, const struct unresolved *said,
+                              struct text *out);
 
 /* A clock sent beyond the bound the timers are made for is legal, but worth a word: it goes
  * to out.  False: there is nothing to say. */
@@ -151,7 +154,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 /* Reads a command.  False: there is none (nothing is taken or written), or it is wrong (`in` has
  * failed).
  *   said  what is open; NULL: nothing may be */
-bool command_read(struct reader *in, struct command *out, struct said *said);
+bool command_read(struct reader *in, struct command *out, struct unresolved *said);
 /* Reads what command_print writes. `nodes` bounds the names.  False when it is not a command. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out);
 
@@ -270,8 +273,8 @@ struct short_text short_term(uint32_t term); /* "3", "3/B" */
 struct logged {
     char text[200]; /* of the line that it comes from; "": there is none */
     char file[31];  /* the end of its path */
-    uint8_t what;   /* enum happening */
-    uint8_t stands; /* enum standing_of_member: `node` after it … */
+    uint8_t what;   /* enum logged_kind */
+    uint8_t stands; /* enum member_status: `node` after it … */
     bool cut_off;   /* … and probably cut off */
     bool inferred;  /* no line says so: it follows from this one */
     bool watcher;   /* the line is that of a watcher beside `node` */
@@ -351,9 +354,9 @@ struct event {
 _Static_assert(sizeof(struct logged) <= EVENT_TEXT_BYTES, "logs do not make every event longer");
 
 const char *event_name(enum event_kind kind);
-const char *event_help(enum event_kind kind);
+extern const struct event_info { const char *name, *help; } event_info[EVENT_COUNT];
 /* A program's name for its role: `leader`, `candidate` (ELECTED); every other is a follower's. */
-enum role role_said(const char *word);
+enum role role_by_name(const char *word);
 
 /* The event in words for people: "B votes for A in term 1 (promised for 270 ms)". */
 void event_say(const struct event *event, struct text *out);
@@ -456,93 +459,8 @@ struct trace_verdict {
     } type[TYPES_MAX];
 };
 
-/* ==== What stands in the records of a trace: one table for writer and reader.
- *
- * A row is a field: its JSON name, how its value is written, where it lies in the record's
- * struct, and when it is there.  A further field is a further row; unless it is ALWAYS there,
- * traces of older programs stay readable.
- */
-
-enum field_when {
-    WHEN_ALWAYS,
-    WHEN_NEW,    /* always written, but traces of older programs lack it */
-    WHEN_SET,    /* left out when it is 0, or nobody */
-    WHEN_ACTIVE, /* with the quorum `active` alone */
-};
-
-enum field_type {
-    FIELD_NUMBER,         /* from min to max */
-    FIELD_NUMBER_OR_NULL, /* null: the greatest that its member can be */
-    FIELD_TERM,           /* 3, [3,"B"] or null */
-    FIELD_BOOL,
-    FIELD_WORD,         /* a word of a table: see `word` */
-    FIELD_TEXT,         /* char[] */
-    FIELD_NODE,         /* "A" */
-    FIELD_NODE_OR_NULL, /* null: NODE_NONE */
-    FIELD_SET,          /* ["A","B"] */
-    FIELD_CHANGES,      /* of the active list, LIST alone: ["+B","-C"] */
-    FIELD_COMMAND,      /* its canonical text */
-    FIELD_OBJECT,       /* of the fields `inner`, which lie in the same struct */
-    /* of the header alone */
-    FIELD_VERSION, /* TRACE_SCHEMA, kept nowhere */
-    FIELD_SEED,    /* a 64-bit number in a string */
-    FIELD_NODES,   /* a number of nodes, as their names */
-    FIELD_RING,    /* the nodes in their order */
-    FIELD_RULES,   /* the names of broken rules */
-    FIELD_MEMBERS, /* what logs call the nodes, ["etcd-1","etcd-2"] */
-    FIELD_TIMES,   /* one for each node, [0,-2300,null]; null: TIME_NEVER */
-    /* of the verdict alone */
-    FIELD_TYPES, /* how many messages of each type, {"ask":12} */
-};
-
-struct field {
-    const char *name; /* NULL: the end of a record's fields */
-    enum field_type type;
-    enum field_when when;
-    size_t offset, bytes; /* of the member of the struct */
-    int64_t min, max;
-    const char *(*word)(unsigned value); /* NULL beyond the last one */
-    const struct field *inner;
-};
-
-/* In the order in which they are written. */
-extern const struct field header_fields[];
-extern const struct field log_header_fields[]; /* in their place, where there is a field `logs` */
-/* The first ones, t_us, seq and event, are the same for every kind.
- *   programs  the nodes are other people's programs */
-enum { STAMP_FIELDS = 3 };
-const struct field *event_fields(enum event_kind kind, bool programs);
-const struct field *verdict_fields(bool programs);
-
-static inline const void *field_of(const struct field *field, const void *record) {
-    return (const char *)record + field->offset;
-}
-/* Of any width: numbers, words, nodes, bools. */
-int64_t field_number(const struct field *field, const void *record);
-/* What stands for null in a NUMBER_OR_NULL. */
-int64_t field_null(const struct field *field);
-void field_set_number(const struct field *field, void *record, int64_t value);
-
 /* Times are far from the ends, so that nobody who adds a timer to one overflows. */
 #define TRACE_TIME_MAX_US (INT64_MAX / 4)
-
-/* ==== S6 for nodes that are other people's programs: is a node followed in vain?
- *
- * "I follow B in term 3" can be true before B itself has said so: B tells the others first, or a
- * third node has chosen it.  So the question stays open as long as something can make it true, and
- * nobody is wrong because news was lost, or came when B had gone on to a later term.  The judge of
- * runs (trace/judge_programs.c) and `check` (program/explore_world.c) find out the facts in their
- * own ways, and decide here.
- */
-
-struct followed {
-    bool led;      /* it has said that it leads there, or died before it could */
-    bool may_hear; /* something is on its way that can still tell it, was lost, or came too late */
-};
-
-static inline bool followed_in_vain(const struct followed *self) {
-    return !self->led && !self->may_hear;
-}
 
 /* ==== The records of a trace as JSON Lines, schema version TRACE_SCHEMA: out and in.
  *
@@ -559,6 +477,12 @@ void write_event_line(const struct event *event, const struct trace_header *head
                       struct text *out);
 void write_verdict_line(const struct trace_verdict *verdict, const struct trace_header *header,
                         struct text *out);
+
+/* The JSON name of field i of a kind of event, after t_us, seq and event; NULL past the last. */
+const char *event_field_name(enum event_kind kind, int i);
+/* The JSON name of the first field in which two events differ; NULL if none does.  `seq` and the
+ * text of a command are not compared. */
+const char *event_difference(const struct event *a, const struct event *b, bool programs);
 
 /* ---- in ---- */
 
@@ -625,9 +549,9 @@ enum property {
 };
 
 const char *property_name(enum property property);
-const char *property_title(enum property property);
-const char *property_breach(enum property property); /* at most 18 letters */
-const char *property_help(enum property property);
+extern const struct property_info {
+    const char *name, *title, *breach, *help;
+} property_info[PROPERTY_COUNT];
 bool property_is_liveness(enum property property); /* L1..L3 */
 /* PROPERTY_COUNT when there is no such property. */
 enum property property_by_name(const char *name);
@@ -636,94 +560,6 @@ enum property property_by_name(const char *name);
  * programs: not S4, S5, S8, L2, L3; and N1 only there.  O1: only who asks for it.  Real systems are
  * asked a few times a second, too seldom for S1, S3 and S6; W1 is theirs.) */
 bool property_applies(enum property property, const struct elect_config *elect);
-
-/* ---- what could not be judged ------------------------------------------------------------ */
-
-/* symbol, why */
-#define UNJUDGED_REASONS(X)                                                                        \
-    X(TERM, "no node tells a term")                                                                \
-    X(LEASE, "no node tells a lease")                                                              \
-    X(LEADER, "no node tells whom it follows")                                                     \
-    X(RECOVER, "give --recover")                                                                   \
-    X(LIVENESS, "give --liveness")                                                                 \
-    X(STILL, "answers depend on `now_ms` or `seed`, which stand still here")                       \
-    X(MANY, "some states have too many ways on to try all")                                        \
-    X(SWEEP, "check has no clock for leases")                                                      \
-    X(QUORUM, "quorum none")                                                                       \
-    X(TIMERS, "the timers break an inequality")                                                    \
-    X(FAULTS, "faults last to the end")                                                            \
-    X(OVERLAP, "give --overlap")                                                                   \
-    X(CLIENT, "give --client")                                                                     \
-    X(ALONE, "this system's leaders need no majority")                                             \
-    X(WINNERS, "no line tells both of a win and of its term")                                      \
-    X(UNPROVEN, "two may have led at once, but the logs do not prove it")                          \
-    X(LOGS, "logs do not tell enough")                                                             \
-    X(UNSTARTED, "the cluster has not started")                                                    \
-    X(UNREAD, "not read back: that takes one leader, a confirmed write and a `read` that works")
-
-enum unjudged_reason {
-    UNJUDGED_NOT, /* it was judged, or has no meaning here */
-#define X(symbol, says) UNJUDGED_##symbol,
-    UNJUDGED_REASONS(X)
-#undef X
-    UNJUDGED_COUNT
-};
-
-/* Why each property was not judged. */
-struct unjudged {
-    enum unjudged_reason why[PROPERTY_COUNT];
-};
-
-const char *unjudged_reason(enum unjudged_reason why); /* not of UNJUDGED_NOT */
-/* Of those that had to be?  wanted: a bit each; PROPERTY_COUNT stands for all. */
-bool unjudged_any(const struct unjudged *self, uint64_t wanted);
-/* "S1, S3 (no node tells a term), L1 (give --recover)"; nothing where all was judged. */
-void unjudged_say(const struct unjudged *self, struct text *out);
-/* Of two runs: what neither could judge. */
-void unjudged_add(struct unjudged *self, const struct unjudged *other);
-
-struct violation {
-    enum property property;
-    int64_t t_us;
-    char detail[EVENT_TEXT_BYTES];
-};
-enum { VIOLATIONS_MAX = 8 }; /* of one event */
-
-/* Append a violation; when the array is full the last one is replaced.  Its detail begins with the
- * property, then comes what is formatted as by text_addf().  Returns the text, to go on with. */
-struct text violation_add(struct violation out[VIOLATIONS_MAX], int *count, enum property property,
-                          int64_t t_us, const char *format, ...)
-    __attribute__((format(printf, 5, 6)));
-
-/* ==== Judges S7: every delivery was sent, in channel order,
- * not across a cut, not to a dead node; sent = delivered + dropped + in flight.
- *
- * Drops for reasons that arrived (drop_reason_arrived) are about tokens, not
- * messages, and are left out of the balance.
- */
-
-struct flying {
-    uint64_t id;
-    uint32_t generation;
-    uint8_t from, to;
-    bool reordered;
-    bool ended; /* only its place is left */
-};
-enum { FLYING_MAX = 8192 }; /* more in flight than all pipes and inboxes of ten nodes hold */
-
-struct judge_channel {
-    struct cuts cuts;
-    struct node_set live;
-    uint64_t last_id;                              /* ids rise in the order of sending */
-    uint64_t last_delivered[NODES_MAX][NODES_MAX]; /* [from][to], reordered ones left out */
-    uint64_t sent, delivered, dropped;
-    uint32_t flying_count, ended_count;
-    struct flying flying[FLYING_MAX]; /* [0, flying_count + ended_count), by id */
-};
-
-void judge_channel_init(struct judge_channel *self, const struct trace_header *header);
-void judge_channel_event(struct judge_channel *self, const struct event *event,
-                         struct violation out[VIOLATIONS_MAX], int *count);
 
 /* ==== A recording that is made of log files (assets/manual/logs.md).
  *
@@ -736,7 +572,7 @@ void judge_channel_event(struct judge_channel *self, const struct event *event,
 enum logged_weight {
     WEIGHT_NONE,   /* never listed: it only moves the state */
     WEIGHT_DETAIL, /* in lists */
-    WEIGHT_BEAT,   /* … and in the story of an incident */
+    WEIGHT_STORY,  /* … and in the story of an incident */
     WEIGHT_MARK,   /* … and on the timeline: time without any of these is quiet */
 };
 
@@ -750,14 +586,14 @@ enum logged_weight {
     X(WATCHES, "watches", "○", NONE, "@ only watches the others", "")                              \
     X(LOG_ENDS, "log-ends", "?", DETAIL, "no log tells of @ from here on", "")                     \
     X(STARTS, "starts", "●", MARK, "@ starts", "")                                                 \
-    X(STOPPING, "stopping", "·", BEAT, "@ is told to stop", "")                                    \
+    X(STOPPING, "stopping", "·", STORY, "@ is told to stop", "")                                   \
     X(STOPS, "stops", "✖", MARK, "@ stops", "")                                                    \
     X(PAUSES, "pauses", "‖", MARK, "@ does not run, as it says later", "@ pauses")                 \
-    X(WOKE, "woke", "▸", BEAT, "@ says that it was held up", "@ was held up")                      \
-    X(WARNS, "warns", "!", BEAT, "@ warns of #", "@ warns")                                        \
+    X(WOKE, "woke", "▸", STORY, "@ says that it was held up", "@ was held up")                     \
+    X(WARNS, "warns", "!", STORY, "@ warns of #", "@ warns")                                       \
     X(LEADS, "leads", "★", MARK, "@ leads*", "@ leads")                                            \
     X(ELECTED, "elected", "★", MARK, "@ becomes the leader*", "@ takes over")                      \
-    X(READY, "ready", "★", BEAT, "@ can act as the leader", "@ can act")                           \
+    X(READY, "ready", "★", STORY, "@ can act as the leader", "@ can act")                          \
     X(LED, "led", "★", MARK, "@ leads already*", "@ leads already")                                \
     X(LEADS_ON, "leads-on", "★", MARK, "@ leads again*", "@ leads again")                          \
     X(HEARSAY, "hearsay", "★", MARK, "@ probably leads*: others say so", "@ probably leads")       \
@@ -771,18 +607,18 @@ enum logged_weight {
     X(SILENT, "silent", "?", MARK, "@ is probably dead, frozen or cut off", "@ probably gone")     \
     X(REPLACED, "replaced", "☆", MARK, "@ probably leads no more[: $ does]", "@ probably out")     \
     X(VANISHES, "vanishes", "?", MARK, "no log tells what became of @", "no more of @")            \
-    X(BACK, "back", "●", BEAT, "@ is heard of again", "@ is back")                                 \
+    X(BACK, "back", "●", STORY, "@ is heard of again", "@ is back")                                \
     X(FOLLOWER, "follower", "●", DETAIL, "@ is a follower*", "")                                   \
-    X(FOLLOWS, "follows", "●", BEAT, "@ follows $*", "@ follows $")                                \
+    X(FOLLOWS, "follows", "●", STORY, "@ follows $*", "@ follows $")                               \
     X(LOSES, "loses", "·", DETAIL, "@ has lost its leader[ $]", "")                                \
     X(PROBES, "probes", "◇", DETAIL, "@ asks whether it could win*", "")                           \
-    X(CANDIDATE, "candidate", "◆", BEAT, "@ is a candidate*", "@ is a candidate")                  \
-    X(HANDED, "handed", "·", BEAT, "@ is asked to take over", "")                                  \
+    X(CANDIDATE, "candidate", "◆", STORY, "@ is a candidate*", "@ is a candidate")                 \
+    X(HANDED, "handed", "·", STORY, "@ is asked to take over", "")                                 \
     X(NAMES, "names", "·", DETAIL, "@ says that $ leads*", "")                                     \
     X(COPIES, "copies", "·", DETAIL, "@ copies from $", "")                                        \
-    X(CHOOSES, "chooses", "◆", BEAT, "@ may choose the next leader*", "@ chooses")                 \
-    X(DEMOTES, "demotes", "·", BEAT, "@ makes $ follow", "")                                       \
-    X(RIVAL, "rival", "!", BEAT, "@ hears $ act as a leader", "@ has a rival")                     \
+    X(CHOOSES, "chooses", "◆", STORY, "@ may choose the next leader*", "@ chooses")                \
+    X(DEMOTES, "demotes", "·", STORY, "@ makes $ follow", "")                                      \
+    X(RIVAL, "rival", "!", STORY, "@ hears $ act as a leader", "@ has a rival")                    \
     X(MISSES, "misses", "·", DETAIL, "@ does not hear $", "")                                      \
     X(PARTED, "parted", "·", DETAIL, "@ has lost its connection[ to $]", "")                       \
     X(HEARS, "hears", "·", DETAIL, "@ hears $", "")                                                \
@@ -793,14 +629,14 @@ enum logged_weight {
     X(OUTAGE_OVER, "outage-over", "·", NONE, "the outage is over", "")                             \
     X(TWO_ACT, "two-act", "!", MARK, "$ and @ lead for %: both can act", "two can act")            \
     X(TWO_MAY, "two-may", "!", MARK, "$ and @ may both lead, for %", "two may lead")               \
-    X(TWO_SAY, "two-say", "☆", BEAT, "$ says for % that it leads, too: it has no majority",        \
+    X(TWO_SAY, "two-say", "☆", STORY, "$ says for % that it leads, too: it has no majority",       \
       "$ has no majority")
 
-enum happening {
-#define X(symbol, name, sign, weight, words, few) HAPPENS_##symbol,
+enum logged_kind {
+#define X(symbol, name, sign, weight, words, few) LOGGED_##symbol,
     HAPPENINGS(X)
 #undef X
-    HAPPENING_COUNT
+    LOGGED_COUNT
 };
 
 /* How a member stands: symbol, name in JSON, word on a panel (? marks what is inferred), sign. */
@@ -820,18 +656,19 @@ enum happening {
     X(FROZEN, "frozen", "frozen?", "‖")                                                            \
     X(SILENT, "silent", "gone?", "?")
 
-enum standing_of_member {
-#define X(symbol, name, word, sign) STANDS_##symbol,
+enum member_status {
+#define X(symbol, name, word, sign) MEMBER_##symbol,
     STANDINGS(X)
 #undef X
-    STANDS_COUNT
+    MEMBER_COUNT
 };
 
-const char *happening_name(enum happening what);
-const char *stands_name(enum standing_of_member standing);
-const char *stands_word(enum standing_of_member standing);
-const char *stands_sign(enum standing_of_member standing);
-bool stands_is_inferred(enum standing_of_member standing);
+const char *happening_name(enum logged_kind what);
+const char *stands_name(enum member_status standing);
+extern const struct member_status_info {
+    const char *name, *word, *sign;
+    bool inferred;
+} member_status_info[MEMBER_COUNT];
 
 /* Of any event of such a recording: a violation is a mark. */
 enum logged_weight logged_weight(const struct event *event);
@@ -840,24 +677,24 @@ const char *logged_sign(const struct event *event);
 /* ---- the fold: part of struct state ---------------------------------------------------------- */
 
 /* How long something lasts; most_us TIME_NEVER: beyond an end of the logs. */
-struct lasting {
+struct duration_range {
     int64_t least_us, most_us;
     bool assumed; /* if the clocks agree */
 };
 
 struct logs_state {
     struct logged_member {
-        enum standing_of_member standing, was; /* was: the last one that was not UNKNOWN */
-        bool cut_off;                          /* probably */
-        bool term_told;   /* it has logged its term since it took up its role, or this leader */
+        enum member_status standing, was; /* was: the last one that was not UNKNOWN */
+        bool cut_off;                     /* probably */
+        bool term_logged; /* it has logged its term since it took up its role, or this leader */
         int64_t since_us; /* it stands so */
         int64_t heard_us; /* it writes, or is heard by another, until then; TIME_PAST: never */
     } member[NODES_MAX];
-    int64_t outage_us;       /* when the one began that lasts; TIME_NEVER: none does */
-    struct lasting outage;   /* of that, in all */
-    struct lasting longest;  /* of those that have begun; most_us 0: none has */
-    uint32_t term;           /* of who became the leader last; TERM_NONE */
-    bool accounted;          /* somebody has led, and the logs tell what became of it */
+    int64_t outage_us;             /* when the one began that lasts; TIME_NEVER: none does */
+    struct duration_range outage;  /* of that, in all */
+    struct duration_range longest; /* of those that have begun; most_us 0: none has */
+    uint32_t term;                 /* of who became the leader last; TERM_NONE */
+    bool accounted;                /* somebody has led, and the logs tell what became of it */
     struct node_set two_act; /* the last two of whom it is proven that both could act at once */
 };
 
@@ -887,10 +724,10 @@ void names_add(struct text *out, const struct names *self, struct node_set set);
 /* ---- words ----------------------------------------------------------------------------------- */
 
 /* "5.4 to 7.3 s", "up to 40 ms", "at least 3 min 38 s": never more exact than it is known. */
-void lasting_say(struct lasting lasting, struct text *out);
+void duration_range_say(struct duration_range lasting, struct text *out);
 /* To what a length of that size is rounded. */
-int64_t lasting_grain_us(int64_t us);
-struct lasting logged_lasting(const struct event *event);
+int64_t duration_grain_us(int64_t us);
+struct duration_range logged_lasting(const struct event *event);
 
 /* An EVENT_LOG, or the detail of a violation.  few: for little room. */
 void logged_say(const struct trace_header *header, const struct names *names,
@@ -996,7 +833,7 @@ struct short_text short_seconds(int64_t us);   /* "16.0 s": clients measure no f
  * Whoever wants to know who runs, who leads, whom a node follows, which candidacy is under
  * way, which link is cut or how long a lease runs asks here: the dashboard, expectations,
  * breakpoints, the answers to "why?", the judge of liveness, the statistics of a sweep.
- * The ledger of a run keeps it (trace/ledger.c) and folds each event once; whoever looks back, or
+ * The monitor of a run keeps it (trace/monitor.c) and folds each event once; whoever looks back, or
  * reads a trace, folds another.
  * Only the judges of safety keep their own books, so that one mistake cannot hide another.
  *
@@ -1107,7 +944,7 @@ struct outage {
 /* Who could act since the beginning, and for how long nobody or several could.  Whoever leads can
  * act while it is awake: a frozen leader does nothing, though its lease runs.  A write that it held
  * back leaves in the very instant in which it wakes, and the fence decides what becomes of it. */
-struct state_spent {
+struct availability {
     int64_t leaderless_us;   /* nobody could, in all; the first election is one of these times */
     int64_t split_us;        /* two or more could, in all */
     struct outage longest;   /* length 0: there was none */
@@ -1127,9 +964,9 @@ struct state_spent {
 
 struct state {
     struct elect_config elect;
-    uint64_t events;          /* folded so far */
-    int64_t now_us;           /* of the last event */
-    struct state_spent spent; /* until `since_us` in there; ask state_spent() */
+    uint64_t events;                  /* folded so far */
+    int64_t now_us;                   /* of the last event */
+    struct availability availability; /* until `since_us` in there; ask state_availability() */
     struct state_node node[NODES_MAX];
     struct cuts cuts;
     int64_t delay_us[NODES_MAX][NODES_MAX];      /* [from][to]: extra delay, by statements */
@@ -1170,12 +1007,12 @@ struct node_set state_backers(const struct state *self, uint8_t leader);
 /* Of one who leads and is awake: it needs no majority, or its backers are one. */
 bool state_can_commit(const struct state *self, uint8_t leader);
 /* Role leader, yet no lease told so far: it comes with the same step, one event later. */
-bool state_lease_comes(const struct state *self, uint8_t node);
+bool state_lease_pending(const struct state *self, uint8_t node);
 /* Whom the node acknowledges: itself if it leads, else the leader it follows while
  * its promise runs; NODE_NONE for nobody. */
 uint8_t state_acknowledged(const struct state *self, uint8_t node, int64_t now_us);
 /* Has the ring failed it, so that it asks the others directly when it stands next? */
-bool state_stands_anew(const struct state *self, uint8_t node);
+bool state_stands_directly(const struct state *self, uint8_t node);
 /* When a follower stands next, if nothing comes before (rule 1), as far as events tell; TIME_NEVER
  * of programs, which do not tell. */
 int64_t state_stands_us(const struct state *self, uint8_t node);
@@ -1196,9 +1033,9 @@ uint8_t state_leader(const struct state *self, int64_t now_us);
  * leader has led for SILENCE_HOPS and they would have said so. */
 uint8_t state_agreed(const struct state *self, struct node_set among, int64_t now_us);
 /* By then all have heard of it who can. */
-int64_t state_heard_us(const struct state *self, uint8_t leader);
+int64_t state_announced_us(const struct state *self, uint8_t leader);
 /* Role leader with or without a lease, and alive. */
-struct node_set state_self_styled(const struct state *self);
+struct node_set state_claimants(const struct state *self);
 /* Role leader, alive, and the lease it had is over. */
 struct node_set state_lapsed(const struct state *self, int64_t now_us);
 /* Who runs, neither leads nor wants to, and never says whom it follows. */
@@ -1206,7 +1043,7 @@ struct node_set state_silent(const struct state *self, int64_t now_us);
 struct node_set state_live(const struct state *self);  /* not down */
 struct node_set state_awake(const struct state *self); /* not down, not stalled */
 /* What was spent until now, which is not before the last event. */
-struct state_spent state_spent(const struct state *self, int64_t now_us);
+struct availability state_availability(const struct state *self, int64_t now_us);
 /* The longest time since from_us in which the clients of a real system could not write, whoever
  * led.
  */
@@ -1218,7 +1055,7 @@ int64_t state_next_change(const struct state *self, int64_t now_us);
 
 /* Is it so already, what the command would bring about?  Of a note, and of a node that is to
  * stall mid-duty, nothing can be seen. */
-bool state_shows(const struct state *self, const struct command *command);
+bool state_reflects(const struct state *self, const struct command *command);
 
 /* ---- quorum and links ---------------------------------------------------------- */
 
@@ -1238,319 +1075,10 @@ struct node_set state_component(const struct state *self, uint8_t node);
 struct node_set state_connected(const struct state *self);
 /* Can the node collect a quorum from those it can talk to? */
 bool state_reaches_quorum(const struct state *self, uint8_t node);
+/* Does a quorum have working links both ways, so that it owes a leader however links are cut? */
+bool state_has_connected_quorum(const struct state *state);
 /* Cut from every other node, both ways? (what `isolate` does, and `i` undoes) */
 bool state_isolated(const struct state *self, uint8_t node);
-
-/* ==== Judges L1-L3: does it end well once faults stop?
- *
- * A phase begins with each disturbance (a command, a start, a stop, a change of
- * the active list) and is judged only when it is calm: no link fault, clocks
- * within rho, and some running nodes that make a quorum and all reach each other.
- *
- *   L1  Cuts that part the ring cleanly, or none: one leader, acknowledged by the whole
- *       group that holds a quorum, within L+P+max(E+4R, 2H+2R) of the disturbance
- *       (P+E+3R when it was the crash of an agreed leader, 3R when all acknowledged a leader that
- *       resigned); `active`: plus L per queued
- *       change of the list, plus P+H+R for a joining node.  After delays are taken
- *       back: counted from when the last late message is in.
- *       Any other cuts: the ring is half-connected.  Within the same (longer) bound
- *       somebody leads, no matter who, and leads on without a gap until the next
- *       disturbance; a node that the leader does not reach may stay unserved.  Some
- *       heartbeat is always lost there: with L < 2H + R, not judged.
- *   L2  all start together and nothing else happens: a lease within 2R + N*D.
- *   L3  in an undisturbed ring, reviving nodes and crashing followers neither
- *       depose the leader nor let its lease lapse.  A crash may swallow one
- *       heartbeat: with L < 2H + R, or after a second crash within L, not judged
- *       until the next renewal; nor after any other fault, whose remains a running
- *       lease may be.
- *
- * Not judged with timers that break an inequality.
- */
-
-struct judge_liveness {
-    bool judged;               /* policy and timers allow it */
-    bool faulty;               /* messages are delayed, lost, doubled or shuffled, by statements */
-    bool half_connected;       /* L1: this phase is judged as such a ring's */
-    int64_t deadline_us;       /* L1; TIME_NEVER: not judged, or agreed in this phase */
-    int64_t start_deadline_us; /* L2; TIME_NEVER: over */
-    int64_t bound_us;          /* how deadline_us was reckoned, for the words */
-    int64_t slowest_us;        /* longest extra delay that is or was set */
-    int64_t late_us;           /* no message is late any more from here on */
-    int64_t crash_us;          /* last stop, TIME_PAST for none */
-    uint8_t agreed;            /* leader the group agreed on in this phase, or NODE_NONE */
-    bool shaky;                /* L3: rests until the agreed leader renews its lease */
-    uint8_t steady;            /* L3, L1: leader that must lead on, or NODE_NONE */
-};
-
-void judge_liveness_init(struct judge_liveness *self, const struct trace_header *header);
-/* Cluster time has reached now_us.  state: the ring as it was until now; before an event ask this
- * first. */
-void judge_liveness_time(struct judge_liveness *self, const struct state *state, int64_t now_us,
-                         struct violation out[VIOLATIONS_MAX], int *count);
-/* state: the ring after the event. */
-void judge_liveness_event(struct judge_liveness *self, const struct state *state,
-                          const struct event *event, struct violation out[VIOLATIONS_MAX],
-                          int *count);
-
-/* Do all of a quorum reach each other both ways, so that it owes a leader however links are cut? */
-bool judge_liveness_has_quorum(const struct state *state);
-
-/* ==== Judges S1-S6 and S8 from events.
- *
- * Small, fixed-size, without pointers: the explorer keeps one in every state.
- * What it knows of a term it keeps for the 64 terms below the highest seen; a
- * correct run never looks further back.
- */
-
-/* A set of terms: `top` and a mask of the 64 terms up to it (bit 0 is top). */
-struct term_set {
-    uint32_t top;
-    uint64_t mask; /* 0: empty */
-};
-static inline void term_set_add(struct term_set *self, uint32_t term) {
-    if (self->mask == 0) {
-        *self = (struct term_set){ .top = term, .mask = 1 };
-    } else if (term > self->top) {
-        self->mask = term - self->top >= 64 ? 1 : self->mask << (term - self->top) | 1;
-        self->top = term;
-    } else if (self->top - term < 64) {
-        self->mask |= UINT64_C(1) << (self->top - term);
-    }
-}
-static inline bool term_set_has(const struct term_set *self, uint32_t term) {
-    return self->mask != 0 && term <= self->top && self->top - term < 64 &&
-           (self->mask >> (self->top - term) & 1) != 0;
-}
-/* Too far below the highest to be remembered: it may have been there. */
-static inline bool term_set_forgot(const struct term_set *self, uint32_t term) {
-    return self->mask != 0 && term < self->top && self->top - term >= 64;
-}
-
-struct judged_node {
-    uint32_t term;             /* the one it is in */
-    uint8_t voted;             /* whom it signed for in term, NODE_NONE for none */
-    uint8_t promised_to;       /* of its last promise, NODE_NONE for none */
-    int64_t promise_us;        /* end of that promise */
-    int64_t lease_us;          /* TIME_PAST: holds none */
-    uint32_t lease_term;       /* the number its duties are to show; says nothing without a lease */
-    struct node_set members;   /* the active list its lease was counted by */
-    struct node_set overlaps;  /* S2 already reported against these */
-    bool uncovered;            /* S5 already reported for this lease */
-    struct term_set led;       /* terms it was granted */
-    struct term_set announced; /* terms it sent its own LEADER token in */
-    struct term_set worked;    /* numbers its duties showed */
-    struct term_set signed_for[NODES_MAX]; /* [leader] */
-};
-
-struct judge_safety {
-    uint8_t nodes;
-    enum quorum_policy policy;
-    struct node_set members; /* active list now */
-    uint32_t version;
-    uint32_t granted_term;     /* greatest granted so far */
-    uint8_t granted_node;      /* to whom; NODE_NONE before the first */
-    uint32_t fence;            /* highest fencing token accepted */
-    uint8_t fence_node;        /* whose; NODE_NONE: none yet, or nobody else can show it again */
-    struct node_set restating; /* clocks changed: SIGN and LEASE follow at once with new times */
-    struct judged_node node[NODES_MAX];
-};
-
-void judge_safety_init(struct judge_safety *self, const struct trace_header *header);
-/* As judge_event(); appends to out from *count on, never beyond VIOLATIONS_MAX. */
-void judge_safety_event(struct judge_safety *self, const struct event *event,
-                        struct violation out[VIOLATIONS_MAX], int *count);
-
-/* How much of it is in use: its nodes come last, and the ring may be small.  What lies
- * behind may be left out of a copy. */
-static inline size_t judge_safety_bytes(uint8_t nodes) {
-    return offsetof(struct judge_safety, node) + nodes * sizeof(struct judged_node);
-}
-
-/* ==== Judges a recording that is made of log files.
- *
- * Nobody is accused by what is inferred.  So only these are judged:
- *   S1  where a leader needs a majority: two members have each logged that they won the same term
- *   S2  two could act at once, by their own lines, however their clocks differ
- */
-
-struct judge_logs {
-    struct logs_header logs;
-    struct names names;
-    struct term_set won[NODES_MAX];
-    bool any_won;
-    bool proven, suspected; /* that two could act at once */
-};
-
-void judge_logs_init(struct judge_logs *self, const struct trace_header *header);
-void judge_logs_event(struct judge_logs *self, const struct event *event,
-                      struct violation out[VIOLATIONS_MAX], int *count);
-struct unjudged judge_logs_unjudged(const struct judge_logs *self);
-
-/* ==== Judges nodes that are other people's programs, by what they tell.
- *
- * Each property is judged for those it can be judged for:
- *   N1  all programs: none ends by itself, none breaks the protocol
- *   S1  who tell `term`: one leader in a term
- *   S2  who tell `lease_ms`: two leases never run at once.  Who tells no term either has no way to
- *       know an old leader: two lead at once for no longer than `overlap`
- *   S3  who tell `term`: it never falls, in a new life neither
- *   S6  who tell `leader`: whom they follow leads there, or will as soon as it hears of it
- *       (trace.h).  It has a second for that, in which it runs, once the messages have
- *       arrived that were on their way to it; if one was lost, nobody can know
- *   L1  with `recover`: a leader within that time once faults have stopped
- * Members of a real system tell nothing, they are asked now and then: of them only N1, L1 and, with
- * `overlap`, S2 are judged. S7 is judge_channel.h's.  Times are cluster time in microseconds.
- * Fixed-size, without pointers.
- */
-
-enum { QUESTIONS_MAX = 32 }; /* of S6, open at once; more are not asked */
-
-/* A node has said that it follows another, which has not led there so far. */
-struct question {
-    uint8_t follower, leader;
-    uint32_t term; /* TERM_NONE: without one */
-    int64_t asked_us;
-    uint64_t last_id; /* of the messages sent by then: later ones have no part in it */
-    uint32_t coming;  /* … of which so many are still on their way to the leader */
-    int64_t due_us;   /* it is wrong if the leader has not said so by then */
-    bool missed;      /* what would have told the leader may be lost */
-};
-
-struct judged_program {
-    bool hung, hung_sender;   /* waits for its disk; … in an answer that has sent something */
-    uint32_t term;            /* the last it told; TERM_NONE: none */
-    bool stored;              /* ever */
-    bool restarted;           /* and has told no term since */
-    struct term_set led;      /* terms it led in */
-    bool ever_led;            /* in a term or without */
-    int64_t sent_us;          /* its last message … */
-    uint32_t sent_term;       /* … and the term in that */
-    struct term_set unsaid;   /* terms it may have led in, but died before it could say so */
-    bool ever_unsaid;         /* the same, in a term or without */
-    bool unsaid_anywhere;     /* its last messages named no term */
-    uint32_t coming;          /* messages on their way to it */
-    int64_t missed_us;        /* when it last died, or a message to it was lost */
-    int64_t leads_us;         /* since when it leads and runs; TIME_NEVER: it does not … */
-    int64_t lease_us;         /* … and for how long, if it says nothing more */
-    struct node_set overlaps; /* S2 already reported against these */
-};
-
-struct judge_programs {
-    bool judged;  /* the nodes are programs */
-    bool checked; /* the run is from `check`, which has judged itself what a full link means */
-    int64_t overlap_us;                         /* S2, without terms */
-    int64_t recover_us;                         /* L1; 0: not judged */
-    bool tells;                                 /* some node has told how it stands, or stored */
-    bool tells_term, tells_lease, tells_leader; /* some node has */
-    int64_t faulted_us;                         /* last fault, start or end of a node */
-    int64_t unled_us; /* since when nobody leads whom most nodes reach; TIME_NEVER */
-    int64_t late_us;  /* L1 is reported for the time without a leader since then */
-    uint64_t last_id; /* of all messages sent so far */
-    int question_count;
-    struct question question[QUESTIONS_MAX]; /* [0, question_count) */
-    char misnamed[EVENT_WORD_BYTES]; /* a role that may mean `leader`, but does not say so */
-    struct judged_program node[NODES_MAX];
-};
-
-void judge_programs_init(struct judge_programs *self, const struct trace_header *header);
-/* state: the ring after the event. */
-void judge_programs_event(struct judge_programs *self, const struct state *state,
-                          const struct event *event, struct violation out[VIOLATIONS_MAX],
-                          int *count);
-void judge_programs_time(struct judge_programs *self, const struct state *state, int64_t now_us,
-                         struct violation out[VIOLATIONS_MAX], int *count);
-
-/* By when all is answered that was open at asked_us; TIME_PAST: nothing is.  A run that ends before
- * leaves it unanswered. */
-int64_t judge_programs_open_us(const struct judge_programs *self, const struct state *state,
-                               int64_t asked_us);
-
-/* Adds what could not be judged up to now, and why. */
-void judge_programs_unjudged(const struct judge_programs *self, const struct state *state,
-                             int64_t now_us, struct unjudged *out);
-
-/* ==== Judges a run, event by event.
- *
- * Some of the judges ask how the ring stands.  It is not theirs: whoever keeps it lends it.
- */
-
-struct judge {
-    struct judge_safety safety;
-    struct judge_channel channel;
-    struct judge_liveness liveness;
-    struct judge_programs programs; /* instead of `safety`, which knows the built-in election */
-    struct judge_logs logs;         /* instead of all others */
-    int64_t max_outage_us;          /* O1; 0: not judged */
-    int64_t too_long_us;            /* when the outage began that O1 was reported for; TIME_PAST */
-    uint64_t may_lose; /* W1: so many writes are allowed to be gone, or have been reported */
-};
-
-void judge_init(struct judge *self, const struct trace_header *header);
-/* Feed the next event, and fold it into `state`: deadlines are judged by how the ring stood until
- * then, the rest by how it stands now.  Returns how many properties were broken
- * (0..VIOLATIONS_MAX), written to out.  EXPECT and VIOLATION events tell of the run and are no part
- * of it: only time passes.
- * A property is reported each time it is broken anew, not again for the same fact. */
-int judge_event(struct judge *self, struct state *state, const struct event *event,
-                struct violation out[VIOLATIONS_MAX]);
-/* Cluster time has reached now_us without a further event: deadlines. */
-int judge_time(struct judge *self, const struct state *state, int64_t now_us,
-               struct violation out[VIOLATIONS_MAX]);
-/* Until when a run has to go on, without new commands, so that all is answered that was open at
- * asked_us: two have just begun to lead, or somebody follows a node that has not said that it
- * leads.  Ask again after each event: the answer may have come.  TIME_PAST: nothing is open. */
-int64_t judge_open_us(const struct judge *self, const struct state *state, int64_t asked_us);
-
-/* What could not be judged up to now, and why. */
-struct unjudged judge_unjudged(const struct judge *self, const struct state *state, int64_t now_us);
-
-/* ==== What comes of a run: each event is numbered, counted, folded and judged once.
- *
- * Events go in as they happen and come out at `to`, each violation right behind the event that
- * caused it.  How the ring stands is kept here, for everybody: at `to` it is still as it was
- * before the event.  Session, sweep, `check` and `verify` all keep this one; what differs between
- * them are the settings below.
- */
-
-struct ledger {
-    struct event_sink sink; /* for engines: puts into ledger_take() */
-    struct event_sink *to;  /* borrowed; NULL: nobody listens */
-    enum engine_kind engine;
-    char leader_sends[EVENT_WORD_BYTES]; /* of programs that report no role; "": they do */
-
-    /* settings, to be changed behind ledger_init(); bit i is enum property i */
-    uint32_t judged;         /* all; violations of others are not told */
-    uint32_t expected;       /* none; whose violation the scenario asks for */
-    struct node_set may_end; /* nobody; whose program may end by itself: N1 does not fail the run */
-    bool strict_liveness;    /* false; L1-L3 fail a run on threads, too */
-
-    uint64_t seq;                 /* of the last event */
-    struct trace_verdict verdict; /* up to date at any time */
-    char warning[NOTE_BYTES];     /* see NOTE_WARNING */
-    struct state state;           /* the ring after all events so far */
-    struct judge judge;
-};
-
-void ledger_init(struct ledger *self, const struct trace_header *header, struct event_sink *to);
-
-/* It happens now: its number is the next. */
-void ledger_take(struct ledger *self, const struct event *event);
-/* Cluster time has reached now_us without a further event. */
-void ledger_time(struct ledger *self, int64_t now_us);
-/* A violation found by somebody who knows more than the events tell. */
-void ledger_violation(struct ledger *self, const struct violation *violation);
-/* It was taken before, in this run or by another ledger: counted as it stands there, known to
- * the judges, and not handed on. */
-void ledger_recall(struct ledger *self, const struct event *event);
-
-/* Does this VIOLATION fail the run?  Not when it was expected, nor L1-L3 on threads, where they
- * depend on real time; for programs somebody has set a limit to that. */
-bool ledger_fails(const struct ledger *self, const struct event *violation);
-
-/* Programs have run, and nothing tells who of them leads: since --leader-sends is missing or wrong,
- * or a role only looks like `leader`.  Says so; of a real system, the last warning.  False: it is
- * not that. */
-bool ledger_hint(const struct ledger *self, struct text *out);
 
 /* ==== What a cut does to two clients, one on each side.
  *
@@ -1630,22 +1158,22 @@ void side_clients_event(struct side_clients *self, const struct state *before,
     X(VIOLATION, "!", false)                                                                       \
     X(LOGGED, "·", false) /* of log files: its words are those of the event `first` */
 
-enum beat_kind {
-#define X(symbol, sign, is_cause) BEAT_##symbol,
+enum story_kind {
+#define X(symbol, sign, is_cause) STORY_##symbol,
     BEATS(X)
 #undef X
-    BEAT_COUNT
+    STORY_COUNT
 };
 
-enum { STORY_BEATS_MAX = 24 };
+enum { STORY_STEPS_MAX = 24 };
 
-struct beat {
+struct story_step {
     int64_t t_us, last_us; /* when it happened; when it last happened again */
     /* The events it tells of: numbers in the history, from 0, first <= last.  What time alone has
      * brought is told with the next event, which may still be to come. */
     uint64_t first, last;
     int64_t amount; /* FAULT: delay in us, parts per million; 1: a disk hangs; LOGGED: weight */
-    enum beat_kind kind;
+    enum story_kind kind;
     uint32_t term;  /* of the lease or candidacy; KILL, STALL: that it led, or 0 */
     uint32_t times; /* 1, or how often it was repeated */
     struct node_set who;
@@ -1655,7 +1183,7 @@ struct beat {
                             quorum takes */
     uint8_t nodes;       /* of the ring */
     uint8_t voters;      /* those whose votes count under the policy */
-    uint8_t command;     /* FAULT: enum command_kind; LOGGED: enum happening */
+    uint8_t command;     /* FAULT: enum command_kind; LOGGED: enum logged_kind */
     uint8_t property;    /* VIOLATION */
     uint8_t x, y;        /* CUT between two, FAULT: of messages from x to y; NODE_NONE: of all */
     uint8_t side_count;  /* CUT: groups of nodes that still reach each other, directly or not */
@@ -1666,8 +1194,9 @@ struct story {
     int64_t began_us; /* of the incident's cause */
     bool over;        /* somebody leads steadily again; the next disturbance begins a new one */
     int count;
-    struct beat omen; /* while all is well: a heartbeat that was lost; times 0: none */
-    struct beat beat[STORY_BEATS_MAX]; /* [0, count), oldest first; the cause is never dropped */
+    struct story_step omen; /* while all is well: a heartbeat that was lost; times 0: none */
+    struct story_step
+        step[STORY_STEPS_MAX]; /* [0, count), oldest first; the cause is never dropped */
 };
 
 void story_init(struct story *self);
@@ -1677,13 +1206,13 @@ void story_event(struct story *self, const struct state *before, const struct ev
  * For a screen, on a copy: the next event finds it out, too. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
 
-bool beat_is_cause(const struct beat *beat);
+bool story_step_is_cause(const struct story_step *beat);
 /* One column wide. */
-const char *beat_sign(const struct beat *beat);
+const char *story_step_sign(const struct story_step *beat);
 /* At most 18 columns: "C asks for votes". */
-void beat_say_short(const struct beat *beat, struct text *out);
+void story_step_say_short(const struct story_step *beat, struct text *out);
 /* A sentence of at most 35 columns: "C asks for votes: it needs 3 of 5". */
-void beat_say(const struct beat *beat, struct text *out);
+void story_step_say(const struct story_step *beat, struct text *out);
 
 /* ==== What a screen tells of a run beside how the ring stands: the log, the counts.
  *
@@ -1722,7 +1251,7 @@ struct view_line {
 
 /* What a node's program has told last: the state keeps what follows from that, this its words.
  * "" and TIME_PAST: nothing. */
-struct view_told {
+struct view_report {
     char role[EVENT_WORD_BYTES];   /* in this life */
     char why[EVENT_TEXT_BYTES];    /* the reason it gave with that, or with whom it follows */
     int64_t follows_us;            /* since when it follows whom it follows, or nobody */
@@ -1753,9 +1282,9 @@ struct view {
     struct state_flight arrived; /* the last that arrived: it may have no effect */
     uint64_t notable_count;      /* lines ever; the last VIEW_NOTABLE_MAX are kept */
     struct view_line notable[VIEW_NOTABLE_MAX];
-    struct view_told told[NODES_MAX];      /* of programs */
-    struct view_type type[VIEW_TYPES_MAX]; /* of their messages */
-    char error[EVENT_TEXT_BYTES];          /* the last of all, be it nobody's own */
+    struct view_report reported[NODES_MAX]; /* of programs */
+    struct view_type type[VIEW_TYPES_MAX];  /* of their messages */
+    char error[EVENT_TEXT_BYTES];           /* the last of all, be it nobody's own */
     int64_t error_us;
 };
 

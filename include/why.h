@@ -264,7 +264,7 @@ bool told_is_late(const struct state *state, struct node_set leaders);
 void told_summary(const struct state *state, int64_t now_us, struct summary *out);
 void told_beliefs(const struct state *state, int64_t now_us, struct beliefs *out);
 /* told: the node's words; NULL: they are not known. */
-void told_node(const struct state *state, const struct view_told *told, uint8_t node,
+void told_node(const struct state *state, const struct view_report *told, uint8_t node,
                int64_t now_us, struct why *out);
 void told_event(const struct state *before, const struct why_case *about, struct why *out);
 

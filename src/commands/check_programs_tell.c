@@ -9,11 +9,11 @@
 #define STUCK_US (100 * US_PER_S)
 
 struct path_writer {
-    struct explorer_reader reader; /* events come in here, go on into the ledger … */
+    struct explorer_reader reader; /* events come in here, go on into the monitor … */
     struct event_sink out;         /* … and come out of it here */
     struct program_check *check;
     FILE *text; /* NULL: not wanted */
-    struct ledger ledger;
+    struct monitor monitor;
     struct trace_file trace;
     int64_t now_us;
     int lines;     /* of this step so far */
@@ -54,13 +54,13 @@ static void come_out(struct event_sink *sink, const struct event *event) {
     if (self->text != NULL) say(self, event);
     if (event->kind != EVENT_VIOLATION) return;
     text_copy(self->check->detail, sizeof self->check->detail, event->text);
-    self->ledger.judged = 0; /* once is enough */
+    self->monitor.judged = 0; /* once is enough */
 }
 
 static void go_in(struct event_sink *sink, const struct event *event) {
     struct path_writer *self = (struct path_writer *)sink; /* its first member's first */
     self->now_us = event->t_us;
-    ledger_take(&self->ledger, event);
+    monitor_event(&self->monitor, event);
 }
 
 static void put_note(struct path_writer *self, int64_t t_us, const char *note) {
@@ -113,9 +113,9 @@ static int64_t overlap_us(const struct explored *result) {
 }
 
 static void judge_rest(struct path_writer *self) {
-    const struct ledger *ledger = &self->ledger;
-    const int64_t open_us = judge_open_us(&ledger->judge, &ledger->state, self->now_us);
-    if (open_us != TIME_PAST) ledger_time(&self->ledger, open_us + 1);
+    const struct monitor *monitor = &self->monitor;
+    const int64_t open_us = monitor_open_us(monitor, self->now_us);
+    if (open_us != TIME_PAST) monitor_time(&self->monitor, open_us + 1);
 }
 
 enum err check_programs_tell(struct program_check *self, FILE *out, struct err_info *info) {
@@ -131,8 +131,8 @@ enum err check_programs_tell(struct program_check *self, FILE *out, struct err_i
     writer->text = options_has(self->line, OPTION_QUIET) ? NULL : out;
     if (result->broken == PROPERTY_L1) explorer->header.programs.recover_us = STUCK_US;
     explorer->header.programs.overlap_us = overlap_us(result);
-    ledger_init(&writer->ledger, &explorer->header, &writer->out);
-    writer->ledger.judged = UINT32_C(1) << result->broken;
+    monitor_init(&writer->monitor, &explorer->header, &writer->out);
+    writer->monitor.judged = UINT32_C(1) << result->broken;
     trace_file_begin(&writer->trace, &explorer->header, file);
     if (out != NULL)
         print(out, "\ncounterexample, %" PRIu32 " step%s\n", result->length,
@@ -140,7 +140,7 @@ enum err check_programs_tell(struct program_check *self, FILE *out, struct err_i
     enum err err = explorer_tell(explorer, &writer->reader) ? ERR_NONE : ERR_NO_MEMORY;
     end_stuck(writer);
     judge_rest(writer);
-    trace_file_end(&writer->trace, &writer->ledger.verdict);
+    trace_file_end(&writer->trace, &writer->monitor.verdict);
     free(writer);
     if (out != NULL) print(out, "VIOLATED: %s\n", self->detail);
     if (out != NULL && result->broken == PROPERTY_L1) {

@@ -13,18 +13,18 @@ enum {
 };
 
 struct path_writer {
-    struct path_sink steps;       /* come in here; their events go on into the ledger ... */
+    struct path_sink steps;       /* come in here; their events go on into the monitor ... */
     struct event_sink events;     /* ... and come out of it here */
     struct explore_config config; /* that of the search, in readable times */
     const struct search_result *result;
     int mark;   /* the step after which nothing goes wrong any more, or the loop begins */
     FILE *text; /* NULL: not wanted */
     struct trace_header header;
-    struct ledger ledger; /* looks for the one violation that the search found */
+    struct monitor monitor; /* looks for the one violation that the search found */
     struct trace_file trace;
     struct history history;     /* all events, to be asked why */
     struct violation violation; /* in readable times */
-    bool found;                 /* by the ledger */
+    bool found;                 /* by the monitor */
     struct path_replay retelling;
 };
 
@@ -35,7 +35,7 @@ static void take_event(struct event_sink *sink, const struct event *event) {
     history_add(&self->history, event);
     if (event->kind != EVENT_VIOLATION) return;
     self->found = true;
-    self->ledger.judged = 0; /* once is enough */
+    self->monitor.judged = 0; /* once is enough */
     memcpy(self->violation.detail, event->text, sizeof self->violation.detail);
 }
 
@@ -56,13 +56,13 @@ static void put_mark(struct path_writer *self, int64_t t_us) {
         snprintf(event.command.note, sizeof event.command.note, "from here on no further fault%s",
                  self->result->race ? ", and yet terms keep rising" : "");
     }
-    ledger_take(&self->ledger, &event);
+    monitor_event(&self->monitor, &event);
 }
 
 static void write_step(struct path_sink *sink, const struct path_step *step) {
     struct path_writer *self = (struct path_writer *)sink; /* its first member */
     const size_t first = self->history.count;
-    for (int i = 0; i < step->log->count; i++) ledger_take(&self->ledger, &step->log->event[i]);
+    for (int i = 0; i < step->log->count; i++) monitor_event(&self->monitor, &step->log->event[i]);
     if (self->text != NULL && step->number <= self->result->path.length) {
         check_step_say(self->text, &self->history, first, step);
         if (step->number == self->result->path.loop) {
@@ -120,13 +120,13 @@ static enum err write_all(struct path_writer *self, FILE *file, struct err_info 
     if (path.loop >= 0) self->mark = path.loop;
     self->steps.step = write_step;
     self->events.put = take_event;
-    ledger_init(&self->ledger, &self->header, &self->events);
-    self->ledger.judged = property_is_liveness(property) ? 0 : UINT32_C(1) << property;
+    monitor_init(&self->monitor, &self->header, &self->events);
+    self->monitor.judged = property_is_liveness(property) ? 0 : UINT32_C(1) << property;
     trace_file_begin(&self->trace, &self->header, file);
     replay_path(&self->retelling, &self->config, &path, &self->steps);
     const bool agreed = self->found || property_is_liveness(property);
-    if (!self->found) ledger_violation(&self->ledger, &self->violation);
-    trace_file_end(&self->trace, &self->ledger.verdict);
+    if (!self->found) monitor_violation(&self->monitor, &self->violation);
+    trace_file_end(&self->trace, &self->monitor.verdict);
     if (agreed) return ERR_NONE;
     return err_say(info, ERR_TRACE,
                    "the trace's judge does not find this violation: a bug of the explorer");
@@ -167,7 +167,7 @@ enum err check_write(FILE *out, const struct check_options *options,
         free(self);
         return ERR_NO_MEMORY;
     }
-    history_follow(&self->history, &self->ledger.state);
+    history_follow(&self->history, &self->monitor.state);
     self->text = options_has(options->line, OPTION_QUIET) ? NULL : out;
     if (out != NULL) {
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n",

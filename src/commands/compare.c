@@ -56,7 +56,7 @@ struct contender {
 
 /* ---- one run ------------------------------------------------------------------------ */
 
-static void take(struct run *run, const struct event *event, const struct ledger *ledger) {
+static void take(struct run *run, const struct event *event, const struct monitor *monitor) {
     if (event->kind == EVENT_LEASE && run->figure[FIGURE_LEADER] == TIME_NEVER) {
         run->figure[FIGURE_LEADER] = event->t_us;
     }
@@ -64,7 +64,7 @@ static void take(struct run *run, const struct event *event, const struct ledger
     if (event->kind == EVENT_EXPECT && !event->met) {
         snprintf(run->wrong, sizeof run->wrong, "line %" PRIu32, event->line);
     }
-    if (event->kind == EVENT_VIOLATION && ledger_fails(ledger, event)) {
+    if (event->kind == EVENT_VIOLATION && monitor_fails(monitor, event)) {
         snprintf(run->wrong, sizeof run->wrong, "%s",
                  property_name((enum property)event->property));
     }
@@ -83,17 +83,17 @@ static int play(const struct scenario *scenario, int64_t for_us, struct contende
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
     while (!session.ended) {
         if (session_next(&session, true, &event) == ENGINE_EVENT)
-            take(run, &event, &session.ledger);
+            take(run, &event, &session.monitor);
     }
     const int code = setup_fail(session_close(&session), &session.info);
-    const struct state *state = &session.ledger.state;
-    const struct state_spent spent = state_spent(state, session.now_us);
+    const struct state *state = &session.monitor.state;
+    const struct availability spent = state_availability(state, session.now_us);
     run->figure[FIGURE_LEADERLESS] = spent.leaderless_us;
     run->figure[FIGURE_OUTAGE] = spent.longest.length_us;
     run->figure[FIGURE_SPLIT] = spent.split_us;
     run->figure[FIGURE_UNABLE] = spent.unable_us;
     run->figure[FIGURE_HARM] = spent.harm_us;
-    const struct trace_verdict *verdict = &session.ledger.verdict;
+    const struct trace_verdict *verdict = &session.monitor.verdict;
     for (int i = 0; i < MESSAGE_COUNT; i++) {
         run->figure[FIGURE_MESSAGES] += (int64_t)verdict->messages[i];
     }

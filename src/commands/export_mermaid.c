@@ -21,7 +21,7 @@ struct chart {
     struct export_window window;
     uint64_t first;       /* event; those before it are not drawn */
     int beat_count, beat; /* how many notes there are to be, and how many stand there */
-    struct beat beats[BEATS_MAX];
+    struct story_step beats[BEATS_MAX];
     int arrows;
     bool full;
     struct node_set unheard[NODES_MAX]; /* [from]: who missed the last routine message */
@@ -44,16 +44,16 @@ struct search {
 
 static void add_beats(struct chart *self, const struct story *story) {
     for (int i = 0; i < story->count && self->beat_count < BEATS_MAX; i++) {
-        if (story->beat[i].kind == BEAT_VIOLATION) continue; /* its event says more */
-        if (story->beat[i].t_us < self->window.from_us) continue;
-        self->beats[self->beat_count++] = story->beat[i];
+        if (story->step[i].kind == STORY_VIOLATION) continue; /* its event says more */
+        if (story->step[i].t_us < self->window.from_us) continue;
+        self->beats[self->beat_count++] = story->step[i];
     }
 }
 
 static void weigh(struct search *search, const struct story *story, bool failed) {
     enum worth worth = failed ? WORTH_FAILURE : WORTH_ANY;
     for (int i = 0; i < story->count && !failed; i++) {
-        if (story->beat[i].kind == BEAT_LEAD) worth = WORTH_ELECTION;
+        if (story->step[i].kind == STORY_LEAD) worth = WORTH_ELECTION;
     }
     if (worth < search->worth || search->worth == WORTH_FAILURE) return;
     search->worth = worth;
@@ -76,7 +76,7 @@ static void follow(struct chart *self, struct search *search, const struct event
     const struct story *story = &history_newest(&self->history)->story;
     const struct story *now = &search->now;
     const bool was_over = now->over;
-    const bool another = story->count > 0 && story->beat[0].first != now->beat[0].first;
+    const bool another = story->count > 0 && story->step[0].first != now->step[0].first;
     if (!was_over && another) end_incident(self, search);
     if (!was_over || !story->over) search->now = *story;
     search->failed = search->failed || is_failure(event);
@@ -90,10 +90,10 @@ static void follow(struct chart *self, struct search *search, const struct event
 static void choose_window(struct chart *self, const struct story *story) {
     if (story->count == 0) return;
     add_beats(self, story);
-    self->first = story->beat[0].first;
+    self->first = story->step[0].first;
     self->window.to_us = story->began_us;
     for (int i = 0; i < story->count; i++) {
-        const int64_t last_us = story->beat[i].last_us;
+        const int64_t last_us = story->step[i].last_us;
         if (last_us > self->window.to_us) self->window.to_us = last_us;
     }
 }
@@ -193,12 +193,12 @@ static bool add_note(struct chart *self, struct node_set who, int64_t t_us, cons
  */
 static bool add_notes(struct chart *self, uint64_t number, int64_t t_us, bool lost) {
     for (; self->beat < self->beat_count; self->beat++) {
-        const struct beat *beat = &self->beats[self->beat];
-        const bool later = beat->first > number && !(lost && beat_is_cause(beat));
+        const struct story_step *beat = &self->beats[self->beat];
+        const bool later = beat->first > number && !(lost && story_step_is_cause(beat));
         if (beat->t_us > t_us || (beat->t_us == t_us && later)) break;
         struct text words = text_local(120);
-        beat_say(beat, &words);
-        const struct node_set who = beat->kind == BEAT_FREE ? SET_EMPTY : beat->who;
+        story_step_say(beat, &words);
+        const struct node_set who = beat->kind == STORY_FREE ? SET_EMPTY : beat->who;
         if (!add_note(self, who, beat->t_us, words.at)) return false;
     }
     return true;
@@ -299,7 +299,7 @@ static bool add_logged(struct chart *self, const struct event *event) {
         if (!is_said(self, &line) && (self->arrows++ >= ARROWS_MAX || !add_line(self, &line)))
             return false;
     }
-    if (logged_weight(event) < WEIGHT_BEAT) return true;
+    if (logged_weight(event) < WEIGHT_STORY) return true;
     words = text_in(words.at, words.bytes);
     logged_say(&self->header, &self->names, event, false, &words);
     if (event->kind == EVENT_LOG && event->logged.inferred) text_add(&words, " (inferred)");

@@ -116,7 +116,7 @@ static void write_head(struct export *self) {
 /* ---- slices ---------------------------------------------------------------------------------- */
 
 static void say_ring(const struct state *state, int64_t t_us, struct text *out) {
-    const struct node_set leaders = state_spent(state, t_us).leaders;
+    const struct node_set leaders = state_availability(state, t_us).leaders;
     if (set_is_empty(leaders)) {
         text_add(out, "nobody leads");
         return;
@@ -130,7 +130,7 @@ static void say_node(const struct view *view, uint8_t node, int64_t t_us, struct
     const struct state_node *n = &state->node[node];
     const enum node_status status = state_status(state, node, t_us);
     const bool leads = status == STATUS_LEADER || status == STATUS_LAPSED;
-    const char *told = view->told[node].role;
+    const char *told = view->reported[node].role;
     if (status == STATUS_DOWN) return; /* a gap */
     if (status == STATUS_STALLED || told[0] == '\0')
         text_add(&out[0], status_word(status == STATUS_LAPSED ? STATUS_LEADER : status));
@@ -155,7 +155,7 @@ static void say_logged(const struct export *self, int track, struct text out[DEP
     }
     const uint8_t node = (uint8_t)(track - 1);
     const uint32_t term = self->state.node[node].term;
-    text_add(&out[0], stands_word(self->state.logs.member[node].standing));
+    text_add(&out[0], member_status_info[self->state.logs.member[node].standing].word);
     if (term != TERM_NONE) text_addf(&out[0], ", %s %u", self->view.header.logs.term, term);
     logs_remark(&self->view, &self->names, node, &out[1]);
 }

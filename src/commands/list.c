@@ -40,7 +40,8 @@ static void list_themes(struct manual *out) {
 static void list_properties(struct manual *out) {
     for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
         const enum property property = (enum property)i;
-        manual_row(out, property_name(property), property_title(property), property_help(property));
+        manual_row(out, property_name(property), property_info[property].title,
+                   property_info[property].help);
     }
 }
 
@@ -62,12 +63,11 @@ static void list_drops(struct manual *out) {
 static void list_events(struct manual *out) {
     for (unsigned i = 0; i < EVENT_COUNT; i++) {
         const enum event_kind kind = (enum event_kind)i;
-        const struct field *field = event_fields(kind, false) + STAMP_FIELDS;
         struct text fields = text_local(400);
-        for (; field->name != NULL; field++) {
-            text_addf(&fields, "%s%s", fields.length > 0 ? " " : "", field->name);
+        for (int k = 0; event_field_name(kind, k) != NULL; k++) {
+            text_addf(&fields, "%s%s", k > 0 ? " " : "", event_field_name(kind, k));
         }
-        manual_row(out, event_name(kind), event_help(kind), fields.at);
+        manual_row(out, event_name(kind), event_info[kind].help, fields.at);
     }
 }
 

@@ -33,18 +33,18 @@ static int keep_incident(struct outcome *self) {
     return self->incident_count - 1;
 }
 
-void outcome_end(struct outcome *self, const struct ledger *ledger, int64_t now_us,
+void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  uint64_t wanted) {
-    self->verdict = ledger->verdict;
+    self->verdict = monitor->verdict;
     self->t_us = now_us;
-    self->spent = state_spent(&ledger->state, now_us);
-    self->unjudged = judge_unjudged(&ledger->judge, &ledger->state, now_us);
-    self->logs = ledger->state.logs;
-    self->writes = ledger->state.writes;
+    self->spent = state_availability(&monitor->state, now_us);
+    self->unjudged = monitor_unjudged(monitor, now_us);
+    self->logs = monitor->state.logs;
+    self->writes = monitor->state.writes;
     if (self->header.elect.clients || !writes_ready(&self->writes))
         wanted |= 1u << PROPERTY_W1; /* the verdict rests on it */
     struct text hint = text_in(self->hint, sizeof self->hint);
-    (void)ledger_hint(ledger, &hint);
+    (void)monitor_hint(monitor, &hint);
     if (unjudged_any(&self->unjudged, wanted) && self->verdict.exit == EXIT_HOLDS)
         self->verdict.exit = EXIT_INCONCLUSIVE;
 }
@@ -132,10 +132,10 @@ static void put_line(const struct report *self, const char *string) {
 static void put_story(const struct report *self, const struct story *story) {
     for (int i = 0; i < story->count; i++) {
         struct text text = text_local(100);
-        const int64_t t_us = story->beat[i].t_us;
+        const int64_t t_us = story->step[i].t_us;
         text_addf(&text, "%4ld.%03ld s  ", (long)(t_us / US_PER_S),
                   (long)(t_us % US_PER_S / US_PER_MS));
-        beat_say(&story->beat[i], &text);
+        story_step_say(&story->step[i], &text);
         put_line(self, text.at);
     }
 }
@@ -149,7 +149,7 @@ static void next_clause(const struct report *self) {
 /* Logs know lengths only roughly, and may not show all. */
 static void put_logged_sums(const struct report *self, const struct outcome *o) {
     struct text length = text_local(64);
-    lasting_say(o->logs.longest, &length);
+    duration_range_say(o->logs.longest, &length);
     if (o->logs.longest.most_us == 0) fputs("no outage is logged", self->out);
     else
         print(self->out, "longest outage %s%s", length.at,

@@ -36,7 +36,7 @@ static uint32_t column_of(const struct scenario *scenario, uint32_t line) {
 struct run_listener {
     struct event_sink sink;
     const struct job *job;
-    const struct ledger *ledger;
+    const struct monitor *monitor;
     struct outcome *outcome;
 };
 
@@ -48,7 +48,7 @@ static void note_failure(const struct run_listener *self, const struct event *ev
         text_addf(&text, "%.100s:%" PRIu32 ":%" PRIu32 ": failed at %" PRId64 " ms: %.200s",
                   job->shown, event->line, column_of(job->scenario, event->line),
                   event->t_us / US_PER_MS, event->text);
-    } else if (event->kind == EVENT_VIOLATION && ledger_fails(self->ledger, event)) {
+    } else if (event->kind == EVENT_VIOLATION && monitor_fails(self->monitor, event)) {
         text_addf(&text, "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
                   event->t_us / US_PER_MS, event->text, event->line + 1);
         struct outcome *outcome = self->outcome;
@@ -63,7 +63,7 @@ static void note_failure(const struct run_listener *self, const struct event *ev
 
 static void hear(struct event_sink *sink, const struct event *event) {
     const struct run_listener *self = (const struct run_listener *)sink; /* its first member */
-    outcome_event(self->outcome, &self->ledger->state, event);
+    outcome_event(self->outcome, &self->monitor->state, event);
     note_failure(self, event);
 }
 _Static_assert(offsetof(struct run_listener, sink) == 0, "hear() finds the listener from its sink");
@@ -165,7 +165,7 @@ static void play(const struct options *options, const struct job *job, struct ta
         .scenario = job->scenario,
         .for_us = options_us(options, OPTION_FOR, 0),
     };
-    struct run_listener listener = { { hear }, job, &session.ledger, outcome };
+    struct run_listener listener = { { hear }, job, &session.monitor, outcome };
     FILE *trace = NULL;
     char path[PATH_BYTES];
     memset(outcome, 0, sizeof *outcome);
@@ -188,11 +188,12 @@ static void play(const struct options *options, const struct job *job, struct ta
         session.engine->ops->speed(
             session.engine, (uint32_t)options_number(options, OPTION_SPEED, 1000), TIME_NEVER, 0);
     }
-    session.ledger.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
+    session.monitor.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
     session.to = &listener.sink;
     play_session(&session, job, talk, hint_us);
     (void)session_close(&session);
-    outcome_end(outcome, &session.ledger, session.now_us, options_number(options, OPTION_JUDGE, 0));
+    outcome_end(outcome, &session.monitor, session.now_us,
+                options_number(options, OPTION_JUDGE, 0));
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.elect.programs &&
         !job->header.elect.system && job->scenario->suits[0] != '\0') {
         struct text text = text_local(OUTCOME_LINE_BYTES);

@@ -28,7 +28,7 @@ struct row {
     enum phase phase;
     struct mark { /* how things stood when a phase began */
         int64_t t_us;
-        struct state_spent spent;
+        struct availability spent;
         struct write_cost cost; /* since the start, as it was known then */
     } mark[OVER + 1];
     uint8_t old, next;                     /* leaders; NODE_NONE: there was no next one */
@@ -44,8 +44,9 @@ struct row {
 static void begin_phase(struct row *row, enum phase phase, const struct session *session) {
     row->phase = phase;
     row->mark[phase] =
-        (struct mark){ session->now_us, state_spent(&session->ledger.state, session->now_us),
-                       writes_cost(&session->ledger.state.writes, 0, session->now_us) };
+        (struct mark){ session->now_us,
+                       state_availability(&session->monitor.state, session->now_us),
+                       writes_cost(&session->monitor.state.writes, 0, session->now_us) };
 }
 
 static void take(struct row *row, const struct session *session, const struct event *event) {
@@ -62,7 +63,7 @@ static void take(struct row *row, const struct session *session, const struct ev
         row->disk_unused &= strstr(command->note, MEMBER_WAITS) == NULL;
     } else if (row->phase == BEFORE) {
         begin_phase(row, DURING, session);
-        row->old = state_leader(&session->ledger.state, event->t_us);
+        row->old = state_leader(&session->monitor.state, event->t_us);
         row->disk_unused = command->hangs;
     } else if (command->kind != COMMAND_CUT) { /* which is one command a link */
         begin_phase(row, AFTER, session);
@@ -70,7 +71,7 @@ static void take(struct row *row, const struct session *session, const struct ev
 }
 
 static void measure(struct row *row, const struct session *session) {
-    const struct writes *writes = &session->ledger.state.writes;
+    const struct writes *writes = &session->monitor.state.writes;
     const bool clients = session->header.elect.clients;
     struct text remark = text_local(sizeof row->remark);
     const struct write_cost *all = &row->mark[OVER].cost;
@@ -96,7 +97,7 @@ static void measure(struct row *row, const struct session *session) {
     if (clients && !row->read_back)
         text_addf(&remark, "no client could read back in the %s after it",
                   short_seconds(session->now_us - row->mark[AFTER].t_us).at);
-    else if (session->ledger.warning[0] != '\0') text_add(&remark, session->ledger.warning);
+    else if (session->monitor.warning[0] != '\0') text_add(&remark, session->monitor.warning);
     else if (row->mark[DURING].cost.paused_us > BEFORE_US / 2)
         text_add(&remark, "writes took more than half a second before the fault, too");
     else if (row->disk_unused) text_add(&remark, "the leader did not use its disk");
@@ -138,7 +139,7 @@ static int play(const struct options *options, struct trace_header *header,
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
     if (row->phase != AFTER) return setup_refuse("survey: %s: %s", fault->name, row->remark);
     measure(row, &session);
-    if (options_has(options, OPTION_STRICT) && session.ledger.verdict.exit != EXIT_HOLDS)
+    if (options_has(options, OPTION_STRICT) && session.monitor.verdict.exit != EXIT_HOLDS)
         return EXIT_VIOLATED;
     return header->elect.clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }

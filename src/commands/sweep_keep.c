@@ -28,7 +28,7 @@ static enum err write_trace(const struct options *line, struct trial *trial,
     if (file == NULL) return ERR_WRITE;
     trace_file_begin(&kept.file, &header, file);
     (void)trial_run(trial, plan, &kept.sink);
-    trace_file_end(&kept.file, &trial->ledger.verdict);
+    trace_file_end(&kept.file, &trial->monitor.verdict);
     return output_close(file, path, info);
 }
 

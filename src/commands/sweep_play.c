@@ -25,7 +25,7 @@ struct play {
 
 static void submit(struct play *self, const struct command *command) {
     struct session *session = &self->session;
-    if (self->halted) ledger_time(&session->ledger, session->now_us);
+    if (self->halted) monitor_time(&session->monitor, session->now_us);
     self->halted = false;
     if (self->trial->failed) return;
     self->given++;
@@ -44,8 +44,8 @@ static void submit_to(struct play *self, enum command_kind kind, struct node_set
 
 /* Everybody lives when time begins; the state hears of it later. */
 static struct node_set live(const struct play *self) {
-    const struct ledger *ledger = &self->session.ledger;
-    return ledger->seq > 0 ? state_live(&ledger->state) : set_all(self->plan->config.nodes);
+    const struct monitor *monitor = &self->session.monitor;
+    return monitor->seq > 0 ? state_live(&monitor->state) : set_all(self->plan->config.nodes);
 }
 
 /* Unless all that the plan still asks for would not fit any more. */
@@ -56,7 +56,7 @@ static void doom_one(struct play *self) {
     uint32_t nth = choose(&self->chance.base, set_count(all));
     uint8_t node = 0;
     while (!set_has(all, node) || nth-- > 0) node++;
-    const uint8_t leader = state_leader(&self->session.ledger.state, self->session.now_us);
+    const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
     if (leader != NODE_NONE && choose(&self->chance.base, 2) == 0) node = leader;
     submit_to(self, COMMAND_KILL, set_of(node));
 }
@@ -67,13 +67,13 @@ static void doom_one(struct play *self) {
 static bool is_needless(const struct play *self, const struct fault *fault) {
     const struct command *command = &fault->command;
     const bool spares = command->kind == COMMAND_REVIVE && !set_is_empty(self->doomed);
-    return fault->cure && !spares && state_shows(&self->session.ledger.state, command);
+    return fault->cure && !spares && state_reflects(&self->session.monitor.state, command);
 }
 
 static void do_next(struct play *self) {
     const struct fault *fault = &self->plan->fault[self->next++];
     struct command command = fault->command;
-    const struct state *state = &self->session.ledger.state;
+    const struct state *state = &self->session.monitor.state;
     const uint8_t leader = fault->at_leader ? state_leader(state, self->session.now_us) : NODE_NONE;
     if (leader != NODE_NONE) command.who = set_of(leader);
     if (!is_needless(self, fault)) submit(self, &command);
@@ -122,7 +122,7 @@ static int64_t end_us(struct play *self) {
     const struct fault_plan *plan = self->plan;
     const int64_t now_us = self->session.now_us;
     if (plan->as_done || now_us < plan->calm_us) return plan->end_us;
-    const bool leads = !set_is_empty(state_leaders(&self->session.ledger.state, now_us));
+    const bool leads = !set_is_empty(state_leaders(&self->session.monitor.state, now_us));
     if (leads && self->trial->recovered_us < 0) self->trial->recovered_us = now_us - plan->calm_us;
     return leads ? plan->end_us : plan->calm_us + plan_recovery_us(plan) + 1;
 }
@@ -159,14 +159,14 @@ void sweep_play(struct trial *trial, const struct trace_header *header) {
     struct session *session = &self->session;
     if (session_open(session, &options) == ERR_NONE) {
         session->to = &trial->sink;
-        trial->state = &session->ledger.state;
+        trial->state = &session->monitor.state;
         if (!self->plan->as_done && choose(&self->chance.base, 4) > 0)
             submit_to(self, COMMAND_KILL, live(self));
         run(self);
     }
     trial->err = session_close(session);
     trial->info = session->info;
-    trial->ledger = session->ledger;
+    trial->monitor = session->monitor;
     trial->ended_us = session->now_us;
     trial->broken_off = trial->err != ERR_NONE || (!trial->failed && trial->interrupted());
     free(self);

@@ -53,18 +53,18 @@ static void unlock(struct work *work) {
 /* ---- one seed ----------------------------------------------------------------------- */
 
 static struct run run_of(const struct trial *trial, const struct fault_plan *plan, uint64_t nth) {
-    const struct ledger *ledger = &trial->ledger;
-    const struct state_spent spent = state_spent(&ledger->state, trial->ended_us);
+    const struct monitor *monitor = &trial->monitor;
+    const struct availability spent = state_availability(&monitor->state, trial->ended_us);
     struct run run = { .nth = nth,
-                       .unjudged = judge_unjudged(&ledger->judge, &ledger->state, trial->ended_us),
+                       .unjudged = monitor_unjudged(monitor, trial->ended_us),
                        .outage_us = spent.longest.length_us,
                        .split_us = spent.split_us,
                        .counts = { .runs = 1,
                                    .failed = trial->failed,
-                                   .events = trial->ledger.verdict.events,
-                                   .elections = trial->ledger.verdict.elections,
+                                   .events = trial->monitor.verdict.events,
+                                   .elections = trial->monitor.verdict.elections,
                                    .faults = plan->count,
-                                   .cluster_us = (uint64_t)trial->ledger.state.now_us,
+                                   .cluster_us = (uint64_t)trial->monitor.state.now_us,
                                    .recovery_seed = plan->seed } };
     if (trial->failed && run.unjudged.why[PROPERTY_L1] == UNJUDGED_FAULTS)
         run.unjudged.why[PROPERTY_L1] = UNJUDGED_NOT; /* it was broken off amid its faults */

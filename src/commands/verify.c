@@ -6,9 +6,9 @@
 #include "commands/talk.h"
 
 struct verification {
-    struct event_sink sink; /* the ledger tells here */
+    struct event_sink sink; /* the monitor tells here */
     struct recording recording;
-    struct ledger ledger;
+    struct monitor monitor;
     struct outcome outcome;
     FILE *talk;         /* for what fails nothing; NULL: nobody listens */
     struct event cause; /* of logs: the event at hand */
@@ -25,7 +25,7 @@ static void say_logged(const struct verification *self, struct text *out) {
     text_add(out, ": ");
 }
 
-/* The violations of the ledger, not those that stand in the trace. */
+/* The violations of the monitor, not those that stand in the trace. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verification *self = (struct verification *)sink; /* its first member */
     char line[OUTCOME_LINE_BYTES];
@@ -41,7 +41,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         else text_add(&text, "failed in the run: ");
     }
     text_add(&text, event->text);
-    if (!violated || ledger_fails(&self->ledger, event)) {
+    if (!violated || monitor_fails(&self->monitor, event)) {
         outcome_fail(&self->outcome, line);
     } else if (self->talk != NULL) {
         print(self->talk, "%s (%s)\n", line, event->expected ? "expected" : "reported only");
@@ -54,21 +54,21 @@ _Static_assert(offsetof(struct verification, sink) == 0, "on_event() finds it fr
 static void take_livelock(struct verification *self, const struct event *event) {
     struct violation violation = { .property = (enum property)event->property,
                                    .t_us = event->t_us };
-    if (self->ledger.engine != ENGINE_CHECK || !property_is_liveness(violation.property)) return;
-    if (self->ledger.state.broken[violation.property] > 0) return;
+    if (self->monitor.engine != ENGINE_CHECK || !property_is_liveness(violation.property)) return;
+    if (self->monitor.state.broken[violation.property] > 0) return;
     memcpy(violation.detail, event->text, sizeof violation.detail);
-    ledger_violation(&self->ledger, &violation);
+    monitor_violation(&self->monitor, &violation);
 }
 
 /* A program that ended was let for its node alone. */
 static void note_expected(struct verification *self, const struct event *event,
                           const struct event *violation) {
-    struct ledger *ledger = &self->ledger;
+    struct monitor *monitor = &self->monitor;
     if (!violation->expected) return;
     if (violation->property == PROPERTY_N1 && event->kind == EVENT_ERROR && event->ended) {
-        ledger->may_end = set_with(ledger->may_end, event->node);
+        monitor->may_end = set_with(monitor->may_end, event->node);
     } else {
-        ledger->expected |= UINT32_C(1) << violation->property;
+        monitor->expected |= UINT32_C(1) << violation->property;
     }
 }
 
@@ -87,8 +87,8 @@ static enum err take_all(struct verification *self, struct err_info *info) {
             self->events++;
             note_expected(self, &event, &next);
         }
-        if (event.kind != EVENT_VIOLATION) ledger_take(&self->ledger, &event);
-        ledger_time(&self->ledger, violation.t_us);
+        if (event.kind != EVENT_VIOLATION) monitor_event(&self->monitor, &event);
+        monitor_time(&self->monitor, violation.t_us);
         if (violation.kind == EVENT_VIOLATION) take_livelock(self, &violation);
         event = next;
     }
@@ -128,10 +128,10 @@ static enum err judge_trace(struct verification *self, const struct options *opt
                             struct err_info *info) {
     self->outcome.header = self->recording.header;
     self->sink.put = on_event;
-    ledger_init(&self->ledger, &self->recording.header, &self->sink);
-    self->ledger.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
+    monitor_init(&self->monitor, &self->recording.header, &self->sink);
+    self->monitor.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
     enum err err = take_all(self, info);
-    outcome_end(&self->outcome, &self->ledger, self->recording.t_us,
+    outcome_end(&self->outcome, &self->monitor, self->recording.t_us,
                 options_number(options, OPTION_JUDGE, 0));
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE) err = check_verdict(self, info);

@@ -131,20 +131,21 @@ static void keep_grants(const struct judge_safety *judge, struct explore_state *
 
 int judge_move(struct judge_safety *judge, struct explore_state *state, const struct move_log *log,
                struct violation out[VIOLATIONS_MAX]) {
-    int count = 0, kept = 0;
-    for (int i = 0; i < log->count; i++) {
-        judge_safety_event(judge, &log->event[i], out, &count);
-    }
+    struct violations found;
+    int kept = 0;
+    found.count = 0;
+    for (int i = 0; i < log->count; i++) judge_safety_event(judge, &log->event[i], &found);
     if (log->forged) {
-        (void)violation_add(out, &count, PROPERTY_S6, state->now_us,
-                            "a node passes on a heartbeat that its leader has not sent");
+        found.t_us = state->now_us;
+        violations_add(&found, PROPERTY_S6,
+                       "a node passes on a heartbeat that its leader has not sent");
     }
     for (uint8_t i = 0; i < judge->nodes; i++) keep_node(judge, state, i);
     keep_grants(judge, state);
-    for (int i = 0; i < count; i++) {
-        if ((state->config->properties >> out[i].property & 1) == 0) continue;
-        if (!property_applies(out[i].property, &state->config->elect)) continue;
-        out[kept++] = out[i];
+    for (int i = 0; i < found.count; i++) {
+        if ((state->config->properties >> found.v[i].property & 1) == 0) continue;
+        if (!property_applies(found.v[i].property, &state->config->elect)) continue;
+        out[kept++] = found.v[i];
     }
     return kept;
 }

@@ -34,9 +34,8 @@ void path_find(const struct store *store, uint32_t parent, uint64_t start, uint8
 }
 
 static void add_violation(const struct graph_answer *answer, struct search_result *out) {
-    struct violation found[VIOLATIONS_MAX];
-    int count = 0;
-    struct text text = violation_add(found, &count, PROPERTY_L1, 0, "without any further fault ");
+    struct violations found = { 0 };
+    struct text text = violations_add(&found, PROPERTY_L1, "without any further fault ");
     if (out->path.loop >= 0) {
         text_addf(&text, "the last %d steps can repeat %s", out->path.length - out->path.loop,
                   answer->leaderless ? "for ever, and agreement on a leader never lasts"
@@ -48,7 +47,7 @@ static void add_violation(const struct graph_answer *answer, struct search_resul
         text_addf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
                   answer->ticks_max, out->bound_ticks);
     }
-    out->violation = found[0];
+    out->violation = found.v[0];
 }
 
 /* The packed state that expander->pack holds becomes its successor. */

@@ -7,9 +7,9 @@
 
 /* What is known of a member at the item at hand. */
 struct known {
-    enum standing_of_member role;   /* by its own lines */
-    enum standing_of_member reign;  /* by its reign; UNKNOWN: it has none */
-    enum standing_of_member absent; /* PAUSED, DEAD, FROZEN or SILENT; UNKNOWN: it is not */
+    enum member_status role;   /* by its own lines */
+    enum member_status reign;  /* by its reign; UNKNOWN: it has none */
+    enum member_status absent; /* PAUSED, DEAD, FROZEN or SILENT; UNKNOWN: it is not */
     bool cut_off;
     bool runs_on; /* behind its reign: a later line of its own shows that */
     uint8_t follows;
@@ -17,7 +17,7 @@ struct known {
 };
 
 struct log_telling {
-    struct event_sink sink; /* the ledger tells here */
+    struct event_sink sink; /* the monitor tells here */
     const struct account *account;
     int64_t began_us;
     struct schedule schedule;
@@ -25,19 +25,19 @@ struct log_telling {
     struct known known[NODES_MAX];
     struct event ready[1 + VIOLATIONS_MAX]; /* [taken, ready_count) are still to be handed out */
     int ready_count, taken;
-    struct ledger ledger;
+    struct monitor monitor;
 };
 _Static_assert(offsetof(struct log_telling, sink) == 0, "put() finds it from its sink");
 
 /* ---- how a member stands --------------------------------------------------------------------- */
 
-static enum standing_of_member standing_of(const struct known *known) {
-    if (known->reign == STANDS_LEADER || known->reign == STANDS_HEARSAY) return known->reign;
-    if (known->role == STANDS_STOPPED) return known->role;
-    if (known->absent == STANDS_SILENT && known->reign == STANDS_POWERLESS && known->runs_on)
+static enum member_status standing_of(const struct known *known) {
+    if (known->reign == MEMBER_LEADER || known->reign == MEMBER_HEARSAY) return known->reign;
+    if (known->role == MEMBER_STOPPED) return known->role;
+    if (known->absent == MEMBER_SILENT && known->reign == MEMBER_POWERLESS && known->runs_on)
         return known->reign;
-    if (known->absent != STANDS_UNKNOWN) return known->absent;
-    return known->reign != STANDS_UNKNOWN ? known->reign : known->role;
+    if (known->absent != MEMBER_UNKNOWN) return known->absent;
+    return known->reign != MEMBER_UNKNOWN ? known->reign : known->role;
 }
 
 static uint32_t term_of(uint32_t term) {
@@ -48,17 +48,17 @@ static uint32_t term_of(uint32_t term) {
 static void take_line(struct known *known, const struct entry *entry) {
     const uint32_t means = entry->means, stands = MEANS(CANDIDATE) | MEANS(PROBES);
     const uint32_t yields = MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) | MEANS(FOLLOWS);
-    if (known->role == STANDS_WATCHER || entry->watcher) return;
-    known->absent = STANDS_UNKNOWN;
+    if (known->role == MEMBER_WATCHER || entry->watcher) return;
+    known->absent = MEMBER_UNKNOWN;
     if ((means & (stands | MEANS(LOST) | MEANS(START) | MEANS(STOP))) != 0)
         known->follows = NODE_NONE;
     if ((means & (MEANS(START) | MEANS(STOP))) != 0) {
-        known->role = (means & MEANS(START)) != 0 ? STANDS_STARTED : STANDS_STOPPED;
+        known->role = (means & MEANS(START)) != 0 ? MEMBER_STARTED : MEMBER_STOPPED;
         known->cut_off = false;
     }
     if ((means & (stands | yields)) == 0) return;
-    if (known->role == STANDS_STOPPED && (means & MEANS(FOLLOWS)) == 0) return; /* its last words */
-    known->role = (means & stands) != 0 ? STANDS_CANDIDATE : STANDS_FOLLOWER;
+    if (known->role == MEMBER_STOPPED && (means & MEANS(FOLLOWS)) == 0) return; /* its last words */
+    known->role = (means & stands) != 0 ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
     if (entry->term != FACT_NO_TERM && (means & MEANS(PROBES)) == 0) {
         if (term_of(entry->term) != known->term) known->follows = NODE_NONE;
         known->term = term_of(entry->term);
@@ -69,37 +69,37 @@ static void take_line(struct known *known, const struct entry *entry) {
 }
 
 /* False: it is known already. */
-static bool take_absence(struct known *known, enum happening what) {
-    const enum standing_of_member absent = what == HAPPENS_DIES      ? STANDS_DEAD
-                                           : what == HAPPENS_FREEZES ? STANDS_FROZEN
-                                           : what == HAPPENS_PAUSES  ? STANDS_PAUSED
-                                           : what == HAPPENS_SILENT  ? STANDS_SILENT
-                                                                     : STANDS_UNKNOWN;
-    const bool cut_off = what == HAPPENS_CUT_OFF;
+static bool take_absence(struct known *known, enum logged_kind what) {
+    const enum member_status absent = what == LOGGED_DIES      ? MEMBER_DEAD
+                                      : what == LOGGED_FREEZES ? MEMBER_FROZEN
+                                      : what == LOGGED_PAUSES  ? MEMBER_PAUSED
+                                      : what == LOGGED_SILENT  ? MEMBER_SILENT
+                                                               : MEMBER_UNKNOWN;
+    const bool cut_off = what == LOGGED_CUT_OFF;
     const bool news =
-        cut_off ? !known->cut_off && known->absent == STANDS_UNKNOWN : absent != known->absent;
+        cut_off ? !known->cut_off && known->absent == MEMBER_UNKNOWN : absent != known->absent;
     known->cut_off |= cut_off;
-    if (absent != STANDS_UNKNOWN) known->absent = absent;
-    if (absent == STANDS_DEAD) known->role = STANDS_UNKNOWN;
-    return news && known->role != STANDS_STOPPED;
+    if (absent != MEMBER_UNKNOWN) known->absent = absent;
+    if (absent == MEMBER_DEAD) known->role = MEMBER_UNKNOWN;
+    return news && known->role != MEMBER_STOPPED;
 }
 
 static void take_reign(struct known *known, const struct item *item) {
-    const enum standing_of_member leads = item->reign->hearsay ? STANDS_HEARSAY : STANDS_LEADER;
+    const enum member_status leads = item->reign->hearsay ? MEMBER_HEARSAY : MEMBER_LEADER;
     switch ((int)item->kind) {
     case ITEM_FROM:
-        *known = (struct known){ .reign = item->goes_on ? STANDS_ELECTED : leads,
+        *known = (struct known){ .reign = item->goes_on ? MEMBER_ELECTED : leads,
                                  .follows = NODE_NONE,
                                  .term = term_of(item->reign->term) };
         return;
     case ITEM_READY: known->reign = leads; return;
     case ITEM_UNTIL:
-        known->reign = item->goes_on ? STANDS_POWERLESS : STANDS_UNKNOWN;
+        known->reign = item->goes_on ? MEMBER_POWERLESS : MEMBER_UNKNOWN;
         known->runs_on = item->reign->quit != NULL;
-        if (item->what == HAPPENS_STOPS) known->role = STANDS_STOPPED;
+        if (item->what == LOGGED_STOPS) known->role = MEMBER_STOPPED;
         (void)take_absence(known, item->what);
         return;
-    default: known->reign = STANDS_UNKNOWN; return;
+    default: known->reign = MEMBER_UNKNOWN; return;
     }
 }
 
@@ -111,14 +111,14 @@ static bool take_item(struct known *known, const struct item *item) {
     switch ((int)item->kind) {
     case ITEM_ABSENT: return take_absence(known, item->what);
     case ITEM_BACK:
-        known->absent = STANDS_UNKNOWN;
+        known->absent = MEMBER_UNKNOWN;
         known->cut_off = false;
-        return before.cut_off || (before.absent != STANDS_UNKNOWN && before.absent != STANDS_DEAD);
+        return before.cut_off || (before.absent != MEMBER_UNKNOWN && before.absent != MEMBER_DEAD);
     case ITEM_UNKNOWN:
-        if (known->role == STANDS_STOPPED || standing_of(known) != known->role) return false;
-        known->role = STANDS_UNKNOWN;
+        if (known->role == MEMBER_STOPPED || standing_of(known) != known->role) return false;
+        known->role = MEMBER_UNKNOWN;
         known->follows = NODE_NONE;
-        return before.role != STANDS_UNKNOWN;
+        return before.role != MEMBER_UNKNOWN;
     default: return true;
     }
 }
@@ -179,9 +179,9 @@ static void put_line(const struct account *account, const struct item *item, str
     if (rule->receives[0] != '\0') {
         out->logged.caused = entry->cause != NULL;
         out->from = entry->cause != NULL ? entry->cause->member : entry->who;
-        if (item->what == HAPPENS_RECEIVES) out->leader = out->from;
+        if (item->what == LOGGED_RECEIVES) out->leader = out->from;
     }
-    const char *word = item->what == HAPPENS_WARNS ? rule->words
+    const char *word = item->what == LOGGED_WARNS  ? rule->words
                        : rule->receives[0] != '\0' ? rule->receives
                                                    : rule->sends;
     if (strlen(word) < sizeof out->word) text_copy(out->word, sizeof out->word, word);
@@ -228,8 +228,8 @@ bool log_recording_next(struct log_recording *self, struct event *out) {
         if (item->member != NODE_NONE && !take_item(&telling->known[item->member], item)) continue;
         make_event(telling, item, out);
         telling->taken = telling->ready_count = 0;
-        ledger_take(&telling->ledger, out);
-        self->verdict = telling->ledger.verdict;
+        monitor_event(&telling->monitor, out);
+        self->verdict = telling->monitor.verdict;
     }
     *out = telling->ready[telling->taken++];
     return true;
@@ -277,12 +277,12 @@ static enum err open_telling(struct log_recording *self, const struct account *a
     telling->began_us = telling->schedule.began_us;
     for (uint8_t i = 0; i < account->members; i++) {
         const bool watches = account->member[i].only_watches;
-        telling->known[i] = (struct known){ .role = watches ? STANDS_WATCHER : STANDS_UNKNOWN,
+        telling->known[i] = (struct known){ .role = watches ? MEMBER_WATCHER : MEMBER_UNKNOWN,
                                             .follows = NODE_NONE,
                                             .term = TERM_NONE };
     }
     make_header(telling, &self->header);
-    ledger_init(&telling->ledger, &self->header, &telling->sink);
+    monitor_init(&telling->monitor, &self->header, &telling->sink);
     return ERR_NONE;
 }
 

@@ -29,8 +29,8 @@ static int64_t middle(const struct making *m, struct span span) {
     return span_middle(in_logs(m, span));
 }
 
-static struct item *add(struct making *m, enum item_kind kind, enum happening what, uint8_t member,
-                        struct span at) {
+static struct item *add(struct making *m, enum item_kind kind, enum logged_kind what,
+                        uint8_t member, struct span at) {
     struct item *item = &m->out->items[m->out->count];
     *item = (struct item){ .kind = kind,
                            .rank = kind,
@@ -98,50 +98,50 @@ static int64_t moment_in(const struct making *m, struct span span, const struct 
     return t_us >= span.from_us && t_us <= span.to_us ? t_us : middle(m, span);
 }
 
-/* HAPPENING_COUNT: it says nothing that a stage shows. */
-static enum happening happening_of(const struct entry *entry) {
+/* LOGGED_COUNT: it says nothing that a stage shows. */
+static enum logged_kind happening_of(const struct entry *entry) {
     static const struct {
         uint32_t means;
-        enum happening what;
+        enum logged_kind what;
     } rows[] = {
-        { MEANS(START), HAPPENS_STARTS },
-        { MEANS(STOP), HAPPENS_STOPS },
-        { MEANS(DOWN), HAPPENS_GIVES_UP },
-        { MEANS(RESIGNS), HAPPENS_STEPS_DOWN },
-        { MEANS(CANDIDATE), HAPPENS_CANDIDATE },
-        { MEANS(FOLLOWS), HAPPENS_FOLLOWS },
-        { MEANS(LEADER) | MEANS(LEADS) | MEANS(READY), HAPPENS_CLAIMS },
-        { MEANS(PROBES), HAPPENS_PROBES },
-        { MEANS(LOST), HAPPENS_LOSES },
-        { MEANS(FOLLOWER), HAPPENS_FOLLOWER },
-        { MEANS(STOPPING), HAPPENS_STOPPING },
-        { MEANS(WOKE), HAPPENS_WOKE },
-        { MEANS(TROUBLE), HAPPENS_WARNS },
-        { MEANS(HANDED), HAPPENS_HANDED },
-        { MEANS(ELECTED), HAPPENS_CHOOSES },
-        { MEANS(DEMOTES), HAPPENS_DEMOTES },
-        { MEANS(RIVAL), HAPPENS_RIVAL },
-        { MEANS(NAMES), HAPPENS_NAMES },
-        { MEANS(COPIES), HAPPENS_COPIES },
-        { MEANS(MISSED), HAPPENS_MISSES },
-        { MEANS(GONE), HAPPENS_PARTED },
+        { MEANS(START), LOGGED_STARTS },
+        { MEANS(STOP), LOGGED_STOPS },
+        { MEANS(DOWN), LOGGED_GIVES_UP },
+        { MEANS(RESIGNS), LOGGED_STEPS_DOWN },
+        { MEANS(CANDIDATE), LOGGED_CANDIDATE },
+        { MEANS(FOLLOWS), LOGGED_FOLLOWS },
+        { MEANS(LEADER) | MEANS(LEADS) | MEANS(READY), LOGGED_CLAIMS },
+        { MEANS(PROBES), LOGGED_PROBES },
+        { MEANS(LOST), LOGGED_LOSES },
+        { MEANS(FOLLOWER), LOGGED_FOLLOWER },
+        { MEANS(STOPPING), LOGGED_STOPPING },
+        { MEANS(WOKE), LOGGED_WOKE },
+        { MEANS(TROUBLE), LOGGED_WARNS },
+        { MEANS(HANDED), LOGGED_HANDED },
+        { MEANS(ELECTED), LOGGED_CHOOSES },
+        { MEANS(DEMOTES), LOGGED_DEMOTES },
+        { MEANS(RIVAL), LOGGED_RIVAL },
+        { MEANS(NAMES), LOGGED_NAMES },
+        { MEANS(COPIES), LOGGED_COPIES },
+        { MEANS(MISSED), LOGGED_MISSES },
+        { MEANS(GONE), LOGGED_PARTED },
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if ((entry->means & rows[i].means) != 0) return rows[i].what;
     }
     if (entry->fact->rule->receives[0] != '\0')
-        return entry->who != entry->member ? HAPPENS_RECEIVES : HAPPENING_COUNT;
-    if (entry->fact->rule->sends[0] != '\0') return HAPPENS_SENDS;
-    return (entry->means & MEANS(HEARS)) != 0 ? HAPPENS_HEARS : HAPPENING_COUNT;
+        return entry->who != entry->member ? LOGGED_RECEIVES : LOGGED_COUNT;
+    if (entry->fact->rule->sends[0] != '\0') return LOGGED_SENDS;
+    return (entry->means & MEANS(HEARS)) != 0 ? LOGGED_HEARS : LOGGED_COUNT;
 }
 
 static void add_lines(struct making *m) {
     int64_t begun_us = TIME_PAST; /* the last reign */
     for (size_t i = 0; i < m->account->entry_count; i++) {
         const struct entry *entry = &m->account->entries[i];
-        const enum happening what = happening_of(entry);
+        const enum logged_kind what = happening_of(entry);
         if (m->told[i] != NULL && m->told[i]->kind == ITEM_FROM) begun_us = m->told[i]->t_us;
-        if (m->told[i] != NULL || what == HAPPENING_COUNT) continue;
+        if (m->told[i] != NULL || what == LOGGED_COUNT) continue;
         struct item *item = add(m, ITEM_LINE, what, entry->member, entry->at);
         item->t_us = m->line_us[i];
         item->other = entry->who != entry->member || entry->watcher ? entry->who : NODE_NONE;
@@ -229,19 +229,19 @@ static void place_reigns(struct making *m) {
     for (size_t i = 0; i < m->account->reign_count; i++) place_end(m, i);
 }
 
-static enum happening happening_of_ending(enum ending ending) {
-    static const enum happening happenings[] = {
-        [ENDING_NONE] = HAPPENS_VANISHES,      [ENDING_UNKNOWN] = HAPPENS_VANISHES,
-        [ENDING_GAVE_WAY] = HAPPENS_GIVES_WAY, [ENDING_RESIGNED] = HAPPENS_STEPS_DOWN,
-        [ENDING_STOPPED] = HAPPENS_STOPS,      [ENDING_PAUSED] = HAPPENS_PAUSES,
-        [ENDING_DIED] = HAPPENS_DIES,          [ENDING_FROZEN] = HAPPENS_FREEZES,
-        [ENDING_CUT_OFF] = HAPPENS_CUT_OFF,    [ENDING_SILENT] = HAPPENS_SILENT,
-        [ENDING_REPLACED] = HAPPENS_REPLACED,
+static enum logged_kind happening_of_ending(enum ending ending) {
+    static const enum logged_kind happenings[] = {
+        [ENDING_NONE] = LOGGED_VANISHES,      [ENDING_UNKNOWN] = LOGGED_VANISHES,
+        [ENDING_GAVE_WAY] = LOGGED_GIVES_WAY, [ENDING_RESIGNED] = LOGGED_STEPS_DOWN,
+        [ENDING_STOPPED] = LOGGED_STOPS,      [ENDING_PAUSED] = LOGGED_PAUSES,
+        [ENDING_DIED] = LOGGED_DIES,          [ENDING_FROZEN] = LOGGED_FREEZES,
+        [ENDING_CUT_OFF] = LOGGED_CUT_OFF,    [ENDING_SILENT] = LOGGED_SILENT,
+        [ENDING_REPLACED] = LOGGED_REPLACED,
     };
     return happenings[ending];
 }
 
-static struct item *add_of_reign(struct making *m, enum item_kind kind, enum happening what,
+static struct item *add_of_reign(struct making *m, enum item_kind kind, enum logged_kind what,
                                  const struct reign *reign, struct span at, int64_t t_us) {
     struct item *item = add(m, kind, what, reign->member, at);
     item->t_us = t_us;
@@ -252,18 +252,18 @@ static struct item *add_of_reign(struct making *m, enum item_kind kind, enum hap
 static void add_beginning(struct making *m, const struct reign *reign) {
     const struct moments *own = moments_of(m, reign);
     const bool later = own->ready_us > own->from_us;
-    const enum happening what = reign->hearsay  ? HAPPENS_HEARSAY
-                                : reign->again  ? HAPPENS_LEADS_ON
-                                : reign->before ? HAPPENS_LED
-                                : later         ? HAPPENS_ELECTED
-                                                : HAPPENS_LEADS;
+    const enum logged_kind what = reign->hearsay  ? LOGGED_HEARSAY
+                                  : reign->again  ? LOGGED_LEADS_ON
+                                  : reign->before ? LOGGED_LED
+                                  : later         ? LOGGED_ELECTED
+                                                  : LOGGED_LEADS;
     struct item *item = add_of_reign(m, ITEM_FROM, what, reign, reign->from, own->from_us);
     item->inferred =
         reign->hearsay || reign->began == NULL || own->from_us < m->account->logs.from_us;
     item->goes_on = later;
     from_line(m, item, reign->began);
     if (!later || own->ready_us == own->until_us) return;
-    item = add_of_reign(m, ITEM_READY, HAPPENS_READY, reign, reign->ready, own->ready_us);
+    item = add_of_reign(m, ITEM_READY, LOGGED_READY, reign, reign->ready, own->ready_us);
     item->inferred = true;
     item->entry = reign->began;
 }
@@ -281,12 +281,12 @@ static void add_end(struct making *m, const struct reign *reign) {
     else from_line(m, item, reign->ended);
     if (item->t_us == own->from_us) item->rank = ITEM_LATE; /* it has to have begun */
     if (!says_on || reign->said.from_us >= m->account->logs.to_us) return;
-    item = add_of_reign(m, ITEM_SAID, HAPPENS_STEPS_DOWN, reign, reign->said, own->said_us);
+    item = add_of_reign(m, ITEM_SAID, LOGGED_STEPS_DOWN, reign, reign->said, own->said_us);
     from_line(m, item, reign->quit);
     item->inferred = !item->is_line;
-    if (item->inferred) item->what = HAPPENS_REPLACED;
-    else if (happening_of(reign->quit) == HAPPENS_GIVES_UP) item->what = HAPPENS_GIVES_UP;
-    else if (happening_of(reign->quit) == HAPPENS_STOPS) item->what = HAPPENS_STOPS;
+    if (item->inferred) item->what = LOGGED_REPLACED;
+    else if (happening_of(reign->quit) == LOGGED_GIVES_UP) item->what = LOGGED_GIVES_UP;
+    else if (happening_of(reign->quit) == LOGGED_STOPS) item->what = LOGGED_STOPS;
     if (item->entry == NULL) item->entry = reign->ended;
 }
 
@@ -299,17 +299,17 @@ static void add_absence(struct making *m, const struct absence *absence) {
     item->entry = absence->sign;
     if (absence->until_us > m->account->logs.to_us) return;
     const int64_t until_us = within(absence->until_us, item->t_us, TIME_NEVER);
-    add(m, ITEM_BACK, HAPPENS_BACK, absence->member, instant(until_us))->inferred = true;
+    add(m, ITEM_BACK, LOGGED_BACK, absence->member, instant(until_us))->inferred = true;
 }
 
 static void add_desertion(struct making *m, const struct reign *reign) {
     if (reign->deserted.to_us == 0) return;
-    add(m, ITEM_ABSENT, HAPPENS_CUT_OFF, reign->member, reign->deserted)->inferred = true;
+    add(m, ITEM_ABSENT, LOGGED_CUT_OFF, reign->member, reign->deserted)->inferred = true;
 }
 
 static void add_gap(struct making *m, const struct gap *gap) {
     struct item *item =
-        add(m, ITEM_GAP, gap->one_side ? HAPPENS_UNLED : HAPPENS_OUTAGE, NODE_NONE, gap->from);
+        add(m, ITEM_GAP, gap->one_side ? LOGGED_UNLED : LOGGED_OUTAGE, NODE_NONE, gap->from);
     item->length = gap->length;
     item->inferred = true;
     if (gap->before == NULL || gap->after == NULL) item->length.most_us = TIME_NEVER;
@@ -323,13 +323,13 @@ static void add_gap(struct making *m, const struct gap *gap) {
     if (item->entry == NULL) item->entry = gap->after->began;
     const int64_t ready_us = moments_of(m, gap->after)->ready_us;
     if (item->t_us > ready_us) item->t_us = ready_us;
-    add(m, ITEM_GAP_END, HAPPENS_OUTAGE_OVER, NODE_NONE, instant(ready_us));
+    add(m, ITEM_GAP_END, LOGGED_OUTAGE_OVER, NODE_NONE, instant(ready_us));
 }
 
 static void add_overlap(struct making *m, const struct overlap *overlap) {
-    const enum happening what = overlap->proven           ? HAPPENS_TWO_ACT
-                                : overlap->can_have_acted ? HAPPENS_TWO_MAY
-                                                          : HAPPENS_TWO_SAY;
+    const enum logged_kind what = overlap->proven           ? LOGGED_TWO_ACT
+                                  : overlap->can_have_acted ? LOGGED_TWO_MAY
+                                                            : LOGGED_TWO_SAY;
     struct item *item = add(m, ITEM_OVERLAP, what, overlap->newer->member, overlap->from);
     const struct moments *newer = moments_of(m, overlap->newer);
     item->t_us = overlap->can_have_acted ? newer->ready_us : newer->from_us;
@@ -353,7 +353,7 @@ static void add_unknown(struct making *m, uint8_t member) {
         if (entry->who == member && heard && entry->last_us > last_us) last_us = entry->last_us;
     }
     if (last_us >= account->logs.to_us - TOGETHER_US) return;
-    add(m, ITEM_UNKNOWN, HAPPENS_LOG_ENDS, member, (struct span){ last_us, last_us + TOGETHER_US });
+    add(m, ITEM_UNKNOWN, LOGGED_LOG_ENDS, member, (struct span){ last_us, last_us + TOGETHER_US });
 }
 
 /* ---- all of it ------------------------------------------------------------------------------- */
@@ -377,7 +377,7 @@ static int64_t beginning_us(const struct account *account) {
 
 static void add_all(struct making *m, bool live) {
     const struct account *account = m->account;
-    add(m, ITEM_FIRST, HAPPENS_BEGIN, NODE_NONE, instant(account->logs.from_us));
+    add(m, ITEM_FIRST, LOGGED_BEGIN, NODE_NONE, instant(account->logs.from_us));
     place_lines(m);
     place_reigns(m);
     for (size_t i = 0; i < account->reign_count; i++) {
@@ -392,23 +392,23 @@ static void add_all(struct making *m, bool live) {
     for (uint8_t i = 0; i < account->members; i++) {
         const struct member *member = &account->member[i];
         for (size_t k = 0; k < member->wrote_count; k++) {
-            struct item *item = add(m, ITEM_WROTE, HAPPENS_WRITES, i, member->wrote[k]);
+            struct item *item = add(m, ITEM_WROTE, LOGGED_WRITES, i, member->wrote[k]);
             item->t_us = item->at.from_us;
         }
-        if (member->only_watches) add(m, ITEM_FIRST, HAPPENS_WATCHES, i, instant(m->out->began_us));
+        if (member->only_watches) add(m, ITEM_FIRST, LOGGED_WATCHES, i, instant(m->out->began_us));
         if (!live) add_unknown(m, i);
     }
-    if (!live) add(m, ITEM_LAST, HAPPENS_END, NODE_NONE, instant(account->logs.to_us));
+    if (!live) add(m, ITEM_LAST, LOGGED_END, NODE_NONE, instant(account->logs.to_us));
 }
 
 static bool is_sign_of(const struct item *line, const struct item *item) {
     if (!line->is_line) return false;
     const bool misses =
-        line->what == HAPPENS_LOSES || line->what == HAPPENS_MISSES || line->what == HAPPENS_PARTED;
+        line->what == LOGGED_LOSES || line->what == LOGGED_MISSES || line->what == LOGGED_PARTED;
     const bool own = line->member == item->member && !line->entry->watcher;
     const bool about = line->other == item->member;
     if (item->kind == ITEM_ABSENT) return about && misses;
-    return own || (about && !misses && (item->kind == ITEM_BACK || item->what == HAPPENS_HEARSAY));
+    return own || (about && !misses && (item->kind == ITEM_BACK || item->what == LOGGED_HEARSAY));
 }
 
 /* What the account infers without naming a line gets the next that shows it. */
@@ -433,7 +433,7 @@ static int64_t incident_us(const struct schedule *self, const struct account *ac
         const struct item *item = &self->items[i];
         const bool wrong =
             item->kind == ITEM_UNTIL || item->kind == ITEM_GAP || item->kind == ITEM_OVERLAP;
-        if (wrong && item->what != HAPPENS_VANISHES && item->at.to_us >= t_us) return item->t_us;
+        if (wrong && item->what != LOGGED_VANISHES && item->at.to_us >= t_us) return item->t_us;
     }
     return t_us;
 }

@@ -29,7 +29,7 @@ enum item_kind {
 
 struct item {
     enum item_kind kind;
-    enum happening what;
+    enum logged_kind what;
     int64_t t_us;
     struct span at;
     enum item_kind rank;   /* of those at one moment the lower comes first … */

@@ -421,7 +421,7 @@ static void say_offset(struct teller *self, const struct member *member) {
         SAY(self, ", as in another zone");
     if (within_us == TIME_NEVER) return;
     SAY(self, " (to within ");
-    say_duration(self, later(within_us + lasting_grain_us(within_us) / 2, US_PER_MS));
+    say_duration(self, later(within_us + duration_grain_us(within_us) / 2, US_PER_MS));
     SAY(self, ")");
 }
 

@@ -63,7 +63,8 @@ void say_moment(struct teller *self, int64_t t_us) {
 }
 
 void say_length(struct teller *self, struct length length) {
-    lasting_say((struct lasting){ length.least_us, length.most_us, length.assumed }, &self->line);
+    duration_range_say((struct duration_range){ length.least_us, length.most_us, length.assumed },
+                       &self->line);
     if (length.assumed) SAY(self, "*");
 }
 

@@ -25,7 +25,7 @@ int64_t teller_local_us(const struct teller *self, int64_t t_us); /* in the logs
  * between …". */
 void say_time(struct teller *self, struct span at);
 void say_moment(struct teller *self, int64_t t_us); /* to the second */
-/* As lasting_say(), and "*" if clocks are assumed to agree. */
+/* As duration_range_say(), and "*" if clocks are assumed to agree. */
 void say_length(struct teller *self, struct length length);
 void say_duration(struct teller *self, int64_t us);
 void say_place(struct teller *self, const struct entry *entry); /* "A.log:57" */

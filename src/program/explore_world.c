@@ -131,9 +131,8 @@ static bool follows_in_vain(const struct world *self, uint16_t *state, uint8_t n
         for (uint8_t leader = 0; followed_set >> leader != 0; leader++) {
             if ((followed_set >> leader & 1) == 0) continue;
             const bool ends = leader == node && term != TERM_NONE && in < term;
-            const struct followed followed = { .led = has_led(self, state, leader, in),
-                                               .may_hear = ends ? hears : may_hear(self, state) };
-            if (followed_in_vain(&followed)) return true;
+            const bool may_learn = ends ? hears : may_hear(self, state);
+            if (!has_led(self, state, leader, in) && !may_learn) return true;
             if (ends) state[i] &= (uint16_t) ~(1u << leader << WORLD_FOLLOWED);
         }
     }

@@ -132,7 +132,7 @@ static bool begin(struct beside *self) {
     programs_watched(false);
     if (err != ERR_NONE) return false;
     self->session.to = &self->sink;
-    history_follow(&self->history, &self->session.ledger.state);
+    history_follow(&self->history, &self->session.monitor.state);
     return true;
 }
 
@@ -237,7 +237,7 @@ static void note_impaired(struct beside *self, const struct command *command) {
     struct node_set who = command->who;
     const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
                        command->ppm != 0 || command->drift_ppm != 0;
-    if (command_is_of_links(command->kind) && command->x < NODES_MAX && command->y < NODES_MAX) {
+    if (command_affects_links(command->kind) && command->x < NODES_MAX && command->y < NODES_MAX) {
         if (fault) who = set_with(set_of(command->x), command->y);
     } else if (command->kind != COMMAND_DISK && command->kind != COMMAND_DRIFT) {
         return;
@@ -249,7 +249,8 @@ static void note_impaired(struct beside *self, const struct command *command) {
 static void carry_out(struct beside *self, const struct history *first, struct event *did) {
     if (did->t_us != self->paired_us) {
         const struct view *then = history_view(first, &self->of_first, self->followed);
-        self->partners = beside_partners(self, then->state, &self->session.ledger.state, did->t_us);
+        self->partners =
+            beside_partners(self, then->state, &self->session.monitor.state, did->t_us);
         self->paired_us = did->t_us;
     }
     partners_apply(&self->partners, &did->command);
@@ -300,7 +301,7 @@ static bool keep_up(struct beside *self, const struct history *first, int64_t to
     const struct engine *engine = self->session.engine;
     int events = EVENTS_PER_TURN;
     self->behind_us = to_us - engine->ops->now_us(engine);
-    while (writes_ready(&self->session.ledger.state.writes) &&
+    while (writes_ready(&self->session.monitor.state.writes) &&
            next_command(self, first, to_us, &did)) {
         if (did.command.kind != COMMAND_NOTE) carry_out(self, first, &did);
         self->followed++;
@@ -341,8 +342,8 @@ const struct view *beside_view(struct beside *self, int64_t now_us) {
     return history_view(&self->history, &self->moment, history_until(&self->history, now_us));
 }
 
-const struct ledger *beside_ledger(const struct beside *self) {
-    return &self->session.ledger;
+const struct monitor *beside_monitor(const struct beside *self) {
+    return &self->session.monitor;
 }
 
 void beside_say(const struct beside *self, bool second, struct text *out) {

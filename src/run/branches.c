@@ -30,20 +30,6 @@ static bool is_aside(enum event_kind kind) {
     return kind == EVENT_EXPECT || kind == EVENT_VIOLATION || kind == EVENT_CLOCK;
 }
 
-/* The first field in which they differ, as a trace names it; NULL: none.  A command is what was
- * done, not what came of it, and a number is given anew. */
-static const char *difference(const struct event *is, const struct event *was, bool programs) {
-    if (is->kind != was->kind) return "event";
-    for (const struct field *field = event_fields(is->kind, programs); field->name != NULL;
-         field++) {
-        const bool compares =
-            field->type != FIELD_COMMAND && field->offset != offsetof(struct event, seq);
-        if (compares && memcmp(field_of(field, is), field_of(field, was), field->bytes) != 0)
-            return field->name;
-    }
-    return set_equal(is->leaving, was->leaving) ? NULL : "pending";
-}
-
 /* All that the ring did happens again, and must come out as it did. */
 static bool retrace_path(struct session *session, const struct history *history, size_t count,
                          struct err_info *info) {
@@ -53,7 +39,7 @@ static bool retrace_path(struct session *session, const struct history *history,
         if (!is_aside(was.kind)) {
             const bool happens = engine_sim_retrace(session->engine, &was, &is);
             const char *differs =
-                happens ? difference(&is, &was, session->header.elect.programs) : "event";
+                happens ? event_difference(&is, &was, session->header.elect.programs) : "event";
             if (differs != NULL) {
                 const char *program = session->header.program;
                 const bool ours = strcmp(program, program_version) == 0;

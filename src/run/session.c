@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-/* ---- what comes out of the ledger ----------------------------------------------- */
+/* ---- what comes out of the monitor ----------------------------------------------- */
 
 /* A reader that went away ends the run quietly; a full disk is an error. */
 static void check_trace(struct session *self) {
@@ -40,9 +40,9 @@ static void take(struct session *self, const struct event *event) {
     before(self, event->t_us);
     if (self->recorded) {
         hear(&self->sink, event);
-        ledger_recall(&self->ledger, event);
+        monitor_replay(&self->monitor, event);
     } else {
-        ledger_take(&self->ledger, event);
+        monitor_event(&self->monitor, event);
     }
     after(self, event);
 }
@@ -80,7 +80,7 @@ static struct player *open_expect(struct session *self, const struct scenario_li
     expect->line = *line;
     expect->line.relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
-    player_begin(&expect->player, &expect->line, 1, &self->ledger.state, self->now_us);
+    player_begin(&expect->player, &expect->line, 1, &self->monitor.state, self->now_us);
     expect->player.beside = true;
     return &expect->player;
 }
@@ -142,7 +142,7 @@ static bool reads_at_end(const struct session *self) {
 static int64_t play(struct session *self) {
     int64_t until_us = TIME_NEVER;
     if (self->ending) return TIME_NEVER;
-    const struct state *state = &self->ledger.state;
+    const struct state *state = &self->monitor.state;
     if (!writes_ready(&state->writes) && state->broken[PROPERTY_N1] > 0 && !self->interactive) {
         session_end(self, 0); /* a real system that will never start */
         return TIME_NEVER;
@@ -164,7 +164,7 @@ static int64_t play(struct session *self) {
     if (reads_at_end(self) &&
         (state->writes.asked_us < self->over_us || state->writes.asked_us == TIME_NEVER))
         return TIME_NEVER; /* that command's event comes next */
-    const int64_t open_us = judge_open_us(&self->ledger.judge, &self->ledger.state, self->over_us);
+    const int64_t open_us = monitor_open_us(&self->monitor, self->over_us);
     if (self->now_us <= open_us) return open_us + 1;
     if (end_expect(self)) return self->now_us;
     if (!self->recorded) self->engine->ops->rest(self->engine);
@@ -196,7 +196,7 @@ static void pass_over(struct session *self, const struct event *event) {
 void session_retell(struct session *self, const struct event *event) {
     pass_over(self, event);
     before(self, event->t_us);
-    ledger_recall(&self->ledger, event);
+    monitor_replay(&self->monitor, event);
     after(self, event);
 }
 
@@ -214,23 +214,24 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
         return refuse(why_not, error.message);
     }
     session_stop_playing(self);
-    player_begin(&self->player, scenario->line, scenario->count, &self->ledger.state, self->now_us);
-    self->ledger.expected |= scenario_expected(scenario);
-    self->ledger.may_end = set_or(self->ledger.may_end, scenario_may_end(scenario));
+    player_begin(&self->player, scenario->line, scenario->count, &self->monitor.state,
+                 self->now_us);
+    self->monitor.expected |= scenario_expected(scenario);
+    self->monitor.may_end = set_or(self->monitor.may_end, scenario_may_end(scenario));
     return true;
 }
 
 void session_detour(struct session *self, const struct session *from) {
-    player_detour(&self->player, &from->player, &self->ledger.state, self->now_us);
+    player_detour(&self->player, &from->player, &self->monitor.state, self->now_us);
     self->scenario = from->scenario;
     self->replaced_us = 0;
-    self->ledger.expected = from->ledger.expected;
-    self->ledger.may_end = from->ledger.may_end;
+    self->monitor.expected = from->monitor.expected;
+    self->monitor.may_end = from->monitor.may_end;
 }
 
 void session_stop_playing(struct session *self) {
     if (self->replaced_us == TIME_NEVER) self->replaced_us = self->now_us;
-    player_begin(&self->player, NULL, 0, &self->ledger.state, self->now_us);
+    player_begin(&self->player, NULL, 0, &self->monitor.state, self->now_us);
 }
 
 bool session_expect(struct session *self, const struct statement *statement, struct text *why_not) {
@@ -240,9 +241,9 @@ bool session_expect(struct session *self, const struct statement *statement, str
     if (expect == NULL)
         return refuse(why_not, "too many expectations are open: wait for one of them");
     condition_forget_outages(&expect->watch, 0); /* who asks by hand means the whole run */
-    expect->watch.outage = self->ledger.state.spent.longest;
-    self->ledger.expected |= condition_expected(&statement->condition);
-    self->ledger.may_end = set_or(self->ledger.may_end, condition_may_end(&statement->condition));
+    expect->watch.outage = self->monitor.state.availability.longest;
+    self->monitor.expected |= condition_expected(&statement->condition);
+    self->monitor.may_end = set_or(self->monitor.may_end, condition_may_end(&statement->condition));
     return true;
 }
 
@@ -280,12 +281,12 @@ enum err session_open(struct session *self, const struct session_options *option
     self->for_us = options->for_us;
     self->interactive = options->interactive;
     self->recorded = options->recording != NULL;
-    ledger_init(&self->ledger, &self->header, &self->sink);
+    monitor_init(&self->monitor, &self->header, &self->sink);
     player_begin(&self->player, scenario != NULL ? scenario->line : NULL,
-                 scenario != NULL ? scenario->count : 0, &self->ledger.state, 0);
+                 scenario != NULL ? scenario->count : 0, &self->monitor.state, 0);
     if (scenario != NULL) {
-        self->ledger.expected = scenario_expected(scenario);
-        self->ledger.may_end = scenario_may_end(scenario);
+        self->monitor.expected = scenario_expected(scenario);
+        self->monitor.may_end = scenario_may_end(scenario);
     }
     return ERR_NONE;
 }
@@ -294,8 +295,8 @@ bool session_renew(struct session *self) {
     if (!self->engine->ops->renew(self->engine, &self->header)) return false;
     self->now_us = 0;
     self->pending_next = self->pending_count = 0;
-    ledger_init(&self->ledger, &self->header, &self->sink);
-    player_begin(&self->player, NULL, 0, &self->ledger.state, 0);
+    monitor_init(&self->monitor, &self->header, &self->sink);
+    player_begin(&self->player, NULL, 0, &self->monitor.state, 0);
     return true;
 }
 
@@ -312,7 +313,7 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
         if (answer == ENGINE_FAILED) self->err = self->engine->err;
         self->info = self->engine->info;
     }
-    struct trace_verdict *verdict = &self->ledger.verdict;
+    struct trace_verdict *verdict = &self->monitor.verdict;
     if (self->err != ERR_NONE && verdict->exit == EXIT_HOLDS) {
         verdict->exit = err_exit_code(self->err);
     }
@@ -340,7 +341,7 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
         case ENGINE_TIME:
             if (until_us > self->now_us) self->now_us = until_us;
             if (halts) return ENGINE_TIME;
-            if (!self->recorded) ledger_time(&self->ledger, self->now_us);
+            if (!self->recorded) monitor_time(&self->monitor, self->now_us);
             continue;
         case ENGINE_IDLE:
             if (self->interactive && !self->recorded && self->header.engine == ENGINE_SIM)
@@ -363,7 +364,7 @@ void session_words(const struct session *self, uint8_t node, struct text *last, 
 }
 
 void session_end(struct session *self, int signal) {
-    struct trace_verdict *verdict = &self->ledger.verdict;
+    struct trace_verdict *verdict = &self->monitor.verdict;
     if (signal != 0 && verdict->exit == EXIT_HOLDS) verdict->exit = EXIT_SIGNAL_BASE + signal;
     if (self->ending) return;
     self->ending = true;

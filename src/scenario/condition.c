@@ -37,7 +37,7 @@ static bool none_leads(struct query *q) {
 static bool all_agree(struct query *q) {
     const uint8_t leader = state_leader(q->state, q->now_us);
     if (leader != NODE_NONE && !set_is_empty(state_silent(q->state, q->now_us)))
-        q->again_us = state_heard_us(q->state, leader);
+        q->again_us = state_announced_us(q->state, leader);
     return state_agreed(q->state, q->among, q->now_us) != NODE_NONE;
 }
 
@@ -114,7 +114,7 @@ static bool nothing_is_lost(struct query *q) {
 /* Of the outages that count, the longest so far, the last of which may go on. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
-    const struct state_spent spent = state_spent(state, now_us);
+    const struct availability spent = state_availability(state, now_us);
     struct outage open = spent.last;
     if (state->elect.clients) return state_write_outage(state, watch->outages_from_us, now_us);
     if (!set_is_empty(spent.leaders)) return watch->outage;
@@ -125,7 +125,7 @@ static struct outage longest_outage(const struct condition_watch *watch, const s
 
 /* While nobody can act, it may yet become too long. */
 static bool outage_is_over(struct query *q) {
-    const struct state_spent spent = state_spent(q->state, q->now_us);
+    const struct availability spent = state_availability(q->state, q->now_us);
     const int64_t limit_us = timers_duration_us(&q->state->elect.timers, q->condition->limit);
     const int64_t from_us =
         spent.since_us > q->watch->outages_from_us ? spent.since_us : q->watch->outages_from_us;
@@ -160,7 +160,7 @@ void condition_watch(struct condition_watch *self, const struct state *state) {
 }
 
 void condition_event(struct condition_watch *self, const struct state *state) {
-    struct outage last = state->spent.last;
+    struct outage last = state->availability.last;
     const int64_t before_us = self->outages_from_us - last.from_us;
     if (before_us > 0) {
         last.from_us += before_us;
@@ -179,8 +179,8 @@ void condition_next(struct condition_watch *self) {
     self->since_us = self->again_us = self->begun_us = TIME_NEVER;
 }
 
-void condition_fix(struct condition_watch *self, const struct said *said, const struct state *state,
-                   int64_t now_us) {
+void condition_fix(struct condition_watch *self, const struct unresolved *said,
+                   const struct state *state, int64_t now_us) {
     for (int i = 0; i < NODES_MAX && self->first == NODE_NONE; i++) {
         if ((said->who[i] & ~(1u << WHO_ALL)) == 0) continue;
         self->first = state_leader(state, now_us);
@@ -360,7 +360,7 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     if (several) out->who = reader_nodes(in);
     else if (reader_node(in, &node)) out->who = set_of(node);
     for (unsigned who = 0; who < WHO_COUNT && !is_given(out, WHOSE); who++) {
-        if (reader_word(in, who_word((enum who)who))) out->said.who[WHOSE] = (uint8_t)(1u << who);
+        if (reader_word(in, who_words[who])) out->said.who[WHOSE] = (uint8_t)(1u << who);
     }
     return is_given(out, WHOSE);
 }

@@ -60,8 +60,7 @@ static void watch(struct player *self, int64_t now_us) {
 /* Who will step down for it: only now is known who leads.  A program may do so, or not. */
 static struct node_set resigning(const struct player *self, const struct command *command) {
     if (self->state->elect.programs) return SET_EMPTY;
-    const struct node_set leaders =
-        set_and(state_self_styled(self->state), state_awake(self->state));
+    const struct node_set leaders = set_and(state_claimants(self->state), state_awake(self->state));
     return command->kind == COMMAND_RESIGN ? set_and(command->who, leaders) : SET_EMPTY;
 }
 
@@ -109,7 +108,7 @@ static bool is_done(const struct player *self, const struct event *event) {
                            (!command_disturbs(command[i].kind) || command[i].kind == COMMAND_TELL ||
                             command[i].kind == COMMAND_DISK || command[i].midway) &&
                            is_same(&event->command, &command[i]);
-        if (!given && !state_shows(self->state, &command[i])) return false;
+        if (!given && !state_reflects(self->state, &command[i])) return false;
     }
     return count > 0;
 }

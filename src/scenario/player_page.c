@@ -23,7 +23,7 @@ static void say_deed(const struct player *self, struct text *out) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     if (statement->command.kind == COMMAND_PARTITION && player_asked(self, asked) == 1)
         command_print(&asked[0], out);
-    else command_print_said(&statement->command, &statement->said, out);
+    else command_print_unresolved(&statement->command, &statement->said, out);
 }
 
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out) {

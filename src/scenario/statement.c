@@ -126,7 +126,7 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
 
 void statement_print(const struct statement *self, struct text *out) {
     switch (self->kind) {
-    case STATEMENT_COMMAND: command_print_said(&self->command, &self->said, out); return;
+    case STATEMENT_COMMAND: command_print_unresolved(&self->command, &self->said, out); return;
     case STATEMENT_EXPECT:
         text_add(out, "expect ");
         condition_print(&self->condition, out);
@@ -141,7 +141,7 @@ void statement_print(const struct statement *self, struct text *out) {
         return;
     case STATEMENT_ASK:
         text_add(out, "ask ");
-        command_print_said(&self->command, &self->said, out);
+        command_print_unresolved(&self->command, &self->said, out);
         return;
     case STATEMENT_WAIT:
     case STATEMENT_RIDDLE:

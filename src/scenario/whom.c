@@ -77,7 +77,7 @@ static int link_by_link(const struct statement *self, const struct whom *whom,
 
 int statement_commands(const struct statement *self, const struct whom *whom,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const struct said *said = &self->said;
+    const struct unresolved *said = &self->said;
     struct command each = self->command;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
     for (int i = 0; i < NODES_MAX; i++) {
@@ -86,7 +86,7 @@ int statement_commands(const struct statement *self, const struct whom *whom,
     if (said->delay.unit != DURATION_US) {
         each.delay_us = timers_duration_us(&whom->elect->timers, said->delay);
     }
-    if (command_is_of_links(each.kind) && said->who[0] + said->who[1] != 0) {
+    if (command_affects_links(each.kind) && said->who[0] + said->who[1] != 0) {
         return link_by_link(self, whom, &each, out);
     }
     *out = each;
@@ -113,7 +113,7 @@ static bool check_names(const struct statement *self, uint8_t nodes,
     return false;
 }
 
-static const struct said *said_of(const struct statement *self) {
+static const struct unresolved *said_of(const struct statement *self) {
     return self->condition.kind != CONDITION_NONE ? &self->condition.said : &self->said;
 }
 

@@ -73,7 +73,7 @@ static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const struct node_set all = set_all(before->elect.nodes);
     const uint8_t count = set_count(event->signatures);
-    const struct node_set others = set_without(state_self_styled(before), event->node);
+    const struct node_set others = set_without(state_claimants(before), event->node);
     if (!set_equal(state_live(before), all)) saw(self, SOMETIMES_NODE_DOWN);
     if (!set_is_empty(others)) saw(self, SOMETIMES_TWO_ROLES);
     if (was_kept(self, before, event)) saw(self, SOMETIMES_HALF_CONNECTED);
@@ -163,7 +163,7 @@ static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
     if (is_about_cuts(command->kind)) {
-        self->kept = state_self_styled(before);
+        self->kept = state_claimants(before);
         self->cut_us = event->t_us;
     }
     if (command->kind != COMMAND_DRIFT) return;

@@ -4,7 +4,7 @@
 
 enum { ASK_EVERY = 1024 }; /* steps, which take about a millisecond */
 
-/* ---- what comes out of the ledger ----------------------------------------------------- */
+/* ---- what comes out of the monitor ----------------------------------------------------- */
 
 static void note_violation(struct trial *self, const struct event *event) {
     if (self->failed) return;
@@ -44,7 +44,7 @@ static bool is_over(const struct trial *self) {
 static bool step(struct trial *self, int64_t until_us) {
     if (self->steps++ % ASK_EVERY == 0 && self->interrupted != NULL)
         self->broken_off = self->interrupted();
-    return !is_over(self) && sim_step(&self->sim, until_us, &self->ledger.sink);
+    return !is_over(self) && sim_step(&self->sim, until_us, &self->monitor.sink);
 }
 
 /* ---- faults ------------------------------------------------------------------------------- */
@@ -52,25 +52,26 @@ static bool step(struct trial *self, int64_t until_us) {
 /* Up to and including until_us.  False: it was over before. */
 static bool run_to(struct trial *self, int64_t until_us) {
     while (step(self, until_us)) continue;
-    if (!is_over(self)) ledger_time(&self->ledger, until_us);
+    if (!is_over(self)) monitor_time(&self->monitor, until_us);
     return !is_over(self);
 }
 
 /* No verdict depends on the moment at which a run happens to end; but two may lead for as long as
  * links stay cut. */
 static void answer_open(struct trial *self) {
-    const struct ledger *ledger = &self->ledger;
+    const struct monitor *monitor = &self->monitor;
     int64_t open_us;
-    if (cuts_any(&ledger->state.cuts) && !set_is_empty(ledger->state.spent.leaders)) return;
+    if (cuts_any(&monitor->state.cuts) && !set_is_empty(monitor->state.availability.leaders))
+        return;
     do {
-        open_us = judge_open_us(&ledger->judge, &ledger->state, self->plan->end_us);
+        open_us = monitor_open_us(monitor, self->plan->end_us);
         if (self->sim.ring.now_us > open_us) return;
     } while (step(self, open_us + 1));
-    if (!is_over(self)) ledger_time(&self->ledger, open_us + 1);
+    if (!is_over(self)) monitor_time(&self->monitor, open_us + 1);
 }
 
 static uint8_t leader_of(const struct trial *self) {
-    const struct state *state = &self->ledger.state;
+    const struct state *state = &self->monitor.state;
     const uint8_t leader = state_leader(state, self->sim.ring.now_us);
     return set_has(state_awake(state), leader) ? leader : NODE_NONE;
 }
@@ -83,19 +84,17 @@ static bool run_faults(struct trial *self) {
         if (!run_to(self, fault->at_us)) return false;
         const uint8_t leader = fault->at_leader ? leader_of(self) : NODE_NONE;
         if (leader != NODE_NONE) command.who = set_of(leader);
-        sim_command(&self->sim, &command, &self->ledger.sink);
+        sim_command(&self->sim, &command, &self->monitor.sink);
         if (is_over(self)) return false;
     }
     return true;
 }
 
 static void fail_recovery(struct trial *self) {
-    struct violation found[VIOLATIONS_MAX];
-    int count = 0;
-    (void)violation_add(found, &count, PROPERTY_L1, self->sim.ring.now_us,
-                        "%s after the last fault there was no lasting leader",
-                        short_time(plan_recovery_us(self->plan)).at);
-    ledger_violation(&self->ledger, &found[0]);
+    struct violations found = { .t_us = self->sim.ring.now_us };
+    violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
+                   short_time(plan_recovery_us(self->plan)).at);
+    monitor_violation(&self->monitor, &found.v[0]);
 }
 
 /* Faults have stopped.  A leader is due whom all follow; where links stay cut, one who leads to the
@@ -103,12 +102,12 @@ static void fail_recovery(struct trial *self) {
  * find what is wrong, too, so the run goes on to its end. */
 static bool run_calm(struct trial *self) {
     const struct fault_plan *plan = self->plan;
-    const struct state *state = &self->ledger.state;
+    const struct state *state = &self->monitor.state;
     const struct ring *ring = &self->sim.ring;
     const int64_t calm_us = plan->calm_us, bound_us = plan_recovery_us(plan) + 1;
     const bool whole = !cuts_any(&ring->links.cuts);
-    const bool due = self->ledger.judge.liveness.judged && plan->end_us > calm_us + bound_us &&
-                     (whole || judge_liveness_has_quorum(state));
+    const bool due = self->monitor.liveness.judged && plan->end_us > calm_us + bound_us &&
+                     (whole || state_has_connected_quorum(state));
     uint8_t leader = NODE_NONE;
     int64_t since_us = calm_us;
     do {
@@ -127,7 +126,7 @@ static bool run_calm(struct trial *self) {
 
 /* What was sent was delivered, dropped, or is still under way. */
 static void check_balance(const struct trial *self) {
-    const struct judge_channel *channel = &self->ledger.judge.channel;
+    const struct judge_channel *channel = &self->monitor.channel;
     ENSURE(channel->sent == channel->delivered + channel->dropped + self->sim.frame_count);
 }
 
@@ -146,15 +145,15 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->done.count = 0;
     self->done.shuffle = false;
     self->done.as_done = true;
-    self->state = &self->ledger.state;
-    ledger_init(&self->ledger, &header, &self->sink);
+    self->state = &self->monitor.state;
+    monitor_init(&self->monitor, &header, &self->sink);
     sometimes_init(&self->sometimes);
     if (plan->programs != NULL) {
         self->play(self, &header);
         return !self->failed;
     }
     sim_init(&self->sim, &plan->config, plan->seed, plan->shuffle);
-    sim_start(&self->sim, &self->ledger.sink);
+    sim_start(&self->sim, &self->monitor.sink);
     if (run_faults(self) && run_to(self, plan->calm_us) && run_calm(self)) {
         answer_open(self);
         check_balance(self);

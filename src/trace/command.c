@@ -2,10 +2,7 @@
 
 #include <string.h>
 
-static const struct {
-    const char *word, *syntax, *help;
-    enum command_shape shape;
-} rows[] = {
+const struct command_info command_info[] = {
 #define X(symbol, word, shape, syntax, help) [COMMAND_##symbol] = { word, syntax, help, shape },
     COMMANDS(X)
 #undef X
@@ -22,34 +19,24 @@ static const struct {
 
 const char *command_word(enum command_kind kind) {
     REQUIRE(kind < COMMAND_COUNT);
-    return rows[kind].word;
-}
-
-const char *command_syntax(enum command_kind kind) {
-    REQUIRE(kind < COMMAND_COUNT);
-    return rows[kind].syntax;
-}
-
-const char *command_help(enum command_kind kind) {
-    REQUIRE(kind < COMMAND_COUNT);
-    return rows[kind].help;
+    return command_info[kind].word;
 }
 
 const char *command_means(const struct command *command) {
     const bool verb = command->kind == COMMAND_DISK && !command->fails && command->delay_us == 0;
-    return verb ? disk_verbs[command->hangs ? 0 : 1].help : command_help(command->kind);
+    return verb ? disk_verbs[command->hangs ? 0 : 1].help : command_info[command->kind].help;
 }
 
-bool command_is_of_links(enum command_kind kind) {
+bool command_affects_links(enum command_kind kind) {
     REQUIRE(kind < COMMAND_COUNT);
-    const enum command_shape shape = rows[kind].shape;
+    const enum command_shape shape = command_info[kind].shape;
     return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_DURATION ||
            shape == SHAPE_PERCENT;
 }
 
 enum command_kind command_by_word(const char *word) {
     for (unsigned kind = 0; kind < COMMAND_COUNT; kind++) {
-        if (text_equal(rows[kind].word, word)) return (enum command_kind)kind;
+        if (text_equal(command_info[kind].word, word)) return (enum command_kind)kind;
     }
     for (size_t i = 0; i < sizeof disk_verbs / sizeof disk_verbs[0]; i++) {
         if (text_equal(disk_verbs[i].word, word)) return COMMAND_DISK;
@@ -59,16 +46,11 @@ enum command_kind command_by_word(const char *word) {
 
 /* ---- WHO ------------------------------------------------------------------------ */
 
-static const char *const who_words[] = {
+const char *const who_words[] = {
 #define X(symbol, word, help) [WHO_##symbol] = word,
     WHO_WORDS(X)
 #undef X
 };
-
-const char *who_word(enum who who) {
-    REQUIRE(who < WHO_COUNT);
-    return who_words[who];
-}
 
 void who_print(struct node_set names, uint8_t words, struct text *out) {
     if (!set_is_empty(names)) text_add_char(out, ' ');
@@ -80,7 +62,7 @@ void who_print(struct node_set names, uint8_t words, struct text *out) {
 }
 
 /* A word that no WHO up to number i has said yet. */
-static bool read_word(struct reader *in, int i, struct said *said) {
+static bool read_word(struct reader *in, int i, struct unresolved *said) {
     uint8_t before = 0;
     for (int k = 0; k <= i; k++) before |= said->who[k];
     for (unsigned who = 0; who < WHO_COUNT; who++) {
@@ -91,7 +73,7 @@ static bool read_word(struct reader *in, int i, struct said *said) {
     return false;
 }
 
-bool who_read(struct reader *in, int i, struct said *said, struct node_set *names) {
+bool who_read(struct reader *in, int i, struct unresolved *said, struct node_set *names) {
     uint8_t node;
     *names = SET_EMPTY;
     if (said != NULL) said->column[i] = (uint16_t)reader_column(in);
@@ -104,7 +86,8 @@ bool who_read(struct reader *in, int i, struct said *said, struct node_set *name
 
 /* ---- printing ------------------------------------------------------------------ */
 
-static void print_delay(const struct command *command, const struct said *said, struct text *out) {
+static void print_delay(const struct command *command, const struct unresolved *said,
+                        struct text *out) {
     if (said->delay.unit != DURATION_US) text_add_counted(out, said->delay);
     else text_add_duration(out, command->delay_us);
 }
@@ -113,7 +96,7 @@ static void print_end(uint8_t node, uint8_t words, struct text *out) {
     who_print(node == NODE_NONE ? SET_EMPTY : set_of(node), words, out);
 }
 
-static void print_link(const struct command *command, const struct said *said, bool one_way,
+static void print_link(const struct command *command, const struct unresolved *said, bool one_way,
                        struct text *out) {
     if (command->x == NODE_NONE && said->who[0] == 0) return;
     print_end(command->x, said->who[0], out);
@@ -122,8 +105,8 @@ static void print_link(const struct command *command, const struct said *said, b
 }
 
 void command_print(const struct command *command, struct text *out) {
-    static const struct said nothing;
-    command_print_said(command, &nothing, out);
+    static const struct unresolved nothing;
+    command_print_unresolved(command, &nothing, out);
 }
 
 /* What may stand behind the names; NULL: nothing. */
@@ -132,12 +115,13 @@ static const char *midway_word(enum command_kind kind) {
     return kind == COMMAND_STALL ? "mid-duty" : NULL;
 }
 
-void command_print_said(const struct command *command, const struct said *said, struct text *out) {
+void command_print_unresolved(const struct command *command, const struct unresolved *said,
+                              struct text *out) {
     const bool slow = command->delay_us > 0 || said->delay.unit != DURATION_US;
     if (command->kind == COMMAND_DISK && !command->fails && !slow)
         text_add(out, command->hangs ? "hang " : "free ");
     text_add(out, command_word(command->kind));
-    switch (rows[command->kind].shape) {
+    switch (command_info[command->kind].shape) {
     case SHAPE_WHO:
         who_print(command->who, said->who[0], out);
         if (command->midway) text_addf(out, " %s", midway_word(command->kind));
@@ -191,7 +175,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 
 /* ---- reading -------------------------------------------------------------------- */
 
-static bool read_groups(struct reader *in, struct command *out, struct said *said) {
+static bool read_groups(struct reader *in, struct command *out, struct unresolved *said) {
     for (;;) {
         const int i = out->group_count;
         if (!who_read(in, i, said, &out->group[i])) return reader_fail(in);
@@ -201,14 +185,14 @@ static bool read_groups(struct reader *in, struct command *out, struct said *sai
 }
 
 /* One end of a link: a node, or a word for some. */
-static bool read_end(struct reader *in, int i, struct said *said, uint8_t *node) {
+static bool read_end(struct reader *in, int i, struct unresolved *said, uint8_t *node) {
     if (said != NULL) said->column[i] = (uint16_t)reader_column(in);
     return reader_node(in, node) || (said != NULL && read_word(in, i, said));
 }
 
 /* X > Y, X Y, or either; y is then asked for. */
 static bool read_link(struct reader *in, bool arrow, bool plain, bool optional, struct command *out,
-                      struct said *said) {
+                      struct unresolved *said) {
     if (!read_end(in, 0, said, &out->x)) {
         return optional && !reader_more(in) ? true : reader_fail(in);
     }
@@ -217,7 +201,7 @@ static bool read_link(struct reader *in, bool arrow, bool plain, bool optional, 
     return read_end(in, 1, said, &out->y) ? true : reader_fail(in);
 }
 
-static bool read_delay(struct reader *in, struct command *out, struct said *said) {
+static bool read_delay(struct reader *in, struct command *out, struct unresolved *said) {
     struct duration delay;
     if (said == NULL) return reader_duration(in, &out->delay_us) ? true : reader_fail(in);
     if (!reader_counted(in, &delay)) return reader_fail(in);
@@ -235,7 +219,7 @@ static bool read_drift(struct reader *in, struct command *out) {
     return true;
 }
 
-static bool read_disk(struct reader *in, struct command *out, struct said *said) {
+static bool read_disk(struct reader *in, struct command *out, struct unresolved *said) {
     if (reader_word(in, "slow")) return read_delay(in, out, said);
     out->fails = reader_word(in, "fails");
     out->hangs = !out->fails && reader_word(in, "hangs");
@@ -244,19 +228,19 @@ static bool read_disk(struct reader *in, struct command *out, struct said *said)
 
 static enum command_kind read_kind(struct reader *in) {
     for (unsigned kind = 0; kind < COMMAND_COUNT; kind++) {
-        if (reader_word(in, rows[kind].word)) return (enum command_kind)kind;
+        if (reader_word(in, command_info[kind].word)) return (enum command_kind)kind;
     }
     return COMMAND_COUNT;
 }
 
-static void begin(enum command_kind kind, struct command *out, struct said *said) {
+static void begin(enum command_kind kind, struct command *out, struct unresolved *said) {
     memset(out, 0, sizeof *out);
     if (said != NULL) memset(said, 0, sizeof *said);
     out->kind = kind;
     out->x = out->y = NODE_NONE;
 }
 
-static bool read_disk_verb(struct reader *in, struct command *out, struct said *said) {
+static bool read_disk_verb(struct reader *in, struct command *out, struct unresolved *said) {
     for (size_t i = 0; i < sizeof disk_verbs / sizeof disk_verbs[0]; i++) {
         if (!reader_word(in, disk_verbs[i].word)) continue;
         begin(COMMAND_DISK, out, said);
@@ -266,11 +250,11 @@ static bool read_disk_verb(struct reader *in, struct command *out, struct said *
     return false;
 }
 
-bool command_read(struct reader *in, struct command *out, struct said *said) {
+bool command_read(struct reader *in, struct command *out, struct unresolved *said) {
     const enum command_kind kind = read_kind(in);
     if (kind == COMMAND_COUNT) return read_disk_verb(in, out, said);
     begin(kind, out, said);
-    switch (rows[kind].shape) {
+    switch (command_info[kind].shape) {
     case SHAPE_WHO:
         if (!who_read(in, 0, said, &out->who)) return reader_fail(in);
         out->midway = midway_word(kind) != NULL && reader_word(in, midway_word(kind));

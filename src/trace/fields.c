@@ -1,4 +1,6 @@
-#include "trace.h"
+#include "trace/fields.h"
+
+#include <string.h>
 
 /* ---- words: symbol, what gives them, of which type, how many ------------------------------ */
 
@@ -10,8 +12,8 @@
     X(role, role_name, enum role, ROLE_COUNT)                                                      \
     X(reason, reason_name, enum reason, WHY_COUNT)                                                 \
     X(drop, drop_reason_name, enum drop_reason, DROP_COUNT)                                        \
-    X(happening, happening_name, enum happening, HAPPENING_COUNT)                                  \
-    X(stands, stands_name, enum standing_of_member, STANDS_COUNT)                                  \
+    X(happening, happening_name, enum logged_kind, LOGGED_COUNT)                                   \
+    X(stands, stands_name, enum member_status, MEMBER_COUNT)                                       \
     X(property, property_name, enum property, PROPERTY_COUNT)
 
 #define X(symbol, function, type, count)                                                           \
@@ -412,4 +414,18 @@ void field_set_number(const struct field *field, void *record, int64_t value) {
     if (field->bytes == sizeof(uint8_t)) *(uint8_t *)at = (uint8_t)value;
     else if (field->bytes == sizeof(uint32_t)) *(uint32_t *)at = (uint32_t)value;
     else *(int64_t *)at = value;
+}
+
+const char *event_field_name(enum event_kind kind, int i) {
+    return events[kind][STAMP_FIELDS + i].name;
+}
+
+const char *event_difference(const struct event *a, const struct event *b, bool programs) {
+    if (a->kind != b->kind) return "event";
+    for (const struct field *field = event_fields(a->kind, programs); field->name != NULL;
+         field++) {
+        if (field->type == FIELD_COMMAND || field->offset == offsetof(struct event, seq)) continue;
+        if (memcmp(field_of(field, a), field_of(field, b), field->bytes) != 0) return field->name;
+    }
+    return set_equal(a->leaving, b->leaving) ? NULL : "pending";
 }

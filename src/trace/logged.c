@@ -11,41 +11,24 @@ static const struct {
 #undef X
 };
 
-static const struct {
-    const char *name, *word, *sign;
-} standings[] = {
-#define X(symbol, name, word, sign) { name, word, sign },
+const struct member_status_info member_status_info[] = {
+#define X(symbol, name, word, sign) { name, word, sign, word[sizeof word - 2] == '?' },
     STANDINGS(X)
 #undef X
 };
 
-const char *happening_name(enum happening what) {
-    REQUIRE(what < HAPPENING_COUNT);
+const char *happening_name(enum logged_kind what) {
+    REQUIRE(what < LOGGED_COUNT);
     return happenings[what].name;
 }
 
-const char *stands_name(enum standing_of_member standing) {
-    REQUIRE(standing < STANDS_COUNT);
-    return standings[standing].name;
-}
-
-const char *stands_word(enum standing_of_member standing) {
-    REQUIRE(standing < STANDS_COUNT);
-    return standings[standing].word;
-}
-
-const char *stands_sign(enum standing_of_member standing) {
-    REQUIRE(standing < STANDS_COUNT);
-    return standings[standing].sign;
-}
-
-bool stands_is_inferred(enum standing_of_member standing) {
-    const char *word = stands_word(standing);
-    return word[text_length(word) - 1] == '?';
+const char *stands_name(enum member_status standing) {
+    REQUIRE(standing < MEMBER_COUNT);
+    return member_status_info[standing].name;
 }
 
 static bool is_logged(const struct event *event) {
-    return event->kind == EVENT_LOG && event->logged.what < HAPPENING_COUNT;
+    return event->kind == EVENT_LOG && event->logged.what < LOGGED_COUNT;
 }
 
 enum logged_weight logged_weight(const struct event *event) {
@@ -56,8 +39,8 @@ const char *logged_sign(const struct event *event) {
     return is_logged(event) ? happenings[event->logged.what].sign : "!";
 }
 
-struct lasting logged_lasting(const struct event *event) {
-    return (struct lasting){ event->least_us, event->most_us, event->logged.assumed };
+struct duration_range logged_lasting(const struct event *event) {
+    return (struct duration_range){ event->least_us, event->most_us, event->logged.assumed };
 }
 
 /* ---- the fold -------------------------------------------------------------------------------- */
@@ -84,68 +67,68 @@ static void on_outage(struct logs_state *self, const struct event *event) {
 /* Before the member's standing changes. */
 static void on_term(struct logs_state *self, const struct event *event) {
     struct logged_member *member = &self->member[event->node];
-    const enum standing_of_member stands = event->logged.stands;
+    const enum member_status stands = event->logged.stands;
     const bool changes = stands != member->standing;
     const bool leads =
-        stands == STANDS_ELECTED || stands == STANDS_LEADER || stands == STANDS_HEARSAY;
+        stands == MEMBER_ELECTED || stands == MEMBER_LEADER || stands == MEMBER_HEARSAY;
     const bool joins =
-        stands == STANDS_STARTED || stands == STANDS_FOLLOWER || stands == STANDS_CANDIDATE;
+        stands == MEMBER_STARTED || stands == MEMBER_FOLLOWER || stands == MEMBER_CANDIDATE;
     if (changes && leads) self->term = event->highest;
-    if ((changes && joins) || event->logged.what == HAPPENS_FOLLOWS) member->term_told = false;
+    if ((changes && joins) || event->logged.what == LOGGED_FOLLOWS) member->term_logged = false;
     if (leads || (event->term != TERM_NONE && event->term == event->highest))
-        member->term_told = true;
+        member->term_logged = true;
 }
 
 void logs_state_event(struct logs_state *self, const struct event *event) {
-    const enum happening what = event->logged.what;
-    if (what == HAPPENS_OUTAGE || what == HAPPENS_UNLED) on_outage(self, event);
-    if (what == HAPPENS_OUTAGE_OVER) self->outage_us = TIME_NEVER;
-    if (what == HAPPENS_HEARS || what == HAPPENS_RIVAL || what == HAPPENS_COPIES ||
-        what == HAPPENS_FOLLOWS)
+    const enum logged_kind what = event->logged.what;
+    if (what == LOGGED_OUTAGE || what == LOGGED_UNLED) on_outage(self, event);
+    if (what == LOGGED_OUTAGE_OVER) self->outage_us = TIME_NEVER;
+    if (what == LOGGED_HEARS || what == LOGGED_RIVAL || what == LOGGED_COPIES ||
+        what == LOGGED_FOLLOWS)
         hear(self, event->leader, event->t_us);
-    if (what == HAPPENS_WRITES) hear(self, event->node, event->latest_us);
+    if (what == LOGGED_WRITES) hear(self, event->node, event->latest_us);
     if (event->line > 0 && !event->logged.inferred && !event->logged.watcher &&
-        what != HAPPENS_PAUSES)
+        what != LOGGED_PAUSES)
         hear(self, event->node, event->t_us);
     hear(self, event->from, event->t_us);
     if (event->node >= NODES_MAX) return;
     struct logged_member *member = &self->member[event->node];
-    if (what == HAPPENS_TWO_ACT && event->leader < NODES_MAX)
+    if (what == LOGGED_TWO_ACT && event->leader < NODES_MAX)
         self->two_act = set_with(set_of(event->node), event->leader);
-    const bool loses_sight = what == HAPPENS_LOG_ENDS && set_has(logs_actors(self), event->node);
+    const bool loses_sight = what == LOGGED_LOG_ENDS && set_has(logs_actors(self), event->node);
     on_term(self, event);
     if (member->standing != event->logged.stands) member->since_us = event->t_us;
     member->standing = event->logged.stands;
     member->cut_off = event->logged.cut_off;
-    if (member->standing != STANDS_UNKNOWN) member->was = member->standing;
-    if (what == HAPPENS_VANISHES || loses_sight) self->accounted = false;
+    if (member->standing != MEMBER_UNKNOWN) member->was = member->standing;
+    if (what == LOGGED_VANISHES || loses_sight) self->accounted = false;
     self->accounted |= !set_is_empty(logs_actors(self));
     if (!set_is_empty(set_minus(self->two_act, logs_actors(self)))) self->two_act = SET_EMPTY;
 }
 
-static struct node_set standing_so(const struct logs_state *self, enum standing_of_member one,
-                                   enum standing_of_member other) {
+static struct node_set standing_so(const struct logs_state *self, enum member_status one,
+                                   enum member_status other) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        const enum standing_of_member standing = self->member[i].standing;
+        const enum member_status standing = self->member[i].standing;
         if (standing == one || standing == other) set = set_with(set, i);
     }
     return set;
 }
 
 struct node_set logs_actors(const struct logs_state *self) {
-    return standing_so(self, STANDS_LEADER, STANDS_HEARSAY);
+    return standing_so(self, MEMBER_LEADER, MEMBER_HEARSAY);
 }
 
 struct node_set logs_claimants(const struct logs_state *self) {
-    return set_or(logs_actors(self), standing_so(self, STANDS_ELECTED, STANDS_POWERLESS));
+    return set_or(logs_actors(self), standing_so(self, MEMBER_ELECTED, MEMBER_POWERLESS));
 }
 
 /* ---- lengths --------------------------------------------------------------------------------- */
 
 #define TENTH_US (US_PER_S / 10)
 
-int64_t lasting_grain_us(int64_t us) {
+int64_t duration_grain_us(int64_t us) {
     return us < TENTH_US          ? US_PER_MS
            : us < 100 * US_PER_S  ? TENTH_US
            : us < 3600 * US_PER_S ? US_PER_S
@@ -164,9 +147,9 @@ static void add_amount(struct text *out, int64_t us, int64_t grain_us, bool unit
 }
 
 /* The ends are rounded outwards, unless they are hardly apart. */
-void lasting_say(struct lasting lasting, struct text *out) {
+void duration_range_say(struct duration_range lasting, struct text *out) {
     const bool open = lasting.most_us > TIME_NEVER / 4;
-    const int64_t grain_us = lasting_grain_us(open ? lasting.least_us : lasting.most_us);
+    const int64_t grain_us = duration_grain_us(open ? lasting.least_us : lasting.most_us);
     int64_t least_us = lasting.least_us / grain_us * grain_us;
     if (open) {
         text_add(out, least_us > 0 ? "at least " : "an unknown time");
@@ -186,8 +169,8 @@ void lasting_say(struct lasting lasting, struct text *out) {
 
 /* Of whom a line speaks that names nobody. */
 static const char *unnamed(const struct logged *logged) {
-    if (logged->what == HAPPENS_MISSES && logged->stands == STANDS_FOLLOWER) return "its leader";
-    return logged->what == HAPPENS_FOLLOWS ? "a leader" : "one of the others";
+    if (logged->what == LOGGED_MISSES && logged->stands == MEMBER_FOLLOWER) return "its leader";
+    return logged->what == LOGGED_FOLLOWS ? "a leader" : "one of the others";
 }
 
 void logged_say(const struct trace_header *header, const struct names *names,
@@ -196,7 +179,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
         event_say(event, out);
         return;
     }
-    const enum happening what = event->logged.what;
+    const enum logged_kind what = event->logged.what;
     const bool named = event->leader < header->elect.nodes;
     const char *at = happenings[what].few;
     if (!few || *at == '\0') at = happenings[what].words;
@@ -211,7 +194,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
         } else if (*at == '#') {
             text_addf(out, "%s", event->word[0] != '\0' ? event->word : "trouble");
         } else if (*at == '%') {
-            lasting_say(logged_lasting(event), out);
+            duration_range_say(logged_lasting(event), out);
         } else if (*at == '*' && event->term != TERM_NONE) {
             text_addf(out, ", %s %u", header->logs.term, event->term);
         } else if (*at != '*' && *at != '[' && *at != ']') {

@@ -1,4 +1,4 @@
-#include "trace.h"
+#include "trace/fields.h"
 
 #include <string.h>
 
@@ -439,7 +439,7 @@ static void read_event(struct parser *p, const char *object, struct event *out) 
     if (p->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
         fail(p, "a trace of logs has only `log` and `violation`");
     read_fields(p, object, event_fields((enum event_kind)kind, p->programs), out);
-    if (p->programs && out->kind == EVENT_ROLE) out->role = role_said(out->word);
+    if (p->programs && out->kind == EVENT_ROLE) out->role = role_by_name(out->word);
 }
 
 static void read_record(struct parser *p, const char *object, struct trace_line *out) {

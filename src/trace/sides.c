@@ -25,7 +25,7 @@ static uint8_t committer(const struct state *before, const struct event *event,
             before->elect.programs || state_is_quorum(before, set_and(event->signatures, side));
         return enough ? event->node : NODE_NONE;
     }
-    const struct node_set able = set_and(before->spent.able, side);
+    const struct node_set able = set_and(before->availability.able, side);
     if (set_is_empty(able) || before->node[set_first(able)].lease_us != TIME_NEVER)
         return NODE_NONE;
     return set_first(able);

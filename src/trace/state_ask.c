@@ -45,7 +45,7 @@ bool state_can_commit(const struct state *self, uint8_t leader) {
            2 * set_count(state_backers(self, leader)) > self->elect.nodes;
 }
 
-bool state_lease_comes(const struct state *self, uint8_t node) {
+bool state_lease_pending(const struct state *self, uint8_t node) {
     const struct state_node *n = &self->node[node];
     return n->live && n->role == ROLE_LEADER && n->lease_us == TIME_PAST;
 }
@@ -63,7 +63,7 @@ enum node_status state_status(const struct state *self, uint8_t node, int64_t no
     const struct state_node *n = &self->node[node];
     if (!n->live) return STATUS_DOWN;
     if (n->stalled) return STATUS_STALLED;
-    if (n->role == ROLE_ELECTED || state_lease_comes(self, node)) return STATUS_ELECTED;
+    if (n->role == ROLE_ELECTED || state_lease_pending(self, node)) return STATUS_ELECTED;
     if (n->role == ROLE_LEADER) {
         return state_leads(self, node, now_us) ? STATUS_LEADER : STATUS_LAPSED;
     }
@@ -78,7 +78,7 @@ uint8_t state_acknowledged(const struct state *self, uint8_t node, int64_t now_u
     return n->voted == n->follows && now_us < n->promise_us ? n->follows : NODE_NONE;
 }
 
-bool state_stands_anew(const struct state *self, uint8_t node) {
+bool state_stands_directly(const struct state *self, uint8_t node) {
     const bool may =
         self->elect.policy != QUORUM_NONE && !rule_broken(self->elect.broken, RULE_DIRECTLY);
     return may && self->node[node].tried_us != TIME_PAST;
@@ -88,7 +88,7 @@ int64_t state_stands_us(const struct state *self, uint8_t node) {
     if (self->elect.programs) return TIME_NEVER;
     const struct timers *t = &self->elect.timers;
     const struct state_node *n = &self->node[node];
-    const int64_t turn_us = state_stands_anew(self, node) ? t->hop_timeout_us : t->stagger_us;
+    const int64_t turn_us = state_stands_directly(self, node) ? t->hop_timeout_us : t->stagger_us;
     int64_t due_us = n->promise_us == TIME_PAST ? 0 : n->promise_us;
     if (n->tried_us != TIME_PAST && time_plus(n->tried_us, t->stand_us) > due_us) {
         due_us = time_plus(n->tried_us, t->stand_us);
@@ -161,14 +161,14 @@ uint8_t state_agreed(const struct state *self, struct node_set among, int64_t no
         agreed = leader;
     }
     if (agreed == NODE_NONE || !state_leads(self, agreed, now_us)) return NODE_NONE;
-    return set_is_empty(silent) || now_us >= state_heard_us(self, agreed) ? agreed : NODE_NONE;
+    return set_is_empty(silent) || now_us >= state_announced_us(self, agreed) ? agreed : NODE_NONE;
 }
 
-int64_t state_heard_us(const struct state *self, uint8_t leader) {
+int64_t state_announced_us(const struct state *self, uint8_t leader) {
     return self->node[leader].changed_us + SILENCE_HOPS * self->elect.timers.hop_us;
 }
 
-struct node_set state_self_styled(const struct state *self) {
+struct node_set state_claimants(const struct state *self) {
     struct node_set claimants = SET_EMPTY;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         const struct state_node *n = &self->node[i];
@@ -178,9 +178,9 @@ struct node_set state_self_styled(const struct state *self) {
 }
 
 struct node_set state_lapsed(const struct state *self, int64_t now_us) {
-    struct node_set lapsed = set_minus(state_self_styled(self), state_leaders(self, now_us));
+    struct node_set lapsed = set_minus(state_claimants(self), state_leaders(self, now_us));
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (state_lease_comes(self, i)) lapsed = set_without(lapsed, i);
+        if (state_lease_pending(self, i)) lapsed = set_without(lapsed, i);
     }
     return lapsed;
 }
@@ -241,7 +241,7 @@ static bool shows_message_fault(const struct state *self, const struct command *
     return true;
 }
 
-bool state_shows(const struct state *self, const struct command *command) {
+bool state_reflects(const struct state *self, const struct command *command) {
     const struct node_set live = state_live(self);
     struct node_set stalled = SET_EMPTY;
     struct cuts cuts = self->cuts;
@@ -251,7 +251,7 @@ bool state_shows(const struct state *self, const struct command *command) {
     if (cuts_command(&cuts, command)) {
         return memcmp(cuts.blocked, self->cuts.blocked, sizeof cuts.blocked) == 0;
     }
-    if (command_is_of_links(command->kind)) return shows_message_fault(self, command);
+    if (command_affects_links(command->kind)) return shows_message_fault(self, command);
     switch ((int)command->kind) {
     case COMMAND_SHUTDOWN:
     case COMMAND_KILL: return set_is_empty(set_and(command->who, live));
@@ -323,4 +323,10 @@ bool state_isolated(const struct state *self, uint8_t node) {
         }
     }
     return true;
+}
+
+bool state_has_connected_quorum(const struct state *state) {
+    return timers_outlast_a_loss(&state->elect.timers) &&
+           quorum_is_connected(state->elect.policy, state->elect.nodes, state->members,
+                               state_awake(state), state->cuts.blocked);
 }

@@ -11,41 +11,42 @@ void story_init(struct story *self) {
 /* ---- the list ------------------------------------------------------------------ */
 
 /* The last beat of this kind and node in the incident; NULL: none. */
-static struct beat *find_any(struct story *self, enum beat_kind kind, uint8_t node) {
+static struct story_step *find_any(struct story *self, enum story_kind kind, uint8_t node) {
     for (int i = self->count - 1; i >= 0; i--) {
-        if (self->beat[i].kind == kind && self->beat[i].node == node) return &self->beat[i];
+        if (self->step[i].kind == kind && self->step[i].node == node) return &self->step[i];
     }
     return NULL;
 }
 
 /* The same since the last cause; term 0: of any term. */
-static struct beat *find(struct story *self, enum beat_kind kind, uint8_t node, uint32_t term) {
+static struct story_step *find(struct story *self, enum story_kind kind, uint8_t node,
+                               uint32_t term) {
     for (int i = self->count - 1; i >= 0; i--) {
-        struct beat *beat = &self->beat[i];
+        struct story_step *beat = &self->step[i];
         if (beat->kind == kind && beat->node == node && (term == 0 || beat->term == term)) {
             return beat;
         }
-        if (beat_is_cause(beat)) break;
+        if (story_step_is_cause(beat)) break;
     }
     return NULL;
 }
 
-static struct beat *newest(struct story *self) {
-    return self->count > 0 ? &self->beat[self->count - 1] : NULL;
+static struct story_step *newest(struct story *self) {
+    return self->count > 0 ? &self->step[self->count - 1] : NULL;
 }
 
-static struct beat *append(struct story *self, const struct beat *beat) {
-    if (self->count == STORY_BEATS_MAX) { /* the cause stays */
+static struct story_step *append(struct story *self, const struct story_step *beat) {
+    if (self->count == STORY_STEPS_MAX) { /* the cause stays */
         self->count--;
-        memmove(&self->beat[1], &self->beat[2], (STORY_BEATS_MAX - 2) * sizeof self->beat[0]);
+        memmove(&self->step[1], &self->step[2], (STORY_STEPS_MAX - 2) * sizeof self->step[0]);
     }
-    self->beat[self->count] = *beat;
-    return &self->beat[self->count++];
+    self->step[self->count] = *beat;
+    return &self->step[self->count++];
 }
 
-static struct beat a_beat(const struct state *state, enum beat_kind kind, int64_t t_us,
-                          uint8_t node) {
-    struct beat beat;
+static struct story_step a_beat(const struct state *state, enum story_kind kind, int64_t t_us,
+                                uint8_t node) {
+    struct story_step beat;
     memset(&beat, 0, sizeof beat);
     beat.kind = kind;
     beat.t_us = beat.last_us = t_us;
@@ -62,12 +63,12 @@ static struct beat a_beat(const struct state *state, enum beat_kind kind, int64_
 }
 
 /* A new beat; if all was well, it begins an incident. */
-static struct beat *add(struct story *self, const struct beat *beat) {
+static struct story_step *add(struct story *self, const struct story_step *beat) {
     if (self->over) {
         self->over = false;
         self->count = 0;
         self->began_us = beat->t_us;
-        if (self->omen.times > 0 && !beat_is_cause(beat)) {
+        if (self->omen.times > 0 && !story_step_is_cause(beat)) {
             self->began_us = self->omen.t_us;
             append(self, &self->omen);
         }
@@ -76,9 +77,9 @@ static struct beat *add(struct story *self, const struct beat *beat) {
 }
 
 /* Of what lasts until somebody leads: has it been told? */
-static bool is_told(const struct story *self, enum beat_kind kind) {
-    for (int i = self->count - 1; i >= 0 && self->beat[i].kind != BEAT_LEAD; i--) {
-        if (self->beat[i].kind == kind) return true;
+static bool is_told(const struct story *self, enum story_kind kind) {
+    for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
+        if (self->step[i].kind == kind) return true;
     }
     return false;
 }
@@ -86,15 +87,15 @@ static bool is_told(const struct story *self, enum beat_kind kind) {
 /* When the last cause was, or (`harmful`) the last that can take a leader's majority away. */
 static int64_t last_cause_us(const struct story *self, bool harmful) {
     for (int i = self->count - 1; i >= 0; i--) {
-        const struct beat *beat = &self->beat[i];
+        const struct story_step *beat = &self->step[i];
         const bool mends =
-            beat->kind == BEAT_REVIVE || beat->kind == BEAT_WAKE || beat->kind == BEAT_HEAL;
-        if (beat_is_cause(beat) && !(harmful && mends)) return beat->last_us;
+            beat->kind == STORY_REVIVE || beat->kind == STORY_WAKE || beat->kind == STORY_HEAL;
+        if (story_step_is_cause(beat) && !(harmful && mends)) return beat->last_us;
     }
     return TIME_PAST;
 }
 
-static void repeat(struct beat *beat, const struct state *state, int64_t t_us) {
+static void repeat(struct story_step *beat, const struct state *state, int64_t t_us) {
     beat->times++;
     beat->last_us = t_us;
     beat->last = state->events;
@@ -102,10 +103,10 @@ static void repeat(struct beat *beat, const struct state *state, int64_t t_us) {
 
 /* ---- causes -------------------------------------------------------------------- */
 
-static struct beat *add_cause(struct story *self, const struct state *state,
-                              const struct beat *beat) {
-    struct beat *last = self->over ? NULL : newest(self);
-    const bool fault = beat->kind == BEAT_FAULT;
+static struct story_step *add_cause(struct story *self, const struct state *state,
+                                    const struct story_step *beat) {
+    struct story_step *last = self->over ? NULL : newest(self);
+    const bool fault = beat->kind == STORY_FAULT;
     if (last == NULL || last->kind != beat->kind ||
         (fault && (last->command != beat->command || beat->command == COMMAND_DISK))) {
         return add(self, beat);
@@ -119,9 +120,9 @@ static struct beat *add_cause(struct story *self, const struct state *state,
 }
 
 static void on_node(struct story *self, const struct state *before, const struct event *event,
-                    enum beat_kind kind) {
-    struct beat beat = a_beat(before, kind, event->t_us, event->node);
-    struct beat *starts = kind == BEAT_START && !self->over ? &self->beat[0] : NULL;
+                    enum story_kind kind) {
+    struct story_step beat = a_beat(before, kind, event->t_us, event->node);
+    struct story_step *starts = kind == STORY_START && !self->over ? &self->step[0] : NULL;
     if (starts != NULL && starts->kind == kind && starts->t_us == event->t_us) {
         repeat(starts, before, event->t_us); /* whatever a program has said meanwhile */
         starts->who = set_with(starts->who, event->node);
@@ -139,11 +140,11 @@ static void on_command(struct story *self, const struct state *before, const str
     const bool disk = command->kind == COMMAND_DISK &&
                       (command->hangs || !set_is_empty(set_and(command->who, before->hung_disks)));
     const bool fault =
-        !cut && (disk || command_is_of_links(command->kind) || command->kind == COMMAND_DRIFT);
-    if ((!cut && !fault) || state_shows(before, command)) return;
-    struct beat beat = a_beat(before, BEAT_FAULT, event->t_us, NODE_NONE);
+        !cut && (disk || command_affects_links(command->kind) || command->kind == COMMAND_DRIFT);
+    if ((!cut && !fault) || state_reflects(before, command)) return;
+    struct story_step beat = a_beat(before, STORY_FAULT, event->t_us, NODE_NONE);
     const bool heals = command->kind == COMMAND_HEAL || !cuts_any(&cuts); /* be it in part */
-    if (cut) beat.kind = heals ? BEAT_HEAL : BEAT_CUT;
+    if (cut) beat.kind = heals ? STORY_HEAL : STORY_CUT;
     beat.command = (uint8_t)command->kind;
     beat.who = command->who;
     beat.x = command->x;
@@ -154,7 +155,7 @@ static void on_command(struct story *self, const struct state *before, const str
     if (disk) beat.amount = command->hangs;
     if (fault && !disk && beat.amount == 0 && self->over)
         return; /* it mends what has disturbed nobody */
-    struct beat *told = add_cause(self, before, &beat);
+    struct story_step *told = add_cause(self, before, &beat);
     if (cut) told->side_count = cuts_sides(&cuts, told->side);
 }
 
@@ -163,8 +164,8 @@ static void on_command(struct story *self, const struct state *before, const str
 static void on_lapse(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const uint32_t term = state->node[node].lease_term;
     if (!set_is_empty(set_without(state_leaders(state, t_us), node)) && self->over) return;
-    if (find(self, BEAT_LAPSE, node, term) != NULL) return;
-    struct beat beat = a_beat(state, BEAT_LAPSE, t_us, node);
+    if (find(self, STORY_LAPSE, node, term) != NULL) return;
+    struct story_step beat = a_beat(state, STORY_LAPSE, t_us, node);
     beat.term = term;
     (void)add(self, &beat);
 }
@@ -177,13 +178,13 @@ static void on_drop(struct story *self, const struct state *before, const struct
     const bool in_vain = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
     if (!in_vain && drop_reason_arrived(event->reason)) return;
     if (!in_vain && state_reaches_quorum(before, leader)) return;
-    struct beat *told = self->over ? self->omen.times > 0 ? &self->omen : NULL
-                                   : find(self, BEAT_HEARTBEAT, leader, 0);
+    struct story_step *told = self->over ? self->omen.times > 0 ? &self->omen : NULL
+                                         : find(self, STORY_HEARTBEAT, leader, 0);
     if (told != NULL) {
         repeat(told, before, event->t_us);
         return;
     }
-    const struct beat beat = a_beat(before, BEAT_HEARTBEAT, event->t_us, leader);
+    const struct story_step beat = a_beat(before, STORY_HEARTBEAT, event->t_us, leader);
     if (self->over) self->omen = beat;
     else (void)add(self, &beat);
 }
@@ -200,32 +201,33 @@ static void on_stand(struct story *self, const struct state *before, const struc
     const bool may_win = state_reaches_quorum(before, event->node);
     if (!may_win && state_is_quorum(before, state_connected(before))) return;
     for (int i = self->count - 1; i >= 0; i--) {
-        struct beat *beat = &self->beat[i];
-        if (beat_is_cause(beat)) break;
-        const bool again = beat->kind == BEAT_STAND && set_has(beat->who, event->node);
-        if (!again && (beat->kind != BEAT_STAND || i < self->count - 1)) continue;
+        struct story_step *beat = &self->step[i];
+        if (story_step_is_cause(beat)) break;
+        const bool again = beat->kind == STORY_STAND && set_has(beat->who, event->node);
+        if (!again && (beat->kind != STORY_STAND || i < self->count - 1)) continue;
         if (again) repeat(beat, before, event->t_us);
         beat->who = set_with(beat->who, event->node);
         beat->last = before->events;
         return;
     }
-    const struct beat beat = a_beat(before, BEAT_STAND, event->t_us, event->node);
+    const struct story_step beat = a_beat(before, STORY_STAND, event->t_us, event->node);
     (void)add(self, &beat);
 }
 
 /* The node's last beat of this kind goes on until now: what is behind it is a token's whole way. */
-static void goes_on(struct story *self, const struct state *state, enum beat_kind kind,
+static void goes_on(struct story *self, const struct state *state, enum story_kind kind,
                     uint8_t node) {
     for (int i = self->count - 1; i >= 0 && !self->over; i--) {
-        struct beat *beat = &self->beat[i];
+        struct story_step *beat = &self->step[i];
         if (beat->kind != kind || !set_has(beat->who, node)) continue;
         beat->last = state->events;
         return;
     }
 }
 
-static void add_or_repeat(struct story *self, const struct state *before, const struct beat *beat) {
-    struct beat *told = self->over ? NULL : find(self, beat->kind, beat->node, 0);
+static void add_or_repeat(struct story *self, const struct state *before,
+                          const struct story_step *beat) {
+    struct story_step *told = self->over ? NULL : find(self, beat->kind, beat->node, 0);
     if (told == NULL) {
         (void)add(self, beat);
         return;
@@ -239,16 +241,17 @@ static void on_role(struct story *self, const struct state *before, const struct
         if (state_leads(before, event->node, event->t_us)) { /* by its own clock */
             on_lapse(self, before, event->node, event->t_us);
         }
-        struct beat *told = self->over ? NULL : find(self, BEAT_LAPSE, event->node, 0);
+        struct story_step *told = self->over ? NULL : find(self, STORY_LAPSE, event->node, 0);
         if (told != NULL) told->last = before->events;
     }
     if (event->role == ROLE_FOLLOWER && event->why == WHY_RESIGNED) {
-        on_node(self, before, event, BEAT_RESIGN);
+        on_node(self, before, event, STORY_RESIGN);
     }
     const bool in_vain = event->role == ROLE_FOLLOWER && event->why == WHY_NEVER_LED;
     if (event->role != ROLE_ELECTED && (!in_vain || self->over)) return;
-    goes_on(self, before, in_vain ? BEAT_ASK : BEAT_STAND, event->node);
-    struct beat beat = a_beat(before, in_vain ? BEAT_GIVE_UP : BEAT_ASK, event->t_us, event->node);
+    goes_on(self, before, in_vain ? STORY_ASK : STORY_STAND, event->node);
+    struct story_step beat =
+        a_beat(before, in_vain ? STORY_GIVE_UP : STORY_ASK, event->t_us, event->node);
     beat.term = event->term;
     add_or_repeat(self, before, &beat);
 }
@@ -256,12 +259,12 @@ static void on_role(struct story *self, const struct state *before, const struct
 static void on_lease(struct story *self, const struct state *before, const struct event *event) {
     self->omen.times = 0;
     if (before->node[event->node].led) {
-        struct beat *told = find(self, BEAT_LEAD, event->node, 0);
+        struct story_step *told = find(self, STORY_LEAD, event->node, 0);
         if (told != NULL) told->term = event->term;
         return;
     }
-    goes_on(self, before, BEAT_ASK, event->node);
-    struct beat beat = a_beat(before, BEAT_LEAD, event->t_us, event->node);
+    goes_on(self, before, STORY_ASK, event->node);
+    struct story_step beat = a_beat(before, STORY_LEAD, event->t_us, event->node);
     beat.term = event->term;
     beat.votes = state_votes(before, event->signatures);
     (void)add(self, &beat);
@@ -272,9 +275,9 @@ static void on_sign(struct story *self, const struct state *before, const struct
     if (self->over || event->leader == event->node || event->leader >= before->elect.nodes) return;
     if (!state_leads(before, event->leader, event->t_us)) return;
     if (state_acknowledged(before, event->node, event->t_us) == event->leader) return;
-    struct beat *told = find(self, BEAT_FOLLOW, event->leader, 0);
+    struct story_step *told = find(self, STORY_FOLLOW, event->leader, 0);
     if (told == NULL) {
-        struct beat beat = a_beat(before, BEAT_FOLLOW, event->t_us, event->leader);
+        struct story_step beat = a_beat(before, STORY_FOLLOW, event->t_us, event->leader);
         beat.who = set_of(event->node);
         (void)add(self, &beat);
         return;
@@ -284,21 +287,22 @@ static void on_sign(struct story *self, const struct state *before, const struct
 }
 
 /* An effect, never a cause: told of an incident that is over, too. */
-static void on_broken(struct story *self, const struct state *before, const struct beat *beat) {
-    struct beat *told = find_any(self, beat->kind, beat->node);
+static void on_broken(struct story *self, const struct state *before,
+                      const struct story_step *beat) {
+    struct story_step *told = find_any(self, beat->kind, beat->node);
     if (told != NULL && told->property == beat->property) repeat(told, before, beat->t_us);
     else (void)append(self, beat);
 }
 
 static void on_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
                            int64_t now_us) {
-    struct beat *told = self->over ? NULL : find_any(self, BEAT_TWO_LEADERS, NODE_NONE);
+    struct story_step *told = self->over ? NULL : find_any(self, STORY_TWO_LEADERS, NODE_NONE);
     if (told != NULL && set_count(leaders) <= set_count(told->who)) return;
     if (told != NULL && now_us - told->t_us <= state->elect.timers.promise_us) {
         told->who = leaders; /* in the same breath */
         return;
     }
-    struct beat beat = a_beat(state, BEAT_TWO_LEADERS, now_us, NODE_NONE);
+    struct story_step beat = a_beat(state, STORY_TWO_LEADERS, now_us, NODE_NONE);
     beat.who = leaders;
     (void)add(self, &beat);
 }
@@ -312,7 +316,7 @@ static void on_violation(struct story *self, const struct state *before,
         on_two_leaders(self, before, leaders, event->t_us);
         return;
     }
-    struct beat beat = a_beat(before, BEAT_VIOLATION, event->t_us, NODE_NONE);
+    struct story_step beat = a_beat(before, STORY_VIOLATION, event->t_us, NODE_NONE);
     beat.property = event->property;
     if (event->property < PROPERTY_COUNT) on_broken(self, before, &beat);
 }
@@ -321,7 +325,7 @@ static void on_violation(struct story *self, const struct state *before,
 
 /* Its last candidacy was in vain.  Whoever has said nothing to it may have refused its vote. */
 static void on_ignored(struct story *self, const struct state *before, const struct event *event) {
-    struct beat beat = a_beat(before, BEAT_IGNORED, event->t_us, event->node);
+    struct story_step beat = a_beat(before, STORY_IGNORED, event->t_us, event->node);
     beat.who = before->node[event->node].ignored_by;
     if (!self->over) add_or_repeat(self, before, &beat);
 }
@@ -329,7 +333,7 @@ static void on_ignored(struct story *self, const struct state *before, const str
 static void on_told_role(struct story *self, const struct state *before,
                          const struct event *event) {
     const enum role was = before->node[event->node].role;
-    struct beat beat = a_beat(before, BEAT_STEP_DOWN, event->t_us, event->node);
+    struct story_step beat = a_beat(before, STORY_STEP_DOWN, event->t_us, event->node);
     beat.term = event->term;
     if (event->role == ROLE_FOLLOWER && was == ROLE_LEADER && !self->over) (void)add(self, &beat);
     if (event->role != ROLE_ELECTED) return;
@@ -338,9 +342,9 @@ static void on_told_role(struct story *self, const struct state *before,
         !set_is_empty(state_leaders(before, event->t_us)))
         return;
     if (!set_is_empty(before->node[event->node].ignored_by)) on_ignored(self, before, event);
-    beat.kind = BEAT_ASK;
-    struct beat *last = self->over ? NULL : newest(self);
-    if (last == NULL || last->kind != BEAT_ASK) {
+    beat.kind = STORY_ASK;
+    struct story_step *last = self->over ? NULL : newest(self);
+    if (last == NULL || last->kind != STORY_ASK) {
         add_or_repeat(self, before, &beat);
         return;
     }
@@ -353,9 +357,9 @@ static void on_told_leader(struct story *self, const struct state *before,
                            const struct event *event) {
     if (self->over || event->leader >= before->elect.nodes || event->leader == event->node) return;
     if (event->leader == before->node[event->node].follows) return;
-    struct beat *told = find(self, BEAT_FOLLOW, event->leader, 0);
+    struct story_step *told = find(self, STORY_FOLLOW, event->leader, 0);
     if (told == NULL) {
-        struct beat beat = a_beat(before, BEAT_FOLLOW, event->t_us, event->leader);
+        struct story_step beat = a_beat(before, STORY_FOLLOW, event->t_us, event->leader);
         beat.who = set_of(event->node);
         (void)add(self, &beat);
         return;
@@ -365,23 +369,23 @@ static void on_told_leader(struct story *self, const struct state *before,
 }
 
 /* Its end is told twice, as an error and as that of any node: it is one beat. */
-static bool is_its_end(struct story *self, enum beat_kind kind, const struct event *event) {
-    struct beat *last = self->over ? NULL : newest(self);
+static bool is_its_end(struct story *self, enum story_kind kind, const struct event *event) {
+    struct story_step *last = self->over ? NULL : newest(self);
     if (last == NULL || last->kind != kind || last->last_us != event->t_us) return false;
     if (last->node != event->node && !set_has(last->who, event->node)) return false;
-    last->kind = BEAT_ENDED;
+    last->kind = STORY_ENDED;
     return true;
 }
 
 static void on_error(struct story *self, const struct state *before, const struct event *event) {
-    if (event->ended && is_its_end(self, BEAT_KILL, event)) return;
-    on_node(self, before, event, event->ended ? BEAT_ENDED : BEAT_ERROR);
+    if (event->ended && is_its_end(self, STORY_KILL, event)) return;
+    on_node(self, before, event, event->ended ? STORY_ENDED : STORY_ERROR);
 }
 
 static void on_lost(struct story *self, const struct state *before, const struct event *event) {
-    const struct beat beat = a_beat(before, BEAT_LOST, event->t_us, NODE_NONE);
+    const struct story_step beat = a_beat(before, STORY_LOST, event->t_us, NODE_NONE);
     on_broken(self, before, &beat);
-    struct beat *told = find_any(self, BEAT_LOST, NODE_NONE);
+    struct story_step *told = find_any(self, STORY_LOST, NODE_NONE);
     if (told != NULL) told->amount += event->count;
 }
 
@@ -399,7 +403,7 @@ static bool begins_incident(const struct story *self, const struct state *before
                             const struct event *event) {
     enum { CALM_US = 5000000, QUIET_US = 60000000 };
     if (self->count == 0) return true;
-    const int64_t after_us = event->t_us - self->beat[self->count - 1].last_us;
+    const int64_t after_us = event->t_us - self->step[self->count - 1].last_us;
     const bool one = set_count(logs_claimants(&before->logs)) == 1;
     if (before->logs.outage_us != TIME_NEVER) return false;
     return after_us > QUIET_US ||
@@ -409,17 +413,17 @@ static bool begins_incident(const struct story *self, const struct state *before
 /* Whoever does the same again is told once. */
 static void on_logged(struct story *self, const struct state *before, const struct event *event) {
     const enum logged_weight weight = logged_weight(event);
-    if (event->kind != EVENT_LOG || weight < WEIGHT_BEAT) return;
+    if (event->kind != EVENT_LOG || weight < WEIGHT_STORY) return;
     self->over = begins_incident(self, before, event);
-    for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_BEAT; i--) {
-        struct beat *told = &self->beat[i];
+    for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
+        struct story_step *told = &self->step[i];
         if (told->amount == WEIGHT_MARK) break;
         if (told->command != event->logged.what || told->node != event->node) continue;
         if (told->x != event->leader) continue;
         repeat(told, before, event->t_us);
         return;
     }
-    struct beat beat = a_beat(before, BEAT_LOGGED, event->t_us, event->node);
+    struct story_step beat = a_beat(before, STORY_LOGGED, event->t_us, event->node);
     beat.command = event->logged.what;
     beat.amount = weight;
     beat.x = event->leader;
@@ -433,11 +437,11 @@ static void on_free(struct story *self, const struct state *state, uint8_t node,
     const struct state_node *n = &state->node[node];
     if (self->over || !n->live || n->stalled || n->voted == node || n->voted == NODE_NONE) return;
     for (int i = 0; i < self->count; i++) {
-        const struct beat *beat = &self->beat[i];
-        if (beat->kind == BEAT_FREE && beat->node == n->voted && beat->term == n->term) return;
+        const struct story_step *beat = &self->step[i];
+        if (beat->kind == STORY_FREE && beat->node == n->voted && beat->term == n->term) return;
     }
     if (!state_reaches_quorum(state, node) || is_led(state, node, t_us)) return;
-    struct beat beat = a_beat(state, BEAT_FREE, t_us, n->voted);
+    struct story_step beat = a_beat(state, STORY_FREE, t_us, n->voted);
     beat.term = n->term;
     (void)add(self, &beat);
 }
@@ -454,9 +458,9 @@ static void pass(struct story *self, const struct state *state, int64_t t_us) {
 
 static void on_no_leader(struct story *self, const struct state *state, int64_t now_us) {
     if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us) return;
-    if (is_told(self, BEAT_STUCK)) return;
+    if (is_told(self, STORY_STUCK)) return;
     if (state_is_quorum(state, state_connected(state)) && !set_is_empty(state_awake(state))) return;
-    struct beat beat = a_beat(state, BEAT_STUCK, newest(self)->last_us, NODE_NONE);
+    struct story_step beat = a_beat(state, STORY_STUCK, newest(self)->last_us, NODE_NONE);
     beat.votes = set_count(state_connected(state));
     (void)add(self, &beat);
 }
@@ -475,7 +479,7 @@ static bool is_steady_program(const struct story *self, const struct state *stat
                               int64_t now_us) {
     enum { WHILE_HOPS = 100 };
     const int64_t while_us = WHILE_HOPS * state->elect.timers.hop_us;
-    const int64_t caused_us = last_cause_us(self, false), led_us = state->spent.since_us;
+    const int64_t caused_us = last_cause_us(self, false), led_us = state->availability.since_us;
     if (state->node[leader].stalled || !set_is_empty(state->hung_disks)) return false;
     const struct node_set awake = state_awake(state), side = state_component(state, leader);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -497,7 +501,7 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
                       int64_t now_us) {
     if (state->elect.programs) return is_steady_program(self, state, leader, now_us);
     const int64_t sent_us = granted_us(state, leader);
-    const struct beat *lead = find(self, BEAT_LEAD, leader, 0);
+    const struct story_step *lead = find(self, STORY_LEAD, leader, 0);
     const int64_t since_us = lead == NULL ? last_cause_us(self, false) : lead->t_us;
     if (sent_us < last_cause_us(self, true)) return false;
     const struct node_set side = state_component(state, leader);
@@ -509,17 +513,17 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
 /* Has the last thing told said so?  What a write or a property says is beside that. */
 static bool ends_with(const struct story *self, uint8_t leader) {
     int i = self->count - 1;
-    while (i > 0 && (self->beat[i].kind == BEAT_REFUSED || self->beat[i].kind == BEAT_LOST ||
-                     self->beat[i].kind == BEAT_VIOLATION)) {
+    while (i > 0 && (self->step[i].kind == STORY_REFUSED || self->step[i].kind == STORY_LOST ||
+                     self->step[i].kind == STORY_VIOLATION)) {
         i--;
     }
-    const struct beat *last = &self->beat[i];
-    return (last->kind == BEAT_LEAD || last->kind == BEAT_FOLLOW) && last->node == leader;
+    const struct story_step *last = &self->step[i];
+    return (last->kind == STORY_LEAD || last->kind == STORY_FOLLOW) && last->node == leader;
 }
 
 static void end(struct story *self, const struct state *state, uint8_t leader, int64_t now_us) {
     if (!ends_with(self, leader)) {
-        struct beat beat = a_beat(state, BEAT_STILL_LEAD, now_us, leader);
+        struct story_step beat = a_beat(state, STORY_STILL_LEAD, now_us, leader);
         beat.term = state->node[leader].lease_term;
         beat.votes = state_votes(state, state->node[leader].signatures);
         (void)add(self, &beat);
@@ -533,8 +537,8 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     const struct node_set leaders = state_leaders(state, now_us);
     const uint8_t count = set_count(leaders);
     enum { ASKED_US = 500000 }; /* members of a real system are not all asked at the same instant */
-    const bool lasts =
-        set_count(state->spent.leaders) > 1 && now_us - state->spent.since_us > ASKED_US;
+    const bool lasts = set_count(state->availability.leaders) > 1 &&
+                       now_us - state->availability.since_us > ASKED_US;
     if (count > 1 && (lasts || !state->elect.system)) on_two_leaders(self, state, leaders, now_us);
     if (self->over) return;
     if (count == 0) on_no_leader(self, state, now_us);
@@ -570,14 +574,14 @@ void story_event(struct story *self, const struct state *before, const struct ev
     if (before->elect.programs) on_program(self, before, event);
     switch ((int)event->kind) {
     case EVENT_START:
-        on_node(self, before, event, event->revived ? BEAT_REVIVE : BEAT_START);
+        on_node(self, before, event, event->revived ? STORY_REVIVE : STORY_START);
         return;
     case EVENT_STOP:
-        if (!is_its_end(self, BEAT_ENDED, event)) on_node(self, before, event, BEAT_KILL);
+        if (!is_its_end(self, STORY_ENDED, event)) on_node(self, before, event, STORY_KILL);
         return;
     case EVENT_HANG:
-    case EVENT_STALL: on_node(self, before, event, BEAT_STALL); return;
-    case EVENT_WAKE: on_node(self, before, event, BEAT_WAKE); return;
+    case EVENT_STALL: on_node(self, before, event, STORY_STALL); return;
+    case EVENT_WAKE: on_node(self, before, event, STORY_WAKE); return;
     case EVENT_STAND: on_stand(self, before, event); return;
     case EVENT_ROLE:
         if (!before->elect.programs) on_role(self, before, event);
@@ -586,7 +590,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
     case EVENT_SIGN: on_sign(self, before, event); return;
     case EVENT_WRITE:
         if (event->accepted) return;
-        const struct beat beat = a_beat(before, BEAT_REFUSED, event->t_us, event->node);
+        const struct story_step beat = a_beat(before, STORY_REFUSED, event->t_us, event->node);
         on_broken(self, before, &beat);
         return;
     default: return;

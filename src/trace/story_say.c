@@ -5,19 +5,19 @@ static const struct {
     const char *sign;
     bool is_cause;
 } rows[] = {
-#define X(symbol, sign, is_cause) [BEAT_##symbol] = { sign, is_cause },
+#define X(symbol, sign, is_cause) [STORY_##symbol] = { sign, is_cause },
     BEATS(X)
 #undef X
 };
 
-bool beat_is_cause(const struct beat *beat) {
-    REQUIRE(beat->kind < BEAT_COUNT);
+bool story_step_is_cause(const struct story_step *beat) {
+    REQUIRE(beat->kind < STORY_COUNT);
     return rows[beat->kind].is_cause;
 }
 
-const char *beat_sign(const struct beat *beat) {
-    REQUIRE(beat->kind < BEAT_COUNT);
-    if (beat->kind == BEAT_ASK && beat->need == 0) return "◆"; /* a program's candidacy */
+const char *story_step_sign(const struct story_step *beat) {
+    REQUIRE(beat->kind < STORY_COUNT);
+    if (beat->kind == STORY_ASK && beat->need == 0) return "◆"; /* a program's candidacy */
     return rows[beat->kind].sign;
 }
 
@@ -28,7 +28,7 @@ struct voice {
 };
 
 /* "A is killed", "A and B are killed", "7 are killed", "all are killed" */
-static void say_who(const struct voice *voice, const struct beat *beat, const char *one,
+static void say_who(const struct voice *voice, const struct story_step *beat, const char *one,
                     const char *many) {
     const int names_max = voice->brief ? 5 : 4;
     struct text *out = voice->out;
@@ -40,7 +40,7 @@ static void say_who(const struct voice *voice, const struct beat *beat, const ch
     text_addf(out, " %s", count == 1 ? one : many);
 }
 
-static void say_cut(const struct beat *beat, struct text *out) {
+static void say_cut(const struct story_step *beat, struct text *out) {
     if (beat->side_count == 1 && beat->command == COMMAND_CUT && beat->x < NODES_MAX) {
         text_addf(out, "cut: %s from %s", node_name(beat->x), node_name(beat->y));
         return;
@@ -59,7 +59,7 @@ static void say_cut(const struct beat *beat, struct text *out) {
     }
 }
 
-static void say_fault(const struct beat *beat, struct text *out) {
+static void say_fault(const struct story_step *beat, struct text *out) {
     const char *word = command_word((enum command_kind)beat->command);
     if (beat->command == COMMAND_DISK) {
         const char *verb = beat->amount == 0 ? "work" : "hang";
@@ -81,113 +81,113 @@ static void say_fault(const struct beat *beat, struct text *out) {
     }
 }
 
-static void say(const struct voice *voice, const struct beat *beat) {
+static void say(const struct voice *voice, const struct story_step *beat) {
     struct text *out = voice->out;
     const char *node = node_name(beat->node);
     switch (beat->kind) {
-    case BEAT_START: say_who(voice, beat, "starts", "start"); return;
-    case BEAT_KILL: say_who(voice, beat, "is killed", "are killed"); return;
-    case BEAT_REVIVE: say_who(voice, beat, "is back", "are back"); return;
-    case BEAT_STALL: say_who(voice, beat, "is stalled", "are stalled"); return;
-    case BEAT_WAKE: say_who(voice, beat, "wakes up", "wake up"); return;
-    case BEAT_RESIGN: say_who(voice, beat, "hands over", "hand over"); return;
-    case BEAT_CUT: say_cut(beat, out); return;
-    case BEAT_HEAL: text_add(out, "links are healed"); return;
-    case BEAT_FAULT: say_fault(beat, out); return;
-    case BEAT_HEARTBEAT: text_add(out, "heartbeat lost"); return;
-    case BEAT_LAPSE: text_addf(out, "%s's lease is over", node); return;
-    case BEAT_FREE: text_add(out, "promises over"); return;
-    case BEAT_STUCK: text_add(out, "no majority"); return;
-    case BEAT_STAND: say_who(voice, beat, "stands", "stand"); return;
-    case BEAT_ASK:
+    case STORY_START: say_who(voice, beat, "starts", "start"); return;
+    case STORY_KILL: say_who(voice, beat, "is killed", "are killed"); return;
+    case STORY_REVIVE: say_who(voice, beat, "is back", "are back"); return;
+    case STORY_STALL: say_who(voice, beat, "is stalled", "are stalled"); return;
+    case STORY_WAKE: say_who(voice, beat, "wakes up", "wake up"); return;
+    case STORY_RESIGN: say_who(voice, beat, "hands over", "hand over"); return;
+    case STORY_CUT: say_cut(beat, out); return;
+    case STORY_HEAL: text_add(out, "links are healed"); return;
+    case STORY_FAULT: say_fault(beat, out); return;
+    case STORY_HEARTBEAT: text_add(out, "heartbeat lost"); return;
+    case STORY_LAPSE: text_addf(out, "%s's lease is over", node); return;
+    case STORY_FREE: text_add(out, "promises over"); return;
+    case STORY_STUCK: text_add(out, "no majority"); return;
+    case STORY_STAND: say_who(voice, beat, "stands", "stand"); return;
+    case STORY_ASK:
         if (beat->need == 0) say_who(voice, beat, "is a candidate", "want to lead");
         else text_addf(out, beat->need > 1 ? "%s asks for votes" : "%s tells the others", node);
         return;
-    case BEAT_GIVE_UP: text_addf(out, "%s gets no majority", node); return;
-    case BEAT_IGNORED:
+    case STORY_GIVE_UP: text_addf(out, "%s gets no majority", node); return;
+    case STORY_IGNORED:
         say_who(voice, beat, "ignores ", "ignore ");
         text_add(out, node);
         return;
-    case BEAT_LEAD:
+    case STORY_LEAD:
         text_addf(out, "%s leads", node);
         if (beat->term != TERM_NONE) text_addf(out, " term %s", short_term(beat->term).at);
         return;
-    case BEAT_STILL_LEAD: text_addf(out, "%s still leads", node); return;
-    case BEAT_FOLLOW:
+    case STORY_STILL_LEAD: text_addf(out, "%s still leads", node); return;
+    case STORY_FOLLOW:
         say_who(voice, beat, "follows ", "follow ");
         text_add(out, node);
         return;
-    case BEAT_TWO_LEADERS:
+    case STORY_TWO_LEADERS:
         text_add(out, set_count(beat->who) > 2 ? "several leaders" : "two leaders");
         return;
-    case BEAT_REFUSED: text_addf(out, "resource refuses %s", node); return;
-    case BEAT_LOST:
+    case STORY_REFUSED: text_addf(out, "resource refuses %s", node); return;
+    case STORY_LOST:
         text_addf(out, "%s write%s gone", short_count((uint64_t)beat->amount).at,
                   beat->amount == 1 ? "" : "s");
         return;
-    case BEAT_STEP_DOWN: text_addf(out, "%s steps down", node); return;
-    case BEAT_ENDED: say_who(voice, beat, "has ended", "have ended"); return;
-    case BEAT_ERROR: say_who(voice, beat, "makes a mistake", "make mistakes"); return;
-    case BEAT_VIOLATION:
-        text_add(out, property_breach((enum property)beat->property));
+    case STORY_STEP_DOWN: text_addf(out, "%s steps down", node); return;
+    case STORY_ENDED: say_who(voice, beat, "has ended", "have ended"); return;
+    case STORY_ERROR: say_who(voice, beat, "makes a mistake", "make mistakes"); return;
+    case STORY_VIOLATION:
+        text_add(out, property_info[beat->property].breach);
         if (!voice->brief) text_addf(out, " (%s)", property_name((enum property)beat->property));
         return;
-    case BEAT_LOGGED: text_addf(out, "event %lu", (unsigned long)beat->first + 1); return;
-    case BEAT_COUNT: break;
+    case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)beat->first + 1); return;
+    case STORY_COUNT: break;
     }
     UNREACHABLE();
 }
 
-void beat_say_short(const struct beat *beat, struct text *out) {
+void story_step_say_short(const struct story_step *beat, struct text *out) {
     const struct voice voice = { out, true };
     say(&voice, beat);
 }
 
-void beat_say(const struct beat *beat, struct text *out) {
+void story_step_say(const struct story_step *beat, struct text *out) {
     const struct voice voice = { out, false };
     const char *node = node_name(beat->node);
     switch ((int)beat->kind) {
-    case BEAT_KILL:
-    case BEAT_STALL:
+    case STORY_KILL:
+    case STORY_STALL:
         say(&voice, beat);
         if (beat->term == 0 || beat->times > 1) return;
         text_add(out, ": it led");
         if (beat->term != TERM_NONE) text_addf(out, " term %s", short_term(beat->term).at);
         return;
-    case BEAT_HEARTBEAT:
+    case STORY_HEARTBEAT:
         text_addf(out, "%s's heartbeat %s", node, beat->need > 1 ? "finds no majority" : "is lost");
         return;
-    case BEAT_LAPSE: text_addf(out, "%s's lease is over: it leads nobody", node); return;
-    case BEAT_FREE: text_addf(out, "votes are no longer promised to %s", node); return;
-    case BEAT_STUCK:
+    case STORY_LAPSE: text_addf(out, "%s's lease is over: it leads nobody", node); return;
+    case STORY_FREE: text_addf(out, "votes are no longer promised to %s", node); return;
+    case STORY_STUCK:
         if (beat->votes == 0) text_add(out, "no node is running");
         else text_addf(out, "no side has a majority (%u of %u)", beat->need, beat->voters);
         return;
-    case BEAT_STAND:
+    case STORY_STAND:
         if (beat->times <= set_count(beat->who)) {
             say_who(&voice, beat, "stands for election", "stand for election");
         } else {
             say_who(&voice, beat, "stands again and again", "stand again and again");
         }
         return;
-    case BEAT_ASK:
+    case STORY_ASK:
         say(&voice, beat);
         if (beat->need > 1) text_addf(out, ": it needs %u of %u", beat->need, beat->voters);
         else if (beat->need == 1) text_add(out, " that it leads");
         else if (beat->term != TERM_NONE && set_count(beat->who) == 1)
             text_addf(out, " in term %s", short_term(beat->term).at);
         return;
-    case BEAT_GIVE_UP: text_addf(out, "%s gives up: no majority in time", node); return;
-    case BEAT_LEAD:
-    case BEAT_STILL_LEAD:
+    case STORY_GIVE_UP: text_addf(out, "%s gives up: no majority in time", node); return;
+    case STORY_LEAD:
+    case STORY_STILL_LEAD:
         say(&voice, beat);
         if (beat->need > 1 && beat->term < 100)
             text_addf(out, " with %u of %u votes", beat->votes, beat->voters);
         return;
-    case BEAT_ENDED: say_who(&voice, beat, "ended by itself", "ended by themselves"); return;
-    case BEAT_ERROR: say_who(&voice, beat, "breaks the protocol", "break the protocol"); return;
-    case BEAT_REFUSED: text_addf(out, "the resource refuses %s: old term", node); return;
-    case BEAT_TWO_LEADERS: say_who(&voice, beat, "leads", "lead at the same time"); return;
+    case STORY_ENDED: say_who(&voice, beat, "ended by itself", "ended by themselves"); return;
+    case STORY_ERROR: say_who(&voice, beat, "breaks the protocol", "break the protocol"); return;
+    case STORY_REFUSED: text_addf(out, "the resource refuses %s: old term", node); return;
+    case STORY_TWO_LEADERS: say_who(&voice, beat, "leads", "lead at the same time"); return;
     default: say(&voice, beat); return;
     }
 }

@@ -1,9 +1,7 @@
 /* The names of trace's tables, both ways. */
 #include "trace.h"
 
-static const struct {
-    const char *name, *help;
-} events[] = {
+const struct event_info event_info[] = {
 #define X(symbol, name, help) [EVENT_##symbol] = { name, help },
     EVENTS(X)
 #undef X
@@ -11,15 +9,10 @@ static const struct {
 
 const char *event_name(enum event_kind kind) {
     REQUIRE(kind < EVENT_COUNT);
-    return events[kind].name;
+    return event_info[kind].name;
 }
 
-const char *event_help(enum event_kind kind) {
-    REQUIRE(kind < EVENT_COUNT);
-    return events[kind].help;
-}
-
-enum role role_said(const char *word) {
+enum role role_by_name(const char *word) {
     if (text_equal(word, "leader")) return ROLE_LEADER;
     return text_equal(word, "candidate") ? ROLE_ELECTED : ROLE_FOLLOWER;
 }
@@ -65,9 +58,7 @@ void header_add_system(const struct trace_header *self, struct text *out) {
     text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
 }
 
-static const struct {
-    const char *name, *title, *breach, *help;
-} properties[] = {
+const struct property_info property_info[] = {
 #define X(symbol, name, title, breach, help) [PROPERTY_##symbol] = { name, title, breach, help },
     PROPERTIES(X)
 #undef X
@@ -75,22 +66,7 @@ static const struct {
 
 const char *property_name(enum property property) {
     REQUIRE(property < PROPERTY_COUNT);
-    return properties[property].name;
-}
-
-const char *property_title(enum property property) {
-    REQUIRE(property < PROPERTY_COUNT);
-    return properties[property].title;
-}
-
-const char *property_breach(enum property property) {
-    REQUIRE(property < PROPERTY_COUNT);
-    return properties[property].breach;
-}
-
-const char *property_help(enum property property) {
-    REQUIRE(property < PROPERTY_COUNT);
-    return properties[property].help;
+    return property_info[property].name;
 }
 
 bool property_is_liveness(enum property property) {
@@ -99,24 +75,9 @@ bool property_is_liveness(enum property property) {
 
 enum property property_by_name(const char *name) {
     for (unsigned property = 0; property < PROPERTY_COUNT; property++) {
-        if (text_equal(properties[property].name, name)) return (enum property)property;
+        if (text_equal(property_info[property].name, name)) return (enum property)property;
     }
     return PROPERTY_COUNT;
-}
-
-struct text violation_add(struct violation out[VIOLATIONS_MAX], int *count, enum property property,
-                          int64_t t_us, const char *format, ...) {
-    va_list arguments;
-    if (*count == VIOLATIONS_MAX) (*count)--;
-    struct violation *violation = &out[(*count)++];
-    violation->property = property;
-    violation->t_us = t_us;
-    struct text text = text_in(violation->detail, sizeof violation->detail);
-    text_addf(&text, "%s %s: ", property_name(property), property_title(property));
-    va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
-    va_end(arguments);
-    return text;
 }
 
 bool property_applies(enum property property, const struct elect_config *elect) {
@@ -132,44 +93,4 @@ bool property_applies(enum property property, const struct elect_config *elect) 
     }
     if (elect->policy != QUORUM_NONE) return true;
     return property != PROPERTY_S4 && property != PROPERTY_S5 && !property_is_liveness(property);
-}
-
-/* ---- what could not be judged ------------------------------------------------------------ */
-
-const char *unjudged_reason(enum unjudged_reason why) {
-    static const char *const reasons[] = {
-#define X(symbol, says) [UNJUDGED_##symbol] = says,
-        UNJUDGED_REASONS(X)
-#undef X
-    };
-    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
-    return reasons[why];
-}
-
-bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
-    const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
-    for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0)) return true;
-    }
-    return false;
-}
-
-void unjudged_say(const struct unjudged *self, struct text *out) {
-    const char *between = "";
-    for (unsigned why = 1; why < UNJUDGED_COUNT; why++) {
-        bool any = false;
-        for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
-            if (self->why[i] != why) continue;
-            text_addf(out, "%s%s", between, property_name((enum property)i));
-            between = ", ";
-            any = true;
-        }
-        if (any) text_addf(out, " (%s)", unjudged_reason((enum unjudged_reason)why));
-    }
-}
-
-void unjudged_add(struct unjudged *self, const struct unjudged *other) {
-    for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (other->why[i] < self->why[i]) self->why[i] = other->why[i];
-    }
 }

@@ -16,8 +16,8 @@ void view_init(struct view *self, const struct trace_header *header, const struc
     for (int i = 0; i < PROPERTY_COUNT; i++) self->property[i].first_us = TIME_PAST;
     self->error_us = TIME_PAST;
     for (int i = 0; i < NODES_MAX; i++) {
-        self->told[i].follows_us = self->told[i].woken_us = TIME_PAST;
-        self->told[i].stored_us = self->told[i].error_us = TIME_PAST;
+        self->reported[i].follows_us = self->reported[i].woken_us = TIME_PAST;
+        self->reported[i].stored_us = self->reported[i].error_us = TIME_PAST;
     }
 }
 
@@ -89,7 +89,7 @@ static bool is_news(const struct view *self, const struct event *event) {
     const struct state_node *node = &self->state->node[event->node];
     switch ((int)event->kind) {
     case EVENT_ROLE:
-        return event->text[0] != '\0' || !text_equal(self->told[event->node].role, event->word);
+        return event->text[0] != '\0' || !text_equal(self->reported[event->node].role, event->word);
     case EVENT_LEASE: return event->until_us != TIME_NEVER && !node->led;
     case EVENT_FOLLOW:
         return event->leader != event->node && event->leader < self->nodes &&
@@ -225,7 +225,7 @@ static void hear(struct view *self, const struct event *event) {
         self->error_us = event->t_us;
     }
     if (event->node >= self->nodes) return;
-    struct view_told *told = &self->told[event->node];
+    struct view_report *told = &self->reported[event->node];
     switch ((int)event->kind) {
     case EVENT_START:
         told->role[0] = told->why[0] = told->error[0] = '\0';

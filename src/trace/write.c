@@ -1,4 +1,4 @@
-#include "trace.h"
+#include "trace/fields.h"
 
 /* ---- JSON, as much as a flat record needs ------------------------------------------ */
 

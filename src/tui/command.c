@@ -102,7 +102,7 @@ static int close_run(struct session *session, const struct options *options, int
     session_end(session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int code = setup_fail(session_close(session), &session->info);
     const bool fails =
-        options_has(options, OPTION_STRICT) && session->ledger.verdict.violations > 0;
+        options_has(options, OPTION_STRICT) && session->monitor.verdict.violations > 0;
     return fails ? EXIT_VIOLATED : code;
 }
 

@@ -44,7 +44,7 @@ _Static_assert(offsetof(struct dashboard, sink) == 0, "hear() finds the dashboar
 void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session) {
     d->sink.put = hear;
     session->to = &d->sink;
-    history_follow(&playhead->history, &session->ledger.state);
+    history_follow(&playhead->history, &session->monitor.state);
 }
 
 static void take_event(struct dashboard *d, const struct event *event) {

@@ -219,7 +219,7 @@ static void select_asked(struct dashboard *d) {
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
     for (uint8_t node = d->view->nodes; node-- > 0;) {
         asked[0].who = set_of(node);
-        if (set_has(who, node) && !state_shows(present_view(d)->state, &asked[0]))
+        if (set_has(who, node) && !state_reflects(present_view(d)->state, &asked[0]))
             left = set_with(left, node);
     }
     if (!set_is_empty(left) && !set_equal(left, d->lesson.asked)) d->selected = set_first(left);

@@ -78,11 +78,11 @@ static void say_opened(const struct dashboard *d, struct text *out) {
 
 static void write_story(const struct story *story, const char *before, struct json *json) {
     for (int i = 0; i < story->count; i++) {
-        struct beat once = story->beat[i];
+        struct story_step once = story->step[i];
         struct text words = text_local(ANSWER_BYTES);
         once.times = 1;
         text_add(&words, before);
-        beat_say(&once, &words);
+        story_step_say(&once, &words);
         json_put(json, NULL, words.at);
     }
 }

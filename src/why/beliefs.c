@@ -201,7 +201,7 @@ static void nobody(const struct state *state, int64_t now_us, struct beliefs *ou
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (!set_has(group, i)) continue;
         const struct state_node *n = &state->node[i];
-        if (n->role == ROLE_ELECTED || state_lease_comes(state, i)) {
+        if (n->role == ROLE_ELECTED || state_lease_pending(state, i)) {
             best = i;
             break;
         }
@@ -214,7 +214,7 @@ static void nobody(const struct state *state, int64_t now_us, struct beliefs *ou
 
 void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out) {
     const struct node_set leaders = state_leaders(state, now_us);
-    const struct node_set claimants = state_self_styled(state);
+    const struct node_set claimants = state_claimants(state);
     const struct node_set lapsed = state_lapsed(state, now_us);
     uint8_t one, other;
     struct text says = text_in(out->says, sizeof out->says);

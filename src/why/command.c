@@ -131,7 +131,7 @@ void why_command(const struct state *before, const struct event *event, struct w
     const struct command *command = &event->command;
     why_no_rule("none: somebody asked for this", out);
     if (command->kind < COMMAND_COUNT) {
-        why_so(out, "%s: %s", command_word(command->kind), command_help(command->kind));
+        why_so(out, "%s: %s", command_word(command->kind), command_info[command->kind].help);
     }
     switch (command->kind) {
     case COMMAND_KILL: on_kill(before, command, out); break;

@@ -94,7 +94,7 @@ static void on_stand(const struct about *a, struct why *out) {
     if (a->state->node[a->node].tried_us != TIME_PAST && a->state->elect.policy != QUORUM_NONE) {
         why_breach(a->state, RULE_DIRECTLY, "it does not ask the others directly", out);
     }
-    if (state_stands_anew(a->state, a->node)) {
+    if (state_stands_directly(a->state, a->node)) {
         why_so(out, "nobody was elected round the ring since: this time it asks the others "
                     "directly (rule 8)");
     }

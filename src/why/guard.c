@@ -125,7 +125,7 @@ void guard_waited(const struct about *a, enum held held, struct why *out) {
 
 void guard_turn(const struct about *a, enum held held, struct why *out) {
     const struct timers *t = &a->state->elect.timers;
-    const bool directly = state_stands_anew(a->state, a->node);
+    const bool directly = state_stands_directly(a->state, a->node);
     if (a->node == 0) return;
     why_guard(out, held != FAILED, "its turn: as node number %u it has waited %s longer", a->node,
               why_time(a->node * (directly ? t->hop_timeout_us : t->stagger_us)));

@@ -28,17 +28,17 @@ static enum tone say_one(const struct view *view, const struct names *names, int
     const uint8_t leader = set_first(logs_actors(logs));
     const uint8_t other = set_first(set_without(logs_claimants(logs), leader));
     const struct logged_member *member = &logs->member[leader];
-    const bool hearsay = member->standing == STANDS_HEARSAY;
+    const bool hearsay = member->standing == MEMBER_HEARSAY;
     const uint32_t term = view->state->node[leader].term;
     text_addf(&line[0], "★ %s %sleads", names->of[leader], hearsay ? "probably " : "");
     if (logs->outage_us != TIME_NEVER) {
         text_add(&line[1], "probably out of reach");
         text_add(&line[2], "outage: ");
-        lasting_say(logs->outage, &line[2]);
+        duration_range_say(logs->outage, &line[2]);
     } else if (other != NODE_NONE) {
         text_addf(&line[1], "%s says so, too", names->of[other]);
         text_addf(&line[2], "%s %s", names->of[other],
-                  logs->member[other].standing == STANDS_ELECTED ? "cannot act yet"
+                  logs->member[other].standing == MEMBER_ELECTED ? "cannot act yet"
                   : view->header.logs.majority                   ? "has no majority"
                                                                  : "cannot act");
     } else {
@@ -51,7 +51,7 @@ static enum tone say_one(const struct view *view, const struct names *names, int
 
 static void say_nobody(const struct view *view, const struct names *names, struct text *out) {
     for (uint8_t node = 0; node < view->nodes; node++) {
-        if (view->state->logs.member[node].standing != STANDS_ELECTED) continue;
+        if (view->state->logs.member[node].standing != MEMBER_ELECTED) continue;
         text_addf(out, "☆ %s cannot act yet", names->of[node]);
         return;
     }
@@ -76,7 +76,7 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
     } else {
         say_nobody(view, names, &line[0]);
         text_add(&line[1], "this outage: ");
-        lasting_say(logs->outage, &line[1]);
+        duration_range_say(logs->outage, &line[1]);
         add_since(view, true, logs->outage_us, now_us, &line[2]);
     }
 }
@@ -99,13 +99,14 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
         }
         if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
             text_add(out, "differs by ");
-            lasting_say((struct lasting){ 0, off_us + within_us + US_PER_MS, false }, out);
+            duration_range_say((struct duration_range){ 0, off_us + within_us + US_PER_MS, false },
+                               out);
             continue;
         }
         text_add(out, "is ");
-        lasting_say((struct lasting){ open ? off_us : off_us - within_us,
-                                      open ? TIME_NEVER : off_us + within_us, false },
-                    out);
+        duration_range_say((struct duration_range){ open ? off_us : off_us - within_us,
+                                                    open ? TIME_NEVER : off_us + within_us, false },
+                           out);
         text_add(out, ahead_us > 0 ? " fast" : " slow");
     }
     text_add_char(out, '.');
@@ -115,33 +116,33 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
 
 void logs_remark(const struct view *view, const struct names *names, uint8_t node,
                  struct text *out) {
-    static const char *const remarks[STANDS_COUNT] = {
-        [STANDS_UNKNOWN] = "no role logged yet",
-        [STANDS_WATCHER] = "only watches",
-        [STANDS_STARTED] = "no role logged yet",
-        [STANDS_ELECTED] = "cannot act yet",
-        [STANDS_LEADER] = "can act",
-        [STANDS_HEARSAY] = "as others say",
-        [STANDS_POWERLESS] = "says that it leads",
-        [STANDS_DEAD] = "probably dead",
-        [STANDS_FROZEN] = "probably frozen",
-        [STANDS_SILENT] = "nobody hears it",
+    static const char *const remarks[MEMBER_COUNT] = {
+        [MEMBER_UNKNOWN] = "no role logged yet",
+        [MEMBER_WATCHER] = "only watches",
+        [MEMBER_STARTED] = "no role logged yet",
+        [MEMBER_ELECTED] = "cannot act yet",
+        [MEMBER_LEADER] = "can act",
+        [MEMBER_HEARSAY] = "as others say",
+        [MEMBER_POWERLESS] = "says that it leads",
+        [MEMBER_DEAD] = "probably dead",
+        [MEMBER_FROZEN] = "probably frozen",
+        [MEMBER_SILENT] = "nobody hears it",
     };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
-    const bool unknown = member->standing == STANDS_UNKNOWN;
+    const bool unknown = member->standing == MEMBER_UNKNOWN;
     if (unknown && set_has(view->header.logs.unlogged, node)) text_add(out, "no line of its own");
-    else if (unknown && member->was != STANDS_UNKNOWN)
-        text_addf(out, "was: %s", stands_word(member->was));
+    else if (unknown && member->was != MEMBER_UNKNOWN)
+        text_addf(out, "was: %s", member_status_info[member->was].word);
     else if (remarks[member->standing] != NULL) text_add(out, remarks[member->standing]);
-    else if (member->standing == STANDS_FOLLOWER && follows != NODE_NONE)
+    else if (member->standing == MEMBER_FOLLOWER && follows != NODE_NONE)
         text_addf(out, "follows %s", names->of[follows]);
 }
 
 uint32_t logs_term(const struct state *state, uint8_t node) {
     const uint32_t term = state->node[node].term;
     const bool older = state->logs.term != TERM_NONE && term < state->logs.term;
-    return older && !state->logs.member[node].term_told ? TERM_NONE : term;
+    return older && !state->logs.member[node].term_logged ? TERM_NONE : term;
 }
 
 void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool live,
@@ -166,21 +167,21 @@ static void say_labelled(struct why *out, enum why_kind kind, const char *label,
 }
 
 void why_member(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
-    static const char *const is[STANDS_COUNT] = {
-        [STANDS_UNKNOWN] = "has a role that is unknown",
-        [STANDS_WATCHER] = "is a watcher",
-        [STANDS_STARTED] = "has started",
-        [STANDS_FOLLOWER] = "is a follower",
-        [STANDS_CANDIDATE] = "is a candidate",
-        [STANDS_ELECTED] = "has become the leader",
-        [STANDS_LEADER] = "leads",
-        [STANDS_HEARSAY] = "probably leads",
-        [STANDS_POWERLESS] = "can probably act no longer",
-        [STANDS_STOPPED] = "has stopped",
-        [STANDS_PAUSED] = "does not run, as it says later",
-        [STANDS_DEAD] = "has stopped writing",
-        [STANDS_FROZEN] = "has stopped writing",
-        [STANDS_SILENT] = "is probably dead, frozen or cut off",
+    static const char *const is[MEMBER_COUNT] = {
+        [MEMBER_UNKNOWN] = "has a role that is unknown",
+        [MEMBER_WATCHER] = "is a watcher",
+        [MEMBER_STARTED] = "has started",
+        [MEMBER_FOLLOWER] = "is a follower",
+        [MEMBER_CANDIDATE] = "is a candidate",
+        [MEMBER_ELECTED] = "has become the leader",
+        [MEMBER_LEADER] = "leads",
+        [MEMBER_HEARSAY] = "probably leads",
+        [MEMBER_POWERLESS] = "can probably act no longer",
+        [MEMBER_STOPPED] = "has stopped",
+        [MEMBER_PAUSED] = "does not run, as it says later",
+        [MEMBER_DEAD] = "has stopped writing",
+        [MEMBER_FROZEN] = "has stopped writing",
+        [MEMBER_SILENT] = "is probably dead, frozen or cut off",
     };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint32_t term = logs_term(view->state, node);
@@ -201,24 +202,24 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
 
 /* NULL: nothing has to be explained. */
 static const char *how_known(const struct event *event) {
-    static const char *const inferred[HAPPENING_COUNT] = {
-        [HAPPENS_DIES] = "its log stops, and goes on with a start or not at all",
-        [HAPPENS_FREEZES] = "its log stops, and goes on later without a start",
-        [HAPPENS_CUT_OFF] = "it runs, but has lost the others, or they have lost it",
-        [HAPPENS_SILENT] = "the others hear it no more, and no log says why",
-        [HAPPENS_REPLACED] = "another leads, and no log says why",
-        [HAPPENS_VANISHES] = "no later line tells whether it still leads",
-        [HAPPENS_HEARSAY] = "no line of its own says that it leads",
-        [HAPPENS_READY] = "this system's leaders can act some time after they are elected",
-        [HAPPENS_BACK] = "it has lines again, or another member hears it",
-        [HAPPENS_OUTAGE] = "one leader can act no longer, and the next not yet",
-        [HAPPENS_UNLED] = "the others have lost their leader, and the next cannot act yet",
-        [HAPPENS_TWO_MAY] = "one begins to lead before the other is known to have stopped",
-        [HAPPENS_TWO_SAY] = "the older leader has not heard yet; a majority has chosen the newer",
+    static const char *const inferred[LOGGED_COUNT] = {
+        [LOGGED_DIES] = "its log stops, and goes on with a start or not at all",
+        [LOGGED_FREEZES] = "its log stops, and goes on later without a start",
+        [LOGGED_CUT_OFF] = "it runs, but has lost the others, or they have lost it",
+        [LOGGED_SILENT] = "the others hear it no more, and no log says why",
+        [LOGGED_REPLACED] = "another leads, and no log says why",
+        [LOGGED_VANISHES] = "no later line tells whether it still leads",
+        [LOGGED_HEARSAY] = "no line of its own says that it leads",
+        [LOGGED_READY] = "this system's leaders can act some time after they are elected",
+        [LOGGED_BACK] = "it has lines again, or another member hears it",
+        [LOGGED_OUTAGE] = "one leader can act no longer, and the next not yet",
+        [LOGGED_UNLED] = "the others have lost their leader, and the next cannot act yet",
+        [LOGGED_TWO_MAY] = "one begins to lead before the other is known to have stopped",
+        [LOGGED_TWO_SAY] = "the older leader has not heard yet; a majority has chosen the newer",
     };
-    if (event->logged.what == HAPPENS_TWO_ACT)
+    if (event->logged.what == LOGGED_TWO_ACT)
         return "each says so in its own log, and no difference of their clocks explains it";
-    if (event->logged.what == HAPPENS_LOG_ENDS)
+    if (event->logged.what == LOGGED_LOG_ENDS)
         return "its log has ended, and no other member hears or follows it later";
     if (!event->logged.inferred) return NULL;
     const char *how = inferred[event->logged.what];

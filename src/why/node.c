@@ -118,7 +118,7 @@ static void lapsed(const struct state *state, uint8_t node, int64_t now_us, stru
 static void elected(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
     const struct state_node *n = &state->node[node];
     const struct node_set signers = set_and(state_signers(state, node), state_voters(state));
-    if (state_lease_comes(state, node)) {
+    if (state_lease_pending(state, node)) {
         why_say(out, WHY_IS_SAYS, "%s does not lead yet: its lease comes with this very step",
                 node_name(node));
         return;
@@ -172,7 +172,7 @@ static void status(const struct state *state, uint8_t node, int64_t now_us, stru
                ? "once back it asks for votes, whoever passed it on; else %s %s in %s"
                : "back without a quorum it is ignored; %s %s in %s",
            node_name(node),
-           state_stands_anew(state, node) ? "asks the others directly" : "stands again",
+           state_stands_directly(state, node) ? "asks the others directly" : "stands again",
            why_time(time_minus(state_stands_us(state, node), now_us)));
 }
 

@@ -194,7 +194,7 @@ static void say_waiting(const struct state *state, struct node_set waiting, int6
 static void say_asking(const struct state *state, uint8_t node, struct text *says) {
     const uint8_t needed = state_quorum_size(state);
     const char *name = node_name(node);
-    if (state_lease_comes(state, node)) {
+    if (state_lease_pending(state, node)) {
         text_addf(says, "%s is leader, and its lease comes with this very step", name);
     } else if (state->elect.policy == QUORUM_NONE) {
         text_addf(says, "%s tells the others, and leads when ◉ is home", name);

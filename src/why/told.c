@@ -9,7 +9,8 @@ struct node_set told_leaders(const struct state *state, int64_t now_us) {
 }
 
 bool told_is_late(const struct state *state, struct node_set leaders) {
-    if (writes_cost(&state->writes, state->spent.since_us, state->now_us).two_us > 0) return false;
+    if (writes_cost(&state->writes, state->availability.since_us, state->now_us).two_us > 0)
+        return false;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *n = &state->node[i];
         if (!set_has(leaders, i)) continue;
@@ -40,7 +41,7 @@ static uint8_t latest(const struct state *state, struct node_set leaders) {
 /* Why those who lead in an old term do no harm, or can. */
 static void say_late(const struct state *state, struct node_set late, struct text *says) {
     const uint8_t old = set_first(late);
-    const struct node_set able = set_and(late, state->spent.able);
+    const struct node_set able = set_and(late, state->availability.able);
     if (!set_is_empty(able)) {
         text_addf(says, "%s can do harm: %s", why_names(able),
                   state->minority_elects ? "here a leader needs no majority"
@@ -187,7 +188,7 @@ void told_summary(const struct state *state, int64_t now_us, struct summary *out
         text_add(&says, "starting: ready when every member answers and just one leads");
     } else if (set_count(leaders) > 1) {
         const bool late = told_is_late(state, leaders);
-        const bool harmless = state->elect.system || set_count(state->spent.able) < 2;
+        const bool harmless = state->elect.system || set_count(state->availability.able) < 2;
         out->tone = late && harmless ? TONE_WARN : TONE_BAD;
         out->way = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
         say_several(state, leaders, &says);
@@ -254,7 +255,7 @@ static void say_standing(const struct state *state, uint8_t node, int64_t now_us
     add_term(state, node, ", ", out);
 }
 
-void told_node(const struct state *state, const struct view_told *told, uint8_t node,
+void told_node(const struct state *state, const struct view_report *told, uint8_t node,
                int64_t now_us, struct why *out) {
     const struct state_node *n = &state->node[node];
     *out = (struct why){ .rule = -1 };
@@ -323,7 +324,7 @@ void told_node(const struct state *state, const struct view_told *told, uint8_t 
 void why_stands(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     if (view->header.elect.logs) why_member(view, node, now_us, out);
     else if (view->header.elect.programs)
-        told_node(view->state, &view->told[node], node, now_us, out);
+        told_node(view->state, &view->reported[node], node, now_us, out);
     else why_node(view->state, node, now_us, out);
 }
 

@@ -146,7 +146,7 @@ static void on_expect(const struct event *event, struct why *out) {
 /* The detail of a violation begins with the property's name and title, and a colon. */
 static const char *after_title(const char *detail, enum property property) {
     const size_t length =
-        text_length(property_name(property)) + 1 + text_length(property_title(property)) + 2;
+        text_length(property_name(property)) + 1 + text_length(property_info[property].title) + 2;
     return text_length(detail) > length && detail[length - 1] == ' ' && detail[length - 2] == ':'
                ? detail + length
                : detail;
@@ -160,7 +160,7 @@ static void on_violation(const struct state *before, const struct event *event, 
     } else {
         const enum property property = (enum property)event->property;
         why_say(out, WHY_IS_RULE, "property %s, %s: %s", property_name(property),
-                property_title(property), property_help(property));
+                property_info[property].title, property_info[property].help);
         why_guard(out, false, "%s holds: %s", property_name(property),
                   after_title(event->text, property));
     }

@@ -1,14 +1,14 @@
 /* Goal: no trace, whoever wrote it, breaks its reader or the judges, and what was read is written
  * as it was understood.  Method: every line is read, written, read and written again; its event
- * goes into a ledger. */
+ * goes into a monitor. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "trace.h"
+#include "judge.h"
 
-static struct ledger ledger;
+static struct monitor monitor;
 
 static void must(int holds, const char *what) {
     if (holds) return;
@@ -52,13 +52,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         if (err != ERR_NONE || begun == (record.kind == LINE_HEADER)) return 0;
         if (!begun) {
             header = record.header;
-            ledger_init(&ledger, &header, NULL);
+            monitor_init(&monitor, &header, NULL);
         }
         read_again(&record, &header);
         if (record.kind != LINE_EVENT) continue;
         if (record.event.t_us < t_us) return 0; /* run/trace_file.c refuses it */
         t_us = record.event.t_us;
-        ledger_take(&ledger, &record.event);
+        monitor_event(&monitor, &record.event);
     }
     return 0;
 }

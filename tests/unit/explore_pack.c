@@ -43,13 +43,13 @@ static int pick_move(struct chooser *chooser, const struct move *moves, int coun
 }
 
 static int judge_on(const struct explore_config *config) {
-    struct violation found[VIOLATIONS_MAX];
-    int count = 0, kept = 0;
+    struct violations found = { 0 };
+    int kept = 0;
     for (int i = 0; i < log_on.count; i++) {
-        judge_safety_event(&whole, &log_on.event[i], found, &count);
+        judge_safety_event(&whole, &log_on.event[i], &found);
     }
-    for (int i = 0; i < count; i++) {
-        kept += property_applies(found[i].property, &config->elect);
+    for (int i = 0; i < found.count; i++) {
+        kept += property_applies(found.v[i].property, &config->elect);
     }
     return kept;
 }

@@ -88,8 +88,8 @@ static void without_a_quorum_a_cut_makes_two_leaders(void **state) {
     assert_int_equal(leaders_of(beside, 2900 * US_PER_MS), 2);
     const struct state *here = history_newest(&first)->state;
     const struct state *there = beside_view(beside, 6 * US_PER_S)->state;
-    assert_int_equal(state_spent(here, 6 * US_PER_S).split_us, 0);
-    assert_true(state_spent(there, 6 * US_PER_S).split_us > US_PER_S);
+    assert_int_equal(state_availability(here, 6 * US_PER_S).split_us, 0);
+    assert_true(state_availability(there, 6 * US_PER_S).split_us > US_PER_S);
     assert_true(beside_is_left(beside));
     struct text said = text_in(words, sizeof words);
     beside_say(beside, false, &said);

@@ -27,7 +27,7 @@ static void run_to(struct session *session, struct history *into, int64_t t_us) 
         const enum engine_answer answer =
             session->engine->ops->next(session->engine, t_us, false, &event);
         if (answer != ENGINE_EVENT) return;
-        event.seq = ++session->ledger.seq;
+        event.seq = ++session->monitor.seq;
         history_add(into, &event);
     }
 }
@@ -66,7 +66,7 @@ static void close_story(void) {
 /* What a paced engine tells up to the moment it is at. */
 static void take_waiting(struct session *session) {
     while (session->engine->ops->next(session->engine, TIME_NEVER, false, &event) == ENGINE_EVENT) {
-        event.seq = ++session->ledger.seq;
+        event.seq = ++session->monitor.seq;
         history_add(&grown, &event);
     }
 }
@@ -88,7 +88,7 @@ static void a_branch_that_does_nothing_else_is_its_parent(void **state) {
     const int to = branches_fork(&branches, &history, count, 600 * US_PER_MS, &did, &info);
     assert_int_equal(to, 1);
     struct session *session = branches.branch[to].session;
-    assert_int_equal(session->ledger.seq, count);
+    assert_int_equal(session->monitor.seq, count);
     assert_int_equal(session->engine->ops->now_us(session->engine), 600 * US_PER_MS);
     let_run(session, 300 * US_PER_MS);
     assert_true(grown.count > 10);

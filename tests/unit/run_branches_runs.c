@@ -104,7 +104,7 @@ static void write_and_read(struct run *self) {
 static uint64_t broken_safety(const struct session *session) {
     uint64_t count = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (!property_is_liveness((enum property)i)) count += session->ledger.state.broken[i];
+        if (!property_is_liveness((enum property)i)) count += session->monitor.state.broken[i];
     }
     return count;
 }
@@ -124,7 +124,7 @@ static bool is_parents(const struct history *history, size_t number) {
 
 /* parent: NULL, or what the branch does as long as nobody does anything. */
 static void go_on(struct session *session, const struct history *parent) {
-    size_t number = session->ledger.seq;
+    size_t number = session->monitor.seq;
     session->engine->ops->let(session->engine, ON_US);
     for (int64_t done_us = 0; done_us <= ON_US; done_us += 50 * US_PER_MS) {
         enum engine_answer answer;
@@ -166,7 +166,7 @@ static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
             fail_msg("seed %d, %d nodes, fork at %u: %s", (int)seed, run->header.elect.nodes, count,
                      info.text);
         struct session *session = branches.branch[to].session;
-        assert_int_equal(session->ledger.seq, count);
+        assert_int_equal(session->monitor.seq, count);
         const uint64_t before = broken_safety(session);
         go_on(session, same ? &run->history : NULL);
         assert_true(session->now_us > t_us);

@@ -68,8 +68,8 @@ static void numbers_have_no_gaps_and_own_events_follow_their_cause(void **state)
     }
     assert_int_equal(expects, 2);
     assert_true(violations > 0);
-    assert_int_equal(session.ledger.verdict.events, seq);
-    assert_int_equal(session.ledger.verdict.expectations_met, 2);
+    assert_int_equal(session.monitor.verdict.events, seq);
+    assert_int_equal(session.monitor.verdict.expectations_met, 2);
 }
 
 /* ---- verdicts ------------------------------------------------------------------------ */
@@ -80,16 +80,16 @@ static void numbers_have_no_gaps_and_own_events_follow_their_cause(void **state)
 static void an_expected_violation_does_not_fail_the_run(void **state) {
     open_scenario(SPLIT "+0s expect violation S2 within 10s\n", NULL);
     assert_int_equal(play_out(), ENGINE_END);
-    assert_true(session.ledger.state.broken[PROPERTY_S2] > 0);
-    assert_int_equal(session.ledger.verdict.violations, 0);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
+    assert_true(session.monitor.state.broken[PROPERTY_S2] > 0);
+    assert_int_equal(session.monitor.verdict.violations, 0);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_HOLDS);
 }
 
 static void an_unexpected_violation_does(void **state) {
     open_scenario(SPLIT "+3s note over\n", NULL);
     assert_int_equal(play_out(), ENGINE_END);
-    assert_true(session.ledger.verdict.violations > 0);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+    assert_true(session.monitor.verdict.violations > 0);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_VIOLATED);
 }
 
 static void a_failed_expectation_fails_the_run_but_does_not_end_it(void **state) {
@@ -97,9 +97,9 @@ static void a_failed_expectation_fails_the_run_but_does_not_end_it(void **state)
                   "+0s expect leader A within 1s\n",
                   NULL);
     assert_int_equal(play_out(), ENGINE_END);
-    assert_int_equal(session.ledger.verdict.expectations_met, 1);
-    assert_int_equal(session.ledger.verdict.expectations_failed, 1);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+    assert_int_equal(session.monitor.verdict.expectations_met, 1);
+    assert_int_equal(session.monitor.verdict.expectations_failed, 1);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_VIOLATED);
 }
 
 static void a_run_goes_on_to_the_time_asked_for(void **state) {
@@ -107,7 +107,7 @@ static void a_run_goes_on_to_the_time_asked_for(void **state) {
     session.for_us = 700 * US_PER_MS;
     assert_int_equal(play_out(), ENGINE_END);
     assert_true(session.now_us >= 700 * US_PER_MS);
-    assert_true(session.ledger.verdict.elections == 1);
+    assert_true(session.monitor.verdict.elections == 1);
 }
 
 /* ---- liveness: real time is nobody's promise -------------------------------------------- */
@@ -147,21 +147,21 @@ static void play_leaderless(enum engine_kind kind, bool strict) {
     session.engine->ops->close(session.engine);
     deaf = (struct deaf){ .engine = { .ops = &deaf_ops, .fd = -1 } };
     session.engine = &deaf.engine;
-    session.ledger.engine = kind;
-    session.ledger.strict_liveness = strict;
+    session.monitor.engine = kind;
+    session.monitor.strict_liveness = strict;
     assert_int_equal(play_out(), ENGINE_END);
     assert_true(
-        session.ledger.state.broken[PROPERTY_L1] + session.ledger.state.broken[PROPERTY_L2] > 0);
+        session.monitor.state.broken[PROPERTY_L1] + session.monitor.state.broken[PROPERTY_L2] > 0);
 }
 
 static void liveness_is_only_reported_on_threads(void **state) {
     play_leaderless(ENGINE_SIM, false);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_VIOLATED);
     play_leaderless(ENGINE_THREADS, false);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
-    assert_int_equal(session.ledger.verdict.violations, 0);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_HOLDS);
+    assert_int_equal(session.monitor.verdict.violations, 0);
     play_leaderless(ENGINE_THREADS, true);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_VIOLATED);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_VIOLATED);
 }
 
 /* ---- the trace ----------------------------------------------------------------------------- */
@@ -175,7 +175,7 @@ static void a_trace_is_a_line_each_between_header_and_verdict(void **state) {
     assert_int_equal(session_close(&session), ERR_NONE);
     uint64_t lines = 0;
     for (size_t i = 0; i < length; i++) lines += bytes[i] == '\n';
-    assert_int_equal(lines, session.ledger.verdict.events + 2);
+    assert_int_equal(lines, session.monitor.verdict.events + 2);
     assert_memory_equal(bytes, "{\"type\":\"header\"", 16);
     assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\",\"exit\":0,"));
     free(bytes);
@@ -187,7 +187,7 @@ static void a_full_disk_ends_the_run_with_the_environments_code(void **state) {
     open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader A within 1s\n", trace);
     assert_int_equal(play_out(), ENGINE_FAILED);
     assert_int_equal(session.err, ERR_WRITE);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_ENVIRONMENT);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_ENVIRONMENT);
     assert_non_null(strstr(session.info.text, "cannot write the trace: "));
 }
 
@@ -200,7 +200,7 @@ static void a_reader_that_went_away_ends_the_run_quietly(void **state) {
     open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader A within 1s\n", trace);
     assert_int_equal(play_out(), ENGINE_FAILED);
     assert_int_equal(session.err, ERR_PIPE_CLOSED);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_HOLDS);
 }
 
 static void a_run_that_is_ended_hands_out_its_last_events_and_its_verdict(void **state) {
@@ -239,7 +239,7 @@ static void a_run_that_is_closed_early_is_written_to_its_end(void **state) {
     assert_int_equal(session_close(&session), ERR_NONE);
     assert_int_equal(session_close(&session), ERR_NONE); /* again: nothing more */
     for (size_t i = 0; i < length; i++) lines += bytes[i] == '\n';
-    assert_int_equal(lines, session.ledger.verdict.events + 2);
+    assert_int_equal(lines, session.monitor.verdict.events + 2);
     assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\",\"exit\":143,"));
     free(bytes);
 }

@@ -152,9 +152,9 @@ static void a_violation_that_is_played_for_does_not_count(void **state) {
     run_for(US_PER_S);
     play("+0s isolate leader\nwait violation S2\n+0s heal\n+0s expect agreement within 20P\n");
     run_for(5 * US_PER_S);
-    assert_true(session.ledger.state.broken[PROPERTY_S2] > 0);
-    assert_int_equal(session.ledger.verdict.violations, 0);
-    assert_int_equal(session.ledger.verdict.exit, EXIT_HOLDS);
+    assert_true(session.monitor.state.broken[PROPERTY_S2] > 0);
+    assert_int_equal(session.monitor.verdict.violations, 0);
+    assert_int_equal(session.monitor.verdict.exit, EXIT_HOLDS);
 }
 
 static void expectations_of_the_prompt_are_judged_beside_what_plays(void **state) {
@@ -171,7 +171,7 @@ static void expectations_of_the_prompt_are_judged_beside_what_plays(void **state
     assert_heard(2, "expect role A down within 10s: met");
     assert_heard(3, "expect leader C within 600ms (nobody leads): not met");
     assert_heard(4, "expect leader B within 10s: met");
-    assert_int_equal(session.ledger.verdict.expectations_failed, 2);
+    assert_int_equal(session.monitor.verdict.expectations_failed, 2);
     for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
         assert_true(expect("expect term A >= 9 within 9s"));
     assert_false(expect("expect term A >= 9 within 9s")); /* one from before is open, too */
@@ -221,8 +221,8 @@ static void obey(const struct player_page *page) {
     struct statement statement;
     struct statement_error error;
     struct command commands[STATEMENT_COMMANDS_MAX];
-    const uint8_t leader = state_leader(&session.ledger.state, session.now_us);
-    const struct whom whom = { &session.ledger.state.elect, leader, leader };
+    const uint8_t leader = state_leader(&session.monitor.state, session.now_us);
+    const struct whom whom = { &session.monitor.state.elect, leader, leader };
     if (page->wants == PAGE_KEY) {
         assert_true(player_key(&session.player, page->text));
     } else if (page->wants == PAGE_GUESS || page->wants == PAGE_RIDDLE) {
@@ -244,7 +244,7 @@ static void read_to_the_end(const char *name, const char *text) {
         run_for(FRAME_US);
         heard_count = 0;
     }
-    if (session.ledger.verdict.exit != EXIT_HOLDS) fail_msg("%s fails for its reader", name);
+    if (session.monitor.verdict.exit != EXIT_HOLDS) fail_msg("%s fails for its reader", name);
     (void)close_ring(NULL);
 }
 

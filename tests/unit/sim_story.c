@@ -26,7 +26,7 @@ static void told(const char *expected) {
     fold();
     for (int i = 0; i < story.count; i++) {
         if (i > 0) text_add(&text, "; ");
-        beat_say_short(&story.beat[i], &text);
+        story_step_say_short(&story.step[i], &text);
     }
     assert_string_equal(words, expected);
 }
@@ -107,7 +107,7 @@ static void no_side_has_a_majority(void **unused) {
     then("partition A B | C D | E", 9 * US_PER_S);
     told("cut: AB|CD|E; heartbeat lost; A's lease is over; no majority; all stand");
     assert_false(story.over);
-    assert_true(story.beat[4].times > 5);
+    assert_true(story.step[4].times > 5);
     then("heal", US_PER_S);
     told_and_over("cut: AB|CD|E; heartbeat lost; A's lease is over; no majority; all stand; "
                   "links are healed; B stands; B asks for votes; B leads term 2");
@@ -155,7 +155,7 @@ static void what_comes_at_once_is_another_incident(void **unused) {
     scene_do(&scene, "note nothing");
     scene_do(&scene, "kill B"); /* the dead */
     told("B is killed");
-    assert_int_equal(story.beat[0].times, 1);
+    assert_int_equal(story.step[0].times, 1);
 }
 
 static void a_clock_that_runs_slow_prolongs_no_majority(void **unused) {
@@ -189,21 +189,21 @@ static void is_well_told(struct teller *self) {
     if (story.count == 0) return;
     self->incidents++;
     self->long_ones += story.count > 10;
-    self->from_nowhere += story.beat[0].kind == BEAT_HEARTBEAT;
-    assert_int_not_equal(story.beat[0].kind, BEAT_STAND); /* what is told first has a cause */
-    assert_int_not_equal(story.beat[0].kind, BEAT_FOLLOW);
+    self->from_nowhere += story.step[0].kind == STORY_HEARTBEAT;
+    assert_int_not_equal(story.step[0].kind, STORY_STAND); /* what is told first has a cause */
+    assert_int_not_equal(story.step[0].kind, STORY_FOLLOW);
     for (int i = 0; i < story.count; i++) {
         char words[200];
-        const struct beat *beat = &story.beat[i];
+        const struct story_step *beat = &story.step[i];
         struct text text = text_in(words, sizeof words);
-        beat_say_short(beat, &text);
+        story_step_say_short(beat, &text);
         assert_in_range(text_columns(words), 1, 18);
         text = text_in(words, sizeof words);
-        beat_say(beat, &text);
+        story_step_say(beat, &text);
         assert_in_range(text_columns(words), 1, 35);
-        assert_int_equal(text_columns(beat_sign(beat)), 1);
+        assert_int_equal(text_columns(story_step_sign(beat)), 1);
         assert_true(beat->first <= beat->last && beat->last <= state.events);
-        assert_true(beat->t_us >= (i > 0 ? story.beat[i - 1].t_us : story.began_us));
+        assert_true(beat->t_us >= (i > 0 ? story.step[i - 1].t_us : story.began_us));
     }
 }
 
@@ -240,8 +240,8 @@ static void random_incidents_are_short_and_in_order(void **unused) {
         if (leader == NODE_NONE) continue; /* all are dead */
         assert_true(story.over);
         int last = story.count - 1;
-        while (story.beat[last].kind == BEAT_REFUSED) last--; /* somebody who woke up late */
-        assert_int_equal(story.beat[last].node, leader);
+        while (story.step[last].kind == STORY_REFUSED) last--; /* somebody who woke up late */
+        assert_int_equal(story.step[last].node, leader);
     }
     assert_true(teller.from_nowhere > 0); /* lost messages, long after the command */
     assert_in_range(teller.long_ones, 0, teller.incidents / 4); /* several faults in one */

@@ -36,7 +36,7 @@ static void sweep_is_clean(enum quorum_policy policy) {
             fail_msg("seed %d with quorum %s: %s", (int)seed, quorum_name(policy),
                      trial.violation.detail);
         }
-        assert_int_equal(trial.ledger.verdict.violations, 0);
+        assert_int_equal(trial.monitor.verdict.violations, 0);
         seen |= trial.sometimes.seen;
     }
 }
@@ -179,7 +179,7 @@ static void a_long_run_is_broken_off_at_once(void **state) {
     assert_true(trial_run(&trial, &plan, NULL));
     assert_true(trial.broken_off);
     assert_int_equal(asked, asked_max + 1);
-    assert_true(trial.ledger.verdict.events < 100000);
+    assert_true(trial.monitor.verdict.events < 100000);
     trial.interrupted = NULL;
 }
 
@@ -232,8 +232,8 @@ static void the_first_violation_ends_the_run_and_is_told(void **state) {
     assert_true(find(RULE_STABLE_STORAGE, 50, &wish) > 0);
     assert_false(trial_run(&trial, &plan, &told.sink));
     assert_true(told.violations >= 1);
-    assert_int_equal(told.events, trial.ledger.verdict.events);
-    assert_int_equal(trial.ledger.verdict.exit, 1);
+    assert_int_equal(told.events, trial.monitor.verdict.events);
+    assert_int_equal(trial.monitor.verdict.exit, 1);
 }
 
 /* Without the cure nobody may expect a leader: it is never shortened away. */

@@ -159,8 +159,8 @@ static inline struct event sample_event(enum event_kind kind) {
     case EVENT_LOG:
         event.logged = (struct logged){ .text = "n2 became leader at term 4",
                                         .file = "n2.log",
-                                        .what = HAPPENS_LEADS,
-                                        .stands = STANDS_LEADER,
+                                        .what = LOGGED_LEADS,
+                                        .stands = MEMBER_LEADER,
                                         .own_term = true };
         event.earliest_us = 1000000;
         event.latest_us = 1999999;

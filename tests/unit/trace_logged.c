@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "trace.h"
+#include "judge.h"
 
 static struct trace_header header;
 
@@ -71,7 +71,7 @@ static void no_two_names_are_ever_alike(void **state) {
 static const char *length(int64_t least_ms, int64_t most_us) {
     static char buffer[64];
     struct text text = text_in(buffer, sizeof buffer);
-    lasting_say((struct lasting){ least_ms * US_PER_MS, most_us, false }, &text);
+    duration_range_say((struct duration_range){ least_ms * US_PER_MS, most_us, false }, &text);
     return buffer;
 }
 
@@ -108,11 +108,11 @@ static void a_time_of_day_is_the_first_in_the_logs_or_the_nearest(void **state) 
 }
 
 /* Violations where two have this happen to them, in term 7. */
-static uint64_t accused(enum happening what, bool inferred, bool own_term, bool majority) {
-    static struct ledger ledger;
+static uint64_t accused(enum logged_kind what, bool inferred, bool own_term, bool majority) {
+    static struct monitor monitor;
     NAMED("one", "two");
     header.logs.majority = majority;
-    ledger_init(&ledger, &header, NULL);
+    monitor_init(&monitor, &header, NULL);
     for (uint8_t node = 0; node < 2; node++) {
         const struct event event = {
             .kind = EVENT_LOG,
@@ -121,22 +121,22 @@ static uint64_t accused(enum happening what, bool inferred, bool own_term, bool 
             .from = NODE_NONE,
             .term = 7,
             .logged = { .what = what,
-                        .stands = STANDS_LEADER,
+                        .stands = MEMBER_LEADER,
                         .inferred = inferred,
                         .own_term = own_term },
         };
-        ledger_take(&ledger, &event);
+        monitor_event(&monitor, &event);
     }
-    return ledger.verdict.violations;
+    return monitor.verdict.violations;
 }
 
 static void only_what_was_logged_accuses(void **state) {
-    assert_int_equal(accused(HAPPENS_LEADS, false, true, true), 1);
-    assert_int_equal(accused(HAPPENS_LEADS, false, false, true), 0);
-    assert_int_equal(accused(HAPPENS_LEADS, false, true, false), 0);
-    assert_int_equal(accused(HAPPENS_HEARSAY, true, true, true), 0);
-    assert_int_equal(accused(HAPPENS_TWO_ACT, false, false, false), 2);
-    assert_int_equal(accused(HAPPENS_TWO_MAY, true, false, false), 0);
+    assert_int_equal(accused(LOGGED_LEADS, false, true, true), 1);
+    assert_int_equal(accused(LOGGED_LEADS, false, false, true), 0);
+    assert_int_equal(accused(LOGGED_LEADS, false, true, false), 0);
+    assert_int_equal(accused(LOGGED_HEARSAY, true, true, true), 0);
+    assert_int_equal(accused(LOGGED_TWO_ACT, false, false, false), 2);
+    assert_int_equal(accused(LOGGED_TWO_MAY, true, false, false), 0);
 }
 
 int main(void) {

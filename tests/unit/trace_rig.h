@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "trace.h"
+#include "judge.h"
 
 #define BROKE(name) (UINT32_C(1) << PROPERTY_##name)
 #define NOTHING UINT32_C(0)
@@ -20,9 +20,10 @@
 struct rig {
     struct trace_header header;
     struct state state;
-    struct judge judge;
+    struct monitor judge;
     struct event event; /* the last one */
     uint64_t seq, id;
+    struct violations found;
     struct violation violation[VIOLATIONS_MAX];
     int violations; /* of the last event */
 };
@@ -66,21 +67,21 @@ static inline uint32_t rig_broken(int count) {
     uint32_t bits = 0;
     rig.violations = 0;
     for (int i = 0; i < count; i++) {
-        const uint32_t bit = UINT32_C(1) << rig.violation[i].property;
+        const uint32_t bit = UINT32_C(1) << rig.found.v[i].property;
         if ((bit & WATCHED) == 0) continue;
         bits |= bit;
-        rig.violation[rig.violations++] = rig.violation[i];
+        rig.violation[rig.violations++] = rig.found.v[i];
     }
     return bits;
 }
 
 static inline uint32_t rig_put(void) {
     rig.event.seq = ++rig.seq;
-    return rig_broken(judge_event(&rig.judge, &rig.state, &rig.event, rig.violation));
+    return rig_broken(judge_event(&rig.judge, &rig.state, &rig.event, &rig.found));
 }
 
 static inline uint32_t rig_time(int64_t t_ms) {
-    return rig_broken(judge_time(&rig.judge, &rig.state, t_ms * US_PER_MS, rig.violation));
+    return rig_broken(judge_time(&rig.judge, &rig.state, t_ms * US_PER_MS, &rig.found));
 }
 
 static inline struct event *rig_event(enum event_kind kind, int64_t t_ms, char node) {

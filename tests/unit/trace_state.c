@@ -197,7 +197,7 @@ static void lead_until(uint8_t node, int64_t until_us) {
 static void expect_outage(int64_t from_us, int64_t length_us, const char *says) {
     char buffer[80];
     struct text text = text_in(buffer, sizeof buffer);
-    const struct outage longest = state_spent(&ring, t_us).longest;
+    const struct outage longest = state_availability(&ring, t_us).longest;
     assert_int_equal(longest.from_us, from_us);
     assert_int_equal(longest.length_us, length_us);
     outage_say(&longest, &text);
@@ -214,11 +214,11 @@ static void a_frozen_leader_does_not_act_whatever_its_lease(void **state) {
     expect_outage(1000000, 5000000, " from 1.000 s on: A was stalled"); /* and still is */
     lead_until(B, 9000000);
     t_us = 7000000;
-    assert_int_equal(state_spent(&ring, t_us).split_us, 0);
+    assert_int_equal(state_availability(&ring, t_us).split_us, 0);
     tell((struct event){ .kind = EVENT_WAKE, .node = A });
     t_us = 7500000;
     expect_outage(1000000, 5000000, " from 1.000 s on: A was stalled");
-    assert_int_equal(state_spent(&ring, t_us).split_us, 500000);
+    assert_int_equal(state_availability(&ring, t_us).split_us, 500000);
 }
 
 static void nor_does_one_whose_lease_is_over_or_who_is_down(void **state) {
@@ -229,9 +229,9 @@ static void nor_does_one_whose_lease_is_over_or_who_is_down(void **state) {
     lead_until(B, 500000);
     lead_until(C, 600000);
     t_us = 700000;
-    assert_int_equal(state_spent(&ring, t_us).split_us, 100000);
-    assert_int_equal(state_spent(&ring, t_us).last.from_us, 600000);
-    assert_int_equal(state_spent(&ring, t_us).leaderless_us, 10000 + 300000 + 100000);
+    assert_int_equal(state_availability(&ring, t_us).split_us, 100000);
+    assert_int_equal(state_availability(&ring, t_us).last.from_us, 600000);
+    assert_int_equal(state_availability(&ring, t_us).leaderless_us, 10000 + 300000 + 100000);
     lead_until(B, TIME_NEVER);
     tell((struct event){ .kind = EVENT_STOP, .node = B });
     t_us = 1700000;

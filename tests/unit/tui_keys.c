@@ -180,7 +180,7 @@ static void every_key_word_and_statement_is_in_the_help(void **state) {
     const char *help = whole_help(100);
     for (int i = 0; key_rows[i].function != NULL; i++) is_in(help, key_rows[i].help);
     for (int i = 0; i < own_word_count; i++) is_in(help, own_words[i].help);
-    for (int i = 0; i < COMMAND_COUNT; i++) is_in(help, command_syntax((enum command_kind)i));
+    for (int i = 0; i < COMMAND_COUNT; i++) is_in(help, command_info[i].syntax);
     const char *words, *syntax, *text;
     for (int i = 0; condition_help(i, &words, &syntax, &text); i++) is_in(help, syntax);
     press(CODE_ESC);
@@ -228,14 +228,14 @@ static void who_is_reached_through_others_is_on_their_side(void **state) {
 static void the_cursor_stays_on_its_moment_however_long_the_story_gets(void **state) {
     open_led_ring("");
     type("3");
-    for (int i = 0; i < STORY_BEATS_MAX; i++) type("kr");
-    beat_pick(&d, STORY_BEATS_MAX / 2);
-    const uint64_t first = d.beats.story.beat[d.beats.at].first;
+    for (int i = 0; i < STORY_STEPS_MAX; i++) type("kr");
+    beat_pick(&d, STORY_STEPS_MAX / 2);
+    const uint64_t first = d.beats.story.step[d.beats.at].first;
     type("krkr");
     draw_at(30, 100);
     assert_true(d.beats.picked);
-    assert_int_equal(d.beats.at, STORY_BEATS_MAX / 2 - 4);
-    assert_int_equal(d.beats.story.beat[d.beats.at].first, first);
+    assert_int_equal(d.beats.at, STORY_STEPS_MAX / 2 - 4);
+    assert_int_equal(d.beats.story.step[d.beats.at].first, first);
     close_ring();
 }
 

@@ -124,7 +124,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
     while (session_next(&again, true, &event) == ENGINE_EVENT) continue;
     session_close(&again);
-    return again.ledger.verdict.exit;
+    return again.monitor.verdict.exit;
 }
 
 /* Commands at random moments, some in the middle of an election. */

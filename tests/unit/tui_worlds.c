@@ -73,14 +73,14 @@ static void without_a_quorum_one_cut_makes_two_leaders(void **state) {
     pass(US_PER_S);
     type("W:partition minority | majority\n");
     pass(4 * US_PER_S);
-    const struct state_spent left = state_spent(second()->state, d.now_us);
-    const struct state_spent right = state_spent(d.view->state, d.now_us);
+    const struct availability left = state_availability(second()->state, d.now_us);
+    const struct availability right = state_availability(d.view->state, d.now_us);
     assert_true(left.split_us > US_PER_S);
     assert_int_equal(right.split_us, 0);
     assert_true(right.leaderless_us > left.leaderless_us);
     go_to(&d, US_PER_S);
-    assert_int_equal(state_spent(second()->state, d.now_us).split_us, 0);
-    assert_int_equal(state_spent(second()->state, d.now_us).leaderless_us, 400 * US_PER_MS);
+    assert_int_equal(state_availability(second()->state, d.now_us).split_us, 0);
+    assert_int_equal(state_availability(second()->state, d.now_us).leaderless_us, 400 * US_PER_MS);
     type("W");
     assert_null(d.beside);
     close_ring();

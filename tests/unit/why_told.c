@@ -39,7 +39,7 @@ static void put(struct event event) {
 static void role(uint8_t node, const char *word, uint32_t term) {
     struct event event = event_of(EVENT_ROLE, node);
     text_copy(event.word, sizeof event.word, word);
-    event.role = role_said(word);
+    event.role = role_by_name(word);
     event.term = term;
     put(event);
     if (event.role != ROLE_LEADER) return;
@@ -101,7 +101,7 @@ static void told(const char *expected) {
     story_time(&story, view.state, now_us);
     for (int i = 0; i < story.count; i++) {
         if (i > 0) text_add(&text, "; ");
-        beat_say_short(&story.beat[i], &text);
+        story_step_say_short(&story.step[i], &text);
     }
     assert_string_equal(words, expected);
 }
@@ -148,8 +148,8 @@ static void an_old_leader_does_harm_until_a_majority_knows_the_new_term(void **s
     now_us += 1000;
     role(2, "follower", 2);
     summary("A does no harm: 1 of 3 nodes back it, too few to commit");
-    assert_int_equal(state_spent(&ring, now_us + 5000).harm_us, 1000);
-    assert_int_equal(state_spent(&ring, now_us + 5000).split_us, 6000);
+    assert_int_equal(state_availability(&ring, now_us + 5000).harm_us, 1000);
+    assert_int_equal(state_availability(&ring, now_us + 5000).split_us, 6000);
 }
 
 static void who_is_elected_by_a_minority_needs_no_majority_to_do_harm(void **state) {
@@ -158,7 +158,7 @@ static void who_is_elected_by_a_minority_needs_no_majority_to_do_harm(void **sta
     role(2, "candidate", 2);
     role(2, "leader", 2);
     summary("A can do harm: here a leader needs no majority");
-    assert_int_equal(state_spent(&ring, now_us + 5000).harm_us, 5000);
+    assert_int_equal(state_availability(&ring, now_us + 5000).harm_us, 5000);
 }
 
 static void who_is_stalled_leads_nobody_beside_another(void **state) {
@@ -175,7 +175,7 @@ static void an_end_is_one_beat(void **state) {
     put(error);
     put(event_of(EVENT_STOP, 1));
     told("B has ended; A still leads");
-    assert_string_equal(view.told[1].error, error.text);
+    assert_string_equal(view.reported[1].error, error.text);
 }
 
 static void only_what_a_steady_node_repeats_is_routine(void **state) {

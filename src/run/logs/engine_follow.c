@@ -30,7 +30,7 @@ struct follow {
     struct log_recording recording;
     struct {
         int64_t ends_us; /* nothing feeds its log from then on; TIME_NEVER */
-        enum standing_of_member stands;
+        enum member_status stands;
         bool told; /* that it ends */
     } member[NODES_MAX];
     struct event event; /* the next one, if has_event */
@@ -223,7 +223,7 @@ static void tell_end(struct follow *self, uint8_t member, struct event *out) {
     out->node = member;
     out->leader = out->from = out->to = NODE_NONE;
     out->term = out->highest = TERM_NONE;
-    out->logged.what = HAPPENS_LOG_ENDS;
+    out->logged.what = LOGGED_LOG_ENDS;
     out->logged.stands = (uint8_t)self->member[member].stands;
     self->member[member].told = true;
     self->added++;
@@ -236,12 +236,12 @@ static void doubt(struct follow *self, struct event *event) {
     const int64_t at_us = event->latest_us + self->recording.header.logs.began_us;
     const bool last = self->member[event->node].ends_us != TIME_NEVER &&
                       at_us >= self->shown.member[event->node].logs.to_us;
-    const bool down = logged->stands == STANDS_DEAD || logged->stands == STANDS_FROZEN;
-    const bool sure = logged->stands == STANDS_STOPPED || logged->stands == STANDS_HEARSAY;
-    if (last && (logged->what == HAPPENS_DIES || logged->what == HAPPENS_FREEZES))
-        logged->what = HAPPENS_VANISHES;
+    const bool down = logged->stands == MEMBER_DEAD || logged->stands == MEMBER_FROZEN;
+    const bool sure = logged->stands == MEMBER_STOPPED || logged->stands == MEMBER_HEARSAY;
+    if (last && (logged->what == LOGGED_DIES || logged->what == LOGGED_FREEZES))
+        logged->what = LOGGED_VANISHES;
     if ((last && down) || (self->member[event->node].told && !sure))
-        logged->stands = STANDS_UNKNOWN;
+        logged->stands = MEMBER_UNKNOWN;
     self->member[event->node].stands = logged->stands;
 }
 

@@ -19,7 +19,7 @@ struct lanes {
 static bool is_shown(const struct dashboard *d, const struct event *event) {
     if (event->kind != EVENT_LOG) return false; /* a violation only repeats its cause */
     const bool arrow = event->logged.caused && d->stretch.zoom == 0;
-    return arrow || (int)logged_weight(event) >= WEIGHT_BEAT - d->stretch.zoom;
+    return arrow || (int)logged_weight(event) >= WEIGHT_STORY - d->stretch.zoom;
 }
 
 /* The one before or after event `number`; the history's count: there is none. */
@@ -46,7 +46,7 @@ size_t logs_pointed_at(const struct dashboard *d) {
     if (page_on_top(d) == PAGE_EVENTS) number = events_pointed_at(d);
     else if (d->page == PAGE_SPACE_TIME) number = cursor_of(d);
     else if (d->page == PAGE_MAIN && d->beats.picked)
-        number = d->beats.story.beat[d->beats.at].first;
+        number = d->beats.story.step[d->beats.at].first;
     return history_has(history, number) ? number : history->count;
 }
 
@@ -76,17 +76,17 @@ static int col_of(const struct lanes *lanes, int node) {
 
 static const char *lane_glyph(const struct logged_member *member) {
     switch ((int)member->standing) {
-    case STANDS_LEADER:
-    case STANDS_HEARSAY: return "█";
-    case STANDS_POWERLESS: return "░";
-    case STANDS_CANDIDATE:
-    case STANDS_ELECTED: return "┃";
-    case STANDS_PAUSED:
-    case STANDS_FROZEN: return "‖";
-    case STANDS_STOPPED:
-    case STANDS_DEAD: return "·";
-    case STANDS_UNKNOWN:
-    case STANDS_SILENT: return "┊";
+    case MEMBER_LEADER:
+    case MEMBER_HEARSAY: return "█";
+    case MEMBER_POWERLESS: return "░";
+    case MEMBER_CANDIDATE:
+    case MEMBER_ELECTED: return "┃";
+    case MEMBER_PAUSED:
+    case MEMBER_FROZEN: return "‖";
+    case MEMBER_STOPPED:
+    case MEMBER_DEAD: return "·";
+    case MEMBER_UNKNOWN:
+    case MEMBER_SILENT: return "┊";
     default: return "│";
     }
 }
@@ -97,7 +97,7 @@ static void draw_lanes(const struct lanes *lanes, const struct state *state, int
         const int col = col_of(lanes, node);
         (void)cells_text(lanes->cells, lanes->rect, row, col, logs_style(member),
                          lane_glyph(member));
-        if (stands_is_inferred(member->standing) || member->cut_off)
+        if (member_status_info[member->standing].inferred || member->cut_off)
             cells_put(lanes->cells, lanes->rect, row, col + 1, '?', STYLE_DIM);
     }
 }
@@ -155,11 +155,11 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     cells_begin(lanes->cells, CLICK_EVENT, (uint32_t)number);
     draw_time(lanes, event, row, above);
     draw_lanes(lanes, after, row);
-    const bool of_other = event->logged.what == HAPPENS_TWO_SAY;
+    const bool of_other = event->logged.what == LOGGED_TWO_SAY;
     const uint8_t node = of_other ? event->leader : event->node;
     const bool changes =
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
-    if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_BEAT)
+    if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
                          logs_style(&after->logs.member[node]), logged_sign(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&

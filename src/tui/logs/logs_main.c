@@ -31,13 +31,14 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     const int cols = cells_width(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
     if (sign_col < cols + 2) sign_col = cols + 2;
-    const bool fits = sign_col + 3 + cells_width(stands_word(member->standing)) <= rect.cols;
+    const bool fits =
+        sign_col + 3 + cells_width(member_status_info[member->standing].word) <= rect.cols;
     (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
     (void)cells_text(show->cells, rect, 0, 1, selected ? STYLE_SELECTED : STYLE_TITLE,
                      show->names.of[node]);
     if (selected) cells_mark(show->cells, rect, 0, 1, cols, true);
-    text_addf(&words, " %s %s%s", stands_sign(member->standing),
-              fits ? stands_word(member->standing) : "", fits ? " " : "");
+    text_addf(&words, " %s %s%s", member_status_info[member->standing].sign,
+              fits ? member_status_info[member->standing].word : "", fits ? " " : "");
     const int end = sign_col - 1 + cells_text(show->cells, rect, 0, sign_col - 1, style, words.at);
     return fits ? end : 0;
 }
@@ -79,7 +80,7 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
     const enum style frame = set_has(logs->two_act, node) ? STYLE_BAD
                              : show->d->selected == node  ? STYLE_SELECTED
                                                           : STYLE_LINK;
-    const bool dashed = stands_is_inferred(member->standing) || member->cut_off;
+    const bool dashed = member_status_info[member->standing].inferred || member->cut_off;
     struct text first = text_local(WORDS_BYTES);
     cells_begin(show->cells, CLICK_NODE, node);
     draw_erase(show->cells, outer);
@@ -92,7 +93,8 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
         draw_text_right(show->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN,
                         " " LOGS_CUT_OFF " ");
     const struct rect head = { outer.row, outer.col + 1, 1, outer.cols - 2 };
-    if (draw_head(show, node, head, 0) == 0) text_add(&first, stands_word(member->standing));
+    if (draw_head(show, node, head, 0) == 0)
+        text_add(&first, member_status_info[member->standing].word);
     add_term(show, node, &first);
     const int row = first.length > 0;
     draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.at);
@@ -162,14 +164,14 @@ struct story logs_story(const struct dashboard *d) {
     const struct story *begun = &d->view->story;
     const size_t shown = shown_events(d);
     if (begun->count == 0) return *begun;
-    if (run == history_run(history) && whole.beat[0].first == begun->beat[0].first && shown <= end)
+    if (run == history_run(history) && whole.step[0].first == begun->step[0].first && shown <= end)
         return whole;
     run = history_run(history);
     whole = *begun;
     for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
         const struct story *later = &history_view(history, &moment, end + 1)->story;
-        if (later->beat[0].first != begun->beat[0].first) break;
-        if (later->count == STORY_BEATS_MAX) break; /* what has come would be dropped for it */
+        if (later->step[0].first != begun->step[0].first) break;
+        if (later->count == STORY_STEPS_MAX) break; /* what has come would be dropped for it */
         whole = *later;
     }
     return whole;
@@ -189,13 +191,13 @@ static void draw_story(const struct show *show, struct rect rect) {
         rect = below(rect, 1);
     }
     int come = 0;
-    while (come < story.count && story.beat[come].first < shown_events(d)) come++;
+    while (come < story.count && story.step[come].first < shown_events(d)) come++;
     const int first = come - rect.rows * 2 / 3 > 1 ? come - rect.rows * 2 / 3 : 1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
         const int at = story_beat_at(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
-        if (!history_has(&d->playhead.history, story.beat[at].first)) continue;
-        history_get(&d->playhead.history, story.beat[at].first, &event);
+        if (!history_has(&d->playhead.history, story.step[at].first)) continue;
+        history_get(&d->playhead.history, story.step[at].first, &event);
         cells_begin(show->cells, CLICK_BEAT, (uint32_t)at);
         logs_draw_time(d, &event, line, show->cells);
         line.col += TIME_COLS + 1;

@@ -17,17 +17,17 @@ struct names logs_names(const struct dashboard *d) {
 
 enum style logs_style(const struct logged_member *member) {
     switch ((int)member->standing) {
-    case STANDS_FOLLOWER: return STYLE_FOLLOWER;
-    case STANDS_CANDIDATE:
-    case STANDS_ELECTED: return STYLE_ELECTED;
-    case STANDS_LEADER:
-    case STANDS_HEARSAY: return STYLE_LEADER;
-    case STANDS_POWERLESS:
-    case STANDS_SILENT: return STYLE_WARN;
-    case STANDS_STOPPED:
-    case STANDS_DEAD: return STYLE_DOWN;
-    case STANDS_PAUSED:
-    case STANDS_FROZEN: return STYLE_STALLED;
+    case MEMBER_FOLLOWER: return STYLE_FOLLOWER;
+    case MEMBER_CANDIDATE:
+    case MEMBER_ELECTED: return STYLE_ELECTED;
+    case MEMBER_LEADER:
+    case MEMBER_HEARSAY: return STYLE_LEADER;
+    case MEMBER_POWERLESS:
+    case MEMBER_SILENT: return STYLE_WARN;
+    case MEMBER_STOPPED:
+    case MEMBER_DEAD: return STYLE_DOWN;
+    case MEMBER_PAUSED:
+    case MEMBER_FROZEN: return STYLE_STALLED;
     default: return STYLE_DIM;
     }
 }
@@ -37,7 +37,7 @@ enum style logs_tone_style(enum tone tone) {
 }
 
 static enum style sign_style(const struct event *event) {
-    if (event->kind != EVENT_LOG || event->logged.what == HAPPENS_TWO_ACT) return STYLE_BAD;
+    if (event->kind != EVENT_LOG || event->logged.what == LOGGED_TWO_ACT) return STYLE_BAD;
     const char *sign = logged_sign(event);
     if (text_equal(sign, "★")) return STYLE_LEADER;
     if (text_equal(sign, "●")) return STYLE_FOLLOWER;
@@ -61,7 +61,7 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
         words = text_in(words.at, words.bytes);
         logged_say(&d->view->header, &names, event, true, &words);
     }
-    const bool dim = ahead || logged_weight(event) < WEIGHT_BEAT;
+    const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
     (void)cells_text(cells, rect, 0, 0, ahead ? STYLE_DIM : sign_style(event), logged_sign(event));
     draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.at);
 }
@@ -141,7 +141,7 @@ static void add_broken_items(const struct view *view, struct strip *strip) {
 static void draw_status(const struct dashboard *d, const struct layout *layout,
                         struct cells *cells) {
     const struct logs_state *logs = &d->view->state->logs;
-    const struct lasting longest = logs->longest;
+    const struct duration_range longest = logs->longest;
     const bool told = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
                       logs->outage.most_us == longest.most_us;
     const struct names names = logs_names(d);
@@ -157,7 +157,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     if (!told && longest.most_us > 0) {
         strip_begin(&strip, 1, STYLE_PLAIN, &words);
         text_add(&words, "longest outage ");
-        lasting_say(longest, &words);
+        duration_range_say(longest, &words);
         if (longest.assumed) text_add(&words, " if clocks agree");
     }
     add_broken_items(d->view, &strip);

@@ -213,7 +213,7 @@ static int count_fitting(const struct view *view, const char *filter, struct rec
 /* Is it one of those that the beat under the cursor tells of? */
 static bool is_behind_beat(const struct dashboard *d, const struct view_line *line) {
     if (!d->beats.picked || line->event.seq == 0) return false;
-    const struct beat *beat = &d->beats.story.beat[d->beats.at];
+    const struct story_step *beat = &d->beats.story.step[d->beats.at];
     return line->event.seq - 1 >= beat->first && line->event.seq - 1 <= beat->last;
 }
 

@@ -240,8 +240,8 @@ static void help_first(const struct dashboard *d, struct help *help) {
 
 /* Which properties apply to these programs, and how they stand. */
 static void help_judged(const struct dashboard *d, struct help *help) {
-    const struct ledger *ledger = &d->session->ledger;
-    const struct unjudged unjudged = judge_unjudged(&ledger->judge, &ledger->state, d->now_us);
+    const struct monitor *monitor = &d->session->monitor;
+    const struct unjudged unjudged = monitor_unjudged(monitor, d->now_us);
     help_heading(help, "What is judged");
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const enum property property = (enum property)i;
@@ -250,12 +250,12 @@ static void help_judged(const struct dashboard *d, struct help *help) {
         if (seen->first_us != TIME_PAST) {
             help_add(help, property_name(property), STYLE_BAD, seen->detail);
         } else if (why != UNJUDGED_NOT) {
-            help_add(
-                help, property_name(property), STYLE_DIM,
-                help_join(help, property_title(property), ": not judged, ", unjudged_reason(why)));
+            help_add(help, property_name(property), STYLE_DIM,
+                     help_join(help, property_info[property].title, ": not judged, ",
+                               unjudged_reason(why)));
         } else if (property_applies(property, &d->view->header.elect)) {
             help_add(help, property_name(property), STYLE_GOOD,
-                     help_join(help, property_title(property), ": ",
+                     help_join(help, property_info[property].title, ": ",
                                d->view->header.elect.logs ? "no line shows it broken so far"
                                                           : "holds so far"));
         }
@@ -331,7 +331,8 @@ static void help_statements(const struct dashboard *d, struct help *help) {
     help_heading(help, "After : and in scenarios");
     for (int i = 0; i < COMMAND_COUNT; i++) {
         const enum command_kind kind = (enum command_kind)i;
-        help_add_words(help, command_word(kind), command_syntax(kind), command_help(kind));
+        help_add_words(help, command_word(kind), command_info[kind].syntax,
+                       command_info[kind].help);
     }
 #define X(word, hangs, syntax, text) help_add_words(help, word, syntax, text);
     DISK_VERBS(X)

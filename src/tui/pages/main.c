@@ -93,12 +93,12 @@ static void worlds_draw(struct dashboard *d, const struct layout *layout, struct
 static void follow_story(struct dashboard *d) {
     if (!d->beats.picked || d->playhead.past) return;
     const int64_t began_us = d->beats.story.began_us;
-    const uint64_t first = d->beats.story.beat[d->beats.at].first;
+    const uint64_t first = d->beats.story.step[d->beats.at].first;
     d->beats.picked = false;
     d->beats.story = scene_story(d);
     d->beats.picked = d->beats.story.count > d->beats.at && d->beats.story.began_us == began_us;
     /* a long story has lost some that were told before it */
-    while (d->beats.at > 0 && d->beats.story.beat[d->beats.at].first > first) d->beats.at--;
+    while (d->beats.at > 0 && d->beats.story.step[d->beats.at].first > first) d->beats.at--;
 }
 
 void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -170,5 +170,5 @@ void key_beat(struct dashboard *d, int code) {
 
 void key_beat_go(struct dashboard *d, int code) {
     if (!d->beats.picked) key_read_on(d, code);
-    else go_to(d, d->beats.story.beat[d->beats.at].t_us);
+    else go_to(d, d->beats.story.step[d->beats.at].t_us);
 }

@@ -227,32 +227,32 @@ static void draw_headline(const struct scene *self, struct rect rect, struct cel
 
 /* ---- the story ------------------------------------------------------------------------------- */
 
-static enum style beat_style(const struct beat *beat) {
+static enum style beat_style(const struct story_step *beat) {
     switch ((int)beat->kind) {
-    case BEAT_CUT: return STYLE_CUT;
-    case BEAT_KILL:
-    case BEAT_LAPSE:
-    case BEAT_REFUSED: return STYLE_WARN;
-    case BEAT_STALL: return STYLE_STALLED;
-    case BEAT_STAND: return STYLE_TOKEN_ELECTION;
-    case BEAT_ASK: return beat->need == 0 ? STYLE_ELECTED : STYLE_TOKEN_LEADER;
-    case BEAT_LEAD:
-    case BEAT_STILL_LEAD: return STYLE_LEADER;
-    case BEAT_HEARTBEAT:
-    case BEAT_STUCK:
-    case BEAT_GIVE_UP:
-    case BEAT_IGNORED:
-    case BEAT_TWO_LEADERS:
-    case BEAT_LOST:
-    case BEAT_ENDED:
-    case BEAT_ERROR:
-    case BEAT_VIOLATION: return STYLE_BAD;
-    case BEAT_STEP_DOWN: return STYLE_WARN;
+    case STORY_CUT: return STYLE_CUT;
+    case STORY_KILL:
+    case STORY_LAPSE:
+    case STORY_REFUSED: return STYLE_WARN;
+    case STORY_STALL: return STYLE_STALLED;
+    case STORY_STAND: return STYLE_TOKEN_ELECTION;
+    case STORY_ASK: return beat->need == 0 ? STYLE_ELECTED : STYLE_TOKEN_LEADER;
+    case STORY_LEAD:
+    case STORY_STILL_LEAD: return STYLE_LEADER;
+    case STORY_HEARTBEAT:
+    case STORY_STUCK:
+    case STORY_GIVE_UP:
+    case STORY_IGNORED:
+    case STORY_TWO_LEADERS:
+    case STORY_LOST:
+    case STORY_ENDED:
+    case STORY_ERROR:
+    case STORY_VIOLATION: return STYLE_BAD;
+    case STORY_STEP_DOWN: return STYLE_WARN;
     default: return STYLE_FOLLOWER;
     }
 }
 
-static void draw_beat(const struct scene *self, const struct beat *beat, int64_t began_us,
+static void draw_beat(const struct scene *self, const struct story_step *beat, int64_t began_us,
                       struct rect rect, int row, struct cells *cells) {
     enum { SIGN_COL = 5, WORDS_COL = 7, SENTENCE_COLS = 42 };
     const bool ahead = beat->t_us > self->now_us;
@@ -263,11 +263,11 @@ static void draw_beat(const struct scene *self, const struct beat *beat, int64_t
     else text_addf(&text, "+%dh", (int)(after_us / (3600 * US_PER_S))); /* or the sign covers it */
     if (after_us < 10 * US_PER_S) text_addf(&text, ".%d", (int)(after_us / (US_PER_S / 10) % 10));
     text = text_in(words, sizeof words);
-    if (rect.cols >= SENTENCE_COLS) beat_say(beat, &text);
-    else beat_say_short(beat, &text);
+    if (rect.cols >= SENTENCE_COLS) story_step_say(beat, &text);
+    else story_step_say_short(beat, &text);
     (void)cells_text(cells, rect, row, 0, STYLE_DIM, time);
     (void)cells_text(cells, rect, row, SIGN_COL, ahead ? STYLE_DIM : beat_style(beat),
-                     beat_sign(beat));
+                     story_step_sign(beat));
     draw_text_cut(cells, rect, row, WORDS_COL, rect.cols - WORDS_COL,
                   ahead ? STYLE_DIM : STYLE_PLAIN, words);
 }
@@ -285,7 +285,7 @@ void story_draw(const struct scene *self, struct rect rect, struct cells *cells)
         const int at = story_beat_at(story, self->picked, rect.rows, row);
         /* of two worlds the first is gone back in */
         cells_begin(cells, self->view == self->d->view ? CLICK_BEAT : CLICK_NOTHING, (uint32_t)at);
-        draw_beat(self, &story->beat[at], story->began_us, rect, row, cells);
+        draw_beat(self, &story->step[at], story->began_us, rect, row, cells);
         if (at == self->picked) cells_mark(cells, rect, row, 0, rect.cols, true);
         cells_end(cells);
     }

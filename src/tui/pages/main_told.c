@@ -4,8 +4,8 @@
 
 enum { HEARTBEAT_COLS = 26, SAYING_COLS = 23, BRIEF_COLS = 19, OVERDUE_HOPS = 60 };
 
-static const struct view_told *told_of(const struct panel *panel) {
-    return &panel->scene->view->told[panel->node];
+static const struct view_report *told_of(const struct panel *panel) {
+    return &panel->scene->view->reported[panel->node];
 }
 
 const char *told_role(const struct panel *panel) {
@@ -93,7 +93,7 @@ static void put_error(const struct panel *panel, int row) {
 
 /* What it has kept. */
 static void put_rest(const struct panel *panel, int row) {
-    const struct view_told *told = told_of(panel);
+    const struct view_report *told = told_of(panel);
     struct text text = text_local(EVENT_TEXT_BYTES + 8);
     if (panel->status == STATUS_STALLED) text_add(&text, "does nothing");
     else if (told->stored[0] != '\0') text_addf(&text, "keeps %s", told->stored);

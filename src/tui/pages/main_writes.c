@@ -88,7 +88,7 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
 }
 
 /* In as many words as there is room for. */
-static void draw_times(const struct state_spent *spent, struct rect rect, struct cells *cells) {
+static void draw_times(const struct availability *spent, struct rect rect, struct cells *cells) {
     static const char *const labels[][2] = {
         { "nobody could act ", " · two did harm " },
         { "nobody could act ", " · harm " },

@@ -49,7 +49,7 @@ static struct story story_of(const struct dashboard *d, const struct view *view,
     const int count = story.count;
     story.count = 0;
     for (int i = 0; i < count; i++) {
-        if (story.beat[i].kind != BEAT_REFUSED) story.beat[story.count++] = story.beat[i];
+        if (story.step[i].kind != STORY_REFUSED) story.step[story.count++] = story.step[i];
     }
     return story;
 }
@@ -105,7 +105,7 @@ void scene_compute(const struct dashboard *d, const struct view *view, int64_t n
     if (out->stage.fits) out->rect.rows -= bars; /* else each node's line has its bar */
     out->writes =
         (struct rect){ rect.row + out->rect.rows, rect.col, rect.rows - out->rect.rows, rect.cols };
-    out->spent = state_spent(view->state, now_us);
+    out->spent = state_availability(view->state, now_us);
     place_keys(out);
     out->picked = view == d->view && d->beats.picked ? d->beats.at : -1;
     out->story = view == d->view ? scene_story(d) : story_of(d, view, now_us);

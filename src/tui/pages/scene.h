@@ -18,7 +18,7 @@ struct scene {
     struct rect rect;   /* of the stage on the screen */
     struct rect writes; /* below `rect`: the bars of a real system; no rows: there are none */
     struct stage stage;
-    struct state_spent spent;
+    struct availability spent;
     uint8_t need;     /* votes that a leader takes; 0: none */
     struct cuts cuts; /* as they are, or as the dialog on the screen would make them */
     struct node_set side[NODES_MAX]; /* that still reach each other then; [0, sides) */

@@ -69,7 +69,7 @@ static int64_t last_row_us(const struct dashboard *d, const struct place *place)
         us = ring->node[leader].changed_us + place->row_us;
     } else if (leader == NODE_NONE && !ring->elect.system &&
                !view_any_travels(d->view, d->now_us)) {
-        us = story->beat[story->count - 1].last_us + place->rect.rows / 2 * place->row_us;
+        us = story->step[story->count - 1].last_us + place->rect.rows / 2 * place->row_us;
     }
     return us < d->now_us ? us : d->now_us;
 }
@@ -229,7 +229,7 @@ static void draw_across(const struct pen *pen, const struct stretch_mark *mark) 
     if (mark->kind == EVENT_COMMAND) {
         command_print(&event.command, &text);
     } else if (mark->kind == EVENT_VIOLATION) {
-        text_addf(&text, "%s: %s%s", property_breach((enum property)event.property),
+        text_addf(&text, "%s: %s%s", property_info[event.property].breach,
                   property_name((enum property)event.property),
                   event.expected ? " broken, as expected" : " BROKEN");
     } else {

@@ -216,7 +216,7 @@ static void add_leader_item(const struct dashboard *d, struct strip *strip) {
 /* How long nobody could act, at most.  What is over at once is none. */
 static void add_outage_item(const struct dashboard *d, struct strip *strip) {
     enum { SHORT_US = 100000 };
-    const struct outage longest = state_spent(d->view->state, d->now_us).longest;
+    const struct outage longest = state_availability(d->view->state, d->now_us).longest;
     struct text words;
     if (longest.length_us < SHORT_US) return;
     strip_begin(strip, 1, STYLE_PLAIN, &words);
@@ -283,8 +283,8 @@ static int count_broken(const struct view *view, enum property *first) {
 
 /* "safe ✓", or what the programs do not tell: "leases not judged".  Before anybody leads nobody can
  * know. */
-static void add_safe_item(const struct ledger *ledger, int64_t now_us, struct strip *strip) {
-    const struct unjudged unjudged = judge_unjudged(&ledger->judge, &ledger->state, now_us);
+static void add_safe_item(const struct monitor *monitor, int64_t now_us, struct strip *strip) {
+    const struct unjudged unjudged = monitor_unjudged(monitor, now_us);
     static const char *const about[PROPERTY_L1] = {
         [PROPERTY_S1] = "terms", [PROPERTY_S2] = "leases", [PROPERTY_S6] = "followers"
     }; /* S3 goes with S1, the others are always judged */
@@ -295,13 +295,13 @@ static void add_safe_item(const struct ledger *ledger, int64_t now_us, struct st
     }
     strip_begin(strip, 15, names.length > 0 ? STYLE_PLAIN : STYLE_GOOD, &words);
     if (names.length == 0) text_add(&words, "safe ✓");
-    else if (ledger->state.elections == 0) text_add(&words, "no violation");
+    else if (monitor->state.elections == 0) text_add(&words, "no violation");
     else text_addf(&words, "%s not judged", names.at);
     strip_right(strip);
 }
 
 /* "lease exclusivity broken at 3.1 s +1   UNSAFE ✗" */
-static void add_safety_item(const struct view *view, const struct ledger *ledger, int64_t now_us,
+static void add_safety_item(const struct view *view, const struct monitor *monitor, int64_t now_us,
                             struct strip *strip) {
     enum property first = PROPERTY_COUNT;
     const int count = count_broken(view, &first);
@@ -315,12 +315,12 @@ static void add_safety_item(const struct view *view, const struct ledger *ledger
         return;
     }
     if (count == 0) {
-        add_safe_item(ledger, now_us, strip);
+        add_safe_item(monitor, now_us, strip);
         return;
     }
     const enum style style = only_expected ? STYLE_WARN : STYLE_BAD;
     strip_begin(strip, 2, style, &words);
-    text_addf(&words, "%s broken ", property_title(first));
+    text_addf(&words, "%s broken ", property_info[first].title);
     text_add(&words, only_expected ? "as expected" : "at ");
     if (!only_expected) words_add_clock(&words, view->property[first].first_us);
     if (count > 1) text_addf(&words, " +%d", count - 1);
@@ -337,7 +337,7 @@ void world_status_draw(struct dashboard *d, const struct view *view, bool second
     struct text words;
     strip_begin(&strip, rect.cols < NARROW ? 20 : 12, STYLE_TITLE, &words);
     beside_say(d->beside, second, &words);
-    add_safety_item(view, second ? beside_ledger(d->beside) : &d->session->ledger, d->now_us,
+    add_safety_item(view, second ? beside_monitor(d->beside) : &d->session->monitor, d->now_us,
                     &strip);
     verdict = &strip.item[strip.count - 1];
     strip_fit(&strip, rect.cols);
@@ -361,7 +361,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     add_list_items(d->view, &strip);
     if (alone) add_system_item(d, 12, STYLE_PLAIN, &strip);
     if (alone) add_clock_items(d, true, &strip, STYLE_DIM);
-    add_safety_item(d->view, &d->session->ledger, d->now_us, &strip);
+    add_safety_item(d->view, &d->session->monitor, d->now_us, &strip);
     strip_fit(&strip, layout->status.cols);
     strip_draw(&strip, cells, layout->status);
 }
@@ -424,7 +424,7 @@ static void summarize(const struct dashboard *d, struct summary *brief, struct t
 static bool say_error(const struct dashboard *d, struct text *out) {
     enum { WHILE_US = 3000000 };
     const struct view *view = d->view;
-    const char *own = view->told[d->selected].error;
+    const char *own = view->reported[d->selected].error;
     if (view->error[0] == '\0' || time_minus(d->now_us, view->error_us) > WHILE_US) return false;
     text_addf(out, "%s", own[0] != '\0' ? own : view->error);
     return true;
@@ -440,7 +440,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         return STYLE_PLAIN;
     }
     if (say_error(d, out)) return STYLE_BAD;
-    if (d->live && !d->view->header.elect.system && ledger_hint(&d->session->ledger, out))
+    if (d->live && !d->view->header.elect.system && monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
     summarize(d, &brief, out);
     text_add(out, brief.says);

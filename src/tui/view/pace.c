@@ -85,7 +85,8 @@ static bool only_waits(const struct state *state, int64_t now_us) {
 /* Somebody awake can talk to no leader, and not for so long that it would go on for ever. */
 static bool misses_leader(const struct state *state, int64_t now_us) {
     enum { NOBODY_US = 3000000, SOMEBODY_US = 600000 };
-    const struct state_spent spent = state_spent(state, now_us); /* a leader may end by itself */
+    const struct availability spent =
+        state_availability(state, now_us); /* a leader may end by itself */
     const int64_t patience_us = set_is_empty(spent.leaders) ? NOBODY_US : SOMEBODY_US;
     const int64_t since_us =
         spent.since_us > state->disturbed_us ? spent.since_us : state->disturbed_us;

@@ -51,16 +51,16 @@ static void add_stable(struct recorder *self, const struct view *after) {
 static void add_beats(struct recorder *self, const struct view *after) {
     const struct story *story = &after->story;
     int first = story->count;
-    while (first > 0 && story->beat[first - 1].first >= self->events) first--;
+    while (first > 0 && story->step[first - 1].first >= self->events) first--;
     for (int i = first; i < story->count; i++) {
-        const struct beat *beat = &story->beat[i];
-        if (beat->kind == BEAT_LEAD) add_seen(self, after, "leader ", node_name(beat->node));
-        if (beat->kind == BEAT_REFUSED) add_seen(self, after, "write refused", "");
+        const struct story_step *beat = &story->step[i];
+        if (beat->kind == STORY_LEAD) add_seen(self, after, "leader ", node_name(beat->node));
+        if (beat->kind == STORY_REFUSED) add_seen(self, after, "write refused", "");
         /* without a quorum it may only have outlasted another leader */
-        if (beat->kind == BEAT_STILL_LEAD && after->header.elect.policy != QUORUM_NONE) {
+        if (beat->kind == STORY_STILL_LEAD && after->header.elect.policy != QUORUM_NONE) {
             add_stable(self, after);
         }
-        if (beat->kind == BEAT_LAPSE && state_leader(after->state, beat->t_us) == NODE_NONE) {
+        if (beat->kind == STORY_LAPSE && state_leader(after->state, beat->t_us) == NODE_NONE) {
             add_seen(self, after, "no leader", "");
         }
     }
@@ -116,7 +116,7 @@ static bool is_mended(const struct recorder *self, int fault, int end) {
     for (int i = fault + 1; i < end; i++) {
         const struct command *is = &self->row[i].command;
         if (self->row[i].expects || is->kind != was->kind || strength(is) != 0) continue;
-        const bool of_links = command_is_of_links(was->kind);
+        const bool of_links = command_affects_links(was->kind);
         if (!of_links && set_is_empty(set_minus(was->who, is->who))) return true;
         if (of_links && (is->x == NODE_NONE || (is->x == was->x && is->y == was->y))) {
             return true;

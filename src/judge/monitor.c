@@ -1,10 +1,10 @@
-#include "trace.h"
+#include "judge.h"
 
 #include <string.h>
 
 /* ---- the verdict ------------------------------------------------------------------------ */
 
-bool ledger_fails(const struct ledger *self, const struct event *violation) {
+bool monitor_fails(const struct monitor *self, const struct event *violation) {
     const enum property property = (enum property)violation->property;
     if (violation->expected) return false;
     return !property_is_liveness(property) || self->engine != ENGINE_THREADS ||
@@ -36,11 +36,11 @@ static void add_types(const struct trace_verdict *verdict, struct text *out) {
     if (verdict->type_count > SAID) text_add(out, ", ...");
 }
 
-bool ledger_hint(const struct ledger *self, struct text *out) {
+bool monitor_hint(const struct monitor *self, struct text *out) {
     const struct trace_verdict *verdict = &self->verdict;
     const char *type = self->leader_sends;
-    const char *misnamed = self->judge.programs.misnamed;
-    if (!self->judge.programs.judged || self->state.elect.logs) return false;
+    const char *misnamed = self->programs.misnamed;
+    if (!self->programs.judged || self->state.elect.logs) return false;
     if (self->state.elections == 0 && misnamed[0] != '\0') {
         text_addf(out, "a node's role is \"%s\": only who says \"leader\" leads", misnamed);
     } else if (self->state.elect.system) {
@@ -52,7 +52,7 @@ bool ledger_hint(const struct ledger *self, struct text *out) {
         text_addf(out, "nobody sends `%s`, but ", type);
         add_types(verdict, out);
         text_add(out, ": is --leader-sends right?");
-    } else if (type[0] == '\0' && !self->judge.programs.tells) {
+    } else if (type[0] == '\0' && !self->programs.tells) {
         text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
         add_types(verdict, out);
     } else {
@@ -61,7 +61,7 @@ bool ledger_hint(const struct ledger *self, struct text *out) {
     return true;
 }
 
-static void count(struct ledger *self, const struct event *event) {
+static void count(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     verdict->events++;
     if (event->kind == EVENT_SEND && event->word[0] != '\0') {
@@ -76,7 +76,7 @@ static void count(struct ledger *self, const struct event *event) {
     } else if (event->kind == EVENT_COMMAND && text_starts(event->command.note, NOTE_WARNING)) {
         memcpy(self->warning, event->command.note, sizeof self->warning);
     } else if (event->kind == EVENT_VIOLATION) {
-        if (!ledger_fails(self, event)) return;
+        if (!monitor_fails(self, event)) return;
         verdict->violations++;
         verdict->exit = EXIT_VIOLATED;
     }
@@ -85,13 +85,13 @@ static void count(struct ledger *self, const struct event *event) {
 /* ---- events ------------------------------------------------------------------------------- */
 
 /* Whoever hears of it finds the ring as it was before. */
-static void enter(struct ledger *self, struct event *event) {
+static void enter(struct monitor *self, struct event *event) {
     event->seq = ++self->seq;
     count(self, event);
     if (self->to != NULL) self->to->put(self->to, event);
 }
 
-static void enter_violation(struct ledger *self, const struct violation *violation, uint64_t cause,
+static void enter_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
                             bool excused) {
     struct event event;
     memset(&event, 0, sizeof event);
@@ -107,7 +107,7 @@ static void enter_violation(struct ledger *self, const struct violation *violati
 }
 
 /* ended: whose program did so just now. */
-static void enter_found(struct ledger *self, const struct violation *found, int found_count,
+static void enter_found(struct monitor *self, const struct violation *found, int found_count,
                         uint8_t ended) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < found_count; i++) {
@@ -117,51 +117,50 @@ static void enter_found(struct ledger *self, const struct violation *found, int 
     }
 }
 
-static int judge(struct ledger *self, const struct event *event,
-                 struct violation found[VIOLATIONS_MAX]) {
-    const int count = judge_event(&self->judge, &self->state, event, found);
+static int judge(struct monitor *self, const struct event *event, struct violations *found) {
+    const int count = judge_event(self, &self->state, event, found);
     self->verdict.elections = self->state.elections;
     return count;
 }
 
-void ledger_take(struct ledger *self, const struct event *event) {
-    struct violation found[VIOLATIONS_MAX];
+void monitor_event(struct monitor *self, const struct event *event) {
+    struct violations found;
     struct event numbered = *event;
     enter(self, &numbered);
     const bool ended = event->kind == EVENT_ERROR && event->ended;
-    enter_found(self, found, judge(self, event, found), ended ? event->node : NODE_NONE);
+    enter_found(self, found.v, judge(self, event, &found), ended ? event->node : NODE_NONE);
 }
 
-void ledger_time(struct ledger *self, int64_t now_us) {
-    struct violation found[VIOLATIONS_MAX];
-    enter_found(self, found, judge_time(&self->judge, &self->state, now_us, found), NODE_NONE);
+void monitor_time(struct monitor *self, int64_t now_us) {
+    struct violations found;
+    enter_found(self, found.v, judge_time(self, &self->state, now_us, &found), NODE_NONE);
 }
 
-void ledger_violation(struct ledger *self, const struct violation *violation) {
+void monitor_violation(struct monitor *self, const struct violation *violation) {
     enter_violation(self, violation, self->seq, false);
 }
 
-void ledger_recall(struct ledger *self, const struct event *event) {
-    struct violation known[VIOLATIONS_MAX];
+void monitor_replay(struct monitor *self, const struct event *event) {
+    struct violations known;
     self->seq = event->seq;
     count(self, event);
-    (void)judge(self, event, known);
+    (void)judge(self, event, &known);
 }
 
 /* ---- beginning ---------------------------------------------------------------------------- */
 
 static void put(struct event_sink *sink, const struct event *event) {
-    ledger_take((struct ledger *)sink, event); /* its first member */
+    monitor_event((struct monitor *)sink, event); /* its first member */
 }
-_Static_assert(offsetof(struct ledger, sink) == 0, "put() finds the ledger from its sink");
+_Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
-void ledger_init(struct ledger *self, const struct trace_header *header, struct event_sink *to) {
-    memset(self, 0, offsetof(struct ledger, state)); /* the others clear their own */
+void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
+    memset(self, 0, offsetof(struct monitor, state)); /* the others clear their own */
     self->sink.put = put;
     self->to = to;
     self->engine = header->engine;
     text_copy(self->leader_sends, sizeof self->leader_sends, header->programs.leader_sends);
     self->judged = UINT32_MAX;
     state_init(&self->state, &header->elect);
-    judge_init(&self->judge, header);
+    judge_init(self, header);
 }

@@ -1,42 +1,37 @@
-#include "trace.h"
+#include "judge.h"
 
 void judge_logs_init(struct judge_logs *self, const struct trace_header *header) {
     *self = (struct judge_logs){ .logs = header->logs };
     names_fit(&self->names, header, NAME_BYTES - 1);
 }
 
-static void judge_term(struct judge_logs *self, const struct event *event,
-                       struct violation out[VIOLATIONS_MAX], int *count) {
+static void judge_term(struct judge_logs *self, const struct event *event, struct violations *out) {
     self->any_won = true;
     if (term_set_has(&self->won[event->node], event->term)) return;
     term_set_add(&self->won[event->node], event->term);
     for (uint8_t other = 0; other < NODES_MAX; other++) {
         if (other == event->node || !term_set_has(&self->won[other], event->term)) continue;
-        (void)violation_add(out, count, PROPERTY_S1, event->t_us, "%s has won %s %u, and so had %s",
-                            self->names.of[event->node], self->logs.term, event->term,
-                            self->names.of[other]);
+        (void)violations_add(out, PROPERTY_S1, "%s has won %s %u, and so had %s",
+                             self->names.of[event->node], self->logs.term, event->term,
+                             self->names.of[other]);
     }
 }
 
-static void judge_two(struct judge_logs *self, const struct event *event,
-                      struct violation out[VIOLATIONS_MAX], int *count) {
+static void judge_two(struct judge_logs *self, const struct event *event, struct violations *out) {
     self->proven = true;
-    struct text text =
-        violation_add(out, count, PROPERTY_S2, event->t_us, "%s and %s can both act for ",
-                      self->names.of[event->leader], self->names.of[event->node]);
-    lasting_say(logged_lasting(event), &text);
+    struct text text = violations_add(out, PROPERTY_S2, "%s and %s can both act for ",
+                                      self->names.of[event->leader], self->names.of[event->node]);
+    duration_range_say(logged_lasting(event), &text);
 }
 
-void judge_logs_event(struct judge_logs *self, const struct event *event,
-                      struct violation out[VIOLATIONS_MAX], int *count) {
+void judge_logs_event(struct judge_logs *self, const struct event *event, struct violations *out) {
     if (event->kind != EVENT_LOG || event->node >= NODES_MAX) return;
     const struct logged *logged = &event->logged;
-    self->suspected |= logged->what == HAPPENS_TWO_MAY;
+    self->suspected |= logged->what == LOGGED_TWO_MAY;
     if (logged->inferred) return;
-    if (logged->what == HAPPENS_TWO_ACT && event->leader < NODES_MAX)
-        judge_two(self, event, out, count);
+    if (logged->what == LOGGED_TWO_ACT && event->leader < NODES_MAX) judge_two(self, event, out);
     if (logged->own_term && self->logs.majority && event->term != TERM_NONE)
-        judge_term(self, event, out, count);
+        judge_term(self, event, out);
 }
 
 struct unjudged judge_logs_unjudged(const struct judge_logs *self) {

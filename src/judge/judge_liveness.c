@@ -1,16 +1,14 @@
-#include "trace.h"
+#include "judge.h"
 
 /* What one call works on. */
 struct judging {
     struct judge_liveness *self;
     const struct state *state; /* before the event at deadlines, else after it */
     int64_t now_us;
-    struct violation *out;
-    int *count;
+    struct violations *out;
 };
 
-#define ACCUSE(j, property, ...)                                                                   \
-    (void)violation_add((j)->out, (j)->count, property, (j)->now_us, __VA_ARGS__)
+#define ACCUSE(j, property, ...) (void)violations_add((j)->out, property, __VA_ARGS__)
 
 /* ---- is the ring calm? ------------------------------------------------------------- */
 
@@ -46,15 +44,9 @@ static struct node_set quorum_group(const struct state *state) {
     return SET_EMPTY;
 }
 
-bool judge_liveness_has_quorum(const struct state *state) {
-    return timers_outlast_a_loss(&state->elect.timers) &&
-           quorum_is_connected(state->elect.policy, state->elect.nodes, state->members,
-                               state_awake(state), state->cuts.blocked);
-}
-
 /* Whoever is cut off one way only may be anywhere: what counts is the quorum. */
 static bool is_half_connected(const struct state *state) {
-    return !cuts_are_clean(&state->cuts) && judge_liveness_has_quorum(state);
+    return !cuts_are_clean(&state->cuts) && state_has_connected_quorum(state);
 }
 
 static bool is_whole_or_parted(const struct state *state) {
@@ -277,8 +269,8 @@ void judge_liveness_init(struct judge_liveness *self, const struct trace_header 
 }
 
 void judge_liveness_time(struct judge_liveness *self, const struct state *state, int64_t now_us,
-                         struct violation out[VIOLATIONS_MAX], int *count) {
-    const struct judging j = { self, state, now_us, out, count };
+                         struct violations *out) {
+    const struct judging j = { self, state, now_us, out };
     if (!self->judged) return;
     if (now_us > self->deadline_us) end_recovery(&j);
     if (now_us > self->start_deadline_us) {
@@ -292,9 +284,8 @@ void judge_liveness_time(struct judge_liveness *self, const struct state *state,
 }
 
 void judge_liveness_event(struct judge_liveness *self, const struct state *state,
-                          const struct event *event, struct violation out[VIOLATIONS_MAX],
-                          int *count) {
-    const struct judging j = { self, state, event->t_us, out, count };
+                          const struct event *event, struct violations *out) {
+    const struct judging j = { self, state, event->t_us, out };
     if (!self->judged) return;
     switch ((int)event->kind) {
     case EVENT_COMMAND: on_command(&j, &event->command); break;

@@ -6,14 +6,14 @@
 
 #include <cmocka.h>
 
-#include "trace.h"
+#include "judge.h"
 
 static const struct trace_header header = {
     .elect = { .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers = { .hop_us = 5000 } },
     .programs = { .command = "python3 raft.py" },
 };
 
-static struct ledger ledger;
+static struct monitor monitor;
 static char accused[1000]; /* what the judges said, a line each */
 
 static void hear(struct event_sink *sink, const struct event *event) {
@@ -25,7 +25,7 @@ static struct event_sink ear = { hear };
 
 static int begin(void **state) {
     accused[0] = '\0';
-    ledger_init(&ledger, &header, &ear);
+    monitor_init(&monitor, &header, &ear);
     return 0;
 }
 
@@ -41,7 +41,7 @@ static struct event event_at(int64_t t_us, enum event_kind kind, uint8_t node) {
 }
 
 static void take(const struct event *event) {
-    ledger_take(&ledger, event);
+    monitor_event(&monitor, event);
 }
 
 static void start(int64_t t_us, uint8_t node) {
@@ -57,7 +57,7 @@ static void end(int64_t t_us, uint8_t node) {
 static void role(int64_t t_us, uint8_t node, const char *word, uint32_t term) {
     struct event event = event_at(t_us, EVENT_ROLE, node);
     text_copy(event.word, sizeof event.word, word);
-    event.role = role_said(word);
+    event.role = role_by_name(word);
     event.term = term;
     take(&event);
 }
@@ -125,16 +125,16 @@ static void without_terms_two_may_lead_for_a_moment_only(void **state) {
     start_all();
     lead(0, 1, TERM_NONE, TIME_NEVER);
     lead(100000, 0, TERM_NONE, TIME_NEVER);
-    ledger_time(&ledger, 125000);
+    monitor_time(&monitor, 125000);
     assert_string_equal(accused, "");
     role(125000, 1, "follower", TERM_NONE);
-    ledger_time(&ledger, 900000);
+    monitor_time(&monitor, 900000);
     assert_string_equal(accused, "");
     lead(1000000, 2, TERM_NONE, TIME_NEVER);
-    ledger_time(&ledger, 1025001);
+    monitor_time(&monitor, 1025001);
     assert_string_equal(accused, "S2 lease exclusivity: A C lead at once for more than 25 ms\n");
-    ledger_time(&ledger, 2000000);
-    assert_int_equal(ledger.state.broken[PROPERTY_S2], 1);
+    monitor_time(&monitor, 2000000);
+    assert_int_equal(monitor.state.broken[PROPERTY_S2], 1);
 }
 
 static void a_lease_does_not_excuse_who_leads_without_one(void **state) {
@@ -150,9 +150,9 @@ static void a_lease_that_ends_in_time_leaves_one_leader(void **state) {
     start_all();
     lead(0, 0, TERM_NONE, 120000);
     lead(100000, 1, TERM_NONE, TIME_NEVER);
-    ledger_time(&ledger, 900000);
+    monitor_time(&monitor, 900000);
     lead(1000000, 0, TERM_NONE, 1020000);
-    ledger_time(&ledger, 2000000);
+    monitor_time(&monitor, 2000000);
     assert_string_equal(accused, "");
 }
 
@@ -164,9 +164,9 @@ static void a_frozen_leader_does_not_lead_beside_another(void **state) {
     take(&stall);
     lead(100000, 1, TERM_NONE, TIME_NEVER);
     take(&wake);
-    ledger_time(&ledger, 925000);
+    monitor_time(&monitor, 925000);
     assert_string_equal(accused, "");
-    ledger_time(&ledger, 925001);
+    monitor_time(&monitor, 925001);
     assert_string_equal(accused, "S2 lease exclusivity: A B lead at once for more than 25 ms\n");
 }
 
@@ -188,17 +188,17 @@ static void whoever_is_followed_has_led(void **state) {
     role(1000, 0, "candidate", 1);
     follow(2000, 1, 0, 1); /* its first beat was faster than its `state` */
     lead(3000, 0, 1, TIME_NEVER);
-    ledger_time(&ledger, 2000000);
+    monitor_time(&monitor, 2000000);
     assert_string_equal(accused, "");
     follow(3000000, 2, 1, 1);
     follow(3000001, 2, 0, 1); /* to take it back does not help */
-    ledger_time(&ledger, 4000000);
+    monitor_time(&monitor, 4000000);
     assert_string_equal(accused, "");
-    assert_int_equal(judge_open_us(&ledger.judge, &ledger.state, 3000001), 4000000);
-    ledger_time(&ledger, 4000001);
+    assert_int_equal(monitor_open_us(&monitor, 3000001), 4000000);
+    monitor_time(&monitor, 4000001);
     assert_string_equal(
         accused, "S6 leader view: C follows B in term 1, which never had the role `leader`\n");
-    assert_int_equal(judge_open_us(&ledger.judge, &ledger.state, 3000001), TIME_PAST);
+    assert_int_equal(monitor_open_us(&monitor, 3000001), TIME_PAST);
 }
 
 static void whoever_a_third_node_has_chosen_leads_when_it_hears_of_it(void **state) {
@@ -207,10 +207,10 @@ static void whoever_a_third_node_has_chosen_leads_when_it_hears_of_it(void **sta
     message(1000, EVENT_SEND, 2, 0, 2, 7);
     message(2000, EVENT_DELIVER, 2, 0, 2, 7);
     follow(2000, 2, 1, 7);
-    ledger_time(&ledger, 5000000);
+    monitor_time(&monitor, 5000000);
     message(9000000, EVENT_DELIVER, 1, 0, 1, 7);
     lead(9000000, 1, 7, TIME_NEVER);
-    ledger_time(&ledger, 20000000);
+    monitor_time(&monitor, 20000000);
     assert_string_equal(accused, "");
 }
 
@@ -221,11 +221,11 @@ static void a_message_counts_as_long_as_it_is_under_way_however_many_are(void **
     for (uint64_t id = 2; id < 2 + 2 * STATE_FLIGHTS_MAX; id++) {
         message(3000, EVENT_SEND, id, 0, 2, 7);
     }
-    ledger_time(&ledger, 5000000);
+    monitor_time(&monitor, 5000000);
     message(9000000, EVENT_DELIVER, 1, 0, 1, 7);
-    ledger_time(&ledger, 10000000);
+    monitor_time(&monitor, 10000000);
     assert_string_equal(accused, "");
-    ledger_time(&ledger, 10000001);
+    monitor_time(&monitor, 10000001);
     assert_string_equal(
         accused, "S6 leader view: C follows B in term 7, which never had the role `leader`\n");
 }
@@ -236,11 +236,11 @@ static void a_stalled_node_is_not_asked_whether_it_leads(void **state) {
     start_all();
     follow(2000, 2, 1, 7);
     take(&stall);
-    ledger_time(&ledger, 4000000);
+    monitor_time(&monitor, 4000000);
     take(&wake);
-    ledger_time(&ledger, 6000000);
+    monitor_time(&monitor, 6000000);
     assert_string_equal(accused, "");
-    ledger_time(&ledger, 6000001);
+    monitor_time(&monitor, 6000001);
     assert_string_equal(
         accused, "S6 leader view: C follows B in term 7, which never had the role `leader`\n");
 }
@@ -253,11 +253,11 @@ static void of_a_lost_message_nobody_knows_what_it_would_have_done(void **state)
     message(4000, EVENT_SEND, 2, 0, 2, 8);
     message(4001, EVENT_DELIVER, 2, 0, 2, 8);
     follow(5000, 0, 2, 8); /* but what was lost before is not about this */
-    ledger_time(&ledger, 5000000);
+    monitor_time(&monitor, 5000000);
     message(6000000, EVENT_SEND, 3, 0, 1, 9);
     message(6000001, EVENT_DROP, 3, 0, 1, 9);
     follow(6000002, 2, 1, 9); /* the news took longer to C than to get lost */
-    ledger_time(&ledger, 9000000);
+    monitor_time(&monitor, 9000000);
     assert_string_equal(
         accused, "S6 leader view: A follows C in term 8, which never had the role `leader`\n");
 }
@@ -268,10 +268,10 @@ static void whom_a_third_node_has_chosen_may_be_in_a_later_term_by_then(void **s
     follow(2000, 1, 0, 1);
     role(3000, 0, "candidate", 2);
     message(7000, EVENT_DELIVER, 1, 1, 0, 1);
-    ledger_time(&ledger, 9000000);
+    monitor_time(&monitor, 9000000);
     assert_string_equal(accused, "");
     follow(9000000, 1, 0, 1); /* and now nothing can tell it */
-    ledger_time(&ledger, 19000000);
+    monitor_time(&monitor, 19000000);
     assert_string_equal(
         accused, "S6 leader view: B follows A in term 1, which never had the role `leader`\n");
 }
@@ -284,10 +284,10 @@ static void a_leader_may_die_before_it_says_so(void **state) {
     start(3000, 0);
     message(7000, EVENT_DELIVER, 1, 0, 1, 1);
     follow(7000, 1, 0, 1);
-    ledger_time(&ledger, 5000000);
+    monitor_time(&monitor, 5000000);
     assert_string_equal(accused, "");
     follow(6000000, 1, 0, 2); /* it has said nothing of this term */
-    ledger_time(&ledger, 9000000);
+    monitor_time(&monitor, 9000000);
     assert_string_equal(
         accused, "S6 leader view: B follows A in term 2, which never had the role `leader`\n");
 }
@@ -297,19 +297,19 @@ static void a_leader_may_die_before_it_says_so(void **state) {
 static void with_recover_a_leader_is_due(void **state) {
     struct trace_header hurried = header;
     hurried.programs.recover_us = 500000;
-    ledger_init(&ledger, &hurried, &ear);
+    monitor_init(&monitor, &hurried, &ear);
     start_all();
-    ledger_time(&ledger, 500000);
+    monitor_time(&monitor, 500000);
     assert_string_equal(accused, "");
-    ledger_time(&ledger, 500001);
-    ledger_time(&ledger, 900000);
+    monitor_time(&monitor, 500001);
+    monitor_time(&monitor, 900000);
     assert_string_equal(accused, "L1 recovery: nobody leads 500 ms after the last fault\n");
     accused[0] = '\0';
     lead(1000000, 0, 1, TIME_NEVER);
     end(3000000, 0);
-    ledger_time(&ledger, 3500000);
+    monitor_time(&monitor, 3500000);
     assert_string_equal(accused, "");
-    ledger_time(&ledger, 3500001);
+    monitor_time(&monitor, 3500001);
     assert_string_equal(accused, "L1 recovery: nobody leads 500 ms after the last fault\n");
 }
 
@@ -322,17 +322,17 @@ static void command(int64_t t_us, struct command command) {
 static void a_leader_is_due_while_more_than_half_reach_each_other(void **state) {
     struct trace_header hurried = header;
     hurried.programs.recover_us = 500000;
-    ledger_init(&ledger, &hurried, &ear);
+    monitor_init(&monitor, &hurried, &ear);
     start_all();
     lead(0, 0, 1, TIME_NEVER);
     follow(0, 1, 0, 1);
     command(1000, (struct command){ .kind = COMMAND_CUT, .x = 0, .y = 1, .one_way = true });
-    ledger_time(&ledger, 900000); /* A still reaches C */
+    monitor_time(&monitor, 900000); /* A still reaches C */
     assert_string_equal(accused, "");
     command(900000, (struct command){ .kind = COMMAND_CUT, .x = 0, .y = 2 });
     role(900001, 1, "candidate", 2);
-    assert_int_equal(judge_open_us(&ledger.judge, &ledger.state, 900001), 1400000);
-    ledger_time(&ledger, 1400002);
+    assert_int_equal(monitor_open_us(&monitor, 900001), 1400000);
+    monitor_time(&monitor, 1400002);
     assert_string_equal(accused,
                         "L1 recovery: nobody leads but A, which most nodes neither reach nor "
                         "follow, 500 ms after the last fault\n");
@@ -344,16 +344,16 @@ static void an_error_fails_the_run(void **state) {
     text_copy(error.text, sizeof error.text, "A ended by itself with status 1");
     take(&error);
     assert_string_equal(accused, "N1 program: A ended by itself with status 1\n");
-    assert_int_equal(ledger.verdict.exit, 1);
+    assert_int_equal(monitor.verdict.exit, 1);
 }
 
 static void what_cannot_be_judged_is_said(void **state) {
     char buffer[500];
     struct text text = text_in(buffer, sizeof buffer);
-    const struct state *ring = &ledger.state;
+    const struct state *ring = &monitor.state;
     start_all();
     lead(1000, 0, 1, TIME_NEVER);
-    const struct unjudged unjudged = judge_unjudged(&ledger.judge, ring, ring->now_us);
+    const struct unjudged unjudged = monitor_unjudged(&monitor, ring->now_us);
     unjudged_say(&unjudged, &text);
     assert_string_equal(buffer, "S2 (no node tells a lease), S6 (no node tells whom it follows), "
                                 "L1 (give --recover)");
@@ -413,14 +413,14 @@ static void messages_are_counted_by_type(void **state) {
         send.id = i + 1;
         take(&send);
     }
-    assert_int_equal(ledger.verdict.type_count, TYPES_MAX);
-    assert_string_equal(ledger.verdict.type[0].word, "t0");
-    assert_int_equal(ledger.verdict.type[0].count, 3);
-    assert_string_equal(ledger.verdict.type[TYPES_MAX - 1].word, "...");
-    assert_int_equal(ledger.verdict.type[TYPES_MAX - 1].count, 5);
-    ledger.verdict.type_count = 2;
+    assert_int_equal(monitor.verdict.type_count, TYPES_MAX);
+    assert_string_equal(monitor.verdict.type[0].word, "t0");
+    assert_int_equal(monitor.verdict.type[0].count, 3);
+    assert_string_equal(monitor.verdict.type[TYPES_MAX - 1].word, "...");
+    assert_int_equal(monitor.verdict.type[TYPES_MAX - 1].count, 5);
+    monitor.verdict.type_count = 2;
     struct text text = text_in(line, sizeof line);
-    write_verdict_line(&ledger.verdict, &header, &text);
+    write_verdict_line(&monitor.verdict, &header, &text);
     assert_non_null(strstr(line, "\"messages\":{\"t0\":3,\"t3\":1}}"));
 }
 

@@ -1,15 +1,13 @@
-#include "trace.h"
+#include "judge.h"
 
 /* What one call works on. */
 struct judging {
     struct judge_safety *self;
     const struct event *event;
-    struct violation *out;
-    int *count;
+    struct violations *out;
 };
 
-#define ACCUSE(j, property, ...)                                                                   \
-    (void)violation_add((j)->out, (j)->count, property, (j)->event->t_us, __VA_ARGS__)
+#define ACCUSE(j, property, ...) (void)violations_add((j)->out, property, __VA_ARGS__)
 
 /* ---- S1 and the rising half of S3 --------------------------------------------------- */
 
@@ -308,8 +306,9 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
 }
 
 void judge_safety_event(struct judge_safety *self, const struct event *event,
-                        struct violation out[VIOLATIONS_MAX], int *count) {
-    const struct judging j = { self, event, out, count };
+                        struct violations *out) {
+    const struct judging j = { self, event, out };
+    out->t_us = event->t_us;
     end_restating(&j);
     switch ((int)event->kind) {
     case EVENT_START: on_start(&j); return;

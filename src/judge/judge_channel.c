@@ -1,4 +1,4 @@
-#include "trace.h"
+#include "judge.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -33,24 +33,22 @@ static void erase(struct judge_channel *self, struct flying *gone) {
 }
 
 /* "S7 channel: message 17 from A to B was ..." */
-static void accuse(const struct event *event, struct violation *out, int *count,
-                   const char *words) {
-    struct text text = violation_add(out, count, PROPERTY_S7, event->t_us, "message ");
+static void accuse(const struct event *event, struct violations *out, const char *words) {
+    struct text text = violations_add(out, PROPERTY_S7, "message ");
     text_addf(&text, "%" PRIu64 " from %s to %s %s", event->id, node_name(event->from),
               node_name(event->to), words);
 }
 
-static void on_send(struct judge_channel *self, const struct event *event, struct violation *out,
-                    int *count) {
+static void on_send(struct judge_channel *self, const struct event *event, struct violations *out) {
     self->sent++;
     if (event->id <= self->last_id) {
-        accuse(event, out, count, "has an id that is not above all earlier ones");
+        accuse(event, out, "has an id that is not above all earlier ones");
         return;
     }
     self->last_id = event->id;
     if (self->flying_count + self->ended_count == FLYING_MAX) free_places(self);
     if (self->flying_count == FLYING_MAX) {
-        accuse(event, out, count, "is one more in flight than can be judged");
+        accuse(event, out, "is one more in flight than can be judged");
         return;
     }
     self->flying[self->flying_count++ + self->ended_count] =
@@ -62,35 +60,34 @@ static void on_send(struct judge_channel *self, const struct event *event, struc
 }
 
 static void judge_delivery(struct judge_channel *self, const struct event *event,
-                           const struct flying *message, struct violation *out, int *count) {
+                           const struct flying *message, struct violations *out) {
     uint64_t *last = &self->last_delivered[event->from][event->to];
     if (!set_has(self->live, event->to)) {
-        accuse(event, out, count, "was delivered to a dead node");
+        accuse(event, out, "was delivered to a dead node");
     }
     if (!cuts_reach(&self->cuts, event->from, event->to)) {
-        accuse(event, out, count, "was delivered across a cut");
+        accuse(event, out, "was delivered across a cut");
     } else if (self->cuts.generation[event->from][event->to] != message->generation) {
-        accuse(event, out, count, "was delivered although its link was cut since it was sent");
+        accuse(event, out, "was delivered although its link was cut since it was sent");
     }
     if (message->reordered) return;
-    if (event->id < *last) accuse(event, out, count, "was overtaken on its link");
+    if (event->id < *last) accuse(event, out, "was overtaken on its link");
     else *last = event->id;
 }
 
-static void on_end(struct judge_channel *self, const struct event *event, struct violation *out,
-                   int *count) {
+static void on_end(struct judge_channel *self, const struct event *event, struct violations *out) {
     const bool delivered = event->kind == EVENT_DELIVER;
     struct flying *message = find(self, event->id);
     if (message == NULL) {
-        accuse(event, out, count,
+        accuse(event, out,
                delivered ? "was delivered, but is not in flight: never sent, or already ended"
                          : "was dropped, but is not in flight: never sent, or already ended");
         return;
     }
     if (message->from != event->from || message->to != event->to) {
-        accuse(event, out, count, "was sent on another link");
+        accuse(event, out, "was sent on another link");
     } else if (delivered) {
-        judge_delivery(self, event, message, out, count);
+        judge_delivery(self, event, message, out);
     }
     if (delivered) self->delivered++;
     else self->dropped++;
@@ -104,7 +101,7 @@ void judge_channel_init(struct judge_channel *self, const struct trace_header *h
 }
 
 void judge_channel_event(struct judge_channel *self, const struct event *event,
-                         struct violation out[VIOLATIONS_MAX], int *count) {
+                         struct violations *out) {
     if (event->kind == EVENT_START) {
         self->live = set_with(self->live, event->node);
     } else if (event->kind == EVENT_STOP) {
@@ -112,9 +109,9 @@ void judge_channel_event(struct judge_channel *self, const struct event *event,
     } else if (event->kind == EVENT_COMMAND) {
         (void)cuts_command(&self->cuts, &event->command);
     } else if (event->kind == EVENT_SEND) {
-        on_send(self, event, out, count);
+        on_send(self, event, out);
     } else if (event->kind == EVENT_DELIVER ||
                (event->kind == EVENT_DROP && !drop_reason_arrived(event->reason))) {
-        on_end(self, event, out, count);
+        on_end(self, event, out);
     }
 }

@@ -8,9 +8,9 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "trace.h"
+#include "judge.h"
 
-static struct ledger ledger;
+static struct monitor monitor;
 static struct event told[16];
 static int told_count;
 
@@ -30,8 +30,8 @@ static void begin(enum engine_kind engine) {
     elect_ring(&header.elect, ring, 3);
     header.elect.policy = QUORUM_MAJORITY;
     header.elect.timers = timers_derive(3, QUORUM_MAJORITY, &defaults);
-    memset(&ledger, 0x55, sizeof ledger);
-    ledger_init(&ledger, &header, &ear);
+    memset(&monitor, 0x55, sizeof monitor);
+    monitor_init(&monitor, &header, &ear);
     told_count = 0;
 }
 
@@ -48,13 +48,13 @@ static void take_bare_lease(void) {
     struct event lease = event_of(EVENT_LEASE, 1000);
     lease.term = 1;
     lease.until_us = 200000;
-    ledger.sink.put(&ledger.sink, &lease);
+    monitor.sink.put(&monitor.sink, &lease);
 }
 
 static void violations_follow_their_cause_and_name_it(void **state) {
     begin(ENGINE_SIM);
     const struct event start = event_of(EVENT_START, 0);
-    ledger_take(&ledger, &start);
+    monitor_event(&monitor, &start);
     take_bare_lease();
     assert_int_equal(told_count, 4);
     for (int i = 0; i < told_count; i++) assert_int_equal(told[i].seq, i + 1);
@@ -65,26 +65,26 @@ static void violations_follow_their_cause_and_name_it(void **state) {
         assert_true(told[i].text[0] != '\0');
         assert_false(told[i].expected);
     }
-    assert_int_equal(ledger.verdict.events, 4);
-    assert_int_equal(ledger.verdict.elections, 1);
-    assert_int_equal(ledger.verdict.violations, 2);
-    assert_int_equal(ledger.verdict.exit, 1);
-    assert_int_equal(ledger.state.broken[PROPERTY_S4], 1);
+    assert_int_equal(monitor.verdict.events, 4);
+    assert_int_equal(monitor.verdict.elections, 1);
+    assert_int_equal(monitor.verdict.violations, 2);
+    assert_int_equal(monitor.verdict.exit, 1);
+    assert_int_equal(monitor.state.broken[PROPERTY_S4], 1);
 }
 
 static void an_expected_violation_is_told_and_fails_nothing(void **state) {
     begin(ENGINE_SIM);
-    ledger.expected = UINT32_C(1) << PROPERTY_S4 | UINT32_C(1) << PROPERTY_S5;
+    monitor.expected = UINT32_C(1) << PROPERTY_S4 | UINT32_C(1) << PROPERTY_S5;
     take_bare_lease();
     assert_int_equal(told_count, 3);
     assert_true(told[1].expected && told[2].expected);
-    assert_int_equal(ledger.verdict.violations, 0);
-    assert_int_equal(ledger.verdict.exit, 0);
+    assert_int_equal(monitor.verdict.violations, 0);
+    assert_int_equal(monitor.verdict.exit, 0);
 }
 
 static void what_is_not_judged_is_not_told(void **state) {
     begin(ENGINE_SIM);
-    ledger.judged = UINT32_C(1) << PROPERTY_S5;
+    monitor.judged = UINT32_C(1) << PROPERTY_S5;
     take_bare_lease();
     assert_int_equal(told_count, 2);
     assert_int_equal(told[1].property, PROPERTY_S5);
@@ -94,13 +94,13 @@ static void liveness_fails_a_threaded_run_only_when_asked(void **state) {
     struct event violation = event_of(EVENT_VIOLATION, 0);
     violation.property = PROPERTY_L1;
     begin(ENGINE_SIM);
-    assert_true(ledger_fails(&ledger, &violation));
+    assert_true(monitor_fails(&monitor, &violation));
     begin(ENGINE_THREADS);
-    assert_false(ledger_fails(&ledger, &violation));
-    ledger.strict_liveness = true;
-    assert_true(ledger_fails(&ledger, &violation));
+    assert_false(monitor_fails(&monitor, &violation));
+    monitor.strict_liveness = true;
+    assert_true(monitor_fails(&monitor, &violation));
     violation.expected = true;
-    assert_false(ledger_fails(&ledger, &violation));
+    assert_false(monitor_fails(&monitor, &violation));
 }
 
 static void time_alone_breaks_what_was_due(void **state) {
@@ -109,9 +109,9 @@ static void time_alone_breaks_what_was_due(void **state) {
         struct event start = event_of(EVENT_START, 0);
         start.node = node;
         start.leader = NODE_NONE;
-        ledger_take(&ledger, &start);
+        monitor_event(&monitor, &start);
     }
-    ledger_time(&ledger, 60 * US_PER_S);
+    monitor_time(&monitor, 60 * US_PER_S);
     assert_true(told_count > 3);
     assert_int_equal(told[3].kind, EVENT_VIOLATION);
     assert_int_equal(told[3].t_us, 60 * US_PER_S);
@@ -123,14 +123,14 @@ static void what_is_recalled_counts_as_it_stands(void **state) {
     struct event past[3];
     begin(ENGINE_SIM);
     take_bare_lease();
-    const struct trace_verdict verdict = ledger.verdict;
+    const struct trace_verdict verdict = monitor.verdict;
     memcpy(past, told, sizeof past);
     begin(ENGINE_SIM);
-    for (int i = 0; i < 3; i++) ledger_recall(&ledger, &past[i]);
+    for (int i = 0; i < 3; i++) monitor_replay(&monitor, &past[i]);
     assert_int_equal(told_count, 0);
-    assert_memory_equal(&ledger.verdict, &verdict, sizeof verdict);
+    assert_memory_equal(&monitor.verdict, &verdict, sizeof verdict);
     const struct event next = event_of(EVENT_DUTY, 2000);
-    ledger_take(&ledger, &next);
+    monitor_event(&monitor, &next);
     assert_int_equal(told[0].seq, 4);
 }
 
@@ -138,13 +138,13 @@ static void expectations_are_counted(void **state) {
     begin(ENGINE_SIM);
     struct event expect = event_of(EVENT_EXPECT, 0);
     expect.met = true;
-    ledger_take(&ledger, &expect);
-    assert_int_equal(ledger.verdict.exit, 0);
+    monitor_event(&monitor, &expect);
+    assert_int_equal(monitor.verdict.exit, 0);
     expect.met = false;
-    ledger_take(&ledger, &expect);
-    assert_int_equal(ledger.verdict.expectations_met, 1);
-    assert_int_equal(ledger.verdict.expectations_failed, 1);
-    assert_int_equal(ledger.verdict.exit, 1);
+    monitor_event(&monitor, &expect);
+    assert_int_equal(monitor.verdict.expectations_met, 1);
+    assert_int_equal(monitor.verdict.expectations_failed, 1);
+    assert_int_equal(monitor.verdict.exit, 1);
 }
 
 int main(void) {

@@ -1,4 +1,4 @@
-#include "trace.h"
+#include "judge.h"
 
 #include <string.h>
 
@@ -39,12 +39,10 @@ struct judging {
     struct judge_programs *self;
     const struct state *state;
     int64_t now_us;
-    struct violation *out;
-    int *count;
+    struct violations *out;
 };
 
-#define ACCUSE(j, property, ...)                                                                   \
-    (void)violation_add((j)->out, (j)->count, property, (j)->now_us, __VA_ARGS__)
+#define ACCUSE(j, property, ...) (void)violations_add((j)->out, property, __VA_ARGS__)
 
 /* ---- S1 and S3 -------------------------------------------------------------------------- */
 
@@ -197,18 +195,15 @@ static void judge_followers(const struct judging *j) {
     for (int i = 0; i < self->question_count; i++) {
         const struct question question = self->question[i];
         const bool waits = is_open(j, &question);
-        const struct followed followed = {
-            .led = has_led(&self->node[question.leader], question.term),
-            .may_hear = waits || question.missed,
-        };
-        if (followed_in_vain(&followed)) {
+        const bool led = has_led(&self->node[question.leader], question.term);
+        if (!led && !waits && !question.missed) {
             struct text text =
-                violation_add(j->out, j->count, PROPERTY_S6, j->now_us, "%s follows %s",
-                              node_name(question.follower), node_name(question.leader));
+                violations_add(j->out, PROPERTY_S6, "%s follows %s", node_name(question.follower),
+                               node_name(question.leader));
             if (question.term != TERM_NONE)
                 text_addf(&text, " in term %s", short_term(question.term).at);
             text_add(&text, ", which never had the role `leader`");
-        } else if (!followed.led && waits) {
+        } else if (!led && waits) {
             self->question[open++] = question;
         }
     }
@@ -317,7 +312,7 @@ static bool is_of_use(const struct judge_programs *self, const struct state *sta
 }
 
 static void note_use(const struct judging *j) {
-    const struct node_set leaders = j->state->spent.leaders;
+    const struct node_set leaders = j->state->availability.leaders;
     struct judge_programs *self = j->self;
     bool any = false;
     for (uint8_t i = 0; i < j->state->elect.nodes && !set_is_empty(leaders); i++) {
@@ -328,14 +323,14 @@ static void note_use(const struct judging *j) {
 }
 
 /* Since when nobody leads, or nobody of use; TIME_NEVER: somebody does. */
-static int64_t unled_since(const struct judge_programs *self, const struct state_spent *spent) {
+static int64_t unled_since(const struct judge_programs *self, const struct availability *spent) {
     const bool lapsed = set_is_empty(spent->leaders) && spent->since_us < self->unled_us;
     return lapsed ? spent->since_us : self->unled_us;
 }
 
 /* By when somebody has to lead.  TIME_NEVER: that is not judged, or somebody does. */
 static int64_t recovery_ends_us(const struct judge_programs *self, const struct state *state,
-                                const struct state_spent *spent) {
+                                const struct availability *spent) {
     const int64_t since_us = unled_since(self, spent);
     if (self->recover_us == 0 || since_us == TIME_NEVER) return TIME_NEVER;
     if (self->late_us == since_us || !is_calm(state)) return TIME_NEVER;
@@ -344,10 +339,10 @@ static int64_t recovery_ends_us(const struct judge_programs *self, const struct 
 
 static void judge_recovery(const struct judging *j) {
     struct judge_programs *self = j->self;
-    const struct state_spent spent = state_spent(j->state, j->now_us);
+    const struct availability spent = state_availability(j->state, j->now_us);
     if (j->now_us <= recovery_ends_us(self, j->state, &spent)) return;
     self->late_us = unled_since(self, &spent);
-    struct text text = violation_add(j->out, j->count, PROPERTY_L1, j->now_us, "nobody leads");
+    struct text text = violations_add(j->out, PROPERTY_L1, "nobody leads");
     if (!set_is_empty(spent.leaders))
         text_addf(&text, " but %s, which most nodes neither reach nor follow,",
                   short_set(spent.leaders).at);
@@ -358,7 +353,7 @@ static void judge_recovery(const struct judging *j) {
 
 int64_t judge_programs_open_us(const struct judge_programs *self, const struct state *state,
                                int64_t asked_us) {
-    const struct state_spent spent = state_spent(state, state->now_us);
+    const struct availability spent = state_availability(state, state->now_us);
     const int64_t recovery_us = recovery_ends_us(self, state, &spent);
     int64_t open_us = TIME_PAST;
     if (!self->judged) return TIME_PAST;
@@ -382,8 +377,8 @@ int64_t judge_programs_open_us(const struct judge_programs *self, const struct s
 /* ---- all together ----------------------------------------------------------------------- */
 
 void judge_programs_time(struct judge_programs *self, const struct state *state, int64_t now_us,
-                         struct violation out[VIOLATIONS_MAX], int *count) {
-    const struct judging j = { self, state, now_us, out, count };
+                         struct violations *out) {
+    const struct judging j = { self, state, now_us, out };
     if (!self->judged || !writes_ready(&state->writes)) return;
     judge_overlaps(&j);
     judge_recovery(&j);
@@ -423,9 +418,8 @@ static void on_end(const struct judging *j, uint8_t node) {
 }
 
 void judge_programs_event(struct judge_programs *self, const struct state *state,
-                          const struct event *event, struct violation out[VIOLATIONS_MAX],
-                          int *count) {
-    const struct judging j = { self, state, event->t_us, out, count };
+                          const struct event *event, struct violations *out) {
+    const struct judging j = { self, state, event->t_us, out };
     if (!self->judged) return;
     note_leaders(&j);
     note_use(&j);
@@ -475,6 +469,6 @@ void judge_programs_unjudged(const struct judge_programs *self, const struct sta
         if (!self->tells_leader) out->why[PROPERTY_S6] = UNJUDGED_LEADER;
     }
     if (self->recover_us == 0) out->why[PROPERTY_L1] = UNJUDGED_RECOVER;
-    else if (set_is_empty(state_spent(state, now_us).leaders) && !is_calm(state))
+    else if (set_is_empty(state_availability(state, now_us).leaders) && !is_calm(state))
         out->why[PROPERTY_L1] = UNJUDGED_FAULTS;
 }
