@@ -6,6 +6,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
+
+#define COUNT_OF(array) (sizeof(array) / sizeof(array)[0])
 
 /* ==== Nodes, sets of nodes, and every limit of the program.
  *
@@ -39,6 +42,13 @@ static inline int64_t time_minus(int64_t a, int64_t b) {
     if (b < 0 && a > INT64_MAX + b) return INT64_MAX;
     if (b > 0 && a < INT64_MIN + b) return INT64_MIN;
     return a - b;
+}
+
+static inline int64_t time_min(int64_t a, int64_t b) {
+    return a < b ? a : b;
+}
+static inline int64_t time_max(int64_t a, int64_t b) {
+    return a > b ? a : b;
 }
 
 /* A set of nodes as a bitmask; bit i is node i.  A struct, so that a set and a
@@ -146,12 +156,21 @@ struct text text_in(char *buffer, size_t bytes);
 /* The same in a buffer of its own, which lasts as long as the block around. */
 #define text_local(size) text_in((char[size]){ 0 }, size)
 void text_add(struct text *self, const char *string);
-/* printf with %s, %c, %u, %d and, for positive numbers and with a precision, %f; with `-`, `0`, a
- * width, `l` and `z`.  The format is ours, what %s and %c stand for is made visible (see below);
- * the width counts columns, the precision characters. */
+/* As printf, but %s and %c are made visible; their width counts columns, their precision
+ * characters. */
 void text_addf(struct text *self, const char *format, ...) __attribute__((format(printf, 2, 3)));
-void text_add_arguments(struct text *self, const char *format, va_list arguments)
+void text_vaddf(struct text *self, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
+/* The same as snprintf; returns `out`. */
+char *text_format(char *out, size_t bytes, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+/* A formatted string that lasts to the end of the enclosing block. */
+#define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
+/* What comes before item `index` of a list of `count`: nothing, ", ", or `last` (" and "). */
+void text_add_separator(struct text *self, int index, int count, const char *last);
+static inline const char *plural(uint64_t count) {
+    return count == 1 ? "" : "s";
+}
 void text_add_n(struct text *self, const char *string, size_t length);
 void text_add_char(struct text *self, char c);
 void text_copy(char *out, size_t bytes, const char *string); /* as much as fits, bytes >= 1 */
@@ -180,7 +199,6 @@ size_t text_add_visible(struct text *self, const char *string);
 void text_add_shell_word(struct text *self, const char *word);
 /* Anything, as it is, for a POSIX shell that is to run it. */
 void text_add_argument(struct text *self, const char *argument);
-void text_add_hex(struct text *self, uint32_t value, int digits);
 /* The columns that a text takes on a terminal once it is made visible.  Widths come from wcwidth(),
  * which needs a UTF-8 locale (main() sets one); a character that it does not know counts as 1. */
 int text_columns(const char *string);
@@ -194,13 +212,18 @@ int text_code_columns(uint32_t code);
 struct short_text {
     char at[32];
 };
-struct short_text short_time(int64_t us);         /* as text_add_time() */
-struct short_text short_set(struct node_set set); /* "A B C", "nobody" */
-const char *node_name(uint8_t node);              /* "A", "nobody"; static storage */
+struct short_text short_time(int64_t us);           /* as text_add_time() */
+struct short_text short_set(struct node_set set);   /* "A B C", "nobody" */
+struct short_text short_names(struct node_set set); /* "A, B and C", "nobody" */
+struct short_text short_duration(int64_t us);       /* as text_add_duration() */
+const char *node_name(uint8_t node);                /* "A", "nobody"; static storage */
 
-bool text_equal(const char *a, const char *b);
-bool text_starts(const char *string, const char *prefix);
-size_t text_length(const char *string);
+static inline bool text_equal(const char *a, const char *b) {
+    return strcmp(a, b) == 0;
+}
+static inline bool text_starts(const char *string, const char *prefix) {
+    return strncmp(string, prefix, strlen(prefix)) == 0;
+}
 /* Where `part` is in text[0..bytes), whatever the case of its letters; -1: nowhere. */
 int text_find(const char *text, size_t bytes, const char *part);
 /* Bytes of the character that string[0..length) begins with; 0: it is no UTF-8.  Of a string
@@ -259,15 +282,15 @@ void calendar_add_zone(struct text *out, int32_t zone_s);
 /* Called once with a one-line text before the program aborts; set by main
  * before threads start.  Restores the terminal and prints how to replay.
  * Must be async-signal-safe.  NULL: nothing is done. */
-extern void (*check_on_failure)(const char *text);
+extern void (*require_on_failure)(const char *text);
 
-/* Hands `KIND FILE:LINE: EXPR` to check_on_failure and traps. */
-_Noreturn void check_failed(const char *kind, const char *expr, const char *file, int line);
+/* Hands `KIND FILE:LINE: EXPR` to require_on_failure and traps. */
+_Noreturn void require_failed(const char *kind, const char *expr, const char *file, int line);
 
-#define CHECK_(kind, cond) ((cond) ? (void)0 : check_failed(kind, #cond, __FILE__, __LINE__))
-#define REQUIRE(cond) CHECK_("require", cond)
-#define ENSURE(cond) CHECK_("ensure", cond)
-#define UNREACHABLE() check_failed("reach", "this line is unreachable", __FILE__, __LINE__)
+#define REQUIRE_(kind, cond) ((cond) ? (void)0 : require_failed(kind, #cond, __FILE__, __LINE__))
+#define REQUIRE(cond) REQUIRE_("require", cond)
+#define ENSURE(cond) REQUIRE_("ensure", cond)
+#define UNREACHABLE() require_failed("reach", "this line is unreachable", __FILE__, __LINE__)
 
 /* ==== The single source of chance.
  *
@@ -275,33 +298,25 @@ _Noreturn void check_failed(const char *kind, const char *expr, const char *file
  * seeded or recorded.  Nothing else in the program draws a random number.
  */
 
-/* pick returns a value in [0, bound).  Requires bound > 0. */
-struct chooser {
-    uint32_t (*pick)(struct chooser *self, uint32_t bound);
-};
-
-static inline uint32_t choose(struct chooser *self, uint32_t bound) {
-    return self->pick(self, bound);
-}
-/* True with a probability of ppm in a million; draws nothing for 0 and a million. */
-bool choose_ppm(struct chooser *self, uint32_t ppm);
-
-/* xoshiro256** 1.0, seeded through SplitMix64 (Blackman & Vigna, 2018; both in
- * the public domain, published test vectors in tests/unit/base_choose.c).
+/* xoshiro256** 1.0, seeded through SplitMix64 (Blackman & Vigna, 2018; both in the public domain).
  * Written here because the same seed must give the same run on every libc. */
-struct chooser_seeded {
-    struct chooser base;
+struct chooser {
     uint64_t state[4];
 };
-void chooser_seeded_init(struct chooser_seeded *self, uint64_t seed);
-uint64_t chooser_seeded_next(struct chooser_seeded *self);
+
+void chooser_init(struct chooser *self, uint64_t seed);
+uint64_t chooser_next(struct chooser *self);
+/* A value in [0, bound).  Requires bound > 0. */
+uint32_t choose(struct chooser *self, uint32_t bound);
+/* True with a probability of ppm in a million; draws nothing for 0 and a million. */
+bool choose_ppm(struct chooser *self, uint32_t ppm);
 /* One SplitMix64 step; also good for deriving one seed from another. */
 uint64_t choose_splitmix64(uint64_t *state);
 
 /* ==== How the outside world says no, and what the program exits with.
  *
  * One row per failure: symbol, exit code, text.  Programmer errors are not
- * here (base/check.c), nor are violated properties (trace.h).
+ * here (base/require.c), nor are violated properties (trace.h).
  */
 
 /* Exit codes of the program; the only place that knows the numbers. */
@@ -512,6 +527,8 @@ bool reader_end(struct reader *self);
 bool reader_fail(struct reader *self);
 /* The same with a message of its own, about the word at hand. */
 bool reader_fail_with(struct reader *self, const char *message);
+bool reader_failf(struct reader *self, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 /* "one of kill, revive, …": what has been asked for at the word at hand. */
 void reader_say_wanted(const struct reader *self, struct text *out);
 

@@ -349,7 +349,7 @@ struct host_node {
     unsigned mistakes;            /* bits of enum host_mistake */
     char asked[EVENT_WORD_BYTES]; /* what it answers now: the message's type */
     char *stored, *memory;        /* JSON, owned; NULL: none */
-    struct chooser_seeded chance; /* of the seeds it is given */
+    struct chooser chance;        /* of the seeds it is given */
     int64_t disk_us;              /* so long it takes to store a value */
     bool disk_fails;              /* no value is stored */
     bool disk_hangs;              /* none is before the disk is freed */

@@ -32,7 +32,7 @@ struct sim_flight {
 struct sim {
     struct ring_transport transport; /* the ring's: sim_carry() */
     struct ring ring;
-    struct chooser_seeded chance, ties;
+    struct chooser chance, ties;
     bool shuffle;
     /* ring_next_time_us() and ring_next_duty_us(), asked after each thing that happened to a node
      */

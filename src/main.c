@@ -31,7 +31,7 @@ static void let_writing_fail(void) {
 }
 
 /* An assertion failed: restore the terminal, say so.  Async-signal-safe. */
-static void on_check_failed(const char *text) {
+static void on_require_failed(const char *text) {
     static const char advice[] =
         "\nringleader " VERSION ": this is a bug; please report this and the line above together "
         "with the command line and the seed of the run (first line of its output or trace)\n";
@@ -80,7 +80,7 @@ int main(int argc, char **argv) {
     if (getenv("COMP_LINE") != NULL) { /* a shell asks what can stand there */
         return (int)completion_answer(getenv("COMP_LINE"));
     }
-    check_on_failure = on_check_failed;
+    require_on_failure = on_require_failed;
     let_writing_fail();
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);

@@ -12,7 +12,7 @@ static uint64_t rotate_left(uint64_t value, unsigned by) {
     return value << by | value >> (64 - by);
 }
 
-uint64_t chooser_seeded_next(struct chooser_seeded *self) {
+uint64_t chooser_next(struct chooser *self) {
     uint64_t *s = self->state;
     const uint64_t result = rotate_left(s[1] * 5, 7) * 9;
     const uint64_t shifted = s[1] << 17;
@@ -27,15 +27,13 @@ uint64_t chooser_seeded_next(struct chooser_seeded *self) {
 
 /* Multiply-shift: the bias is below bound / 2^32, and no loop means that every
  * pick consumes exactly one draw (a trace stays aligned with its seed). */
-static uint32_t seeded_pick(struct chooser *base, uint32_t bound) {
+uint32_t choose(struct chooser *self, uint32_t bound) {
     REQUIRE(bound > 0);
-    struct chooser_seeded *self = (struct chooser_seeded *)base;
-    const uint64_t high = chooser_seeded_next(self) >> 32;
+    const uint64_t high = chooser_next(self) >> 32;
     return (uint32_t)(high * bound >> 32);
 }
 
-void chooser_seeded_init(struct chooser_seeded *self, uint64_t seed) {
-    self->base.pick = seeded_pick;
+void chooser_init(struct chooser *self, uint64_t seed) {
     for (int i = 0; i < 4; i++) self->state[i] = choose_splitmix64(&seed);
 }
 

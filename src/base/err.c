@@ -14,7 +14,7 @@ void err_info_say(struct err_info *self, const char *format, ...) {
     va_list arguments;
     struct text text = text_in(self->text, sizeof self->text);
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
 }
 

@@ -53,8 +53,7 @@ static void check_characters(struct reader *self) {
             continue;
         }
         if (size == 0) {
-            text_add(&message, "not UTF-8: byte 0x");
-            text_add_hex(&message, (unsigned char)self->text[at], 2);
+            text_addf(&message, "not UTF-8: byte 0x%02x", (unsigned char)self->text[at]);
         } else {
             text_add(&message, "a control character: ");
             text_add_visible(&message, self->text + at);
@@ -87,7 +86,7 @@ static char last_name(const struct reader *self) {
 
 static void say_one(const struct reader *self, int i, bool quoted, struct text *out) {
     if (self->want[i] == WANT_WORD) {
-        if (quoted) quote_bytes(self->word[i], text_length(self->word[i]), out);
+        if (quoted) quote_bytes(self->word[i], strlen(self->word[i]), out);
         else text_add(out, self->word[i]);
         return;
     }
@@ -194,7 +193,7 @@ static void say_problem(const struct reader *self, struct text *out) {
         text_add(out, "unknown word ");
         quote(self, out);
         text_add(out, "; did you mean ");
-        quote_bytes(nearest, text_length(nearest), out);
+        quote_bytes(nearest, strlen(nearest), out);
         text_add(out, "? expected ");
         reader_say_wanted(self, out);
         return;
@@ -220,6 +219,15 @@ bool reader_fail_with(struct reader *self, const char *message_text) {
     text_add(&message, message_text);
     fail_at(self, self->at, &message);
     return false;
+}
+
+bool reader_failf(struct reader *self, const char *format, ...) {
+    struct text message = text_local(STATEMENT_MESSAGE_BYTES);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&message, format, arguments);
+    va_end(arguments);
+    return reader_fail_with(self, message.at);
 }
 
 /* ---- words ------------------------------------------------------------------------------ */
@@ -306,7 +314,7 @@ static bool word_is(const struct reader *self, const char *word, size_t length) 
 }
 
 bool reader_is(const struct reader *self, const char *word) {
-    return word_is(self, word, text_length(word));
+    return word_is(self, word, strlen(word));
 }
 
 bool reader_word(struct reader *self, const char *words) {

@@ -1,8 +1,8 @@
 #define _XOPEN_SOURCE 700 /* for wcwidth() */
 #include "base.h"
 
-#include <stdarg.h>
-#include <string.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <wchar.h>
 
 struct text text_in(char *buffer, size_t bytes) {
@@ -16,7 +16,7 @@ void text_add_n(struct text *self, const char *string, size_t length) {
 }
 
 void text_add(struct text *self, const char *string) {
-    text_add_n(self, string, text_length(string));
+    text_add_n(self, string, strlen(string));
 }
 
 static bool is_continuation(char c) {
@@ -60,10 +60,6 @@ bool text_is_hidden(uint32_t code) {
     return false;
 }
 
-void text_add_hex(struct text *self, uint32_t value, int digits) {
-    while (digits-- > 0) text_add_char(self, "0123456789abcdef"[value >> 4 * digits & 15u]);
-}
-
 /* The first character's number; what is no UTF-8 is U+FFFD, and hidden as well. */
 static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
     *bytes = text_character(string, SIZE_MAX);
@@ -86,12 +82,10 @@ size_t text_add_visible(struct text *self, const char *string) {
         return bytes;
     }
     if (code > 0xffff) { /* as UTF-16, which is how JSON has it */
-        text_add(self, "\\u");
-        text_add_hex(self, 0xd7c0 + (code >> 10), 4);
+        text_addf(self, "\\u%04x", 0xd7c0 + (code >> 10));
         code = 0xdc00 | (code & 0x3ffu);
     }
-    text_add(self, "\\u");
-    text_add_hex(self, code, 4);
+    text_addf(self, "\\u%04x", code);
     return bytes;
 }
 
@@ -121,8 +115,7 @@ void text_add_shell_word(struct text *self, const char *word) {
         else if (*word == '\\' && escapes) text_add(self, "\\\\");
         else if (!hidden) text_add_n(self, word, bytes);
         for (size_t i = 0; hidden && i < bytes; i++) {
-            text_add(self, "\\x");
-            text_add_hex(self, (unsigned char)word[i], 2);
+            text_addf(self, "\\x%02x", (unsigned char)word[i]);
         }
     }
     text_add(self, quotes ? "'" : "");
@@ -171,109 +164,79 @@ size_t text_fit(const char *string, int columns) {
 
 /* ---- formats ------------------------------------------------------------------------- */
 
-/* What stands between % and the letter. */
-struct conversion {
-    bool left, zeros;
-    int width, precision, longs; /* precision -1: none is given */
-};
-
-struct arguments {
-    va_list list; /* in a struct it can be handed on everywhere */
-};
-
-static const char *read_digits(const char *format, int *out) {
-    for (*out = 0; *format >= '0' && *format <= '9'; format++) *out = *out * 10 + (*format - '0');
-    return format;
+/* `spec` is "%-12.40s" or the like. */
+static void add_string(struct text *self, const char *spec, const char *string) {
+    char *end;
+    const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
+    int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
+    int blanks = abs(width);
+    const char *stop = string;
+    for (size_t bytes; *stop != '\0' && precision != 0; precision--, stop += bytes)
+        blanks -= next_columns(stop, &bytes);
+    for (; width > 0 && blanks > 0; blanks--) text_add_char(self, ' ');
+    while (string < stop) string += text_add_visible(self, string);
+    for (; blanks > 0; blanks--) text_add_char(self, ' ');
 }
 
-static const char *read_conversion(const char *format, struct arguments *arguments,
-                                   struct conversion *as) {
-    *as = (struct conversion){ .precision = -1 };
-    for (; *format == '-' || *format == '0'; format++) {
-        if (*format == '-') as->left = true;
-        else as->zeros = true;
-    }
-    if (*format == '*') {
-        as->width = va_arg(arguments->list, int);
-        format++;
-    } else {
-        format = read_digits(format, &as->width);
-    }
-    if (*format == '.') format = read_digits(format + 1, &as->precision);
-    for (; *format == 'l' || *format == 'z'; format++) as->longs++;
-    return format;
-}
-
-static uint64_t next_uint(struct arguments *arguments, int longs) {
-    if (longs == 0) return va_arg(arguments->list, unsigned);
-    return longs == 1 ? va_arg(arguments->list, unsigned long)
-                      : va_arg(arguments->list, unsigned long long);
-}
-
-static int64_t next_int(struct arguments *arguments, int longs) {
-    if (longs == 0) return va_arg(arguments->list, int);
-    return longs == 1 ? va_arg(arguments->list, long) : va_arg(arguments->list, long long);
-}
-
-static const char *next_string(struct arguments *arguments) {
-    const char *string = va_arg(arguments->list, const char *);
-    return string != NULL ? string : "(null)";
-}
-
-/* Rounded; for what people read. */
-static void add_fraction(struct text *self, double value, int digits) {
-    uint64_t scale = 1;
-    for (int i = 0; i < digits; i++) scale *= 10;
-    const uint64_t scaled = (uint64_t)(value * (double)scale + 0.5);
-    text_add_uint(self, scaled / scale);
-    if (digits > 0) text_add_char(self, '.');
-    for (uint64_t weight = scale / 10; weight > 0; weight /= 10) {
-        text_add_char(self, (char)('0' + scaled / weight % 10));
-    }
-}
-
-static void add_padded(struct text *self, const struct conversion *as, const char *string) {
-    const char *end = string;
-    int room = as->width;
-    size_t bytes;
-    for (int i = as->precision; *end != '\0' && i != 0; i--, end += bytes)
-        room -= next_columns(end, &bytes);
-    for (; !as->left && room > 0; room--) text_add_char(self, as->zeros ? '0' : ' ');
-    while (string < end) string += text_add_visible(self, string);
-    for (; room > 0; room--) text_add_char(self, ' ');
-}
-
-void text_add_arguments(struct text *self, const char *format, va_list arguments) {
-    struct arguments left;
-    va_copy(left.list, arguments);
-    for (; *format != '\0'; format++) {
-        struct conversion as;
-        char buffer[48];
+/* One conversion at a time: libc prints the numbers, but strings must be made visible. */
+void text_vaddf(struct text *self, const char *format, va_list arguments) {
+    while (*format != '\0') {
         if (*format != '%') {
-            text_add_char(self, *format);
+            text_add_char(self, *format++);
             continue;
         }
-        format = read_conversion(format + 1, &left, &as);
-        struct text value = text_in(buffer, sizeof buffer);
-        switch (*format) {
-        case 's': add_padded(self, &as, next_string(&left)); continue;
-        case 'f': add_fraction(&value, va_arg(left.list, double), as.precision); break;
-        case 'c': text_add_char(&value, (char)va_arg(left.list, int)); break;
-        case 'u': text_add_uint(&value, next_uint(&left, as.longs)); break;
-        case 'd': text_add_int(&value, next_int(&left, as.longs)); break;
-        case '%': text_add_char(&value, '%'); break;
-        default: UNREACHABLE();
+        struct text spec = text_local(32);
+        char value[64] = "";
+        int longs = 0;
+        do {
+            if (*format == '*') text_add_int(&spec, va_arg(arguments, int));
+            else if (*format == 'l' || *format == 'z') longs++;
+            else text_add_char(&spec, *format);
+        } while (strchr("scduxXfg%", *++format) == NULL);
+        const char letter = *format++;
+        if (letter == 's') {
+            const char *string = va_arg(arguments, const char *);
+            add_string(self, spec.at, string != NULL ? string : "(null)");
+            continue;
         }
-        as.precision = -1; /* it was that of the number */
-        add_padded(self, &as, buffer);
+        if (letter == 'c' || letter == '%') {
+            value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
+            add_string(self, spec.at, value);
+            continue;
+        }
+        if (letter != 'f' && letter != 'g') text_add_char(&spec, 'j');
+        text_add_char(&spec, letter);
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+        if (letter == 'f' || letter == 'g') {
+            (void)snprintf(value, sizeof value, spec.at, va_arg(arguments, double));
+        } else {
+            uintmax_t number;
+            if (longs == 2) number = va_arg(arguments, unsigned long long);
+            else if (longs == 1 && letter == 'd') number = (uintmax_t)va_arg(arguments, long);
+            else if (longs == 1) number = va_arg(arguments, unsigned long);
+            else if (letter == 'd') number = (uintmax_t)va_arg(arguments, int);
+            else number = va_arg(arguments, unsigned);
+            (void)snprintf(value, sizeof value, spec.at, number);
+        }
+#pragma GCC diagnostic pop
+        text_add(self, value);
     }
-    va_end(left.list);
+}
+
+char *text_format(char *out, size_t bytes, const char *format, ...) {
+    struct text text = text_in(out, bytes);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return out;
 }
 
 void text_addf(struct text *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
-    text_add_arguments(self, format, arguments);
+    text_vaddf(self, format, arguments);
     va_end(arguments);
 }
 
@@ -314,13 +277,15 @@ void text_add_set(struct text *self, struct node_set set, const char *separator)
     }
 }
 
+void text_add_separator(struct text *self, int index, int count, const char *last) {
+    if (index > 0) text_add(self, index + 1 == count ? last : ", ");
+}
+
 void text_add_names(struct text *self, struct node_set set) {
-    uint8_t left = set_count(set);
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(set, node)) continue;
-        text_add_char(self, node_letter(node));
-        left--;
-        text_add(self, left > 1 ? ", " : left == 1 ? " and " : "");
+    for (int node = 0, index = 0; node < NODES_MAX; node++) {
+        if (!set_has(set, (uint8_t)node)) continue;
+        text_add_separator(self, index++, set_count(set), " and ");
+        text_add_char(self, node_letter((uint8_t)node));
     }
 }
 
@@ -377,18 +342,27 @@ struct short_text short_time(int64_t us) {
     return out;
 }
 
+struct short_text short_duration(int64_t us) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_duration(&text, us);
+    return out;
+}
+
+struct short_text short_names(struct node_set set) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_names(&text, set);
+    if (set_is_empty(set)) text_add(&text, "nobody");
+    return out;
+}
+
 struct short_text short_set(struct node_set set) {
     struct short_text out;
     struct text text = text_in(out.at, sizeof out.at);
     text_add_set(&text, set, " ");
     if (set_is_empty(set)) text_add(&text, "nobody");
     return out;
-}
-
-size_t text_length(const char *string) {
-    size_t length = 0;
-    while (string[length] != '\0') length++;
-    return length;
 }
 
 /* RFC 3629: no overlong forms, no surrogates, nothing above U+10FFFF. */
@@ -412,22 +386,12 @@ uint32_t text_code(const char *character, size_t bytes) {
     return code;
 }
 
-bool text_equal(const char *a, const char *b) {
-    const size_t length = text_length(a);
-    return length == text_length(b) && memcmp(a, b, length) == 0;
-}
-
-bool text_starts(const char *string, const char *prefix) {
-    const size_t length = text_length(prefix);
-    return text_length(string) >= length && memcmp(string, prefix, length) == 0;
-}
-
 static char lower(char c) {
     return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
 }
 
 int text_find(const char *text, size_t bytes, const char *part) {
-    const size_t length = text_length(part);
+    const size_t length = strlen(part);
     for (size_t at = 0; at + length <= bytes; at++) {
         size_t same = 0;
         while (same < length && lower(text[at + same]) == lower(part[same])) same++;
@@ -504,7 +468,7 @@ bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
         return true;
     }
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        const size_t unit_length = text_length(units[i].name);
+        const size_t unit_length = strlen(units[i].name);
         if (length <= unit_length) continue;
         const size_t number_length = length - unit_length;
         if (memcmp(string + number_length, units[i].name, unit_length) != 0) continue;
@@ -523,7 +487,7 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
         return true;
     }
     for (unsigned unit = DURATION_US + 1; unit < DURATION_UNIT_COUNT; unit++) {
-        const size_t number = length - text_length(unit_words[unit]);
+        const size_t number = length - strlen(unit_words[unit]);
         if (length < number || memcmp(string + number, unit_words[unit], length - number) != 0) {
             continue;
         }
@@ -563,12 +527,12 @@ static size_t edit_distance(const char *a, size_t a_length, const char *b, size_
 }
 
 const char *text_nearest(const char *word, const char *const *words, size_t count) {
-    const size_t length = text_length(word);
+    const size_t length = strlen(word);
     const char *best = NULL;
     size_t best_distance = length / 3 + 2; /* one past the farthest accepted */
     if (length > NEAREST_WORD_MAX) return NULL;
     for (size_t i = 0; i < count; i++) {
-        const size_t other = text_length(words[i]);
+        const size_t other = strlen(words[i]);
         if (other > NEAREST_WORD_MAX) continue;
         const size_t distance = edit_distance(word, length, words[i], other);
         if (distance < best_distance && distance < length + other) {

@@ -27,7 +27,7 @@ static void refuse(struct record *in, const char *format, ...) {
     in->err = ERR_USAGE;
     struct text text = text_in(in->info->text, sizeof in->info->text);
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
 }
 

@@ -13,7 +13,7 @@ struct play {
     struct trial *trial;
     const struct fault_plan *plan;
     struct session session;
-    struct chooser_seeded chance;
+    struct chooser chance;
     uint16_t next;                 /* fault of the plan */
     uint16_t given;                /* commands so far */
     bool halted;                   /* time has come by itself, without an event */
@@ -53,11 +53,11 @@ static void doom_one(struct play *self) {
     const struct node_set all = live(self);
     if (set_is_empty(all) || self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX)
         return;
-    uint32_t nth = choose(&self->chance.base, set_count(all));
+    uint32_t nth = choose(&self->chance, set_count(all));
     uint8_t node = 0;
     while (!set_has(all, node) || nth-- > 0) node++;
     const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
-    if (leader != NODE_NONE && choose(&self->chance.base, 2) == 0) node = leader;
+    if (leader != NODE_NONE && choose(&self->chance, 2) == 0) node = leader;
     submit_to(self, COMMAND_KILL, set_of(node));
 }
 
@@ -83,7 +83,7 @@ static void return_node(struct play *self, uint8_t node) {
     self->returns_us[node] = TIME_NEVER;
     if (set_has(live(self), node)) return;
     submit_to(self, COMMAND_REVIVE, set_of(node));
-    if (choose(&self->chance.base, 2) == 0) doom_one(self);
+    if (choose(&self->chance, 2) == 0) doom_one(self);
     else submit_to(self, COMMAND_KILL, live(self));
 }
 
@@ -113,7 +113,7 @@ static void on_stop(struct play *self, const struct event *event) {
     if (!set_has(self->doomed, event->node)) return;
     self->doomed = set_without(self->doomed, event->node);
     if (plan->as_done) return;
-    const int64_t at_us = event->t_us + choose(&self->chance.base, (uint32_t)span_us);
+    const int64_t at_us = event->t_us + choose(&self->chance, (uint32_t)span_us);
     if (at_us < plan->calm_us) self->returns_us[event->node] = at_us;
 }
 
@@ -153,14 +153,14 @@ void sweep_play(struct trial *trial, const struct trace_header *header) {
     }
     self->trial = trial;
     self->plan = trial->plan;
-    chooser_seeded_init(&self->chance, header->seed);
+    chooser_init(&self->chance, header->seed);
     for (int i = 0; i < NODES_MAX; i++) self->returns_us[i] = TIME_NEVER;
     const struct session_options options = { .header = header, .clock = CLOCK_ASKED };
     struct session *session = &self->session;
     if (session_open(session, &options) == ERR_NONE) {
         session->to = &trial->sink;
         trial->state = &session->monitor.state;
-        if (!self->plan->as_done && choose(&self->chance.base, 4) > 0)
+        if (!self->plan->as_done && choose(&self->chance, 4) > 0)
             submit_to(self, COMMAND_KILL, live(self));
         run(self);
     }

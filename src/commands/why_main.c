@@ -106,7 +106,7 @@ static uint8_t node_called(const char *word) {
     for (uint8_t node = 0; node < header.elect.nodes; node++) {
         const char *name = name_of(node);
         if (text_equal(name, word)) return node;
-        if (word[0] != '\0' && text_find(name, text_length(name), word) >= 0)
+        if (word[0] != '\0' && text_find(name, strlen(name), word) >= 0)
             found = set_with(found, node);
     }
     return set_count(found) == 1 ? set_first(found) : NODE_NONE;

@@ -13,7 +13,7 @@ void print(FILE *out, const char *format, ...) {
 void print_arguments(FILE *out, const char *format, va_list arguments) {
     char buffer[PRINTED_BYTES_MAX];
     struct text text = text_in(buffer, sizeof buffer);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     fputs(buffer, out);
     if (text.cut) fputs("...\n", out);
 }

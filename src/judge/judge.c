@@ -138,7 +138,7 @@ struct text violations_add(struct violations *self, enum property property, cons
     struct text text = text_in(violation->detail, sizeof violation->detail);
     text_addf(&text, "%s %s: ", property_name(property), property_info[property].title);
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
     return text;
 }

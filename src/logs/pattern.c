@@ -81,7 +81,7 @@ static bool is_slip(struct piece inner, struct text *message) {
     struct text word = text_local(16);
     text_add_n(&word, inner.at, inner.length);
     const char *meant = text_nearest(word.at, field_names, PATTERN_FIELD_COUNT);
-    if (meant == NULL || text_length(meant) < 3 || meant[0] != word.at[0]) return false;
+    if (meant == NULL || strlen(meant) < 3 || meant[0] != word.at[0]) return false;
     text_addf(message, "there is no field {%s}; did you mean {%s}?", word.at, meant);
     return true;
 }
@@ -209,7 +209,7 @@ static const char *read_duration(const char *at, double *out_us) {
         while (i < UNITS && !text_starts(unit, units[i].name)) i++;
         if (unit == at || i == UNITS) break;
         *out_us += amount * units[i].us;
-        at = unit + text_length(units[i].name);
+        at = unit + strlen(units[i].name);
     }
     return at;
 }

@@ -14,7 +14,7 @@ void host_complain(struct host *self, uint8_t node, enum host_mistake mistake, c
     if (known) return;
     program_add_name(&self->header, node, &text);
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
     host_error(self, node, false, text.at);
 }

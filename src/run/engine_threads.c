@@ -85,7 +85,7 @@ static const struct engine_ops ops = {
 static void fail_on_demand(void) {
     const char *nth = getenv("RINGLEADER_FAIL_NTH");
     uint64_t value;
-    if (nth != NULL && text_parse_uint(nth, text_length(nth), &value) && value <= UINT32_MAX) {
+    if (nth != NULL && text_parse_uint(nth, strlen(nth), &value) && value <= UINT32_MAX) {
         sys_fail(SYS_RESOURCES, (uint32_t)value);
     }
 }

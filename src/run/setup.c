@@ -54,7 +54,7 @@ static void complain(struct complaints *self, uint32_t line, uint32_t column, bo
     *complaint = (struct complaint){ .line = line, .column = column, .warns = warns };
     struct text text = text_in(complaint->text, sizeof complaint->text);
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
     if (!warns) self->exit = EXIT_USAGE;
 }

@@ -448,7 +448,7 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
                      struct statement_error *error) {
     struct reader reader;
     struct statement statement = { .kind = STATEMENT_WAIT };
-    reader_init(&reader, text, text_length(text), nodes);
+    reader_init(&reader, text, strlen(text), nodes);
     const bool read = condition_read(&reader, false, &statement.condition) && reader_end(&reader);
     *out = statement.condition;
     *error = reader.error;

@@ -126,7 +126,7 @@ static bool read_ring(struct reader *in, struct ring_order *out) {
 static bool read_names(struct reader *in, char *out, size_t bytes) {
     const struct reader before = *in;
     if (!reader_name(in, out, bytes)) return reader_fail(in);
-    const size_t length = text_length(out);
+    const size_t length = strlen(out);
     const bool letters = (out[0] >= 'a' && out[0] <= 'z') || (out[0] >= 'A' && out[0] <= 'Z');
     if (letters && out[length - 1] == '0' && (length < 3 || out[length - 2] > '9')) return true;
     *in = before;
@@ -237,7 +237,7 @@ static bool set_command(struct settings *self, enum setting setting, const char 
                                                            : programs->command,
                                PROGRAM_BYTES);
     while (*command == ' ') command++;
-    size_t length = text_length(command);
+    size_t length = strlen(command);
     while (length > 0 && command[length - 1] == ' ') length--;
     text_add_n(&text, command, length);
     self->given |= 1u << setting;
@@ -287,7 +287,7 @@ static const char *program_in(const char *segment) {
     const char *word = rows[SETTING_PROGRAM].word;
     while (*segment == ' ') segment++;
     if (!text_starts(segment, word)) return NULL;
-    segment += text_length(word);
+    segment += strlen(word);
     if (*segment == '\0') return segment;
     return *segment == '=' || *segment == ' ' ? segment + 1 : NULL;
 }

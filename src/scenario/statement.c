@@ -165,7 +165,7 @@ void statement_print(const struct statement *self, struct text *out) {
 
 void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor) {
     const size_t typed = cursor - self->start;
-    if (text_length(word) < typed || memcmp(word, text + self->start, typed) != 0) return;
+    if (strlen(word) < typed || memcmp(word, text + self->start, typed) != 0) return;
     if (self->count < CANDIDATES_MAX) self->word[self->count++] = word;
 }
 

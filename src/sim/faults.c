@@ -432,16 +432,16 @@ static void insert(struct fault_plan *plan, const struct fault *fault) {
 /* At random moments, by a chance of its own: the other faults of a seed stay what they are. */
 static void add_messages(struct fault_plan *plan, const struct plan_options *wish) {
     enum { MESSAGES_MAX = 8 };
-    struct chooser_seeded chance;
+    struct chooser chance;
     if (wish->message_count == 0) return;
-    chooser_seeded_init(&chance, ~plan->seed);
-    uint32_t left = 1 + choose(&chance.base, MESSAGES_MAX);
+    chooser_init(&chance, ~plan->seed);
+    uint32_t left = 1 + choose(&chance, MESSAGES_MAX);
     for (; left > 0 && plan->count < FAULTS_MAX; left--) {
         struct fault fault = { .command = command_of(COMMAND_TELL) };
-        const uint32_t which = choose(&chance.base, (uint32_t)wish->message_count);
-        fault.at_us = plan->calm_us / 1000 * choose(&chance.base, 1000);
-        fault.at_leader = choose(&chance.base, 2) == 0;
-        fault.command.who = set_of((uint8_t)choose(&chance.base, plan->config.nodes));
+        const uint32_t which = choose(&chance, (uint32_t)wish->message_count);
+        fault.at_us = plan->calm_us / 1000 * choose(&chance, 1000);
+        fault.at_leader = choose(&chance, 2) == 0;
+        fault.command.who = set_of((uint8_t)choose(&chance, plan->config.nodes));
         text_copy(fault.command.note, sizeof fault.command.note, wish->messages[which]);
         insert(plan, &fault);
     }
@@ -452,10 +452,10 @@ static void add_hung_disks(struct fault_plan *plan) {
     enum { TIMES = 3 };
     const int64_t length_us = plan->calm_us / TIMES;
     const struct node_set all = set_all(plan->config.nodes);
-    struct chooser_seeded chance;
-    struct artist artist = { .plan = plan, .chance = &chance.base };
+    struct chooser chance;
+    struct artist artist = { .plan = plan, .chance = &chance };
     uint64_t seed = ~plan->seed;
-    chooser_seeded_init(&chance, choose_splitmix64(&seed));
+    chooser_init(&chance, choose_splitmix64(&seed));
     if (!one_in(&artist, 4)) return;
     for (int64_t i = 0; i < TIMES && plan->count + 2 <= FAULTS_MAX; i++) {
         struct fault hang = { .command = command_of(COMMAND_DISK) }, end = hang;
@@ -471,13 +471,13 @@ static void add_hung_disks(struct fault_plan *plan) {
 }
 
 void plan_draw(struct fault_plan *self, const struct plan_options *wish, uint64_t seed) {
-    struct chooser_seeded chance;
-    struct artist artist = { .plan = self, .chance = &chance.base };
+    struct chooser chance;
+    struct artist artist = { .plan = self, .chance = &chance };
     memset(self, 0, sizeof *self);
     self->seed = seed;
     self->programs = wish->programs;
     /* The run itself draws from the seed: another stream for the plan. */
-    chooser_seeded_init(&chance, choose_splitmix64(&seed));
+    chooser_init(&chance, choose_splitmix64(&seed));
     self->config.policy = wish->policy;
     self->config.broken = wish->broken;
     self->max_outage_us = wish->max_outage_us;

@@ -79,7 +79,7 @@ __attribute__((format(printf, 2, 3))) static void note(struct system *self, cons
     struct text text = text_in(command.note, sizeof command.note);
     va_list arguments;
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
     command.note[strcspn(command.note, "#")] = '\0'; /* in a trace it would begin a comment */
     ring_command(&self->host.sim.ring, &command);

@@ -282,6 +282,6 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *sai
 
 bool command_parse(const char *string, uint8_t nodes, struct command *out) {
     struct reader in;
-    reader_init(&in, string, text_length(string), nodes);
+    reader_init(&in, string, strlen(string), nodes);
     return command_read(&in, out, NULL) && reader_end(&in);
 }

@@ -57,7 +57,7 @@ static void fail(struct parser *p, const char *format, ...) {
     if (p->record != NULL) text_add(&message, ": ");
     if (p->object != NULL) text_addf(&message, "%s: ", p->object);
     va_start(arguments, format);
-    text_add_arguments(&message, format, arguments);
+    text_vaddf(&message, format, arguments);
     va_end(arguments);
 }
 
@@ -151,7 +151,7 @@ static void read_version(struct parser *p, const struct field *field, const char
 static void read_seed(struct parser *p, const struct field *field, const char *value,
                       uint64_t *out) {
     const char *seed = string_of(p, value);
-    if (text_parse_uint(seed, text_length(seed), out)) return;
+    if (text_parse_uint(seed, strlen(seed), out)) return;
     fail(p, "field `%s` is `%s`; expected a number in a string", field->name, shown(p, p->string));
 }
 

@@ -34,7 +34,7 @@ void header_add_name(const struct trace_header *self, uint8_t node, struct text 
         text_add_char(out, node_letter(node));
         return;
     }
-    text_add_n(out, first, text_length(first) - 1);
+    text_add_n(out, first, strlen(first) - 1);
     text_add_uint(out, node);
 }
 

@@ -17,7 +17,7 @@ void answer_with(struct dashboard *d, const char *format, ...) {
     struct text text = answer_begin(d, false);
     va_list arguments;
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
 }
 
@@ -25,7 +25,7 @@ void answer_refuse(struct dashboard *d, const char *format, ...) {
     struct text text = answer_begin(d, true);
     va_list arguments;
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
 }
 

@@ -17,7 +17,7 @@ enum { LINK_VERSION = 1 };
 static void say_mark(const struct dashboard *d, struct text *out) {
     const uint32_t digest = recorder_stir(d->recorder->digest, d->now_us);
     text_addf(out, "%d-", LINK_VERSION);
-    text_add_hex(out, digest >> 16, 4);
+    text_addf(out, "%04x", (unsigned)(digest >> 16 & 0xffff));
 }
 
 bool link_is_as_marked(struct dashboard *d, const char *mark) {

@@ -4,7 +4,7 @@
 #include "tui.h"
 #include "web/page.h"
 
-static void on_check_failed(const char *text) {
+static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
           text);
 }
@@ -13,7 +13,7 @@ int main(int argc, char **argv) {
     static struct options options;
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
-    check_on_failure = on_check_failed;
+    require_on_failure = on_require_failed;
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     if (options_has(&options, OPTION_HELP) || options_has(&options, OPTION_VERSION))

@@ -31,7 +31,7 @@ void why_say(struct why *out, enum why_kind kind, const char *format, ...) {
     line->label = NULL;
     struct text text = text_in(line->text, sizeof line->text);
     va_start(arguments, format);
-    text_add_arguments(&text, format, arguments);
+    text_vaddf(&text, format, arguments);
     va_end(arguments);
 }
 

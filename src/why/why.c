@@ -146,8 +146,8 @@ static void on_expect(const struct event *event, struct why *out) {
 /* The detail of a violation begins with the property's name and title, and a colon. */
 static const char *after_title(const char *detail, enum property property) {
     const size_t length =
-        text_length(property_name(property)) + 1 + text_length(property_info[property].title) + 2;
-    return text_length(detail) > length && detail[length - 1] == ' ' && detail[length - 2] == ':'
+        strlen(property_name(property)) + 1 + strlen(property_info[property].title) + 2;
+    return strlen(detail) > length && detail[length - 1] == ' ' && detail[length - 2] == ':'
                ? detail + length
                : detail;
 }

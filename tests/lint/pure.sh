@@ -1,6 +1,6 @@
 #!/bin/sh
 # The pure layers need nothing from outside: what their objects leave undefined is defined by one
-# of them, or is a function that a compiler may call by itself.
+# of them, or does no input or output.
 set -eu
 export LC_ALL=C
 [ -z "${SAN:-}" ] || { echo "1..0 # SKIP a sanitizer calls its own runtime"; exit 0; }
@@ -9,8 +9,10 @@ export LC_ALL=C
 # memory and string functions that gcc and clang make out of loops, their checked forms, wide
 # division, the stack protector
 emitted='mem(cpy|set|cmp|move)|bcmp|strlen|rawmemchr|__mem(cpy|set|move)_chk|__u?(div|mod)ti3'
-# and a look into the table of the widths of characters
-emitted="$emitted|wcwidth|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?"
+emitted="$emitted|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?"
+# and what the C library computes without the operating system
+emitted="$emitted|memchr|str(n?cmp|r?chr|c?spn|str|pbrk)|(__isoc23_)?strtou?ll?|(__)?v?snprintf(_chk)?"
+emitted="$emitted|wcwidth|qsort|bsearch|l?l?abs|to(lower|upper)|__ctype_[a-z]*_loc|__errno_location"
 
 # the Makefile knows who may see the operating system
 system=$(sed -n 's/^SYSTEM_OBJECTS = //p' Makefile | sed 's/%/.*/g; s/ /|/g')

@@ -33,98 +33,82 @@ static void xoshiro256_gives_the_published_numbers(void **state) {
                                          UINT64_C(8476171486693032832),
                                          UINT64_C(10595114339597558777),
                                          UINT64_C(2904607092377533576) };
-    struct chooser_seeded chooser = { .state = { 1, 2, 3, 4 } };
+    struct chooser chooser = { .state = { 1, 2, 3, 4 } };
     for (size_t i = 0; i < sizeof expected / sizeof expected[0]; i++) {
-        assert_true(chooser_seeded_next(&chooser) == expected[i]);
+        assert_true(chooser_next(&chooser) == expected[i]);
     }
 }
 
 static void a_seed_is_spread_by_splitmix64(void **state) {
-    struct chooser_seeded chooser;
+    struct chooser chooser;
     uint64_t seed = 1234567;
-    chooser_seeded_init(&chooser, 1234567);
+    chooser_init(&chooser, 1234567);
     for (int i = 0; i < 4; i++) assert_true(chooser.state[i] == choose_splitmix64(&seed));
 }
 
 static void the_same_seed_gives_the_same_choices_and_another_gives_others(void **state) {
-    struct chooser_seeded a, b, c;
+    struct chooser a, b, c;
     int different = 0;
-    chooser_seeded_init(&a, 42);
-    chooser_seeded_init(&b, 42);
-    chooser_seeded_init(&c, 43);
+    chooser_init(&a, 42);
+    chooser_init(&b, 42);
+    chooser_init(&c, 43);
     for (int i = 0; i < 1000; i++) {
-        const uint32_t picked = choose(&a.base, 1000);
-        assert_int_equal(picked, choose(&b.base, 1000));
-        different += picked != choose(&c.base, 1000);
+        const uint32_t picked = choose(&a, 1000);
+        assert_int_equal(picked, choose(&b, 1000));
+        different += picked != choose(&c, 1000);
     }
     assert_true(different > 900);
 }
 
 static void choices_stay_below_their_bound_and_meet_each_value(void **state) {
-    struct chooser_seeded chooser;
-    chooser_seeded_init(&chooser, 7);
+    struct chooser chooser;
+    chooser_init(&chooser, 7);
     for (uint32_t bound = 1; bound <= 20; bound++) {
         uint32_t met = 0;
         for (int i = 0; i < 2000; i++) {
-            const uint32_t picked = choose(&chooser.base, bound);
+            const uint32_t picked = choose(&chooser, bound);
             assert_true(picked < bound);
             met |= UINT32_C(1) << picked;
         }
         assert_int_equal(met, (UINT32_C(1) << bound) - 1);
     }
-    for (int i = 0; i < 1000; i++) assert_true(choose(&chooser.base, UINT32_MAX) < UINT32_MAX);
+    for (int i = 0; i < 1000; i++) assert_true(choose(&chooser, UINT32_MAX) < UINT32_MAX);
 }
 
 static void every_choice_takes_one_draw(void **state) {
-    struct chooser_seeded chooser, beside;
-    chooser_seeded_init(&chooser, 9);
+    struct chooser chooser, beside;
+    chooser_init(&chooser, 9);
     beside = chooser;
     for (uint32_t bound = 1; bound < 100; bound++) {
-        (void)choose(&chooser.base, bound);
-        (void)chooser_seeded_next(&beside);
+        (void)choose(&chooser, bound);
+        (void)chooser_next(&beside);
         assert_memory_equal(chooser.state, beside.state, sizeof chooser.state);
     }
 }
 
 static void certain_and_impossible_draw_nothing(void **state) {
-    struct chooser_seeded chooser, before;
-    chooser_seeded_init(&chooser, 5);
+    struct chooser chooser, before;
+    chooser_init(&chooser, 5);
     before = chooser;
-    assert_false(choose_ppm(&chooser.base, 0));
-    assert_true(choose_ppm(&chooser.base, 1000000));
-    assert_true(choose_ppm(&chooser.base, UINT32_MAX));
+    assert_false(choose_ppm(&chooser, 0));
+    assert_true(choose_ppm(&chooser, 1000000));
+    assert_true(choose_ppm(&chooser, UINT32_MAX));
     assert_memory_equal(chooser.state, before.state, sizeof chooser.state);
-    (void)choose_ppm(&chooser.base, 1);
+    (void)choose_ppm(&chooser, 1);
     assert_memory_not_equal(chooser.state, before.state, sizeof chooser.state);
 }
 
 static void a_probability_is_met_in_the_long_run(void **state) {
     static const uint32_t ppms[] = { 1000, 100000, 500000, 999000 };
-    struct chooser_seeded chooser;
-    chooser_seeded_init(&chooser, 11);
+    struct chooser chooser;
+    chooser_init(&chooser, 11);
     for (size_t i = 0; i < sizeof ppms / sizeof ppms[0]; i++) {
         int64_t hits = 0;
-        for (int draw = 0; draw < 100000; draw++) hits += choose_ppm(&chooser.base, ppms[i]);
+        for (int draw = 0; draw < 100000; draw++) hits += choose_ppm(&chooser, ppms[i]);
         const int64_t expected = ppms[i] / 10;
         assert_true(hits > expected - 800 && hits < expected + 800); /* five sigma */
         assert_true(hits > 0);
     }
-}
-
-/* A chooser is an interface: a recorded one takes the place of the seeded. */
-struct recorded {
-    struct chooser base;
-    uint32_t next;
-};
-
-static uint32_t recorded_pick(struct chooser *base, uint32_t bound) {
-    struct recorded *self = (struct recorded *)base;
-    return self->next++ % bound;
-}
-
-static void another_chooser_can_take_its_place(void **state) {
-    struct recorded recorded = { .base.pick = recorded_pick };
-    for (uint32_t i = 0; i < 10; i++) assert_int_equal(choose(&recorded.base, 4), i % 4);
 }
 
 int main(void) {
@@ -137,7 +121,7 @@ int main(void) {
         cmocka_unit_test(every_choice_takes_one_draw),
         cmocka_unit_test(certain_and_impossible_draw_nothing),
         cmocka_unit_test(a_probability_is_met_in_the_long_run),
-        cmocka_unit_test(another_chooser_can_take_its_place),
+
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

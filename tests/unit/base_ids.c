@@ -53,7 +53,7 @@ static void letters_start_at_a(void **state) {
 
 static void every_error_has_words_and_an_exit_code(void **state) {
     for (unsigned err = 0; err < ERR_COUNT; err++) {
-        assert_true(text_length(err_text((enum err)err)) > 0);
+        assert_true(strlen(err_text((enum err)err)) > 0);
     }
     assert_int_equal(err_exit_code(ERR_NONE), 0);
     assert_int_equal(err_exit_code(ERR_USAGE), 2);
@@ -99,7 +99,7 @@ static const char *planted(enum plant plant, int *status) {
         sigaction(SIGILL, &die, NULL);
         sigaction(SIGTRAP, &die, NULL);
         told_fd = pipe_fds[1];
-        check_on_failure = tell;
+        require_on_failure = tell;
         do_plant(plant);
         _exit(0);
     }

@@ -448,7 +448,7 @@ static void the_self_check_knows_sound_states_from_others(void **state) {
         "L t1 vA p199 s0 e0 b100 l200/1", /* a lease beyond the promise */
     };
     const struct rule_set broken = { 1 };
-    check_on_failure = come_back;
+    require_on_failure = come_back;
     for (size_t i = 0; i < sizeof sound / sizeof sound[0]; i++) {
         if (!is_sound(sound[i], (struct rule_set){ 0 })) fail_msg("%s", sound[i]);
     }
@@ -457,18 +457,18 @@ static void the_self_check_knows_sound_states_from_others(void **state) {
     }
     assert_true(is_sound("L t1 vA p199 s0 e0 b100 l200/1", broken)); /* that is what breaks */
     assert_false(is_sound("L t1 vA p300 s0 e0 b100 l200/2", broken));
-    check_on_failure = NULL;
+    require_on_failure = NULL;
 }
 
 static void with_unsafe_timers_a_lease_may_outlast_its_promise_but_no_more(void **state) {
     struct elect_config config = *majority();
     config.timers.promise_us = config.timers.lease_us - 1;
-    check_on_failure = come_back;
+    require_on_failure = come_back;
     assert_true(is_sound_in("L t1 vA p199 s0 e0 b100 l200/1", &config));
     assert_false(is_sound_in("L t1 vA p199 s0 e0 b100 l200/2", &config)); /* still no fencing */
     config.timers.promise_us = config.timers.lease_us;                    /* safe */
     assert_false(is_sound_in("L t1 vA p199 s0 e0 b100 l200/1", &config));
-    check_on_failure = NULL;
+    require_on_failure = NULL;
 }
 
 int main(void) {

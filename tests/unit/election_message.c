@@ -54,28 +54,28 @@ static void a_frame_has_these_bytes_on_every_machine(void **state) {
 }
 
 static void a_frame_is_read_as_it_was_written(void **state) {
-    struct chooser_seeded random;
-    chooser_seeded_init(&random, 1);
+    struct chooser random;
+    chooser_init(&random, 1);
     for (int i = 0; i < 10000; i++) {
         struct frame frame, back;
         uint8_t bytes[FRAME_BYTES];
         memset(&frame, 0, sizeof frame);
         memset(&back, 0, sizeof back);
-        frame.message.kind = (enum message_kind)choose(&random.base, MESSAGE_COUNT);
-        frame.message.from = (uint8_t)choose(&random.base, NODES_MAX);
-        frame.message.origin = (uint8_t)choose(&random.base, NODES_MAX);
-        frame.message.signatures.bits = (uint16_t)choose(&random.base, 1u << NODES_MAX);
-        frame.message.term = (uint32_t)chooser_seeded_next(&random);
-        frame.message.need = (uint32_t)chooser_seeded_next(&random);
-        frame.message.hop = (uint32_t)chooser_seeded_next(&random);
-        frame.message.sent_us = (int64_t)chooser_seeded_next(&random);
-        frame.message.tried_us = (int64_t)chooser_seeded_next(&random);
-        frame.message.direct = choose(&random.base, 2) == 1;
-        frame.to = (uint8_t)choose(&random.base, NODES_MAX);
-        frame.id = chooser_seeded_next(&random);
-        frame.due_us = (int64_t)chooser_seeded_next(&random);
-        frame.generation = (uint32_t)chooser_seeded_next(&random);
-        frame.reordered = choose(&random.base, 2) == 1;
+        frame.message.kind = (enum message_kind)choose(&random, MESSAGE_COUNT);
+        frame.message.from = (uint8_t)choose(&random, NODES_MAX);
+        frame.message.origin = (uint8_t)choose(&random, NODES_MAX);
+        frame.message.signatures.bits = (uint16_t)choose(&random, 1u << NODES_MAX);
+        frame.message.term = (uint32_t)chooser_next(&random);
+        frame.message.need = (uint32_t)chooser_next(&random);
+        frame.message.hop = (uint32_t)chooser_next(&random);
+        frame.message.sent_us = (int64_t)chooser_next(&random);
+        frame.message.tried_us = (int64_t)chooser_next(&random);
+        frame.message.direct = choose(&random, 2) == 1;
+        frame.to = (uint8_t)choose(&random, NODES_MAX);
+        frame.id = chooser_next(&random);
+        frame.due_us = (int64_t)chooser_next(&random);
+        frame.generation = (uint32_t)chooser_next(&random);
+        frame.reordered = choose(&random, 2) == 1;
         frame_encode(&frame, bytes);
         assert_true(frame_decode(bytes, &back));
         assert_memory_equal(&back, &frame, sizeof frame);
@@ -167,12 +167,12 @@ static void a_frame_ends_where_it_ends(void **state) {
 }
 
 static void random_bytes_are_no_frame(void **state) {
-    struct chooser_seeded random;
-    chooser_seeded_init(&random, 2);
+    struct chooser random;
+    chooser_init(&random, 2);
     for (int i = 0; i < 10000; i++) {
         uint8_t bytes[FRAME_BYTES];
         struct frame back;
-        for (int at = 0; at < FRAME_BYTES; at++) bytes[at] = (uint8_t)choose(&random.base, 256);
+        for (int at = 0; at < FRAME_BYTES; at++) bytes[at] = (uint8_t)choose(&random, 256);
         assert_false(frame_decode(bytes, &back));
     }
 }

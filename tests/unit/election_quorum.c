@@ -90,8 +90,8 @@ static void two_quorums_of_lists_one_change_apart_share_a_node(void **state) {
 
 static void policies_have_names_and_help(void **state) {
     for (unsigned i = 0; i < QUORUM_COUNT; i++) {
-        assert_true(text_length(quorum_name((enum quorum_policy)i)) > 0);
-        assert_true(text_length(quorum_help((enum quorum_policy)i)) > 0);
+        assert_true(strlen(quorum_name((enum quorum_policy)i)) > 0);
+        assert_true(strlen(quorum_help((enum quorum_policy)i)) > 0);
     }
 }
 
@@ -104,20 +104,20 @@ static bool reach_each_other(struct node_set set, const struct node_set blocked[
 
 /* Against every subset, one after the other. */
 static void a_quorum_is_connected_when_all_in_it_reach_each_other(void **state) {
-    struct chooser_seeded chance;
+    struct chooser chance;
     int found = 0;
-    chooser_seeded_init(&chance, 8);
+    chooser_init(&chance, 8);
     enum { RINGS = 1000 };
     for (int ring = 0; ring < RINGS; ring++) {
         struct node_set blocked[NODES_MAX] = { { 0 } };
-        const uint8_t nodes = (uint8_t)(NODES_MIN + choose(&chance.base, NODES_MAX - 1));
-        const struct node_set members = { (uint16_t)choose(&chance.base, 1u << nodes) };
-        const struct node_set absent = set_of((uint8_t)choose(&chance.base, NODES_MAX));
+        const uint8_t nodes = (uint8_t)(NODES_MIN + choose(&chance, NODES_MAX - 1));
+        const struct node_set members = { (uint16_t)choose(&chance, 1u << nodes) };
+        const struct node_set absent = set_of((uint8_t)choose(&chance, NODES_MAX));
         const struct node_set awake = set_minus(set_all(nodes), absent);
         const enum quorum_policy policy = ring % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY;
-        for (uint32_t cuts = choose(&chance.base, 3u * nodes); cuts > 0; cuts--) {
-            const uint8_t from = (uint8_t)choose(&chance.base, nodes);
-            const uint8_t to = (uint8_t)choose(&chance.base, nodes);
+        for (uint32_t cuts = choose(&chance, 3u * nodes); cuts > 0; cuts--) {
+            const uint8_t from = (uint8_t)choose(&chance, nodes);
+            const uint8_t to = (uint8_t)choose(&chance, nodes);
             if (from != to) blocked[from] = set_with(blocked[from], to);
         }
         bool expected = false;

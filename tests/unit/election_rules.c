@@ -295,7 +295,7 @@ static void every_rule_has_a_name_and_says_what_it_changes_and_who_catches_it(vo
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
         assert_int_equal(rule_by_name(rule_name(rule)), i);
-        assert_true(text_length(rule_change(rule)) > 0);
+        assert_true(strlen(rule_change(rule)) > 0);
         assert_true(rule_caught(rule)[0] == 'S' || text_equal(rule_caught(rule), "L1") ||
                     text_equal(rule_caught(rule), "livelock") ||
                     text_equal(rule_caught(rule), "terms race"));

@@ -111,11 +111,11 @@ static bool step_both(const struct explore_config *config, struct chooser *choos
 
 static void walk_kit(struct kit kit, uint64_t seed, int *violations, int *steps) {
     const struct explore_config config = kit_config(kit);
-    struct chooser_seeded chooser;
-    chooser_seeded_init(&chooser, seed);
-    begin(&config, chooser_seeded_next(&chooser) % start_count(&config));
+    struct chooser chooser;
+    chooser_init(&chooser, seed);
+    begin(&config, chooser_next(&chooser) % start_count(&config));
     for (int i = 0; i < STEPS; i++, (*steps)++) {
-        if (step_both(&config, &chooser.base)) continue;
+        if (step_both(&config, &chooser)) continue;
         (*violations)++;
         return;
     }

@@ -128,10 +128,10 @@ static void assert_same_ring(const struct explore_config *config) {
 
 static void walk_both(struct kit kit, uint64_t seed) {
     struct explore_config config = kit_config(kit);
-    struct chooser_seeded chooser;
+    struct chooser chooser;
     struct move moves[MOVES_MAX];
     config.channel = CHANNEL_MAX; /* the ring itself has no bound */
-    chooser_seeded_init(&chooser, seed);
+    chooser_init(&chooser, seed);
     start_make(&config, 0, &explored, &move_log);
     explore_normalize(&explored);
     ring_init(&ring, &config.elect);
@@ -142,8 +142,8 @@ static void walk_both(struct kit kit, uint64_t seed) {
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {
         const int count = explore_moves(&explored, moves);
-        struct move move = moves[choose(&chooser.base, (uint32_t)count)];
-        if (move_is_fault(move) && choose(&chooser.base, 10) != 0) {
+        struct move move = moves[choose(&chooser, (uint32_t)count)];
+        if (move_is_fault(move) && choose(&chooser, 10) != 0) {
             move = moves[0].kind == MOVE_TICK || !move_is_fault(moves[0]) ? moves[0] : move;
         }
         /* a state keeps the list only where it counts */

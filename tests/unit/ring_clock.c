@@ -37,18 +37,18 @@ static void never_and_past_are_no_times(void **state) {
 }
 
 static void cluster_is_the_earliest_time_at_which_local_is_reached(void **state) {
-    struct chooser_seeded chance;
-    chooser_seeded_init(&chance, 1);
+    struct chooser chance;
+    chooser_init(&chance, 1);
     for (int i = 0; i < 20000; i++) {
         struct node_clock clock;
-        node_clock_init(&clock, choose(&chance.base, 10000000));
-        const int32_t ppm = (int32_t)choose(&chance.base, 1800001) - 900000;
-        node_clock_set_rate(&clock, choose(&chance.base, 5000000), ppm);
+        node_clock_init(&clock, choose(&chance, 10000000));
+        const int32_t ppm = (int32_t)choose(&chance, 1800001) - 900000;
+        node_clock_set_rate(&clock, choose(&chance, 5000000), ppm);
         node_clock_set_rate(&clock, 5000000, i % 3 == 0 ? 0 : ppm / 2);
-        const int64_t t_us = choose(&chance.base, 2000000000);
+        const int64_t t_us = choose(&chance, 2000000000);
         const int64_t local_us = node_clock_local(&clock, t_us);
         assert_true(node_clock_cluster(&clock, local_us) <= t_us);
-        const int64_t wanted_us = choose(&chance.base, 2000000000);
+        const int64_t wanted_us = choose(&chance, 2000000000);
         const int64_t at_us = node_clock_cluster(&clock, wanted_us);
         assert_true(node_clock_local(&clock, at_us) >= wanted_us);
         assert_true(node_clock_local(&clock, at_us - 1) < wanted_us);
@@ -56,15 +56,15 @@ static void cluster_is_the_earliest_time_at_which_local_is_reached(void **state)
 }
 
 static void a_change_of_rate_neither_jumps_nor_turns_back(void **state) {
-    struct chooser_seeded chance;
+    struct chooser chance;
     struct node_clock clock;
     int64_t now_us = 0, last_us = 0;
-    chooser_seeded_init(&chance, 2);
+    chooser_init(&chance, 2);
     node_clock_init(&clock, 0);
     for (int i = 0; i < 5000; i++) {
-        now_us += choose(&chance.base, 100000);
+        now_us += choose(&chance, 100000);
         const int64_t before_us = node_clock_local(&clock, now_us);
-        node_clock_set_rate(&clock, now_us, (int32_t)choose(&chance.base, 1800001) - 900000);
+        node_clock_set_rate(&clock, now_us, (int32_t)choose(&chance, 1800001) - 900000);
         assert_int_equal(node_clock_local(&clock, now_us), before_us);
         assert_true(before_us >= last_us);
         last_us = before_us;

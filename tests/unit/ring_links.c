@@ -13,11 +13,11 @@
 enum { A, B, C, HOP = 1000 };
 
 static struct links links;
-static struct chooser_seeded chance;
+static struct chooser chance;
 
 static int set_up(void **state) {
     links_init(&links, 3);
-    chooser_seeded_init(&chance, 7);
+    chooser_init(&chance, 7);
     return 0;
 }
 
@@ -28,7 +28,7 @@ static void act(const char *text) {
 }
 
 static struct link_fate send(uint8_t from, uint8_t to, int64_t now_us) {
-    return links_send(&links, &chance.base, from, to, now_us, HOP);
+    return links_send(&links, &chance, from, to, now_us, HOP);
 }
 
 static void a_message_is_due_one_hop_later(void **state) {

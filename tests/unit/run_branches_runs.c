@@ -152,14 +152,14 @@ static void end(struct run *run, struct session *first, struct branches *branche
 static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
     static struct session first;
     struct branches branches;
-    struct chooser_seeded chance;
+    struct chooser chance;
     struct err_info info = { "" };
     const struct command did = { .kind = COMMAND_NOTE };
-    chooser_seeded_init(&chance, seed);
+    chooser_init(&chance, seed);
     begin(run, &first, &branches);
     for (int i = 0; i < FORKS; i++) {
         const uint32_t all = (uint32_t)run->history.count;
-        const uint32_t count = i == 0 ? all : choose(&chance.base, all) + 1;
+        const uint32_t count = i == 0 ? all : choose(&chance, all) + 1;
         const int64_t t_us = history_get(&run->history, count - 1, &event)->t_us;
         const int to = branches_fork(&branches, &run->history, count, t_us, &did, &info);
         if (to < 0)
@@ -222,12 +222,12 @@ static void a_damaged_run_makes_no_branch_and_no_harm(void **state) {
     const struct command did = { .kind = COMMAND_NOTE };
     int refused = 0;
     for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
-        struct chooser_seeded chance;
+        struct chooser chance;
         struct err_info info = { "" };
         draw(&run, seed, FAULTS_US);
         record_sim(&run);
-        chooser_seeded_init(&chance, seed);
-        damage(&run, &chance.base);
+        chooser_init(&chance, seed);
+        damage(&run, &chance);
         begin(&run, &first, &branches);
         const int to = branches_fork(&branches, &run.history, run.history.count,
                                      history_newest(&run.history)->state->now_us, &did, &info);

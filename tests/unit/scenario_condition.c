@@ -20,7 +20,7 @@ static bool parse(const char *word, const char *text, const char *within, struct
     text_add(&line, text);
     text_add(&line, within);
     const bool fine = statement_parse(line.at, line.length, NODES, &statement, error);
-    error->column -= fine ? 0 : (uint32_t)text_length(word);
+    error->column -= fine ? 0 : (uint32_t)strlen(word);
     *out = statement.condition;
     return fine;
 }

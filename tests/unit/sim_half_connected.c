@@ -79,21 +79,21 @@ static int64_t time_to_lead(int64_t bound_us) {
 }
 
 static void a_connected_quorum_has_a_steady_leader(enum quorum_policy policy, bool slow_before) {
-    struct chooser_seeded chance;
+    struct chooser chance;
     struct elect_config config;
     int64_t slowest = 0;
     for (int ring = 0; ring < RINGS; ring++) {
-        chooser_seeded_init(&chance, (uint64_t)ring);
-        draw_config(&chance.base, policy, &config);
+        chooser_init(&chance, (uint64_t)ring);
+        draw_config(&chance, policy, &config);
         const struct timers *t = &config.timers;
         const int64_t bound_us = timers_recovery_us(t);
         sim_init(&sim, &config, (uint64_t)ring, false);
         sim_start(&sim, NULL);
         /* During the first election, or under a leader. */
-        const int64_t scale_us = choose(&chance.base, 2) == 0 ? t->ring_us : 3 * t->lease_us;
-        sim_run(&sim, scale_us * choose(&chance.base, 1000) / 1000, NULL);
-        if (slow_before) slow_down_for(choose(&chance.base, 20) * t->lease_us / 4);
-        cut_links(&chance.base);
+        const int64_t scale_us = choose(&chance, 2) == 0 ? t->ring_us : 3 * t->lease_us;
+        sim_run(&sim, scale_us * choose(&chance, 1000) / 1000, NULL);
+        if (slow_before) slow_down_for(choose(&chance, 20) * t->lease_us / 4);
+        cut_links(&chance);
         const int64_t took_us = time_to_lead(bound_us);
         if (took_us > bound_us) fail_msg("ring %d, quorum %s", ring, quorum_name(policy));
         if (took_us * 100 / bound_us > slowest) slowest = took_us * 100 / bound_us;

@@ -24,11 +24,11 @@ static void look(struct event_sink *self, const struct event *event) {
 static void start_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed) {
     struct elect_config config = { .policy = policy };
     const struct timers wish = { .drift_ppm = DRIFT_PPM_DEFAULT };
-    struct chooser_seeded chance;
+    struct chooser chance;
     uint8_t order[NODES_MAX];
-    chooser_seeded_init(&chance, seed);
+    chooser_init(&chance, seed);
     for (uint8_t i = 0; i < nodes; i++) {
-        const uint32_t at = choose(&chance.base, i + 1u);
+        const uint32_t at = choose(&chance, i + 1u);
         order[i] = order[at];
         order[at] = i;
     }
@@ -84,15 +84,15 @@ static void another_leads_within_three_ring_times(void **state) {
     for (uint64_t seed = 1; seed <= RINGS; seed++) {
         for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
             for (int policy = 0; policy < QUORUM_COUNT; policy++) {
-                struct chooser_seeded chance;
+                struct chooser chance;
                 uint8_t leader;
-                chooser_seeded_init(&chance, seed);
+                chooser_init(&chance, seed);
                 start_ring(nodes, (enum quorum_policy)policy, seed);
                 const int64_t three_us = 3 * nodes * sim.ring.config.timers.hop_us;
-                pass_time(&chance.base, US_PER_S);
+                pass_time(&chance, US_PER_S);
                 assert_in_range(hand_over(&leader), 1, three_us);
                 assert_int_equal(leader, 1); /* the next best */
-                if (choose(&chance.base, 2) == 0) pass_time(&chance.base, 0);
+                if (choose(&chance, 2) == 0) pass_time(&chance, 0);
                 assert_in_range(hand_over(&leader), 1, three_us);
                 assert_int_equal(leader, 0);
                 assert_false(watch.two_leases);
@@ -105,13 +105,13 @@ static void the_dead_hold_nobody_up(void **state) {
     for (uint64_t seed = 1; seed <= RINGS; seed++) {
         for (uint8_t nodes = 3; nodes <= NODES_MAX; nodes++) {
             for (int policy = 0; policy < QUORUM_COUNT; policy++) {
-                struct chooser_seeded chance;
+                struct chooser chance;
                 uint8_t leader;
-                chooser_seeded_init(&chance, seed);
+                chooser_init(&chance, seed);
                 start_ring(nodes, (enum quorum_policy)policy, seed);
-                pass_time(&chance.base, US_PER_S);
-                command(COMMAND_KILL, (uint8_t)choose(&chance.base, nodes));
-                pass_time(&chance.base, 10 * US_PER_S);
+                pass_time(&chance, US_PER_S);
+                command(COMMAND_KILL, (uint8_t)choose(&chance, nodes));
+                pass_time(&chance, 10 * US_PER_S);
                 assert_in_range(hand_over(&leader), 1, 3 * nodes * sim.ring.config.timers.hop_us);
                 assert_false(watch.two_leases);
             }

@@ -47,14 +47,14 @@ static void a_full_inbox_refuses_and_takes_again_after_a_pop(void **state) {
 }
 
 static void any_traffic_comes_out_sorted_and_whole(void **state) {
-    struct chooser_seeded chooser;
-    chooser_seeded_init(&chooser, 7);
+    struct chooser chooser;
+    chooser_init(&chooser, 7);
     int64_t last_us = -1, now_us = 0;
     uint64_t in = 0, out = 0;
     for (int round = 0; round < 50000; round++) {
         now_us++;
-        if (choose(&chooser.base, 2) == 0) {
-            if (put(now_us + choose(&chooser.base, 1000), in + 1)) in++;
+        if (choose(&chooser, 2) == 0) {
+            if (put(now_us + choose(&chooser, 1000), in + 1)) in++;
         }
         while (inbox_head(&inbox) != NULL && inbox_head(&inbox)->due_us <= now_us) {
             assert_true(inbox_head(&inbox)->due_us >= last_us);

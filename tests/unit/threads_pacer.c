@@ -86,27 +86,26 @@ static void a_gap_that_nobody_read_in_is_left_out_and_told(void **state) {
 }
 
 static void a_wait_never_ends_before_its_time_and_is_not_longer_than_needed(void **state) {
-    struct chooser_seeded chooser;
-    chooser_seeded_init(&chooser, 3);
+    struct chooser chooser;
+    chooser_init(&chooser, 3);
     struct pacer pacer = running();
     int64_t real_ns = START, last_us = 0;
     for (int round = 0; round < 20000; round++) {
         const int64_t now_us = pacer_read(&pacer, real_ns);
         if (round % 10 == 0) {
-            pacer_speed(&pacer, 30 + choose(&chooser.base, 9971),
-                        now_us + choose(&chooser.base, 100000), 30 + choose(&chooser.base, 9971),
-                        real_ns);
+            pacer_speed(&pacer, 30 + choose(&chooser, 9971), now_us + choose(&chooser, 100000),
+                        30 + choose(&chooser, 9971), real_ns);
         }
         assert_true(now_us >= last_us);
         last_us = now_us;
-        const int64_t wanted_us = now_us + choose(&chooser.base, 5000);
+        const int64_t wanted_us = now_us + choose(&chooser, 5000);
         const int64_t wait_ns = pacer_wait_ns(&pacer, wanted_us, real_ns);
         assert_true(wait_ns >= 0);
         struct pacer copy = pacer;
         if (wait_ns > 1) assert_true(pacer_read(&copy, real_ns + wait_ns - 1) < wanted_us);
         copy = pacer;
         assert_true(pacer_read(&copy, real_ns + wait_ns) >= wanted_us);
-        real_ns += choose(&chooser.base, 20000000);
+        real_ns += choose(&chooser, 20000000);
     }
 }
 

@@ -179,7 +179,7 @@ static void every_word_has_one_command_with_syntax_and_help(void **state) {
         const char *word = command_word((enum command_kind)kind);
         assert_int_equal(command_by_word(word), kind);
         assert_true(text_starts(command_info[kind].syntax, word));
-        assert_true(text_length(command_info[kind].help) > 0);
+        assert_true(strlen(command_info[kind].help) > 0);
     }
     assert_int_equal(command_by_word("explode"), COMMAND_COUNT);
 }

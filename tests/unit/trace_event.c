@@ -134,12 +134,12 @@ static void names_are_found_again_and_each_once(void **state) {
         for (unsigned k = 0; k < i; k++) {
             assert_string_not_equal(event_name((enum event_kind)k), event_name((enum event_kind)i));
         }
-        assert_true(text_length(event_info[i].help) > 0);
+        assert_true(strlen(event_info[i].help) > 0);
     }
     for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
         assert_int_equal(property_by_name(property_name((enum property)i)), i);
-        assert_true(text_length(property_info[i].title) > 0);
-        assert_true(text_length(property_info[i].help) > 0);
+        assert_true(strlen(property_info[i].title) > 0);
+        assert_true(strlen(property_info[i].help) > 0);
     }
     assert_int_equal(property_by_name("S9"), PROPERTY_COUNT);
     assert_int_equal(property_by_name("s1"), PROPERTY_COUNT);

@@ -14,14 +14,14 @@
 
 enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16, ROW_BYTES = COLS * CELLS_RUNE_BYTES + 1 };
 
-static struct chooser_seeded chance;
+static struct chooser chance;
 static wordexp_t words;
 static struct options options;
 static struct next_run next;
 static struct scenario *scenario;
 
 static uint32_t below(uint32_t count) {
-    return choose(&chance.base, count);
+    return choose(&chance, count);
 }
 
 /* ---- a dashboard, as `ringleader tui` opens it ----------------------------------------------- */
@@ -229,7 +229,7 @@ static void try_from(const char *start, int rounds, int count) {
     for (int seed = first; seed < first + rounds * number_of("LINK_ROUNDS", 1); seed++) {
         struct text line = text_local(600);
         text_addf(&line, "--seed %d %s", seed, start);
-        chooser_seeded_init(&chance, (uint64_t)seed);
+        chooser_init(&chance, (uint64_t)seed);
         open_line(line.at);
         for (int links = 0; links < 3; links++) {
             play(count);

@@ -142,21 +142,21 @@ static void every_election_is_slow_from_its_beginning_and_rest_is_not(void **sta
 /* Accidents come when they like, also in the middle of an election. */
 static void random_accidents_are_no_exception(void **state) {
     static const char *const words[] = { "kill", "revive", "stall", "wake", "isolate", "heal" };
-    struct chooser_seeded chooser;
-    chooser_seeded_init(&chooser, 7);
+    struct chooser chooser;
+    chooser_init(&chooser, 7);
     for (int round = 0; round < 300; round++) {
         const uint8_t nodes = (uint8_t)(NODES_MIN + round % (NODES_MAX - NODES_MIN + 1));
         open_ring(nodes, round / 10 % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
         int64_t now_us = 0;
         for (int i = 0; i < 8; i++) {
             char text[20];
-            const char x = (char)('A' + choose(&chooser.base, nodes));
-            const char y = (char)('A' + (x - 'A' + 1 + choose(&chooser.base, nodes - 1u)) % nodes);
-            const uint32_t word = choose(&chooser.base, 8);
+            const char x = (char)('A' + choose(&chooser, nodes));
+            const char y = (char)('A' + (x - 'A' + 1 + choose(&chooser, nodes - 1u)) % nodes);
+            const uint32_t word = choose(&chooser, 8);
             if (word < 5) snprintf(text, sizeof text, "%s %c", words[word], x);
             else if (word == 5) snprintf(text, sizeof text, "heal");
             else snprintf(text, sizeof text, "cut %c %s%c", x, word == 6 ? "" : "> ", y);
-            now_us += choose(&chooser.base, (uint32_t)ring.elect.timers.promise_us * 2);
+            now_us += choose(&chooser, (uint32_t)ring.elect.timers.promise_us * 2);
             scene_run(&scene, now_us);
             scene_do(&scene, text);
         }

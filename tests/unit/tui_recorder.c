@@ -146,12 +146,12 @@ static void act_at_random(struct chooser *chance) {
 static void what_is_saved_passes_when_it_is_played(void **state) {
     static const char *const policies[] = { "quorum active\n", "quorum majority\n",
                                             "quorum none\n" };
-    struct chooser_seeded chance;
-    chooser_seeded_init(&chance, 7);
+    struct chooser chance;
+    chooser_init(&chance, 7);
     for (int i = 0; i < 45; i++) {
         open_led_ring(policies[i % 3]);
         const enum quorum_policy policy = session.header.elect.policy;
-        act_at_random(&chance.base);
+        act_at_random(&chance);
         if (exit_of(parsed(), policy) != EXIT_HOLDS) fail_msg("fails:\n%s", written());
         close_ring();
     }

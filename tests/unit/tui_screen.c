@@ -9,10 +9,10 @@ enum { CODES_MAX = 300 };
 
 static const int sizes[][2] = { { 24, 80 }, { 40, 120 }, { 60, 200 } };
 static struct cells before;
-static struct chooser_seeded chance;
+static struct chooser chance;
 
 static int below(int bound) {
-    return (int)choose(&chance.base, (uint32_t)bound);
+    return (int)choose(&chance, (uint32_t)bound);
 }
 
 /* Codes of the table but those that quit or write a file. */
@@ -66,7 +66,7 @@ static void any_keys_at_any_size_leave_a_whole_screen(void **state) {
     static const char *const rings[] = { "nodes 2\nquorum none\n", "nodes 5\n", "nodes 10\n" };
     int codes[CODES_MAX], seen = 0;
     const int count = collect_codes(codes);
-    chooser_seeded_init(&chance, 99);
+    chooser_init(&chance, 99);
     for (size_t ring = 0; ring < sizeof rings / sizeof rings[0]; ring++) {
         open_ring(rings[ring]);
         for (int i = 0; i < 3000; i++) {

@@ -229,10 +229,10 @@ static void kills_revivals_stalls_and_wakes_show_on_the_lane(void **state) {
 
 /* ---- a long run: however one comes to a stretch, it is the same ------------------------- */
 
-static struct chooser_seeded chance;
+static struct chooser chance;
 
 static uint32_t below(uint32_t bound) {
-    return choose(&chance.base, bound);
+    return choose(&chance, bound);
 }
 
 static void any_event(uint64_t number) {
@@ -268,7 +268,7 @@ static void assert_same_stretch(void) {
 
 static void a_jump_shows_the_same_as_a_walk(void **state) {
     begin();
-    chooser_seeded_init(&chance, 4711);
+    chooser_init(&chance, 4711);
     for (uint64_t i = 10; i < 30000; i++) any_event(i);
     const int64_t last_us = s.t_us;
     const uint64_t unpacked = history_unpacked(&history);

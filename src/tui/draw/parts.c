@@ -147,7 +147,7 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
         const char *rest;
         const int bytes = draw_wrap(text, cols, &rest);
         struct text line = text_local(LINE_BYTES);
-        text_add_n(&line, text, row + 1 < rect.rows ? (size_t)bytes : text_length(text));
+        text_add_n(&line, text, row + 1 < rect.rows ? (size_t)bytes : strlen(text));
         draw_text_cut(cells, rect, row, 1, cols, style, line.at);
         text = rest;
     }

@@ -30,7 +30,7 @@ static bool names_node(const char *line, char letter) {
 
 bool log_matches(const char *line, const char *filter, uint8_t nodes) {
     const bool names = filter[0] >= 'A' && filter[0] < 'A' + nodes && filter[1] == '\0';
-    return names ? names_node(line, filter[0]) : text_find(line, text_length(line), filter) >= 0;
+    return names ? names_node(line, filter[0]) : text_find(line, strlen(line), filter) >= 0;
 }
 
 static void say(const struct view *view, const struct view_line *line, char *buffer, size_t bytes) {

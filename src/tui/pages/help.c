@@ -47,7 +47,7 @@ static void help_heading(struct help *help, const char *title) {
 }
 
 static bool matches(const struct help *help, const char *text) {
-    return text_find(text, text_length(text), help->search) >= 0;
+    return text_find(text, strlen(text), help->search) >= 0;
 }
 
 /* name: what else it is found by */
@@ -109,7 +109,7 @@ struct first_line {
 /* "~K" becomes the key itself. */
 static const char *help_place_keys(struct help *help, const char *words) {
     char *placed = help->pool + help->pool_used, *out = placed;
-    REQUIRE(text_length(words) < sizeof help->pool - (size_t)help->pool_used);
+    REQUIRE(strlen(words) < sizeof help->pool - (size_t)help->pool_used);
     for (; *words != '\0'; words++) *out++ = *words != '~' ? *words : (char)key_place(*++words);
     *out++ = '\0';
     help->pool_used += (int)(out - placed);
@@ -123,7 +123,7 @@ static void help_add_first(const struct dashboard *d, struct help *help,
     const char *label = line->key != NULL ? key_label(d, line->key) : line->label;
     const char *text =
         help_join(help, line->text, "", narrow ? "" : help_place_keys(help, line->more));
-    help_line_add(help, label, line->style, text, (int)text_length(text));
+    help_line_add(help, label, line->style, text, (int)strlen(text));
 }
 
 static void help_add_all(const struct dashboard *d, struct help *help,
@@ -406,7 +406,7 @@ static void draw_line(const struct help *help, const struct help_line *line, str
     text_add_n(&words, line->text, (size_t)line->bytes);
     draw_text_cut(cells, rect, row, 2, rect.cols - 3, line->label_style, line->label);
     draw_text_cut(cells, rect, row, col, cols, STYLE_PLAIN, words.at);
-    const int length = (int)text_length(help->search);
+    const int length = (int)strlen(help->search);
     const int at = length > 0 ? text_find(line->text, (size_t)line->bytes, help->search) : -1;
     if (at >= 0 && at + length <= cols) cells_mark(cells, rect, row, col + at, length, true);
 }

@@ -80,8 +80,8 @@ static void put_saying(const struct panel *panel, int row) {
 static void put_error(const struct panel *panel, int row) {
     static const char last[] = "last words: ", by_itself[] = "by itself ";
     const char *error = told_of(panel)->error;
-    const int words = text_find(error, text_length(error), last);
-    const int end = text_find(error, text_length(error), by_itself);
+    const int words = text_find(error, strlen(error), last);
+    const int end = text_find(error, strlen(error), by_itself);
     if (words >= 0) error += words + (int)sizeof last - 1;
     else if (end >= 0) error += end + (int)sizeof by_itself - 1;
     else if (error[0] != '\0' && error[1] == ':') error += 2; /* whose panel it is says the panel */

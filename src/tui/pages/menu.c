@@ -116,7 +116,7 @@ static void draw_detail(const struct menu *menu, const struct places *places, st
         const int bytes = draw_wrap(text, rect.cols - 1 - indent, &text);
         const bool last = i + 1 == places->detail_rows;
         struct text words = text_in(line, sizeof line);
-        text_add_n(&words, from, last ? text_length(from) : (size_t)bytes);
+        text_add_n(&words, from, last ? strlen(from) : (size_t)bytes);
         draw_text_cut(cells, rect, top + i, indent, rect.cols - 1 - indent, STYLE_PLAIN, line);
     }
 }

@@ -13,7 +13,7 @@ enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
 
 /* Where that key is now; a name that no key has stays as it is. */
 static const char *key_asked(const char *name) {
-    const int code = code_by_name(name, text_length(name));
+    const int code = code_by_name(name, strlen(name));
     return code == CODE_NONE ? name : code_name(key_place(code));
 }
 

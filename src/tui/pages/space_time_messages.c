@@ -185,7 +185,7 @@ static void draw_types(const struct pen *pen, const struct stretch *stretch) {
     for (int rank = 0; rank < 3; rank++) {
         for (int i = 0; i < stretch->message_count; i++) {
             const struct stretch_message *m = &stretch->message[i];
-            const bool vote = text_find(m->word, text_length(m->word), "vote") >= 0;
+            const bool vote = text_find(m->word, strlen(m->word), "vote") >= 0;
             if (rank != (m->routine ? 2 : vote ? 0 : 1)) continue;
             const struct stroke s = stroke_of(pen->d->view, m, pen->place);
             cells_begin(pen->cells, CLICK_EVENT, (uint32_t)m->number);

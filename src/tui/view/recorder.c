@@ -299,7 +299,7 @@ static const char *comment(const struct recorded *row) {
     struct statement_error error;
     if (!row->expects) return "";
     if (!row->met) return "# not met: ";
-    if (!statement_parse(row->text, text_length(row->text), NODES_MAX, &statement, &error) ||
+    if (!statement_parse(row->text, strlen(row->text), NODES_MAX, &statement, &error) ||
         statement.kind != STATEMENT_EXPECT)
         return "# no expectation: ";
     return statement.condition.lasting ? "# met: " : "";

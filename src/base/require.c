@@ -2,10 +2,10 @@
 
 #include <stddef.h>
 
-void (*check_on_failure)(const char *text);
+void (*require_on_failure)(const char *text);
 
 /* Needs nothing, not even base/text.c: that is checked, too. */
-void check_failed(const char *kind, const char *expr, const char *file, int line) {
+void require_failed(const char *kind, const char *expr, const char *file, int line) {
     char buffer[256], digits[12] = "", *number = &digits[sizeof digits - 1];
     for (; line > 0; line /= 10) *--number = (char)('0' + line % 10);
     const char *const parts[] = { file, ":", number, ": ", kind, " failed: ", expr };
@@ -16,6 +16,6 @@ void check_failed(const char *kind, const char *expr, const char *file, int line
         }
     }
     buffer[length] = '\0';
-    if (check_on_failure != NULL) check_on_failure(buffer);
+    if (require_on_failure != NULL) require_on_failure(buffer);
     __builtin_trap(); /* no abort(): base may need nothing but memcpy and kin */
 }
