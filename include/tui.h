@@ -13,8 +13,6 @@ int snapshot_main(const struct options *options, FILE *out, FILE *talk);
 /* The table of keys, and the language of --keys, for help and the man page. */
 void keys_list(struct manual *out);
 void script_help(struct manual *out);
-/* `list keys` shows the user's own keys. */
-void remembered_keys(const struct options *options);
 /* Restore the terminal, if the dashboard has it.  Async-signal-safe. */
 void tui_restore_terminal(void);
 

@@ -61,7 +61,7 @@ static int carry_out(const struct options *options) {
     case APP_SNAPSHOT: return output_end(snapshot_main(options, stdout, stderr));
     case APP_WHY: return output_end(why_main(options));
     case APP_EXPORT: return output_end(export_main(options));
-    case APP_LIST: remembered_keys(options); return output_end(list_main(options, &dashboard));
+    case APP_LIST: return output_end(list_main(options, &dashboard));
     case APP_NEW: return output_end(new_main(options));
     case APP_HELP: return output_end(help_main(options, &dashboard));
     case APP_COMMAND_COUNT: break;

@@ -28,8 +28,8 @@
     ".TP\n.B XDG_CONFIG_HOME\nWhere choices are remembered; without it\n.IR \\(ti/.config .\n"     \
     ".SH FILES\n"                                                                                  \
     ".TP\n.I $XDG_CONFIG_HOME/ringleader/config\n"                                                 \
-    "Theme, speed and keys of the dashboard, written by its command\n.BR :remember .\n"            \
-    "No other command depends on it; only\n.B ringleader list keys\ntells your keys, too.\n"       \
+    "Theme and speed of the dashboard, written by its command\n.BR :remember .\n"                  \
+    "No other command depends on it.\n"                                                            \
     ".TP\n.I /usr/local/share/ringleader\n"                                                        \
     "The built-in scenarios, programs and pages of the manual as files, to copy from; in\n"        \
     ".I /usr/share\nwhen a package brought them. The program itself does not need them.\n"

@@ -59,8 +59,7 @@ void branch_show(struct dashboard *d, int to) {
     d->paused = next->paused;
     d->ended = next->ended;
     d->speed_permille = next->speed_permille;
-    d->log_scroll = 0;
-    d->log_lines = present_view(d)->notable_count;
+
     d->stretch.held = d->stretch.picked = d->asked.found = false;
     if (d->playhead.past) d->beats.picked = false; /* it would stay what it was in the other */
     d->present_us = d->session->engine->ops->now_us(d->session->engine);
@@ -119,8 +118,7 @@ static void say_branch(struct dashboard *d, const struct command *did) {
     struct text words = answer_begin(d, false);
     text_addf(&words, "branch %d: ", branches->count);
     command_print(did, &words);
-    text_addf(&words, "; %s%s lists all", d->paused ? "Space lets it run, " : "",
-              key_label(d, key_branches));
+    text_addf(&words, "; %sB lists all", d->paused ? "Space lets it run, " : "");
 }
 
 /* ---- one command ------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@
 
 #include "tui/next.h"
 #include "tui/remember.h"
+#include "tui/pages/pages.h"
 
 /* ---- where we are ------------------------------------------------------------------------- */
 
@@ -124,21 +125,21 @@ bool acts_enter(struct dashboard *d) {
     if (acts.at + 1 < acts.count) return begin_act(d, acts.at + 1);
     struct text words = answer_begin(d, false);
     say_end(d, &words);
-    if (acts.lecture) text_addf(&words, "; %s: its beginning", key_label(d, key_act_first));
-    else text_addf(&words, "; %s has more to try", key_label(d, key_library));
+    if (acts.lecture) text_addf(&words, "; %s: its beginning", "Home");
+    else text_addf(&words, "; %s has more to try", "L");
     return false; /* the page is still to be turned */
 }
 
 bool acts_have_clicker(const struct dashboard *d) {
     const bool presents = acts_of(d).lecture || (d->projector && is_reading(d));
-    return presents && (1u << page_on_top(d) & (IN_DIALOGS | IN_MENU | IN_HELP)) == 0;
+    const struct page *top = page_on_top(d);
+    return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
 }
 
 /* False: there are no acts, and the answer says so. */
 static bool has_acts(struct dashboard *d) {
     if (acts_of(d).count > 0) return true;
-    answer_refuse(d, "no lecture and no course is open; %s has the course",
-                  key_label(d, key_library));
+    answer_refuse(d, "no lecture and no course is open; %s has the course", "L");
     return false;
 }
 

@@ -5,11 +5,12 @@
 #ifndef TUI_BRANCHES_H
 #define TUI_BRANCHES_H
 
-#include "tui/line.h"
 #include "tui/view/playhead.h"
 #include "tui/view/recorder.h"
 
 struct dashboard;
+
+enum { TYPED_BYTES = 200 }; /* of a line that is typed */
 
 /* What the session plays on this ring. */
 struct played {

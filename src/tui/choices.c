@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "tui/moved.h"
 #include "tui/time.h"
 
 const char *theme_name(int i) {
@@ -38,20 +37,6 @@ static bool read_speed(struct reader *in, struct choice *out) {
     return reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
 
-static bool read_keys(struct reader *in, struct choice *out) {
-    for (int i = 0; i < 2; i++) {
-        const struct reader before = *in;
-        const char *word = "";
-        const size_t length = reader_any(in, &word);
-        out->key[i] = length == 1 ? *word : 0;
-        if (key_can_move(out->key[i])) continue;
-        *in = before;
-        return reader_fail_with(in, length == 1 ? "this key cannot be moved"
-                                                : "expected two keys: letters or symbols, as x K");
-    }
-    return true;
-}
-
 static bool read_choice(struct reader *in, struct choice *out) {
     static const char *const words[] = {
 #define X(symbol, word) word,
@@ -66,7 +51,6 @@ static bool read_choice(struct reader *in, struct choice *out) {
     bool read = false;
     if (kind == CHOICE_THEME) read = read_theme(in, out);
     if (kind == CHOICE_SPEED) read = read_speed(in, out);
-    if (kind == CHOICE_KEY) read = read_keys(in, out);
     return read && reader_end(in);
 }
 
@@ -92,13 +76,6 @@ void choices_print(const struct choices *self, enum choice_kind kind, struct tex
         text_add(out, "speed ");
         text_add_decimal(out, self->speed_permille, 1000);
         text_add(out, "\n");
-        return;
-    case CHOICE_KEY:
-        for (int i = 0, one, other; keys_moved(i, &one, &other); i++) {
-            text_addf(out, "key %c %c # ", one, other);
-            keys_say(one, other, out);
-            text_add(out, "\n");
-        }
         return;
     case CHOICE_COUNT: break;
     }

@@ -1,7 +1,7 @@
-/* tui/choices.h - what people choose once and for all: theme, speed, keys.
+/* tui/choices.h - what people choose once and for all: theme and speed.
  *
  * One language for the `:` line and the file that remembers it (tui/remember.h): `theme light`,
- * `speed 0.5`, `key x K`.  No heap.
+ * `speed 0.5`.  No heap.
  */
 #ifndef TUI_CHOICES_H
 #define TUI_CHOICES_H
@@ -11,8 +11,7 @@
 /* symbol, word */
 #define CHOICES(X)                                                                                 \
     X(THEME, "theme")                                                                              \
-    X(SPEED, "speed")                                                                              \
-    X(KEY, "key")
+    X(SPEED, "speed")
 
 enum choice_kind {
 #define X(symbol, word) CHOICE_##symbol,
@@ -25,7 +24,6 @@ struct choice {
     enum choice_kind kind;
     enum theme theme;
     uint32_t speed_permille; /* of the cluster's clock; 0: it follows the story */
-    int key[2];              /* they change places */
 };
 
 /* Line without its end.  False: *error says what was expected; the kind is known all the same if
@@ -33,7 +31,7 @@ struct choice {
 bool choice_parse(const char *line, size_t length, struct choice *out,
                   struct statement_error *error);
 
-/* How a dashboard is to begin; the keys are in tui/moved.h. */
+/* How a dashboard is to begin. */
 struct choices {
     enum theme theme;
     uint32_t speed_permille;

@@ -21,36 +21,13 @@ void answer_with(struct dashboard *d, const char *format, ...) {
     va_end(arguments);
 }
 
-void answer_refuse(struct dashboard *d, const char *format, ...) {
+bool answer_refuse(struct dashboard *d, const char *format, ...) {
     struct text text = answer_begin(d, true);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
     va_end(arguments);
-}
-
-void prompt_refuse(struct dashboard *d, int column, const char *why) {
-    if (page_on_top(d) != PAGE_PROMPT) page_open(d, PAGE_PROMPT); /* to be put right */
-    text_copy(d->prompt.wrong, sizeof d->prompt.wrong, why);
-    d->prompt.column = column;
-    (void)answer_begin(d, false);
-}
-
-/* ---- pages ------------------------------------------------------------------------------- */
-
-void page_open(struct dashboard *d, enum page page) {
-    REQUIRE(d->on_top_count < (int)(sizeof d->on_top / sizeof d->on_top[0]));
-    d->on_top[d->on_top_count++] = page;
-    d->scroll = 0;
-    d->scroll_most = INT16_MAX; /* until it is drawn */
-}
-
-void page_close(struct dashboard *d) {
-    if (d->on_top_count > 0) d->on_top_count--;
-}
-
-void page_home(struct dashboard *d) {
-    d->on_top_count = 0;
+    return false;
 }
 
 /* ---- acting on the ring ------------------------------------------------------------------- */
@@ -112,51 +89,4 @@ void layout_of(const struct dashboard *d, struct layout *out) {
     out->body.rows += out->timeline.rows;
     out->reader.row += out->timeline.rows;
     out->timeline.rows = 0;
-}
-
-/* ---- keys in words ---------------------------------------------------------------------- */
-
-uint32_t key_number(const struct dashboard *d, key_function *function) {
-    const struct key_row *row = d->keys;
-    while (row->function != function) {
-        REQUIRE(row->function != NULL);
-        row++;
-    }
-    return (uint32_t)(row - d->keys);
-}
-
-const char *key_label(const struct dashboard *d, key_function *function) {
-    return d->keys[key_number(d, function)].label;
-}
-
-const char *page_title(enum page page) {
-    static const char *const titles[PAGE_COUNT] = {
-#define X(symbol, title) title,
-        PAGES(X)
-#undef X
-    };
-    return titles[page];
-}
-
-bool key_is_told(const struct key_row *row, enum page page) {
-    const unsigned before = (1u << page) - 1;
-    return row->help[0] != '\0' && (row->where >> page & 1u) != 0 && (row->where & before) == 0;
-}
-
-int lines_of(const struct dashboard *d, int code) {
-    enum { WHEEL_LINES = 3 };
-    const int leaf = d->rows / 3 > 1 ? d->rows / 3 : 1;
-    switch (code) {
-    case CODE_HOME: return -INT16_MAX;
-    case CODE_END: return INT16_MAX;
-    case CODE_PAGE_UP: return -leaf;
-    case CODE_PAGE_DOWN:
-    case ' ': return leaf;
-    case CODE_WHEEL_UP: return -WHEEL_LINES;
-    case CODE_WHEEL_DOWN: return WHEEL_LINES;
-    case CODE_UP:
-    case CODE_BACKTAB:
-    case 'k': return -1;
-    default: return 1;
-    }
 }

@@ -15,9 +15,7 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/theme.h"
-#include "tui/keys.h"
 #include "tui/lesson.h"
-#include "tui/line.h"
 #include "tui/script.h"
 #include "tui/terminal/term.h"
 #include "tui/view/pace.h"
@@ -25,23 +23,9 @@
 #include "tui/view/recorder.h"
 #include "tui/view/until.h"
 
-enum { ANSWER_BYTES = 200, HISTORY_LINES_MAX = 50, MENU_ROWS_MAX = 96 };
+enum { ANSWER_BYTES = 200 };
 
-/* A list to choose from; its rows are filled by whoever opens it. */
-struct menu_row {
-    char name[40];
-    char help[116];
-    bool note;    /* says something about the row above; the cursor passes it */
-    bool heading; /* such a note, but about the rows below */
-};
-
-struct menu {
-    const char *title;
-    void (*choose)(struct dashboard *d, int row);
-    void (*fill)(struct dashboard *d); /* anew, with what d->search finds; NULL: no search */
-    int count, at;                     /* at: the row under the cursor */
-    struct menu_row row[MENU_ROWS_MAX];
-};
+struct page; /* tui/pages/pages.h */
 
 struct dashboard {
     struct event_sink sink; /* the session that is shown tells here */
@@ -57,11 +41,9 @@ struct dashboard {
     struct beside *hidden; /* owned: a real second cluster that runs on while it is not shown */
     int64_t present_us;    /* cluster time now, wherever the screen is looking */
     bool up_to_date;       /* all that happened by then is in the history */
-    char words[NODES_MAX][EVENT_TEXT_BYTES]; /* each program's last line on stderr, as of ... */
-    int64_t words_us;                        /* ... then, in real time; 0: never */
-    int64_t stopped_us; /* cluster time at which a condition stopped the clock */
-    bool live;          /* false: a recording is shown */
-    bool reading;       /* one of which more is still to be read */
+    int64_t stopped_us;    /* cluster time at which a condition stopped the clock */
+    bool live;             /* false: a recording is shown */
+    bool reading;          /* one of which more is still to be read */
     int64_t opening_us; /* where it is to open when that is read; 0: before things go wrong; -1: it
                            is open, or a key was faster */
     bool readonly, paused, ended;
@@ -69,14 +51,11 @@ struct dashboard {
     uint32_t past_speed_permille; /* the same of playing the past */
     struct pace pace;             /* as the engine was told */
 
-    const struct key_row *keys;        /* the table (tui/keys.h) */
-    void (*draw)(struct dashboard *d); /* the whole screen, into `cells` */
-
     /* ---- what of it is shown */
-    const struct view *view; /* the present, or the past at the playhead */
-    int64_t now_us;          /* the cluster time of that */
-    enum page page;          /* MAIN, SPACE_TIME or BELIEFS */
-    enum page on_top[4];     /* what lies on it, the last one on top */
+    const struct view *view;      /* the present, or the past at the playhead */
+    int64_t now_us;               /* the cluster time of that */
+    const struct page *page;      /* the full page */
+    const struct page *on_top[4]; /* sheets and dialogs, the last one on top */
     int on_top_count;
     uint8_t selected; /* node, always < nodes */
 
@@ -86,19 +65,6 @@ struct dashboard {
         int at;             /* the beat under the cursor */
         struct story story; /* as it was when that was picked */
     } beats;
-    struct line filter; /* EVENTS */
-    int log_scroll;     /* lines back from the newest */
-    uint64_t log_lines; /* how many there were */
-    int scroll;         /* of WHY and HELP: lines from the top */
-    int scroll_most;    /* when it was drawn last */
-    struct line search; /* of the help */
-    int help_section;   /* shown while nothing is searched for */
-    struct menu menu;
-    struct {                   /* OUTPUT, of `:exec` */
-        struct errand *errand; /* owned; NULL: the page shows the selected node's stderr */
-        int status;            /* errand_status() */
-        char title[TYPED_BYTES];
-    } exec;
     struct {           /* SPACE_TIME */
         bool held;     /* stands still at top_us; else it follows what is shown */
         bool election; /* following, it shows the last election while nothing else goes on */
@@ -110,21 +76,12 @@ struct dashboard {
     } stretch;
     uint8_t link_to; /* BELIEFS: the column under the cursor; the row is `selected` */
     struct {         /* WHY: answered once, when it was asked; a key asks anew */
-        char question[64];
         uint8_t node;
-        bool split;          /* the question is why two lead */
-        int64_t shown_us;    /* what was on the screen then, */
-        struct why standing; /* and why the node led, or did not */
-        bool found;          /* an event that is asked about, too */
-        size_t number;       /* in the history */
-        uint64_t seq;
-        int64_t t_us;
-        struct why why;
+        bool split;       /* the question is why two lead */
+        int64_t shown_us; /* what was on the screen then */
+        bool found;       /* an event that is asked about, too */
+        size_t number;    /* in the history */
     } asked;
-    uint8_t group[NODES_MAX]; /* PARTITION: the group 0.. of each node */
-    uint8_t cut_other;        /* CUT: the other end */
-    int cut_direction;        /* CUT: 0 both, 1 selected > other, 2 other > selected */
-    struct command pending;   /* CONFIRM: waits for yes */
 
     /* ---- the answer to the last key, for some seconds */
     char answer[ANSWER_BYTES]; /* "" for none */
@@ -135,15 +92,13 @@ struct dashboard {
     /* ---- the screen; times are real time */
     struct cells cells; /* as drawn last */
     int rows, cols;
-    int mouse_row, mouse_col; /* of the last click */
     bool ascii;
     enum theme theme;
     enum depth depth;
-    int64_t timeline_us; /* what the whole timeline stood for when it was drawn */
-    bool first_start;    /* nobody has pressed a key yet: say what to try */
-    bool changed;        /* something to be shown has */
-    bool unpainted;      /* the terminal was not ready for the last frame */
-    int64_t real_us;     /* now */
+    bool first_start; /* nobody has pressed a key yet: say what to try */
+    bool changed;     /* something to be shown has */
+    bool unpainted;   /* the terminal was not ready for the last frame */
+    int64_t real_us;  /* now */
     int64_t opened_us, drawn_us;
     int64_t taken_us;  /* of the last look at the engine */
     int64_t played_us; /* up to which the past has been played */
@@ -165,17 +120,6 @@ struct dashboard {
     FILE *out;
 
     /* ---- from here on it stays when another run takes the place of this one */
-    struct { /* PROMPT */
-        struct line line;
-        char wrong[ANSWER_BYTES]; /* what is wrong with it, "" for nothing; shown at `column` */
-        int column;
-        char hints[ANSWER_BYTES]; /* what could come next */
-        struct line completed;    /* what Tab completes, as it was typed */
-        int completed_next;       /* which completion Tab takes next; -1: the first */
-        char history[HISTORY_LINES_MAX][TYPED_BYTES]; /* oldest first */
-        int history_count, history_at;                /* at == count: the draft */
-        struct line draft;
-    } prompt;
     bool projector; /* for the last row of a hall */
     bool rehearsal; /* the speaker's notes are on the screen */
 };
@@ -199,13 +143,11 @@ static inline bool time_stands(const struct dashboard *d) {
 /* The answer to a key: what was done, or (refuse) why not.  Formats as text_addf(). */
 void answer_with(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-void answer_refuse(struct dashboard *d, const char *format, ...)
+/* Returns false. */
+bool answer_refuse(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* The same, but empty: the caller may fill the text. */
 struct text answer_begin(struct dashboard *d, bool bad);
-
-/* The `:` line stays, or comes back, to be put right at this column. */
-void prompt_refuse(struct dashboard *d, int column, const char *why);
 
 /* ---- the ring */
 
@@ -241,32 +183,16 @@ int64_t newest_us(const struct dashboard *d);
 /* Events that are folded into what is shown. */
 size_t shown_events(const struct dashboard *d);
 
-/* ---- keys in words */
-
-/* The label of the key that calls this function: so a text never names a wrong one. */
-const char *key_label(const struct dashboard *d, key_function *function);
-/* Its row in the table, for a CLICK_KEY. */
-uint32_t key_number(const struct dashboard *d, key_function *function);
-/* The title of the page's keys, and whether a key is told under it: each is told once, under that
- * of its first page. */
-const char *page_title(enum page page);
-bool key_is_told(const struct key_row *row, enum page page);
-/* Lines a key scrolls, or rows a cursor moves; < 0: up. */
-int lines_of(const struct dashboard *d, int code);
-
-/* ---- pages */
-
 /* Where everything is. */
 void layout_of(const struct dashboard *d, struct layout *out);
 
-static inline enum page page_on_top(const struct dashboard *d) {
-    return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : d->page;
-}
-/* Lay something on the page, or on what lies there. */
-void page_open(struct dashboard *d, enum page page);
-/* Take away what lies on top. */
-void page_close(struct dashboard *d);
-/* The page itself, with nothing on it. */
-void page_home(struct dashboard *d);
+/* ---- what shared keys do (keys.c has their table); code: the key that was pressed */
+
+typedef void key_function(struct dashboard *d, int code);
+key_function key_pause, key_step, key_back, key_now, key_mark_before, key_mark_after;
+key_function key_faster, key_slower, key_automatic;
+key_function key_library, key_elections, key_worlds, key_worlds_choose, key_branches;
+key_function key_read_on, key_continue, key_act_again, key_act_before, key_act_next, key_act_first;
+key_function key_undo, key_save, key_picture, key_notes, key_quit;
 
 #endif

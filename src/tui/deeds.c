@@ -113,7 +113,7 @@ void deeds_note_look(struct dashboard *d) {
     const size_t before = d->deeds.length;
     struct text text = begin_note(d), chosen = text_local(BESIDE_BYTES);
     const size_t now = text.length;
-    if (d->page != PAGE_MAIN || d->deeds.looked) deeds_say("view", view_name(d->page), &text);
+    if (d->page != &main_page || d->deeds.looked) deeds_say("view", d->page->name, &text);
     if (d->beside == NULL && d->next != NULL) say_settings(&d->next->beside, &chosen);
     if (chosen.length > 0) deeds_say("beside", chosen.at, &text); /* which its key would open */
     d->deeds.looked |= text.length > now;

@@ -7,7 +7,6 @@
 #include "tui/link.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
-#include "tui/press.h"
 #include "tui/terminal/display.h"
 #include "tui/time.h"
 #include "tui/worlds.h"
@@ -107,10 +106,9 @@ static bool do_beside(struct dashboard *d, struct reader *in) {
 }
 
 static bool do_view(struct dashboard *d, struct reader *in) {
-    for (enum page page = 0; page < PAGE_WHY; page++) {
-        if (!reader_word(in, view_name(page))) continue;
-        view_open(d, page);
-        return true;
+    for (int i = 0; pages[i] != NULL; i++) {
+        if (pages[i]->kind == PAGE_FULL && reader_word(in, pages[i]->name))
+            return page_open_named(d, pages[i]->name);
     }
     return reader_fail(in);
 }

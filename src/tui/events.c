@@ -11,14 +11,6 @@ enum {
 
 /* ---- the present ----------------------------------------------------------------------------- */
 
-/* Looking at old lines must not be disturbed by new ones. */
-static void hold_log_still(struct dashboard *d) {
-    const uint64_t lines = present_view(d)->notable_count, added = lines - d->log_lines;
-    d->log_lines = lines;
-    if (d->playhead.past || d->log_scroll == 0 || d->filter.length > 0) return;
-    d->log_scroll += added < VIEW_NOTABLE_MAX ? (int)added : VIEW_NOTABLE_MAX;
-}
-
 /* The condition of `until` has come true: the clock, or the playing of the past, stops. */
 static void stop_at_condition(struct dashboard *d) {
     const int64_t t_us = d->until.true_us;
@@ -112,7 +104,6 @@ void take_events(struct dashboard *d) {
     if (session_follows(d->session)) follow_logs(d);
     if (d->deeds.again.goes_on) engine_sim_stand(d->session->engine, d->deeds.again.to_us);
     for (int i = 0; i < EVENTS_PER_TURN && take_next(d); i++) continue;
-    hold_log_still(d);
     take_time(d);
     lesson_follow(d);
     if (!d->ended && !d->playhead.recorded) keep_pace(d);
@@ -172,11 +163,10 @@ static bool go_to_incident(struct dashboard *d) {
     playhead_to(&d->playhead, t_us);
     if (d->reading && d->playhead.last_us <= t_us) return false;
     if (t_us == TIME_NEVER)
-        answer_with(d, "no incident: this is the end of the logs; %s steps back",
-                    key_label(d, key_back));
+        answer_with(d, "no incident: this is the end of the logs; %s steps back", ",");
     else
-        answer_with(d, "the first incident: Space plays it; %s steps, %s shows the log line",
-                    key_label(d, key_step), key_label(d, key_why));
+        answer_with(d, "the first incident: Space plays it; %s steps, %s shows the log line", ".",
+                    "y");
     return true;
 }
 
@@ -188,8 +178,7 @@ static void go_to_opening(struct dashboard *d) {
     } else if (d->session->header.elect.logs) {
         if (!go_to_incident(d)) return;
     } else if (playhead_before_violation(&d->playhead)) {
-        answer_with(d, "the step before things go wrong: %s steps forward, Space plays",
-                    key_label(d, key_step));
+        answer_with(d, "the step before things go wrong: %s steps forward, Space plays", ".");
     } else {
         return;
     }

@@ -6,6 +6,7 @@
 #include "tui/draw/strip.h"
 #include "tui/time.h"
 #include "tui/worlds.h"
+#include "tui/pages/pages.h"
 
 static bool page_of(const struct dashboard *d, struct player_page *out) {
     return player_page(&d->session->player, d->present_us, out) && out->line_count > 0;
@@ -182,9 +183,9 @@ void lesson_keyed(struct dashboard *d) {
 /* What a key has opened for the lesson stays for the next page, too, but no longer. */
 static void turn_page(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
-    const bool opened = lesson->look.page != PAGE_MAIN || lesson->look.past;
+    const bool opened = lesson->look.page != &main_page || lesson->look.past;
     if (!lesson->keyed && opened) {
-        lesson->look.page = PAGE_MAIN;
+        lesson->look.page = &main_page;
         lesson->look.past = false;
         show_look(d);
     }
@@ -254,7 +255,6 @@ void lesson_follow(struct dashboard *d) {
 struct pen {
     struct cells *cells; /* NULL: it only counts */
     struct rect rect;
-    uint32_t digits; /* the key that answers, see key_number() */
     int row, col;
 };
 
@@ -283,8 +283,7 @@ static void write_choices(struct pen *pen, enum style style, const struct player
     for (int i = 0; i < page->choice_count; i++) {
         if (below || pen->col + 4 + cells_width(page->choice[i]) > pen->rect.cols) new_line(pen);
         pen->col += 2;
-        if (pen->cells != NULL)
-            cells_begin(pen->cells, CLICK_KEY, pen->digits + (uint32_t)i * STRIP_NEXT_KEY);
+        if (pen->cells != NULL) cells_begin(pen->cells, CLICK_KEY, (uint32_t)('1' + i));
         write_words(pen, STYLE_KEY, (const char[]){ (char)('1' + i), '\0' });
         write_words(pen, style, page->choice[i]);
         if (pen->cells != NULL) cells_end(pen->cells);
@@ -294,7 +293,8 @@ static void write_choices(struct pen *pen, enum style style, const struct player
 
 int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells,
                  struct rect rect, enum style style) {
-    struct pen pen = { .cells = cells, .rect = rect, .digits = key_number(d, key_select) };
+    struct pen pen = { .cells = cells, .rect = rect };
+    (void)d;
     bool fits = true;
     for (int i = 0; i < page->line_count; i++) fits &= cells_width(page->line[i]) <= rect.cols;
     for (int i = 0; i < page->line_count; i++) {

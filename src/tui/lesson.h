@@ -9,7 +9,11 @@
 #define TUI_LESSON_H
 
 #include "tui/draw/cells.h"
-#include "tui/keys.h"
+#include "run.h"
+#include "tui/draw/cells.h"
+
+struct dashboard;
+struct page;
 
 struct lesson {
     const struct scenario_line *page; /* the first line of the page that was seen last; NULL */
@@ -18,7 +22,7 @@ struct lesson {
     bool differs;                     /* there could be no detour: its own ring was changed */
     struct node_set asked;            /* to whom the reader has still to do something */
     struct {                          /* the screen as the lesson has it */
-        enum page page;
+        const struct page *page;
         bool past, paused, two_worlds;
         struct settings beside;
         char differs[EVENT_TEXT_BYTES]; /* beside_say() of that */

@@ -54,20 +54,19 @@ bool library_play(struct dashboard *d, const char *name, char why[ANSWER_BYTES])
 void library_stop(struct dashboard *d) {
     struct player_page page;
     if (!player_page(&d->session->player, d->present_us, &page)) {
-        answer_refuse(d, "nothing is played: %s lists what could be", key_label(d, key_library));
+        answer_refuse(d, "nothing is played: %s lists what could be", "L");
         return;
     }
     deeds_note(d, "stop", "");
     session_stop_playing(d->session);
     lesson_follow(d); /* so that the next key finds no detour, and no clock that is held */
-    answer_with(d, "it is ended; what it did stays, and %s opens it again",
-                key_label(d, key_library));
+    answer_with(d, "it is ended; what it did stays, and %s opens it again", "L");
 }
 
 /* ---- reading along ----------------------------------------------------------------------- */
 
 void key_read_on(struct dashboard *d, int code) {
-    (void)code; /* a page that waited for Enter has been turned: see press() in press.c */
+    (void)code; /* a page that waited for Enter has been turned: see press() in keys.c */
     if (acts_wait(d)) {
         key_act_next(d, code);
         return;
@@ -81,28 +80,28 @@ void key_read_on(struct dashboard *d, int code) {
 /* What each row of the menu opens. */
 static char sources[MENU_ROWS_MAX][TYPED_BYTES];
 
-static void on_choice(struct dashboard *d, int row) {
+static void on_choice(struct dashboard *d, const struct menu *menu) {
     char why[ANSWER_BYTES];
-    if (!next_open(d, sources[row], why)) answer_refuse(d, "%s", why);
+    if (!next_open(d, sources[menu->at], why)) answer_refuse(d, "%s", why);
 }
 
-static bool is_found(const struct dashboard *d, const char *text) {
-    return text_find(text, strlen(text), d->search.text) >= 0;
+static bool is_found(const char *search, const char *text) {
+    return text_find(text, strlen(text), search) >= 0;
 }
 
 /* A row, if the search finds it.  *above: the section of the row above it.  False: no room. */
-static bool add_row(struct dashboard *d, const struct builtin *it, const char *mark,
-                    const char **above) {
-    const bool found = d->search.length == 0 || is_found(d, it->name) || is_found(d, it->title) ||
-                       is_found(d, it->section);
+static bool add_row(struct menu *menu, const char *search, const struct builtin *it,
+                    const char *mark, const char **above) {
+    const bool found = *search == '\0' || is_found(search, it->name) ||
+                       is_found(search, it->title) || is_found(search, it->section);
     if (!found) return true;
-    if (d->menu.count + 3 > MENU_ROWS_MAX) return false;
-    if (!text_equal(*above, it->section)) menu_add_heading(d, it->section);
+    if (menu->count + 3 > MENU_ROWS_MAX) return false;
+    if (!text_equal(*above, it->section)) menu_add(menu, it->section, "")->kind = MENU_HEADING;
     *above = it->section;
     struct text name = text_local(TYPED_BYTES + 8);
     text_addf(&name, "%s %s", mark, it->name);
-    text_copy(sources[d->menu.count], TYPED_BYTES, it->name);
-    menu_add(d, name.at, it->title);
+    text_copy(sources[menu->count], TYPED_BYTES, it->name);
+    menu_add(menu, name.at, it->title);
     return true;
 }
 
@@ -119,7 +118,7 @@ static bool read_title(const char *path, struct text *out) {
     return true;
 }
 
-static void add_own_files(struct dashboard *d) {
+static void add_own_files(struct menu *menu, const char *search) {
     const char *above = "";
     glob_t files;
     if (glob("*.ring", 0, NULL, &files) != 0) return;
@@ -127,15 +126,15 @@ static void add_own_files(struct dashboard *d) {
         struct text title = text_local(sizeof(struct menu_row));
         const struct builtin it = { files.gl_pathv[i], title.at, .section = "your files" };
         if (strlen(it.name) >= TYPED_BYTES || !read_title(it.name, &title)) continue;
-        if (add_row(d, &it, " ", &above)) continue;
-        menu_add_note(d, "  and more: / finds them", "");
+        if (add_row(menu, search, &it, " ", &above)) continue;
+        menu_add(menu, "  and more: / finds them", "")->kind = MENU_NOTE;
         break;
     }
     globfree(&files);
 }
 
 /* The cursor is on the next lesson: of the course, then any that is not done. */
-static void fill(struct dashboard *d) {
+static void fill(struct menu *menu, const char *search) {
     const char *above = "";
     const int next = acts_next_lesson();
     int at = 0;
@@ -143,26 +142,24 @@ static void fill(struct dashboard *d) {
         const bool done = is_done(&builtins[i]);
         if (display_is_page() && text_equal(builtins[i].section, "exercises")) continue; /* grade */
 
-        (void)add_row(d, &builtins[i], done ? "✓" : i == next ? "▸" : " ", &above);
-        if (at == 0 && !done && d->search.length == 0) at = d->menu.count - 1;
+        (void)add_row(menu, search, &builtins[i], done ? "✓" : i == next ? "▸" : " ", &above);
+        if (at == 0 && !done && *search == '\0') at = menu->count - 1;
     }
-    add_own_files(d);
-    if (d->menu.count == 0) menu_add_note(d, "nothing has this text", "");
-    d->menu.at = at > 0 ? at : d->menu.count > 1;
+    add_own_files(menu, search);
+    if (menu->count == 0) menu_add(menu, "nothing has this text", "")->kind = MENU_NOTE;
+    menu->at = at > 0 ? at : menu->count > 1;
 }
 
 void key_library(struct dashboard *d, int code) {
     (void)code;
-    menu_open(d, "library: ✓ done, ▸ next", on_choice);
-    d->menu.fill = fill;
-    line_set(&d->search, "");
-    menu_refill(d);
+    (void)menu_open(d, "library: ✓ done, ▸ next", on_choice, fill);
 }
 
 /* ---- other elections --------------------------------------------------------------------- */
 
 /* The first is our own. */
-static void choose_election(struct dashboard *d, int row) {
+static void choose_election(struct dashboard *d, const struct menu *menu) {
+    const int row = menu->at;
     struct settings over;
     struct statement_error error;
     char why[ANSWER_BYTES];
@@ -173,10 +170,11 @@ static void choose_election(struct dashboard *d, int row) {
 
 void key_elections(struct dashboard *d, int code) {
     (void)code;
-    menu_open(d, "who elects? the same ring again, with another algorithm", choose_election);
-    menu_add(d, "ringleader",
+    struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
+                                  choose_election, NULL);
+    menu_add(menu, "ringleader",
              "The built-in election: a ring that chooses, and leases that protect.");
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++) {
-        menu_add(d, gallery[i].name, gallery[i].title);
+        menu_add(menu, gallery[i].name, gallery[i].title);
     }
 }

@@ -41,7 +41,7 @@ void link_show_view(struct dashboard *d, const struct options *given) {
     if (node < d->view->nodes) d->selected = (uint8_t)node;
     else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
     if (options_has(given, OPTION_VIEW))
-        view_open(d, (enum page)options_number(given, OPTION_VIEW, 0));
+        (void)page_open_named(d, pages[options_number(given, OPTION_VIEW, 0)]->name);
 }
 
 static void say_event(const struct dashboard *d, size_t number, struct text *out) {
@@ -83,8 +83,8 @@ static void say_deeds(const struct dashboard *d, struct text *out) {
     deeds_say_now(d, out);
     const size_t now = out->length;
     deeds_say_other_world(d, out);
-    if (d->page == PAGE_SPACE_TIME) say_stretch(d, out);
-    if (d->on_top_count > 0 && d->on_top[0] == PAGE_WHY) say_why(d, out);
+    if (d->page == &space_time_page) say_stretch(d, out);
+    if (d->on_top_count > 0 && d->on_top[0] == &why_page) say_why(d, out);
     if (out->length > now || d->playhead.past) return;
     out->length = done; /* --at says it */
     out->at[done] = '\0';
@@ -117,7 +117,7 @@ static void add_run(const struct dashboard *d, struct text *out) {
 static void add_view(const struct dashboard *d, struct text *out) {
     struct text speed = text_local(16);
     text_add_decimal(&speed, d->speed_permille, 1000);
-    if (d->page != PAGE_MAIN || d->deeds.looked) add_option(OPTION_VIEW, view_name(d->page), out);
+    if (d->page != &main_page || d->deeds.looked) add_option(OPTION_VIEW, d->page->name, out);
     if (d->selected != 0) add_option(OPTION_SELECTED, node_name(d->selected), out);
     if (d->speed_permille != 0) add_option(OPTION_SPEED, speed.at, out);
     if (d->projector) add_option(OPTION_PROJECTOR, NULL, out);

@@ -10,7 +10,7 @@ static bool is_text(int code) {
 }
 
 static bool is_typing(const struct dashboard *d) {
-    return (IN_LINES >> page_on_top(d) & 1) != 0;
+    return page_on_top(d)->kind == PAGE_INPUT;
 }
 
 static void begin(struct dashboard *d) {
@@ -35,9 +35,9 @@ static void take(struct dashboard *d, int code) {
     } else if (code == CODE_ENTER || code == CODE_TAB) {
         d->pasted_blank = true;
     } else {
-        if (d->pasted_blank) (void)line_takes(d, ' ');
+        if (d->pasted_blank) (void)input_type(d, ' ');
         d->pasted_blank = false;
-        (void)line_takes(d, code);
+        (void)input_type(d, code);
     }
 }
 

@@ -8,9 +8,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "tui/moved.h"
 #include "tui/next.h"
 #include "tui/terminal/display.h"
+#include "tui/pages/pages.h"
 
 enum { FILE_BYTES_MAX = 1 << 16 };
 
@@ -84,7 +84,6 @@ static const char *next_line(const struct file *self, size_t *at, size_t *length
 static void apply_choice(struct choices *out, const struct choice *choice) {
     if (choice->kind == CHOICE_THEME) out->theme = choice->theme;
     if (choice->kind == CHOICE_SPEED) out->speed_permille = choice->speed_permille;
-    if (choice->kind == CHOICE_KEY) keys_swap(choice->key[0], choice->key[1]);
 }
 
 void remembered(struct choices *out, char wrong[ANSWER_BYTES]) {
@@ -106,13 +105,6 @@ void remembered(struct choices *out, char wrong[ANSWER_BYTES]) {
         else if (said.length == 0)
             text_addf(&said, "%s:%zu:%u: %s", file.shown, number, error.column, error.message);
     }
-}
-
-void remembered_keys(const struct options *options) {
-    struct choices choices;
-    char wrong[ANSWER_BYTES]; /* the dashboard says it */
-    if (options->operand_count == 1 && strcmp(options->operands[0], "keys") == 0)
-        remembered(&choices, wrong);
 }
 
 /* ---- writing ---------------------------------------------------------------------------- */
@@ -179,7 +171,7 @@ static bool replace(struct file *file, const struct text *bytes) {
     return false;
 }
 
-/* "theme light, speed 0.5, key x K" */
+/* "theme light, speed 0.5" */
 static void say_choices(const struct choices *choices, struct text *out) {
     char lines[FILE_BYTES_MAX / 8];
     struct text text = text_in(lines, sizeof lines);

@@ -10,7 +10,7 @@
 #include "tui/choices.h"
 #include "tui/dashboard.h"
 
-/* How a dashboard is to begin.  Keys change places at once.
+/* How a dashboard is to begin.
  *   wrong  the first mistake, "FILE:LINE:COLUMN: ..."; "": there is none.  All the rest is read. */
 void remembered(struct choices *out, char wrong[ANSWER_BYTES]);
 

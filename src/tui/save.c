@@ -6,6 +6,7 @@
 
 #include "tui/draw/picture.h"
 #include "tui/link.h"
+#include "tui/pages/pages.h"
 
 /* ---- a new file ------------------------------------------------------------------------- */
 
@@ -91,7 +92,7 @@ bool save_screen(struct dashboard *d, const char *path, char why[ANSWER_BYTES]) 
         text_copy(why, ANSWER_BYTES, "expected a file's name that ends in .txt, .ans or .svg");
         return false;
     }
-    d->draw(d); /* without the line that asked for it */
+    screen_draw(d); /* without the line that asked for it */
     FILE *out = open_new(d, file, why);
     if (out == NULL) return false;
     picture_write(&d->cells, format, d->theme, d->depth, out);

@@ -1,95 +1,189 @@
-#include "tui/screen.h"
-
+/* The stack of open pages, and the whole screen drawn from it. */
 #include <string.h>
 
 #include "tui/logs/logs.h"
 #include "tui/terminal/display.h"
 
-/* What each page draws.  Dialogs of one line draw into the last two rows (footer.c). */
-static page_function *const pages[PAGE_COUNT] = {
-    [PAGE_MAIN] = main_draw,       [PAGE_SPACE_TIME] = space_time_draw,
-    [PAGE_BELIEFS] = beliefs_draw, [PAGE_WHY] = why_draw,
-    [PAGE_MENU] = menu_draw,       [PAGE_PARTITION] = partition_draw,
-    [PAGE_CUT] = cut_draw,         [PAGE_PROMPT] = prompt_draw,
-    [PAGE_FILTER] = filter_draw,   [PAGE_CONFIRM] = confirm_draw,
-    [PAGE_HELP] = help_draw,       [PAGE_EVENTS] = events_draw,
-    [PAGE_OUTPUT] = output_draw,
+/* ---- which pages are open -------------------------------------------------------------------- */
+
+const struct page *const pages[] = {
+#define X(symbol) &symbol,
+    PAGES(X)
+#undef X
+        NULL,
 };
 
-static page_function *const pages_of_logs[PAGE_COUNT] = {
-    [PAGE_MAIN] = logs_main_draw,
-    [PAGE_SPACE_TIME] = logs_lanes_draw,
-    [PAGE_BELIEFS] = logs_members_draw,
-};
+const struct page *const *pages_of(const struct dashboard *d) {
+    return d != NULL && d->session->header.elect.logs ? logs_pages : pages;
+}
 
-static void draw_page(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    if (d->view->header.elect.logs) {
-        logs_status_draw(d, layout, cells);
-        pages_of_logs[d->page](d, layout, cells);
+void pages_reset(struct dashboard *d) {
+    for (const struct page *const *page = pages_of(d); *page != NULL; page++) {
+        if ((*page)->state != NULL) memset((*page)->state, 0, (*page)->state_bytes);
+    }
+    d->page = pages_of(d)[0];
+}
+
+const struct page *page_on_top(const struct dashboard *d) {
+    return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : d->page;
+}
+
+void page_open(struct dashboard *d, const struct page *page) {
+    if (page->kind == PAGE_FULL) {
+        d->page = page;
         return;
     }
-    title_draw(d, layout, cells);
-    status_draw(d, layout, cells);
-    reader_draw(d, layout, cells);
-    pages[d->page](d, layout, cells);
-    notes_draw(d, layout, cells);
+    REQUIRE(d->on_top_count < (int)(sizeof d->on_top / sizeof d->on_top[0]));
+    d->on_top[d->on_top_count++] = page;
+    if (page->scroll != NULL) *page->scroll = (struct scroll){ 0, INT16_MAX }; /* until drawn */
 }
 
-/* "needs at least 30x8" */
-static void say_size(char line[48], const char *before, int cols, int rows, const char *after) {
-    struct text words = text_in(line, 48);
-    text_addf(&words, "%s%dx%d%s", before, cols, rows, after);
+void page_close(struct dashboard *d) {
+    if (d->on_top_count == 0) return;
+    const struct page *page = d->on_top[--d->on_top_count];
+    if (page->close != NULL) page->close();
 }
 
-/* What remains to be said where nothing fits, in as many words as there is room for. */
+void page_home(struct dashboard *d) {
+    while (d->on_top_count > 0) page_close(d);
+}
+
+void key_page(struct dashboard *d, int code) {
+    const struct page *const *at = pages_of(d);
+    int codes[KEY_CODES_MAX];
+    if (code == CODE_F1) code = '?';
+    while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code) at++;
+    if (*at == d->page) d->page = pages_of(d)[0];
+    else if (*at == page_on_top(d)) page_close(d);
+    else if ((*at)->open == NULL || (*at)->open(d)) page_open(d, *at);
+}
+
+bool page_open_named(struct dashboard *d, const char *name) {
+    for (const struct page *const *at = pages_of(d); *at != NULL; at++) {
+        const struct page *page = *at;
+        if (page->name == NULL || strcmp(page->name, name) != 0) continue;
+        if (page->kind != PAGE_FULL) page_home(d);
+        if (page->kind == PAGE_FULL || page->open == NULL || page->open(d)) page_open(d, page);
+        return true;
+    }
+    return false;
+}
+
+/* ---- sheets ---------------------------------------------------------------------------------- */
+
+void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
+               const char *text) {
+    const int col = self->margin + (label != NULL ? self->label_cols : 0);
+    const int cols = self->outer.cols - col - 3 > 1 ? self->outer.cols - col - 3 : 1;
+    if (self->cells != NULL && label != NULL)
+        draw_text_cut(self->cells, self->inner, self->row, self->margin, self->label_cols - 1,
+                      label_style, label);
+    do {
+        const char *from = text;
+        const size_t bytes = (size_t)draw_wrap(from, cols, &text);
+        const int row = self->row++;
+        if (self->cells == NULL || row < 0 || row >= self->inner.rows) continue;
+        struct text line = text_local(4 * CELLS_COLS_MAX);
+        text_add_n(&line, from, bytes);
+        draw_text_cut(self->cells, self->inner, row, col, cols, style, line.at);
+        const int at = self->highlight != NULL ? text_find(from, bytes, self->highlight) : -1;
+        if (at >= 0)
+            cells_mark(self->cells, self->inner, row, col + at, cells_width(self->highlight), true);
+    } while (*text != '\0');
+}
+
+void sheet_frame(struct sheet *self, struct cells *cells, struct scroll *scroll, const char *title,
+                 const char *note) {
+    const int rows = self->outer.rows - 2, lines = self->row;
+    struct text position = text_local(32);
+    scroll->top_max = rows > 0 && lines > rows ? lines - rows : 0;
+    if (scroll->top > scroll->top_max) scroll->top = scroll->top_max;
+    if (scroll->top_max > 0)
+        text_addf(&position, "%d–%d of %d", scroll->top + 1, scroll->top + rows, lines);
+    self->inner = draw_sheet(cells, self->outer, title, note != NULL ? note : position.at);
+    self->cells = cells;
+    self->row = -scroll->top;
+}
+
+/* ---- the screen ------------------------------------------------------------------------------ */
+
+/* A click presses `code`; one on a word of the label presses the key of that name. */
+static int draw_key(const struct key *key, int code, struct rect rect, int col,
+                    struct cells *cells) {
+    struct rect place = { rect.row, rect.col + col, 1, 0 };
+    cells_begin(cells, CLICK_KEY, (uint32_t)code);
+    col += cells_text(cells, rect, 0, col, STYLE_KEY, key->label) + 1;
+    col += cells_text(cells, rect, 0, col, STYLE_DIM, key->word);
+    cells_end(cells);
+    for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
+        const size_t length = strcspn(at, " ");
+        const int named = code_by_name(at, length);
+        place.cols = (int)length + (at[length] == ' ');
+        if (named != CODE_NONE) cells_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
+    }
+    return col;
+}
+
+/* The keys that are useful now.  The last ones give way first, but pinned ones after all others. */
+static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
+    enum { GAP = 2 };
+    const struct key *keys[KEYS_MAX];
+    int codes[KEYS_MAX], cols = 0;
+    const int count = keys_of(d, page_on_top(d), keys);
+    const bool few = d->projector && page_on_top(d) == pages_of(d)[0];
+    for (int pinned = 1; pinned >= 0; pinned--) {
+        bool full = cols > rect.cols;
+        for (int i = 0; i < count; i++) {
+            const struct key *key = keys[i];
+            if (((key->flags & KEY_PINNED) != 0) != pinned) continue;
+            const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
+            codes[i] = wanted && !full ? key_if_useful(d, key) : CODE_NONE;
+            if (codes[i] == CODE_NONE) continue;
+            cols += cells_width(key->label) + 1 + cells_width(key->word) + GAP;
+            full = cols > rect.cols;
+            if (full) codes[i] = CODE_NONE;
+        }
+    }
+    for (int i = 0, col = 1; i < count; i++) {
+        if (codes[i] != CODE_NONE) col = draw_key(keys[i], codes[i], rect, col, cells) + GAP;
+    }
+}
+
+/* Three lines, each in as many words as there is room for. */
 static void draw_too_small(const struct dashboard *d, const struct layout *layout,
                            struct cells *cells) {
-    char lines[3][48] = { "too small:", "", "q quits" };
-    if (display_is_page()) lines[2][0] = '\0';
     const struct rect rect = { 0, 0, cells->rows, cells->cols };
-    say_size(lines[1], "needs at least ", layout->cols_needed, layout->rows_needed, "");
-    if (cells_width(lines[1]) <= rect.cols) {
-        say_size(lines[0], display_is_page() ? "the page is " : "terminal is ", rect.cols,
-                 rect.rows, ",");
-    } else {
-        say_size(lines[1], "needs ", layout->cols_needed, layout->rows_needed, "");
-        if (cells_width(lines[1]) > rect.cols)
-            say_size(lines[1], "", layout->cols_needed, layout->rows_needed, "");
-        if (cells_width(lines[0]) > rect.cols) memcpy(lines[0], "needs", sizeof "needs");
-    }
     const bool refused = d->answer_bad && d->answer[0] != '\0';
-    const enum style last = refused ? STYLE_ERROR : STYLE_DIM;
-    if (refused) {
-        text_copy(lines[2], sizeof lines[2], d->answer);
+    struct text has = text_local(48), needs = text_local(48);
+    text_addf(&has, "%s is %dx%d,", display_is_page() ? "the page" : "terminal", rect.cols,
+              rect.rows);
+    text_addf(&needs, "needs at least %dx%d", layout->cols_needed, layout->rows_needed);
+    const char *lines[] = { has.at, needs.at, display_is_page() ? "" : "q quits" };
+    if (cells_width(needs.at) > rect.cols) {
+        lines[0] = "needs";
+        lines[1] = strrchr(needs.at, ' ') + 1;
     }
-    const int first = rect.rows == 1 ? 1 : 0; /* what to do is more than what is wrong */
-    const int top = rect.rows > 3 ? (rect.rows - 3) / 2 : 0;
-    for (int i = first; i < 3; i++) {
-        const int width = cells_width(lines[i]);
-        const int col = width < rect.cols ? (rect.cols - width) / 2 : 0;
-        (void)cells_text(cells, rect, top + i - first, col, i < 2 ? STYLE_PLAIN : last, lines[i]);
+    if (refused) lines[2] = d->answer;
+    const int top = rect.rows > 3 ? (rect.rows - 3) / 2 : -(rect.rows == 1);
+    for (int i = 0; i < 3; i++) {
+        const int spare = rect.cols - cells_width(lines[i]);
+        const enum style last = refused ? STYLE_ERROR : STYLE_DIM;
+        (void)cells_text(cells, rect, top + i, spare > 0 ? spare / 2 : 0,
+                         i < 2 ? STYLE_PLAIN : last, lines[i]);
     }
 }
 
-/* Pages draw one set of glyphs; what a terminal cannot show is replaced at the end,
- * in one place, so that no page can forget it. */
-static void to_ascii(struct cells *cells) {
+/* Done here for all pages, so that none can forget it: a projector loses grey, so every style
+ * moves up by one; and with --ascii every cell ends up in 0x20..0x7e. */
+static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
     for (int row = 0; row < cells->rows; row++) {
         for (int col = 0; col < cells->cols; col++) {
             struct cell *cell = &cells->cell[row][col];
-            cell->rune = (unsigned char)theme_ascii(cell->rune);
-        }
-    }
-}
-
-/* A projector loses what is grey: that becomes plain, and what is plain becomes bold. */
-static void brighten(struct cells *cells) {
-    for (int row = 0; row < cells->rows; row++) {
-        for (int col = 0; col < cells->cols; col++) {
-            uint8_t *style = &cells->cell[row][col].style;
-            if (*style == STYLE_PLAIN) *style = STYLE_SELECTED;
-            else if (*style == STYLE_DIM || *style == STYLE_LINK || *style == STYLE_FRAME)
-                *style = STYLE_PLAIN;
+            const bool grey =
+                cell->style == STYLE_DIM || cell->style == STYLE_LINK || cell->style == STYLE_FRAME;
+            if (d->projector && cell->style == STYLE_PLAIN) cell->style = STYLE_SELECTED;
+            if (d->projector && grey) cell->style = STYLE_PLAIN;
+            if (d->ascii) cell->rune = (unsigned char)theme_ascii(cell->rune);
         }
     }
 }
@@ -100,17 +194,23 @@ void screen_draw(struct dashboard *d) {
     REQUIRE(d->selected < d->view->nodes);
     cells_clear(cells, d->rows, d->cols);
     layout_of(d, &layout);
-    output_look(d);
     if (layout.too_small) {
         draw_too_small(d, &layout, cells);
     } else {
-        draw_page(d, &layout, cells);
+        if (d->view->header.elect.logs) {
+            logs_status_draw(d, &layout, cells);
+        } else {
+            title_draw(d, &layout, cells);
+            status_draw(d, &layout, cells);
+            reader_draw(d, &layout, cells);
+        }
+        d->page->draw(d, &layout, cells);
+        notes_draw(d, &layout, cells);
         timeline_draw(d, &layout, cells);
-        if (!display_is_page()) footer_draw(d, &layout, cells); /* a page has buttons */
+        if (!display_is_page()) draw_footer(d, layout.footer, cells); /* a browser has buttons */
         for (int i = 0; i < d->on_top_count; i++) {
-            if (pages[d->on_top[i]] != NULL) pages[d->on_top[i]](d, &layout, cells);
+            if (d->on_top[i]->draw != NULL) d->on_top[i]->draw(d, &layout, cells);
         }
     }
-    if (d->projector) brighten(cells);
-    if (d->ascii) to_ascii(cells);
+    if (d->projector || d->ascii) adapt_to_display(d, cells);
 }

@@ -3,7 +3,7 @@
 
 #include "tui/draw/picture.h"
 #include "tui/script.h"
-#include "tui/keys.h"
+#include "tui/pages/pages.h"
 
 enum { ROW_BYTES = 4 * CELLS_COLS_MAX + 1 };
 

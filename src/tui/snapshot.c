@@ -1,7 +1,6 @@
 /* `snapshot`: one screen of the dashboard, drawn from a trace without a terminal. */
 #include "tui/draw/picture.h"
 #include "tui/pages/pages.h"
-#include "tui/screen.h"
 #include "tui/loop.h"
 
 /* Reads all of it, and goes to that moment; false: it cannot be read. */
@@ -27,7 +26,7 @@ static void draw(struct dashboard *d, const struct options *options, FILE *out) 
     d->rows = (int)size->second;
     d->cols = (int)size->number;
     d->ascii = options_has(options, OPTION_ASCII);
-    view_open(d, (enum page)options_number(options, OPTION_VIEW, PAGE_MAIN));
+    (void)page_open_named(d, pages[options_number(options, OPTION_VIEW, 0)]->name);
     screen_draw(d);
     picture_write(&d->cells, options_format(options), d->theme, d->depth, out);
 }

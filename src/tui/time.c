@@ -167,13 +167,11 @@ void key_pause(struct dashboard *d, int code) {
 /* ---- the playhead ------------------------------------------------------------------------ */
 
 static void jump(struct dashboard *d, enum jump to, bool forward) {
-    const bool was_past = d->playhead.past;
     if (!playhead_jump(&d->playhead, to, forward, d->present_us)) {
         struct text words = answer_begin(d, true);
         playhead_say_none(&d->playhead, to, forward, &words);
         if (forward && d->reading) text_add(&words, " so far: the file is still read");
     }
-    if (d->playhead.past != was_past) d->log_scroll = 0;
     show_moment(d);
 }
 
@@ -204,14 +202,12 @@ void key_step(struct dashboard *d, int code) {
     if (d->playhead.past) {
         jump(d, JUMP_EVENT, true);
     } else if (d->session->header.elect.system) {
-        answer_refuse(d, "a real system has steps only in its past: %s goes back",
-                      key_label(d, key_back));
+        answer_refuse(d, "a real system has steps only in its past: %s goes back", ",");
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, code_name(code))) {
         lesson_refuse_clock(d);
     } else if (!d->paused) {
         if (may_use_clock(d))
-            answer_refuse(d, "the clock runs: Space stops it, then %s steps",
-                          key_label(d, key_step));
+            answer_refuse(d, "the clock runs: Space stops it, then %s steps", ".");
     } else if (may_use_clock(d)) {
         d->session->engine->ops->let(d->session->engine, step_us(d));
     }
@@ -235,11 +231,10 @@ void key_mark_after(struct dashboard *d, int code) {
 void key_now(struct dashboard *d, int code) {
     (void)code;
     if (!d->playhead.past) {
-        answer_refuse(d, "this is the present; %s goes back in time", key_label(d, key_back));
+        answer_refuse(d, "this is the present; %s goes back in time", ",");
         return;
     }
     if (!playhead_now(&d->playhead)) go_to(d, d->playhead.last_us);
-    d->log_scroll = 0;
     show_moment(d);
 }
 

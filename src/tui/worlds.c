@@ -19,9 +19,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over, char why[ANSW
     if (is_too_late(d)) {
         if (!d->live)
             text_add(&why_not, "a real system cannot be simulated; see ringleader compare");
-        else
-            text_addf(&why_not, "a second cluster cannot catch up: :restart, then %s",
-                      key_label(d, key_worlds));
+        else text_addf(&why_not, "a second cluster cannot catch up: :restart, then %s", "W");
         return false;
     }
     struct beside *beside = beside_open(&d->session->header, over, &why_not);
@@ -31,8 +29,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over, char why[ANSW
     struct text words = answer_begin(d, false);
     text_add(&words, "the same run with ");
     beside_say(beside, true, &words);
-    text_addf(&words, " beside it; %s: back to one, %s: another", key_label(d, key_worlds),
-              key_label(d, key_worlds_choose));
+    text_addf(&words, " beside it; %s: back to one, %s: another", "W", "V");
     return true;
 }
 
@@ -119,32 +116,34 @@ const char *worlds_name(int i) {
 }
 
 /* A row's name is what could be typed; the last row lets one type. */
-static void on_choice(struct dashboard *d, int row) {
+static void on_choice(struct dashboard *d, const struct menu *menu) {
+    const int row = menu->at;
     char why[ANSWER_BYTES];
     struct settings over;
     struct statement_error error;
-    if (row == d->menu.count - 1) {
+    if (row == menu->count - 1) {
         prompt_begin(d, "beside ");
         return;
     }
-    (void)beside_parse(&over, d->menu.row[row].name, &error);
+    (void)beside_parse(&over, menu->row[row].name, &error);
     if (!worlds_choose(d, &over, why)) answer_refuse(d, "no second world: %s", why);
 }
 
 void key_worlds_choose(struct dashboard *d, int code) {
     const bool system = d->session->header.elect.system;
     (void)code;
-    menu_open(d, "which world beside this one? It gets the same faults", on_choice);
+    struct menu *menu =
+        menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
     if (system) {
-        for (int i = 0; i < system_count; i++) menu_add(d, systems[i].name, systems[i].title);
+        for (int i = 0; i < system_count; i++) menu_add(menu, systems[i].name, systems[i].title);
     } else {
-#define X(symbol, name, help) menu_add(d, "quorum " name, "The built-in election: " help);
+#define X(symbol, name, help) menu_add(menu, "quorum " name, "The built-in election: " help);
         QUORUM_POLICIES(X)
 #undef X
         for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-            menu_add(d, gallery[i].name, gallery[i].title);
+            menu_add(menu, gallery[i].name, gallery[i].title);
     }
-    menu_add(d, "another...",
+    menu_add(menu, "another...",
              system ? "Type it, with its options: redis --min-replicas-to-write 1"
              : display_is_page()
                  ? "Type its settings: lease 4s, nodes 3"

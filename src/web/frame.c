@@ -1,7 +1,7 @@
 #include "web/frame.h"
 
 #include "tui/draw/svg_lines.h"
-#include "tui/press.h"
+#include "tui/pages/pages.h"
 
 static bool is_clickable(const struct cells *cells, int row, int col) {
     return cells->under[row][col].on != CLICK_NOTHING;
@@ -65,7 +65,7 @@ static void write_strokes(struct json *json) {
 
 void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
     const struct cells *cells = &d->cells;
-    const enum page page = page_on_top(d);
+    const struct page *page = page_on_top(d);
     struct json json = { .out = out };
     struct layout layout;
     layout_of(d, &layout);
@@ -82,9 +82,9 @@ void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
         write_strokes(&json);
     }
     json_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
-    json_put_truth(&json, "typing", (IN_LINES >> page & 1) != 0);
-    json_put(&json, "wrong", page == PAGE_PROMPT ? d->prompt.wrong : "");
-    json_put_truth(&json, "scrolls", key_find(page, CODE_WHEEL_UP) != NULL);
+    json_put_truth(&json, "typing", page->kind == PAGE_INPUT);
+    json_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
+    json_put_truth(&json, "scrolls", key_find(d, CODE_WHEEL_UP) != NULL);
     json_put(&json, "projector", d->projector);
     buttons_write(d, &json);
     spoken_write(d, keyed, &json);

@@ -48,31 +48,27 @@ static void say_ring(const struct dashboard *d, struct text *out) {
 
 /* What a key has opened or moved, as it is at this moment. */
 static void say_opened(const struct dashboard *d, struct text *out) {
-    const unsigned page = 1u << page_on_top(d);
+    const struct page *page = page_on_top(d);
     struct layout layout;
     layout_of(d, &layout);
     if (layout.too_small) return;
-    if (page == IN_MENU || menu_is_searched(d)) {
-        const struct menu_row *row = &d->menu.row[d->menu.at];
-        if (d->menu.at < d->menu.count) text_addf(out, "%s: %s", row->name, row->help);
-    } else if (page & (IN_PARTITION | IN_CUT | IN_CONFIRM)) {
+    if (page == &search_page && d->on_top[d->on_top_count - 2] == &menu_page) page = &menu_page;
+    if (page->speak != NULL) {
+        page->speak(d, out);
+    } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
         add_rows(&d->cells, layout.message.row, d->cells.rows, out);
-    } else if (page == IN_HELP) {
+    } else if (page == &help_page) {
         add_rows(&d->cells, 0, layout.message.row - layout.timeline.rows, out);
-    } else if (page == IN_MAIN) {
+    } else if (page == &main_page) {
         say_ring(d, out);
-    } else if (page == IN_BELIEFS) {
+    } else if (page == &beliefs_page) {
         for (uint8_t node = 0; node < d->view->nodes; node++) say_node(d, node, out);
         text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
                   node_name(d->link_to));
-    } else if (page == IN_EVENTS) {
-        events_say_lowest(d, out);
-    } else if (page == IN_SPACE_TIME) {
-        add_rows(&d->cells, layout.message.row, d->cells.rows, out);
-    } else if (page & IN_SHEETS) {
+    } else if (page == &prompt_page) {
+        text_add(out, prompt_error());
+    } else if (page->kind != PAGE_INPUT) {
         add_rows(&d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
-    } else if (page == IN_PROMPT) {
-        text_add(out, d->prompt.wrong);
     }
 }
 
@@ -110,7 +106,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct json *json) {
     }
     json_begin(json, "says", '[');
     json_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
-    json_put(json, NULL, page_on_top(d) == PAGE_MAIN ? "" : page_title(page_on_top(d)));
+    json_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     json_put(json, NULL, opened);
     write_lesson(d, json);
     write_story(&story, "", json);

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "tty/lib_pty.h"
-#include "tui/press.h"
+#include "tui/pages/pages.h"
 
 enum { KEYS_DEFAULT = 800, ROUND = 200, CODES_MAX = 300 };
 
@@ -27,14 +27,17 @@ static unsigned pick(unsigned below) {
     return (unsigned)(chance >> 33) % below;
 }
 
-/* Every code of the table but those that quit. */
+/* Every code of every page but those that quit. */
 static void collect_codes(void) {
-    for (int row = 0; key_rows[row].function != NULL; row++) {
-        for (const int *code = key_rows[row].codes; *code != CODE_NONE; code++) {
-            bool known =
-                *code == 'q' || *code == CODE_F10 || *code == CODE_MOUSE || *code == CODE_RESIZE;
-            for (int i = 0; i < code_count; i++) known = known || codes[i] == *code;
-            if (!known && code_count < CODES_MAX) codes[code_count++] = *code;
+    for (const struct page *const *page = pages; *page != NULL; page++) {
+        const struct key *keys[KEYS_MAX];
+        for (int k = keys_of(NULL, *page, keys); k-- > 0 && *page != &confirm_page;) {
+            int each[KEY_CODES_MAX];
+            for (int n = key_codes(keys[k], each); n-- > 0;) {
+                bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;
+                for (int i = 0; i < code_count; i++) known = known || codes[i] == each[n];
+                if (!known && code_count < CODES_MAX) codes[code_count++] = each[n];
+            }
         }
     }
 }

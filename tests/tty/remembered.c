@@ -37,14 +37,12 @@ int main(void) {
 
     starts(plain);
     ok(access(config, F_OK) != 0, "nothing is written unasked");
-    pty_type(&pty, ":speed 0.5\r:key x K\r:remember\r");
+    pty_type(&pty, ":speed 0.5\r:remember\r");
     shows("remembered in", "the answer");
     ends();
 
     starts(plain);
     shows("0.5×", "the speed is back");
-    pty_type(&pty, ":key\r");
-    shows("swapped: x K", "so are the keys");
     ends();
 
     starts(given);
@@ -56,7 +54,7 @@ int main(void) {
     ends();
 
     FILE *file = fopen(config, "w");
-    fputs("speed fast\nkey x K\n", file);
+    fputs("speed fast\n", file);
     fclose(file);
     starts(plain);
     shows("config:1:7: expected a speed", "a mistake is told");

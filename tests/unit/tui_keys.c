@@ -3,216 +3,154 @@
 #include "tui_rig.h"
 
 #include "tui/pages/pages.h"
-#include "tui/words.h"
-#include "tui/press.h"
-
-enum { HELP_BYTES = 1 << 17 };
 
 static struct cells before;
 
-/* ---- the table ------------------------------------------------------------------------------ */
-
-static bool calls(enum page page, int code, key_function *function) {
-    const struct key_row *row = key_find(page, code);
-    return row != NULL && row->function == function;
-}
-
-static void every_page_can_be_left_and_quit(void **state) {
-    for (enum page page = 0; page < PAGE_COUNT; page++) {
-        assert_true(calls(page, CODE_ESC, key_leave));
-        assert_true(calls(page, CODE_F10, key_quit));
-        assert_true(calls(page, 'q', key_quit) != ((IN_LINES >> page & 1) != 0));
-        assert_true(calls(page, CONTROL('L'), key_redraw));
-        assert_true(calls(page, CONTROL('Z'), key_suspend));
-        assert_true(calls(page, CODE_MOUSE, key_click));
-        assert_null(key_find(page, CODE_OTHER));
-    }
-}
-
-static void a_line_takes_every_printable_character_as_text(void **state) {
-    for (int code = ' '; code <= '~'; code++) {
-        assert_null(key_find(PAGE_PROMPT, code));
-        assert_null(key_find(PAGE_FILTER, code));
-        assert_null(key_find(PAGE_SEARCH, code));
-    }
-}
-
-/* A click on a word of the label presses the code in the same place. */
-static void every_word_of_a_label_in_the_footer_is_a_key(void **state) {
-    for (const struct key_row *row = key_rows; row->function != NULL; row++) {
-        int codes = 0, words = 1;
-        while (row->codes[codes] != CODE_NONE) codes++;
-        for (const char *at = row->label; *at != '\0'; at++) words += *at == ' ';
-        assert_true(row->word[0] == '\0' || words <= codes);
-    }
-}
-
-/* ---- pressed --------------------------------------------------------------------------------- */
-
-/* What opens each page, and brings it where every key can do something.  PAGE_OUTPUT is only of
- * programs: tests/transcripts/keys/programs.txt. */
-static const struct {
+/* What opens each page, and brings it to where every key can do something.  Only programs have
+ * output: tests/transcripts/keys/programs.txt. */
+static const struct way {
+    const struct page *page;
     const char *type;
     int press[5];
-} ways[PAGE_COUNT] = {
-    [PAGE_MAIN] = { "", { CODE_WHEEL_UP } },
-    [PAGE_SPACE_TIME] = { "t", { CODE_END, CODE_UP, CODE_UP, CODE_PAGE_UP } },
-    [PAGE_BELIEFS] = { "b", { CODE_RIGHT } },
-    [PAGE_WHY] = { "y", { CODE_LEFT, CODE_PAGE_DOWN } },
-    [PAGE_MENU] = { "L", { CODE_DOWN, CODE_DOWN } },
-    [PAGE_PARTITION] = { "p", { 0 } },
-    [PAGE_CUT] = { "2ca", { 0 } },
-    [PAGE_PROMPT] = { ":heal A B\n:heal A C\n:ki ki", { CODE_UP, CODE_LEFT } },
-    [PAGE_FILTER] = { "e/lea ds", { CODE_LEFT } },
-    [PAGE_CONFIRM] = { ":kill all\n", { 0 } },
-    [PAGE_HELP] = { "?", { CODE_RIGHT, CODE_PAGE_DOWN } },
-    [PAGE_EVENTS] = { ":note 1\n:note 2\n:note 3\n:note 4\n:note 5\n:note 6\n:note 7\ne",
-                      { CODE_UP } },
-    [PAGE_SEARCH] = { "L/a le", { CODE_LEFT, CODE_DOWN } },
+} ways[] = {
+    { &main_page, "", { CODE_WHEEL_UP } },
+    { &space_time_page, "t", { CODE_END, CODE_UP, CODE_UP, CODE_PAGE_UP } },
+    { &beliefs_page, "b", { CODE_RIGHT } },
+    { &why_page, "y", { CODE_LEFT, CODE_PAGE_DOWN } },
+    { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
+    { &partition_page, "p", { 0 } },
+    { &cut_page, "2ca", { 0 } },
+    { &prompt_page, ":heal A B\n:heal A C\n:ki ki", { CODE_UP, CODE_LEFT } },
+    { &confirm_page, ":kill all\n", { 0 } },
+    { &help_page, "?", { CODE_RIGHT, CODE_PAGE_DOWN } },
+    { &events_page,
+      ":note 1\n:note 2\n:note 3\n:note 4\n:note 5\n:note 6\n:note 7\ne",
+      { CODE_UP } },
+    { &search_page, "L/a le", { CODE_LEFT, CODE_DOWN } },
 };
+enum { WAYS = sizeof ways / sizeof ways[0] };
 
-static void go_to_page(enum page page) {
-    draw_at(30, 100);
-    type(ways[page].type);
-    for (const int *code = ways[page].press; *code != 0; code++) {
-        draw_at(30, 100);
-        press(*code);
+/* The codes of a page, but not those whose effect is outside of the screen. */
+static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
+    const struct key *keys[KEYS_MAX];
+    int count = 0;
+    for (int i = keys_of(NULL, page, keys); i-- > 0;) {
+        key_function *function = keys[i]->press;
+        if (function == key_quit || function == key_save || function == key_picture) continue;
+        if (keys[i]->label[0] != '^') count += key_codes(keys[i], out + count);
     }
-    assert_int_equal(page_on_top(&d), page);
-    draw_at(30, 100);
-    before = d.cells;
+    return count;
 }
 
-/* Node A, which is chosen already. */
-static bool chooses_again(enum page page, int code) {
-    return code == '1' || (page == PAGE_CUT && code == 'a');
+static void esc_leaves_every_page_and_f10_quits_there(void **state) {
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        open_led_ring("");
+        type(way->type);
+        assert_ptr_equal(page_on_top(&d), way->page);
+        assert_true(key_find(&d, CODE_F10)->press == key_quit);
+        for (int code = ' '; way->page->kind == PAGE_INPUT && code <= '~'; code++)
+            assert_null(key_find(&d, code)); /* it is text there */
+        press(CODE_ESC);
+        assert_true(page_on_top(&d) != way->page || way->page == &main_page);
+        close_ring();
+    }
 }
 
-/* On a terminal, under the mouse, in a folder. */
-static bool is_seen_elsewhere(key_function *function) {
-    return function == key_redraw || function == key_suspend || function == key_click ||
-           function == key_save || function == key_picture;
-}
-
-static bool is_answered(int code) {
-    press(code);
-    if (d.over) return true;
-    draw_at(30, 100);
-    return memcmp(&before.cell, &d.cells.cell, sizeof before.cell) != 0;
+/* A misspelt name would be a key that does nothing. */
+static void every_name_in_a_table_is_a_key(void **state) {
+    for (const struct page *const *page = pages; *page != NULL; page++) {
+        const struct key *keys[KEYS_MAX];
+        for (int i = keys_of(NULL, *page, keys); i-- > 0;) {
+            char names[200];
+            int codes[KEY_CODES_MAX];
+            snprintf(names, sizeof names, "%s %s", keys[i]->label,
+                     keys[i]->also ? keys[i]->also : "");
+            for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " ")) {
+                if (key_codes(&(struct key){ .label = name }, codes) == 0 &&
+                    !strstr("click arrows", name))
+                    fail_msg("%s: %s is no key", (*page)->title, name);
+            }
+        }
+    }
 }
 
 static void with_readonly_no_key_acts_on_the_ring(void **state) {
     open_led_ring("");
     d.readonly = true;
     const int recorded = d.recorder->count; /* who leads */
-    for (enum page page = 0; page < PAGE_COUNT; page++) {
-        if (page == PAGE_OUTPUT) continue;
-        for (const struct key_row *row = key_rows; row->function != NULL; row++) {
-            if (row->function == key_quit || is_seen_elsewhere(row->function)) continue;
-            for (const int *code = row->codes; *code != CODE_NONE; code++) {
-                page_home(&d);
-                d.page = PAGE_MAIN;
-                if (d.playhead.past) press('n');
-                type(ways[page].type);
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        int codes[4 * KEY_CODES_MAX];
+        for (int i = codes_of(way->page, codes); i-- > 0;) {
+            page_home(&d);
+            d.page = &main_page;
+            if (d.playhead.past) press('n');
+            type(way->type);
+            if (codes[i] != 'S' && codes[i] != 'w') press(codes[i]);
+            press(CODE_ENTER);
+            assert_int_equal(d.recorder->count, recorded);
+            assert_int_equal(d.speed_permille, 1000);
+            assert_false(d.paused);
+        }
+    }
+    close_ring();
+}
+
+static void every_key_changes_the_screen_on_each_of_its_pages(void **state) {
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        int codes[4 * KEY_CODES_MAX];
+        for (int i = codes_of(way->page, codes); i-- > 0;) {
+            if (codes[i] == '1' || (way->page == &cut_page && codes[i] == 'a'))
+                continue; /* is so */
+            if (way->page == &confirm_page && i % 20 != 0) continue;
+            open_led_ring("");
+            pass(US_PER_S);
+            type(way->type);
+            for (const int *code = way->press; *code != 0; code++) {
+                draw_at(30, 100);
                 press(*code);
-                press(CODE_ENTER);
-                assert_int_equal(d.recorder->count, recorded);
-                assert_int_equal(d.speed_permille, 1000);
-                assert_false(d.paused);
             }
+            draw_at(30, 100);
+            before = d.cells;
+            press(codes[i]);
+            draw_at(30, 100);
+            if (!d.over && memcmp(&before.cell, &d.cells.cell, sizeof before.cell) == 0)
+                fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]));
+            close_ring();
         }
     }
-    close_ring();
 }
 
-static void every_key_is_answered_on_each_of_its_pages(void **state) {
-    int pressed = 0;
-    for (enum page page = 0; page < PAGE_COUNT; page++) {
-        if (page == PAGE_OUTPUT) continue;
-        for (const struct key_row *row = key_rows; row->function != NULL; row++) {
-            if (is_seen_elsewhere(row->function)) continue;
-            for (const int *code = row->codes; *code != CODE_NONE; code++) {
-                if (key_find(page, *code) != row || chooses_again(page, *code)) continue;
-                open_led_ring("");
-                pass(US_PER_S);
-                go_to_page(page);
-                pressed++;
-                if (!is_answered(*code))
-                    fail_msg("%s: nothing is seen of it on page %d", code_name(*code), page);
-                close_ring();
-            }
-        }
-    }
-    assert_true(pressed > 300);
-}
-
-/* ---- the help -------------------------------------------------------------------------------- */
-
-/* All of it, section by section; a line a row. */
-static const char *whole_help(int cols) {
-    static char text[HELP_BYTES];
-    int length = 0;
-    press('?');
-    do {
-        draw_at(CELLS_ROWS_MAX, cols);
-        for (int last = -1; d.scroll != last; draw_at(CELLS_ROWS_MAX, cols)) {
-            last = d.scroll;
-            for (int row = 0; row < d.rows; row++) {
-                length += cells_row_text(&d.cells, row, text + length, HELP_BYTES - length);
-                text[length++] = '\n';
-            }
-            press(CODE_PAGE_DOWN);
-        }
-        press(CODE_RIGHT);
-    } while (d.help_section != 0);
-    return text;
-}
-
-/* Its beginning, which no line breaks. */
-static void is_in(const char *help, const char *text) {
-    char beginning[24];
-    snprintf(beginning, sizeof beginning, "%s", text);
-    if (strstr(help, beginning) == NULL) fail_msg("%s: not in the help", text);
-}
-
-static void every_key_word_and_statement_is_in_the_help(void **state) {
-    open_ring("");
-    const char *help = whole_help(100);
-    for (int i = 0; key_rows[i].function != NULL; i++) is_in(help, key_rows[i].help);
-    for (int i = 0; i < own_word_count; i++) is_in(help, own_words[i].help);
-    for (int i = 0; i < COMMAND_COUNT; i++) is_in(help, command_info[i].syntax);
-    const char *words, *syntax, *text;
-    for (int i = 0; condition_help(i, &words, &syntax, &text); i++) is_in(help, syntax);
-    press(CODE_ESC);
-    is_in(whole_help(40), "a write is refused"); /* its end, in twice as many lines */
-    close_ring();
-}
-
-/* What matters most is seen at once, without scrolling. */
 static void the_first_screen_of_the_help_fits_80x24(void **state) {
     open_led_ring("");
     press('?');
     draw_at(24, 80);
     assert_true(shows("kill the leader: the others elect another"));
     assert_true(shows("section by section"));
-    assert_int_equal(d.scroll_most, 0);
     draw_at(10, 40);
     assert_true(shows("K        kill the leader "));
     assert_true(shows("why did this happen? "));
     close_ring();
 }
 
-/* What the footer calls it, and what a search that finds nothing suggests. */
-static void a_key_is_found_by_its_word(void **state) {
+static void is_in_help(const char *text) {
+    help_open(&d, text);
+    if (shows("nothing here contains")) fail_msg("%s is not found", text);
+    page_home(&d);
+}
+
+static void the_help_finds_every_key_word_and_statement(void **state) {
+    const char *word, *syntax, *text;
     open_ring("");
-    press('?');
-    for (const struct key_row *row = key_rows; row->function != NULL; row++) {
-        if (row->help[0] == '\0' || row->word[0] == '\0') continue;
-        type("/");
-        type(row->word);
-        if (shows("nothing here contains")) fail_msg("%s is not found", row->word);
-        press(CODE_ESC);
+    for (const struct page *const *page = pages; *page != NULL; page++) {
+        const struct key *keys[KEYS_MAX];
+        for (int i = keys_of(&d, *page, keys); i-- > 0;) {
+            if (keys[i]->help != NULL) is_in_help(keys[i]->help);
+            if (keys[i]->help != NULL && keys[i]->word != NULL) is_in_help(keys[i]->word);
+        }
     }
+    for (int i = 0; prompt_words[i].help != NULL; i++) is_in_help(prompt_words[i].help);
+    for (int i = 0; i < COMMAND_COUNT; i++) is_in_help(command_info[i].syntax);
+    for (int i = 0; condition_help(i, &word, &syntax, &text); i++) is_in_help(syntax);
     close_ring();
 }
 
@@ -220,8 +158,8 @@ static void a_key_is_found_by_its_word(void **state) {
 static void who_is_reached_through_others_is_on_their_side(void **state) {
     open_led_ring("");
     type(":cut A B\np");
-    assert_int_equal(d.group[0], d.group[1]);
-    assert_int_not_equal(d.group[0], d.group[2]);
+    assert_int_equal(links_group(0), links_group(1));
+    assert_int_not_equal(links_group(0), links_group(2));
     close_ring();
 }
 
@@ -243,14 +181,12 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(who_is_reached_through_others_is_on_their_side),
         cmocka_unit_test(the_cursor_stays_on_its_moment_however_long_the_story_gets),
-        cmocka_unit_test(every_page_can_be_left_and_quit),
-        cmocka_unit_test(a_line_takes_every_printable_character_as_text),
-        cmocka_unit_test(every_word_of_a_label_in_the_footer_is_a_key),
+        cmocka_unit_test(esc_leaves_every_page_and_f10_quits_there),
+        cmocka_unit_test(every_name_in_a_table_is_a_key),
         cmocka_unit_test(with_readonly_no_key_acts_on_the_ring),
-        cmocka_unit_test(every_key_is_answered_on_each_of_its_pages),
+        cmocka_unit_test(every_key_changes_the_screen_on_each_of_its_pages),
         cmocka_unit_test(the_first_screen_of_the_help_fits_80x24),
-        cmocka_unit_test(a_key_is_found_by_its_word),
-        cmocka_unit_test(every_key_word_and_statement_is_in_the_help),
+        cmocka_unit_test(the_help_finds_every_key_word_and_statement),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -97,7 +97,7 @@ static void keys(const char *typed) {
         end_run();
         begin_run();
     }
-    if (page_on_top(&d) != PAGE_WHY || below(2) == 0) page_home(&d);
+    if (page_on_top(&d) != &why_page || below(2) == 0) page_home(&d);
 }
 
 static const char *const any_keys[] = {

@@ -39,7 +39,7 @@ static void reads(enum theme theme, const char *mistake) {
 
 static void all_but_the_mistakes_is_read(void **state) {
     put("# mine\r\nspeed 0.5\r\n\r\ncolor red\r\nkey x\r\ntheme light");
-    reads(THEME_LIGHT, "~/ringleader/config:4:1: expected one of theme, speed or key, not `color`");
+    reads(THEME_LIGHT, "~/ringleader/config:4:1: expected `theme` or `speed`, not `color`");
     assert_int_equal(choices.speed_permille, 500);
 }
 

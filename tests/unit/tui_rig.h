@@ -11,9 +11,8 @@
 
 #include <cmocka.h>
 
-#include "tui/screen.h"
 #include "tui/loop.h"
-#include "tui/press.h"
+#include "tui/pages/pages.h"
 
 static struct dashboard d;
 static struct session session;

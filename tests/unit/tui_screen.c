@@ -3,9 +3,7 @@
 #include "tui_rig.h"
 
 #include "tui/draw/stage.h"
-#include "tui/press.h"
-
-enum { CODES_MAX = 300 };
+#include "tui/pages/pages.h"
 
 static const int sizes[][2] = { { 24, 80 }, { 40, 120 }, { 60, 200 } };
 static struct cells before;
@@ -15,18 +13,16 @@ static int below(int bound) {
     return (int)choose(&chance, (uint32_t)bound);
 }
 
-/* Codes of the table but those that quit or write a file. */
-static int collect_codes(int codes[CODES_MAX]) {
-    int count = 0;
-    for (const struct key_row *row = key_rows; row->function != NULL; row++) {
-        if (row->function == key_quit || row->function == key_save || row->function == key_picture)
-            continue;
-        for (const int *code = row->codes; *code != CODE_NONE; code++) {
-            assert_true(count < CODES_MAX);
-            codes[count++] = *code;
-        }
-    }
-    return count;
+/* A code of the page on top, but none that quits or writes a file. */
+static int any_code(void) {
+    const struct key *keys[KEYS_MAX];
+    int codes[KEY_CODES_MAX];
+    const int at = below(keys_of(&d, page_on_top(&d), keys));
+    const struct key *key = keys[at];
+    const int count = key_codes(key, codes);
+    const bool harms =
+        key->press == key_quit || key->press == key_save || key->press == key_picture;
+    return harms || count == 0 ? 'x' : codes[below(count)];
 }
 
 /* Every cell can be drawn; in ASCII it is ASCII. */
@@ -38,7 +34,7 @@ static void assert_sound(void) {
                 cell->style < STYLE_COUNT) {
                 continue;
             }
-            fail_msg("%dx%d, page %d: %x at %d,%d", d.cols, d.rows, page_on_top(&d), cell->rune,
+            fail_msg("%dx%d, %s: %x at %d,%d", d.cols, d.rows, page_on_top(&d)->title, cell->rune,
                      row, col);
         }
     }
@@ -64,8 +60,7 @@ static void any_statement(void) {
 
 static void any_keys_at_any_size_leave_a_whole_screen(void **state) {
     static const char *const rings[] = { "nodes 2\nquorum none\n", "nodes 5\n", "nodes 10\n" };
-    int codes[CODES_MAX], seen = 0;
-    const int count = collect_codes(codes);
+    unsigned seen = 0;
     chooser_init(&chance, 99);
     for (size_t ring = 0; ring < sizeof rings / sizeof rings[0]; ring++) {
         open_ring(rings[ring]);
@@ -74,15 +69,17 @@ static void any_keys_at_any_size_leave_a_whole_screen(void **state) {
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
             assert_sound();
-            seen |= 1 << page_on_top(&d);
+            for (int p = 0; pages[p] != NULL; p++)
+                seen |= (unsigned)(pages[p] == page_on_top(&d)) << p;
             if (below(12) == 0) any_statement();
             else if (below(12) == 0) click(below(60), below(200));
-            else press(codes[below(count)]);
+            else press(any_code());
             if (below(4) == 0) pass(below(200) * US_PER_MS);
         }
         close_ring();
     }
-    assert_int_equal(seen, IN_ALL & ~IN_OUTPUT); /* which only programs have */
+    for (int p = 0; pages[p] != NULL; p++) /* only programs have output */
+        assert_true((seen >> p & 1) != 0 || pages[p] == &output_page);
 }
 
 /* ---- what is drawn where ------------------------------------------------------------------- */

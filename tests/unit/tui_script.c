@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "tui/press.h"
+#include "tui/pages/pages.h"
 #include "tui/script.h"
 
 static struct script script;
@@ -47,23 +47,6 @@ static void keys_have_names(void **state) {
     for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) presses(wanted[i]);
     assert_int_equal(next(), SCRIPT_NEXT_END);
     assert_int_equal(next(), SCRIPT_NEXT_END);
-}
-
-static void every_named_key_of_the_table_has_a_name_here(void **state) {
-    static const int named[] = {
-#define X(name, code) code,
-        KEY_NAMES(X)
-#undef X
-    };
-    for (int row = 0; key_rows[row].function != NULL; row++) {
-        for (const int *each = key_rows[row].codes; *each != CODE_NONE; each++) {
-            bool known = *each == CODE_MOUSE || *each < 128;
-            for (size_t i = 0; i < sizeof named / sizeof named[0]; i++) {
-                known = known || named[i] == *each;
-            }
-            assert_true(known);
-        }
-    }
 }
 
 static void text_is_typed_one_character_at_a_time(void **state) {
@@ -258,7 +241,6 @@ static void too_many_steps_are_refused(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(keys_have_names),
-        cmocka_unit_test(every_named_key_of_the_table_has_a_name_here),
         cmocka_unit_test(text_is_typed_one_character_at_a_time),
         cmocka_unit_test(a_paste_is_bracketed),
         cmocka_unit_test(a_wait_ends_when_a_fresh_screen_shows_the_text),

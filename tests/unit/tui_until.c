@@ -8,7 +8,7 @@ static int64_t until(const char *condition, int64_t most_us) {
     type(":until ");
     type(condition);
     type("\n");
-    if (page_on_top(&d) == PAGE_PROMPT) fail_msg("%s: %s", condition, d.prompt.wrong);
+    if (page_on_top(&d) == &prompt_page) fail_msg("%s: %s", condition, prompt_error());
     for (int64_t end_us = d.now_us + most_us; d.now_us < end_us && !d.paused;) pass(0);
     if (!d.paused) return -1;
     press(' ');

@@ -99,16 +99,6 @@ static void what_broke_is_named_in_order(void **state) {
     close_ring();
 }
 
-static void the_filter_finds_words_in_any_case_and_nodes_by_letter(void **state) {
-    assert_true(log_matches("B signs A for term 1", "SIGNS a", 5));
-    assert_false(log_matches("B signs A for term 1", "kill", 5));
-    assert_true(log_matches("B signs A for term 1", "B", 5));
-    assert_true(log_matches("leased, signed by ABC", "B", 5));
-    assert_false(log_matches("A is stalled, Because", "B", 5));
-    assert_true(log_matches("A is stalled, Because", "b", 5));
-    assert_true(log_matches("anything", "", 5));
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(heartbeats_are_no_news),
@@ -118,7 +108,6 @@ int main(void) {
         cmocka_unit_test(the_first_violation_is_kept_and_expected_ones_do_not_count),
         cmocka_unit_test(the_log_of_a_day_has_whole_times),
         cmocka_unit_test(what_broke_is_named_in_order),
-        cmocka_unit_test(the_filter_finds_words_in_any_case_and_nodes_by_letter),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

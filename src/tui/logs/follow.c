@@ -55,12 +55,8 @@ static void look_as_before(struct dashboard *d, const struct old *old) {
     d->link_to = find_member(d, old, d->link_to);
     d->asked.node = find_member(d, old, d->asked.node);
     d->asked.found = d->asked.found && find_event(d, old, &d->asked.number);
-    d->asked.t_us += shift_us;
-    d->asked.shown_us += shift_us;
     d->stretch.picked = d->stretch.picked && find_event(d, old, &d->stretch.pick);
     d->stretch.top_us += shift_us;
-    if (d->log_lines > present_view(d)->notable_count)
-        d->log_lines = present_view(d)->notable_count;
     if (!was->past) return;
     playhead_to(is, was->t_us + shift_us);
     is->playing = was->playing;

@@ -9,14 +9,15 @@
 #include "tui/draw/strip.h"
 #include "tui/pages/pages.h"
 
-/* In the place of main_draw(), space_time_draw() and beliefs_draw(). */
-page_function logs_main_draw, logs_lanes_draw, logs_members_draw;
+/* In the place of the list of pages, and of the keys that all full pages share. */
+extern const struct page *const logs_pages[];
+extern const struct page logs_main_page, logs_lanes_page, logs_members_page;
+extern const struct key logs_keys[];
 /* In the place of title_draw() and status_draw(). */
 page_function logs_status_draw;
 
 /* ---- keys */
 
-key_function key_lanes_move, key_lanes_zoom, key_member_move;
 /* The event that a page points at; of the history.  Its count: there is none. */
 size_t logs_pointed_at(const struct dashboard *d);
 /* The last one that is listed, before event `end` of the history; its count: there is none. */

@@ -1,56 +1,44 @@
-/* Logs: which keys have a meaning there, and what they are called. */
+/* Log files: their pages, and the keys that replace those for faults and time. */
 #include "tui/logs/logs.h"
-#include "tui/terminal/display.h"
 
-/* NULL: as everywhere else.  A row of the table without a word, or without help, stays so. */
-static const struct {
-    key_function *key, *instead;
-    const char *word, *help;
-} changed[] = {
-    { key_pause, NULL, NULL, "play or hold; long quiet is skipped" },
-    { key_step, NULL, NULL, "one event forward" },
-    { key_now, NULL, "end", "to the end of the logs" },
-    { key_why, NULL, "line", "the line of the log that an event comes from" },
-    { key_why_event, NULL, NULL, "the event before or after" },
-    { key_space_time, NULL, NULL, "space-time diagram: one row an event, votes as arrows" },
-    { key_beliefs, NULL, "members", "what each member says, and how its clock differs" },
-    { key_prompt, NULL, "", "theme, speed, save-screen and other words of the dashboard" },
-    { key_automatic, NULL, NULL, "play at the speed of real time again" },
-    { key_faster, NULL, NULL, NULL },
-    { key_slower, NULL, NULL, NULL },
-    { key_event_pick, key_lanes_move, NULL, "the event before or after" },
-    { key_stretch_scroll, key_lanes_move, NULL, "earlier, later; Home: the beginning" },
-    { key_stretch_zoom, key_lanes_zoom, "more, less", "more lines of the logs, or fewer" },
-    { key_link_move, key_member_move, "member", "select another member" },
+const struct page *const logs_pages[] = {
+    &logs_main_page, &logs_lanes_page, &logs_members_page, &why_page, &events_page,
+    &prompt_page,    &help_page,       &search_page,       NULL,
 };
 
-/* Beside those that act on a ring. */
-static key_function *const meaningless[] = {
-    key_library,      key_save,    key_worlds,      key_elections,     key_branches,   key_output,
-    key_stretch_acks, key_read_on, key_continue,    key_act_again,     key_act_before, key_act_next,
-    key_act_first,    key_notes,   key_menu_search, key_worlds_choose,
-};
-
-bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out) {
-    *out = *row;
-    if (display_is_page() && (row->function == key_quit || row->function == key_suspend))
-        return false;
-    if (row->function == key_save && display_is_page()) {
-        out->word = "link";
-        out->help = "copy a link to this very moment (:save NAME downloads a scenario)";
-    }
-    if (!d->view->header.elect.logs) return row->function != key_line;
-    for (size_t i = 0; i < sizeof changed / sizeof changed[0]; i++) {
-        if (changed[i].key != row->function) continue;
-        if (row->function == key_now && d->live) return true; /* followed logs have a present */
-        if (changed[i].instead != NULL) out->function = changed[i].instead;
-        if (changed[i].word != NULL && row->word[0] != '\0') out->word = changed[i].word;
-        if (changed[i].help != NULL && row->help[0] != '\0') out->help = changed[i].help;
-        out->acts = false;
-        return true;
-    }
-    for (size_t i = 0; i < sizeof meaningless / sizeof meaningless[0]; i++) {
-        if (meaningless[i] == row->function) return false;
-    }
-    return !row->acts && (row->where & ~(unsigned)(IN_PARTITION | IN_CUT | IN_CONFIRM)) != 0;
+static bool is_followed(const struct dashboard *d) {
+    return d->playhead.past && d->live;
 }
+
+static bool has_ended(const struct dashboard *d) {
+    return d->playhead.past && !d->live;
+}
+
+const struct key logs_keys[] = {
+    { "Space", key_pause, "play", "play or hold; long quiet is skipped", .rank = -1,
+      .useful = past_is_held },
+    { "Space", key_pause, "hold", .rank = -1, .useful = past_is_playing },
+    { ",", key_back, "back", "step back in time by one event", .rank = -1 },
+    { ".", key_step, "on", "one event forward", .rank = -1, .useful = in_the_past },
+    { "n", key_now, "now", .rank = -1, .useful = is_followed },
+    { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
+    { "t", key_page, "time", "space-time diagram: one row an event, votes as arrows", .rank = 3 },
+    { "b", key_page, "members", "what each member says, and how its clock differs", .rank = 3 },
+    { "Space", key_pause, "pause", .rank = 4, .useful = in_the_present },
+    { "e", key_page, "events", "every event, one per line; those of the picked moment first",
+      .rank = 5 },
+    { "Left <", key_mark_before, "last mark",
+      "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
+      .useful = in_the_past },
+    { "Right >", key_mark_after, "next mark", "forward to its next mark", .rank = 6,
+      .useful = in_the_past },
+    { "n", key_now, "end", "to the end of the logs", .rank = 6, .useful = has_ended },
+    { ":", key_page, .help = "theme, speed, save-screen and other words of the dashboard",
+      .rank = 7 },
+    { "+", key_faster, .help = "faster, up to 10 times", .rank = 7 },
+    { "-", key_slower, .help = "slower, down to a hundredth", "_", .rank = 7 },
+    { "=", key_automatic, .help = "play at the speed of real time again", .rank = 7 },
+    { "1-9 0", key_select, .help = "select a member (0: the tenth); so does a click", .rank = 7 },
+    { "Tab S-Tab", key_select, .help = "select the next or the previous member", .rank = 7 },
+    { 0 },
+};

@@ -2,6 +2,7 @@
  * far apart they are: a row of its own says how long nothing happened. */
 #include "tui/draw/parts.h"
 #include "tui/logs/logs.h"
+#include "tui/time.h"
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 
@@ -43,9 +44,9 @@ size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead.history;
     size_t number = logs_last_event(d, shown_events(d), &event);
-    if (page_on_top(d) == PAGE_EVENTS) number = events_pointed_at(d);
-    else if (d->page == PAGE_SPACE_TIME) number = cursor_of(d);
-    else if (d->page == PAGE_MAIN && d->beats.picked)
+    if (page_on_top(d) == &events_page) number = events_picked(d);
+    else if (d->page == &logs_lanes_page) number = cursor_of(d);
+    else if (d->page == &logs_main_page && d->beats.picked)
         number = d->beats.story.step[d->beats.at].first;
     return history_has(history, number) ? number : history->count;
 }
@@ -235,7 +236,7 @@ static void draw_source(const struct event *event, struct rect rect, struct cell
     (void)draw_lines(cells, rect, 0, STYLE_TITLE, words.at);
 }
 
-void logs_lanes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { ROOMY_ROWS = 14, SOURCE_ROWS = 2 };
     static const char *const shows[] = { "who leads", "the story and its votes", "every line" };
     static struct event event;
@@ -267,9 +268,9 @@ void logs_lanes_draw(struct dashboard *d, const struct layout *layout, struct ce
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-void key_lanes_move(struct dashboard *d, int code) {
+static void key_lanes_move(struct dashboard *d, int code) {
     static struct event event;
-    const int lines = lines_of(d, code);
+    const int lines = key_lines(d, code);
     const size_t from = cursor_of(d), count = d->playhead.history.count;
     size_t at = from;
     for (int i = 0; at < count && i < (lines < 0 ? -lines : lines); i++) {
@@ -282,9 +283,54 @@ void key_lanes_move(struct dashboard *d, int code) {
     d->stretch.pick = at;
 }
 
-void key_lanes_zoom(struct dashboard *d, int code) {
+static void key_lanes_zoom(struct dashboard *d, int code) {
     const int zoom = d->stretch.zoom + (code == 'X' ? -1 : 1);
     if (zoom >= -1 && zoom <= 1) d->stretch.zoom = zoom;
     else
         answer_refuse(d, zoom > 0 ? "every line is shown" : "only changes of the leader are shown");
 }
+
+static bool click(struct dashboard *d, struct click what) {
+    if (what.on != CLICK_EVENT) return false;
+    d->stretch.picked = history_has(&d->playhead.history, what.number);
+    d->stretch.pick = what.number;
+    return true;
+}
+
+static bool is_picked(const struct dashboard *d) {
+    return d->stretch.picked;
+}
+
+static void follow(struct dashboard *d, int code) {
+    (void)code;
+    d->stretch.picked = false;
+}
+
+static void go_there(struct dashboard *d, int code) {
+    static struct event event;
+    (void)code;
+    if (!d->stretch.picked || !history_has(&d->playhead.history, d->stretch.pick)) return;
+    d->page = &logs_main_page;
+    go_to(d, history_get(&d->playhead.history, d->stretch.pick, &event)->t_us);
+}
+
+static const struct key keys[] = {
+    { "Up Down", key_lanes_move, "pick", .help = "the event before or after" },
+    { "Enter", go_there, "go there", "look at the members as they were at the picked event",
+      .useful = is_picked },
+    { "Z X", key_lanes_zoom, "more, less", "more lines of the logs, or fewer", .also = "x" },
+    { "PgUp PgDn", key_lanes_move, "scroll", "earlier, later; Home: the beginning",
+      .also = "WheelUp WheelDown Home" },
+    { "End", follow, "follow", .help = "follow what happens; pick nothing" },
+    { "Left Right", key_select, .help = "select another member" },
+    { 0 },
+};
+
+const struct page logs_lanes_page = {
+    .name = "space",
+    .title = "Space-time diagram",
+    .key = { .label = "t" },
+    .keys = keys,
+    .draw = logs_lanes_draw,
+    .click = click,
+};

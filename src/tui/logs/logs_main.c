@@ -253,7 +253,7 @@ static int draw_side_by_side(const struct show *show, struct rect rect) {
     return tiers * ROWS;
 }
 
-void logs_main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void logs_main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { STORY_COLS = 78, AIRY_ROWS = 16 };
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
@@ -272,7 +272,8 @@ void logs_main_draw(struct dashboard *d, const struct layout *layout, struct cel
 /* ---- the table of members -------------------------------------------------------------------- */
 
 /* Below it what is said of the selected one, with its whole name, and of the clocks. */
-void logs_members_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void logs_members_draw(struct dashboard *d, const struct layout *layout,
+                              struct cells *cells) {
     static struct why why;
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
@@ -290,7 +291,23 @@ void logs_members_draw(struct dashboard *d, const struct layout *layout, struct 
     if (row + 1 < rect.rows) (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.at);
 }
 
-void key_member_move(struct dashboard *d, int code) {
-    if (code == CODE_UP || code == CODE_LEFT) key_previous(d, code);
-    else key_next(d, code);
-}
+const struct page logs_main_page = {
+    .name = "dashboard",
+    .title = "Keys",
+    .keys = main_keys,
+    .draw = logs_main_draw,
+    .click = main_click,
+};
+
+static const struct key members_keys[] = {
+    { "arrows", key_select, "member", "select another member", .also = "Down Up Left Right" },
+    { 0 },
+};
+
+const struct page logs_members_page = {
+    .name = "beliefs",
+    .title = "Members",
+    .key = { .label = "b" },
+    .keys = members_keys,
+    .draw = logs_members_draw,
+};

@@ -83,7 +83,7 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     if (d->playhead.past) {
         strip_begin(strip, d->live ? 18 : 7, STYLE_WARN, &words);
         text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead.playing ? "▸" : "‖");
-        if (d->live) text_addf(&words, " %s now", key_label(d, key_now));
+        if (d->live) text_addf(&words, " %s now", "n");
         strip_right(strip);
     } else if (d->live) {
         strip_say(strip, 7, style, "LIVE");

@@ -23,7 +23,7 @@ static void add_outcome(const struct playhead *playhead, struct text *out) {
     text_add(out, broken > 0 ? " BROKEN" : "nothing broken");
 }
 
-static void add_branch(struct dashboard *d, int i) {
+static void add_branch(struct dashboard *d, struct menu *menu, int i) {
     const struct branches *branches = &d->branches.branches;
     const struct branch *branch = &branches->branch[i];
     const bool shown = i == branches->at;
@@ -41,7 +41,7 @@ static void add_branch(struct dashboard *d, int i) {
         text_add(&help, "; ");
     }
     add_outcome(shown ? &d->playhead : &d->branches.place[i].playhead, &help);
-    menu_add(d, name_text, help_text);
+    (void)menu_add(menu, name_text, help_text);
 }
 
 void branch_choose(struct dashboard *d, int to) {
@@ -52,6 +52,10 @@ void branch_choose(struct dashboard *d, int to) {
     branch_show(d, to);
 }
 
+static void on_choice(struct dashboard *d, const struct menu *menu) {
+    branch_choose(d, menu->at);
+}
+
 void key_branches(struct dashboard *d, int code) {
     const struct branches *branches = &d->branches.branches;
     (void)code;
@@ -59,13 +63,12 @@ void key_branches(struct dashboard *d, int code) {
         answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
         return;
     }
-    menu_open(d, "branches (choose where to continue)", branch_choose);
-    for (int i = 0; i < branches->count; i++) add_branch(d, i);
-    d->menu.at = branches->at;
+    struct menu *menu = menu_open(d, "branches (choose where to continue)", on_choice, NULL);
+    for (int i = 0; i < branches->count; i++) add_branch(d, menu, i);
+    menu->at = branches->at;
     if (branches->count > 1) return;
     /* a list of one row says how there come to be more */
     const char *why_not = why_no_branch(d);
-    struct text how = text_local(ANSWER_BYTES);
-    text_addf(&how, "go back with %s and act there: the run branches", key_label(d, key_back));
-    menu_add_note(d, "", why_not != NULL ? why_not : how.at);
+    if (why_not == NULL) why_not = "go back with , and act there: the run branches";
+    menu_add(menu, "", why_not)->kind = MENU_NOTE;
 }

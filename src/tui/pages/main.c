@@ -1,5 +1,6 @@
 /* The main page: the ring and its story; selecting nodes and beats. */
 #include "tui/draw/parts.h"
+#include "tui/acts.h"
 #include "tui/library.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
@@ -101,7 +102,7 @@ static void follow_story(struct dashboard *d) {
     while (d->beats.at > 0 && d->beats.story.step[d->beats.at].first > first) d->beats.at--;
 }
 
-void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct scene scene;
     struct rect rect = layout->body;
     follow_story(d);
@@ -116,42 +117,13 @@ void main_draw(struct dashboard *d, const struct layout *layout, struct cells *c
 }
 
 /* What was begun last is left first. */
-void main_leave(struct dashboard *d) {
+static void main_leave(struct dashboard *d, int code) {
     struct player_page page;
-    if (d->beats.picked) d->beats.picked = false;
+    if (d->playhead.past && d->live) key_now(d, code);
+    else if (d->beats.picked) d->beats.picked = false;
     else if (player_page(&d->session->player, d->present_us, &page)) library_stop(d);
     else if (display_is_page()) answer_with(d, "nothing to go back from");
-    else answer_with(d, "nothing to go back from; %s quits", key_label(d, key_quit));
-}
-
-const char *view_name(enum page page) {
-    const char *names[OPTION_WORDS_MAX];
-    const int count = option_words(OPTION_VIEW, APP_TUI, names);
-    REQUIRE((int)page < count);
-    return names[page];
-}
-
-void view_open(struct dashboard *d, enum page page) {
-    if (page == PAGE_WHY) why_open_about(d, NODE_NONE, SIZE_MAX);
-    else d->page = page;
-}
-
-/* ---- nodes ----------------------------------------------------------------------------------- */
-
-void key_select(struct dashboard *d, int code) {
-    const int node = code == '0' ? 9 : code - '1';
-    if (node < d->view->nodes) d->selected = (uint8_t)node;
-    else answer_refuse(d, "there is no such node");
-}
-
-void key_next(struct dashboard *d, int code) {
-    (void)code;
-    d->selected = (uint8_t)((d->selected + 1) % d->view->nodes);
-}
-
-void key_previous(struct dashboard *d, int code) {
-    (void)code;
-    d->selected = (uint8_t)((d->selected + d->view->nodes - 1) % d->view->nodes);
+    else answer_with(d, "nothing to go back from; %s quits", "q");
 }
 
 /* ---- beats ----------------------------------------------------------------------------------- */
@@ -163,12 +135,40 @@ void beat_pick(struct dashboard *d, int at) {
     d->beats.at = at < 0 ? 0 : at >= d->beats.story.count ? d->beats.story.count - 1 : at;
 }
 
-void key_beat(struct dashboard *d, int code) {
+static void key_beat(struct dashboard *d, int code) {
     const int from = d->beats.picked ? d->beats.at : scene_story(d).count;
     beat_pick(d, from + (code == CODE_UP ? -1 : 1));
 }
 
-void key_beat_go(struct dashboard *d, int code) {
+static void key_beat_go(struct dashboard *d, int code) {
     if (!d->beats.picked) key_read_on(d, code);
     else go_to(d, d->beats.story.step[d->beats.at].t_us);
 }
+
+bool main_click(struct dashboard *d, struct click click) {
+    if (click.on != CLICK_BEAT) return false;
+    beat_pick(d, (int)click.number);
+    key_beat_go(d, CODE_ENTER);
+    return true;
+}
+
+static bool beat_is_picked(const struct dashboard *d) {
+    return d->beats.picked;
+}
+
+const struct key main_keys[] = {
+    { "Enter", key_beat_go, "go there", .useful = beat_is_picked },
+    { "Enter", key_read_on, "begins the next", .useful = acts_wait },
+    { "Up Down", key_beat, "story",
+      "pick a moment of the story; Enter goes there, e lists its events", .rank = 7 },
+    { "Esc", main_leave, .also = "^G" },
+    { 0 },
+};
+
+const struct page main_page = {
+    .name = "dashboard",
+    .title = "Keys",
+    .keys = main_keys,
+    .draw = main_draw,
+    .click = main_click,
+};

@@ -294,21 +294,21 @@ void story_draw(const struct scene *self, struct rect rect, struct cells *cells)
 /* What to try, until a first key is pressed. */
 static bool first_steps_draw(const struct scene *self, struct rect rect, struct cells *cells) {
     static const struct {
-        key_function *key;
+        const char *key;
         const char *text;
     } lines[] = {
-        { key_kill_leader, "kill the leader" },
-        { key_partition, "cut the ring in two" },
-        { key_library, "begin the course" },
-        { key_help, "every key" },
+        { "K", "kill the leader" },
+        { "p", "cut the ring in two" },
+        { "L", "begin the course" },
+        { "?", "every key" },
     };
     enum { LINES = sizeof lines / sizeof lines[0] };
     if (!self->d->first_start || rect.rows < LINES || rect.rows == 0) return false;
     if (state_leader(self->view->state, self->now_us) == NODE_NONE) return false;
     if (!writes_ready(&self->view->state->writes)) return false;
     for (int i = 0; i < LINES; i++) {
-        cells_begin(cells, CLICK_KEY, key_number(self->d, lines[i].key));
-        (void)cells_text(cells, rect, i, 2, STYLE_KEY, key_label(self->d, lines[i].key));
+        cells_begin(cells, CLICK_KEY, (uint32_t)lines[i].key[0]);
+        (void)cells_text(cells, rect, i, 2, STYLE_KEY, lines[i].key);
         (void)cells_text(cells, rect, i, 5, STYLE_PLAIN, lines[i].text);
         cells_end(cells);
     }
@@ -326,6 +326,6 @@ void middle_draw(const struct scene *self, struct cells *cells) {
     draw_headline(self, on_screen(self, self->stage.headline), cells);
     if (!first_steps_draw(self, story, cells)) story_draw(self, story, cells);
     if (self->stage.events.rows > 0 && !self->d->projector) {
-        log_draw(self->d, self->view, "", 0, on_screen(self, self->stage.events), cells);
+        events_draw(self->d, self->view, on_screen(self, self->stage.events), cells);
     }
 }

@@ -2,6 +2,7 @@
 #include "tui/draw/parts.h"
 #include "tui/pages/panel.h"
 #include "tui/terminal/display.h"
+#include "tui/pages/pages.h"
 
 enum { BAR_COLS_MIN = 4, HEARTBEAT_COLS = 26 };
 
@@ -215,8 +216,8 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
  * longest does not fit. */
 static void add_side(const struct scene *self, uint8_t side, bool brief, struct text *out) {
     const struct node_set members = scene_members(self, side);
-    if (page_on_top(self->d) == PAGE_PARTITION) { /* as its key has it */
-        text_addf(out, "%u: ", self->d->group[self->in_first[set_first(members)]] + 1u);
+    if (page_on_top(self->d) == &partition_page) { /* as its key has it */
+        text_addf(out, "%u: ", links_group(self->in_first[set_first(members)]) + 1u);
     }
     text_add_set(out, members, NULL);
     const struct node_set voters = state_voters(self->view->state);

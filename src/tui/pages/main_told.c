@@ -1,6 +1,7 @@
 /* Main page: what stands on the panel of a node that is somebody else's program: what it says. */
 #include "tui/draw/parts.h"
 #include "tui/pages/panel.h"
+#include "tui/pages/pages.h"
 
 enum { HEARTBEAT_COLS = 26, SAYING_COLS = 23, BRIEF_COLS = 19, OVERDUE_HOPS = 60 };
 
@@ -141,7 +142,7 @@ static void put_written(const struct panel *panel, int row) {
     const char *stored = told_of(panel)->stored;
     struct text text = text_local(EVENT_TEXT_BYTES + 8);
     if (!d->playhead.past && panel->scene->view == d->view)
-        text_addf(&text, "%s", d->words[panel->node]);
+        text_addf(&text, "%s", output_last_line(d, panel->node));
     if (text.length == 0 && stored[0] != '\0' && panel_runs(panel))
         text_addf(&text, "stored %s", stored);
     draw_text_cut(panel->cells, panel->inside, row, 0, panel->inside.cols, STYLE_DIM, text.at);

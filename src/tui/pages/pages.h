@@ -1,107 +1,263 @@
-/* tui/pages/pages.h - every page, and every sheet or dialog that lies on top of one.
+/* tui/pages/pages.h - what a page of the dashboard is, and the list of all pages.
  *
- * One file each: it draws the page and has the functions of its keys (tui/keys.h).  What a click
- * means is written into the cells while they are drawn (tui/draw/cells.h).
+ * To add a page, write pages/page_NAME.c with a `const struct page NAME_page`, and add one line to
+ * PAGES below.  The footer, the help, `list keys`, the man page, --view, links and the browser's
+ * buttons follow from that.  pages/page_links.c has two short dialogs, pages/page_beliefs.c a page.
  */
 #ifndef TUI_PAGES_PAGES_H
 #define TUI_PAGES_PAGES_H
 
 #include "tui/dashboard.h"
-#include "tui/draw/layout.h"
+#include "tui/draw/parts.h"
+
+/* ==== The list.  The first page is home; the help lists the others in this order. */
+
+#define PAGES(X)                                                                                   \
+    X(main_page)                                                                                   \
+    X(space_time_page)                                                                             \
+    X(beliefs_page)                                                                                \
+    X(why_page)                                                                                    \
+    X(events_page)                                                                                 \
+    X(output_page)                                                                                 \
+    X(menu_page)                                                                                   \
+    X(partition_page)                                                                              \
+    X(cut_page)                                                                                    \
+    X(prompt_page)                                                                                 \
+    X(confirm_page)                                                                                \
+    X(help_page)                                                                                   \
+    X(search_page)
+
+/* ==== A page and its keys */
+
+enum key_flags {
+    KEY_ACTS = 1 << 0,     /* changes the cluster: refused unless may_act() */
+    KEY_REPLAYS = 1 << 1,  /* a link may press it, like those that act: it writes no file */
+    KEY_PINNED = 1 << 2,   /* stays in the footer however narrow the screen is */
+    KEY_TERMINAL = 1 << 3, /* exists only in a terminal */
+    KEY_BROWSER = 1 << 4,  /* exists only in a browser */
+    KEY_LOGS = 1 << 5,     /* exists only when log files are shown */
+};
+
+/* One row of a table of keys.  A table ends with { 0 }. */
+struct key {
+    const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
+    key_function *press;
+    const char *word; /* for the footer; NULL: not there */
+    const char *help; /* for the help; NULL: not there */
+    const char *also; /* more keys that do the same, but are not in the label */
+    int rank;         /* order in the footer and the help: 0 first, 9 last */
+    unsigned flags;   /* enum key_flags */
+    bool (*useful)(const struct dashboard *d); /* is it in the footer now?  NULL: always */
+};
+
+enum page_kind {
+    PAGE_FULL,   /* fills the body; the keys for faults and time (keys.c) work on it */
+    PAGE_SHEET,  /* lies on top of a full page, until Esc or its own key closes it */
+    PAGE_DIALOG, /* lies on top, and Esc cancels it */
+    PAGE_INPUT,  /* a dialog in which text is typed; see input_open() */
+};
+
+struct scroll {
+    int top, top_max; /* the first line that is shown */
+};
 
 typedef void page_function(struct dashboard *d, const struct layout *layout, struct cells *cells);
 
-/* ---- pages */
-page_function main_draw, space_time_draw, beliefs_draw;
-/* ---- on top of them */
-page_function why_draw, menu_draw, help_draw, events_draw, output_draw, partition_draw, cut_draw,
-    prompt_draw, filter_draw, confirm_draw;
+/* Only title and draw are required. */
+struct page {
+    const char *name;  /* for --view and links */
+    const char *title; /* of its keys in the help */
+    enum page_kind kind;
+    struct key key;         /* opens it from any full page; its function is key_page */
+    const struct key *keys; /* its own keys; they take precedence over shared ones */
+    page_function *draw;    /* into layout->body, for every frame */
+    /* Its key was pressed.  False: do not open it; the answer says why. */
+    bool (*open)(struct dashboard *d);
+    void (*close)(void); /* a sheet or dialog is taken away */
+    /* A click on something that was drawn after cells_begin().  False: not handled here. */
+    bool (*click)(struct dashboard *d, struct click click);
+    /* What a screen reader says after a key.  NULL: all text of the page. */
+    void (*speak)(const struct dashboard *d, struct text *out);
+    struct scroll *scroll; /* if set, the usual keys scroll it */
+    void *state;           /* private to its file; zeroed when a run begins */
+    size_t state_bytes;
+};
 
-/* ---- parts of the main page */
-/* The last events that the filter lets pass, without the `scroll` newest. */
-void log_draw(const struct dashboard *d, const struct view *view, const char *filter, int scroll,
-              struct rect rect, struct cells *cells);
-/* Does the filter let the line of the log pass?  A part of the line in any case; one capital
- * letter that names a node: lines that name it. */
-bool log_matches(const char *line, const char *filter, uint8_t nodes);
+#define X(symbol) extern const struct page symbol;
+PAGES(X)
+#undef X
 
-/* ---- around every page */
-page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw, footer_draw;
+/* ==== Opening pages (screen.c) */
 
+/* The pages of the list, or those for log files; ends with NULL. */
+const struct page *const *pages_of(const struct dashboard *d);
+extern const struct page *const pages[];
+/* Zeroes the state of every page and shows the first. */
+void pages_reset(struct dashboard *d);
+
+const struct page *page_on_top(const struct dashboard *d);
+/* Shows a full page, or lays another kind on top. */
+void page_open(struct dashboard *d, const struct page *page);
+/* Takes away what is on top; page_home(): all of it. */
+void page_close(struct dashboard *d);
+void page_home(struct dashboard *d);
+/* Opens the page of this name, as --view does.  False: there is none. */
+bool page_open_named(struct dashboard *d, const char *name);
+/* Opens the page whose key this is; on that page itself, returns home. */
+key_function key_page;
+
+/* Draws everything into d->cells, at d->rows x d->cols; any size from 1x1 works. */
+void screen_draw(struct dashboard *d);
+
+/* ==== Sheets of wrapped, scrolling text (screen.c)
+ *
+ * Add the text twice: once to count its lines, and again after sheet_frame() to draw them. */
+
+struct sheet {
+    struct rect outer;      /* with its frame */
+    int margin, label_cols; /* columns left of the labels, and for them */
+    const char *highlight;  /* text to mark wherever it occurs; NULL: none */
+    int row;                /* of the next line; after counting, the number of lines */
+    struct rect inner;      /* set by sheet_frame(), as is ... */
+    struct cells *cells;    /* ... this; NULL while counting */
+};
+
+/* label NULL: the text takes the whole width. */
+void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
+               const char *text);
+/* note: for the upper right corner; NULL: which lines are shown. */
+void sheet_frame(struct sheet *self, struct cells *cells, struct scroll *scroll, const char *title,
+                 const char *note);
+
+/* ==== Typing a line (page_search.c) */
+
+struct line {
+    char text[TYPED_BYTES]; /* ASCII */
+    int length, cursor;
+};
+
+/* Opens a PAGE_INPUT that edits this line; `changed` is called after each edit. */
+void input_open(struct dashboard *d, const struct page *page, struct line *line,
+                void (*changed)(struct dashboard *d));
+/* Types a character.  False: no line is being edited. */
+bool input_type(struct dashboard *d, int code);
+extern const struct key input_keys[];
+
+/* Puts the cursor at the end. */
+void line_set(struct line *self, const char *text);
+/* Replaces the characters from `from` up to the cursor.  Does nothing if they do not fit. */
+void line_replace(struct line *self, int from, const char *text, size_t length);
+/* Draws it behind a sign, and as an error from error_at on.  Returns the first byte shown. */
+int line_draw(const struct line *self, char sign, int error_at, struct rect rect,
+              struct cells *cells);
+
+/* ==== Keys (keys.c) */
+
+enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
+#define KEYS_SCROLL_ALSO "PgUp PgDn Home End Space k j WheelUp WheelDown"
+
+/* One key or click from the terminal or from a script. */
+void key_press(struct dashboard *d, const struct term_key *key);
+/* A key that a lesson waits for, replayed from a link.  False: no lesson waits for it. */
+bool key_press_again(struct dashboard *d, int code);
+/* What the key does on the page on top; NULL: nothing. */
+const struct key *key_find(const struct dashboard *d, int code);
+/* All keys of this page, by rank.  d NULL: in a terminal, of a ring.  Returns their number. */
+int keys_of(const struct dashboard *d, const struct page *page, const struct key *out[KEYS_MAX]);
+/* Of those, the ones that the help lists under the page's title. */
+int keys_in_help(const struct dashboard *d, const struct page *page,
+                 const struct key *out[KEYS_MAX]);
+/* The codes of its label and of `also`.  Returns their number. */
+int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
+/* A code that presses it on the page on top; CODE_NONE: it is of no use there now. */
+int key_if_useful(const struct dashboard *d, const struct key *key);
+
+/* Lines that a key scrolls or moves a cursor; negative: up. */
+int key_lines(const struct dashboard *d, int code);
+/* Selects the node of a digit, or the next or previous one (Tab, S-Tab, arrows). */
+key_function key_select;
+/* The same from any node.  False: there is no such node, and the answer says so. */
+bool key_to_node(struct dashboard *d, int code, uint8_t *node);
+bool in_the_past(const struct dashboard *d);
+bool in_the_present(const struct dashboard *d);
+bool past_is_playing(const struct dashboard *d);
+bool past_is_held(const struct dashboard *d);
+
+/* ==== What single pages offer to others */
+
+/* Around every page. */
+page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw;
 /* What distinguishes a world of two, and whether it is safe; in one row. */
 void world_status_draw(struct dashboard *d, const struct view *view, bool second, struct rect rect,
                        struct cells *cells);
-
-/* What the reader of this page is to do.  True: to come back to it (lesson_say_astray()). */
+/* What the reader of a lesson should do.  True: return to it first (lesson_say_astray()). */
 bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out);
-
-/* ---- leaving, where that is more than taking the page away */
-void main_leave(struct dashboard *d);
-void line_leave(struct dashboard *d);
-
-/* ---- clicks on what only one page shows */
-void space_time_pick(struct dashboard *d, size_t number);
-/* To the mark that is shown in this column of the timeline, or to its moment. */
+/* Goes to the mark in this column of the timeline, or to its time. */
 void timeline_go(struct dashboard *d, uint32_t column);
 
-/* ---- keys */
-/* The row of the table as it is meant in this run.  False: the key has no meaning there. */
-bool key_here(const struct dashboard *d, const struct key_row *row, struct key_row *out);
-/* The same, but false, too, if it is of no use on the page on top, as things stand. */
-bool key_is_useful(const struct dashboard *d, const struct key_row *row, struct key_row *out);
-
-/* ---- asked for from elsewhere */
-/* Of logs: the event under the cursor of the list, by its number in the history; SIZE_MAX. */
-size_t events_pointed_at(const struct dashboard *d);
-/* The lowest line of the list, in words. */
-void events_say_lowest(const struct dashboard *d, struct text *out);
-void why_open(struct dashboard *d);
-/* The same about this node (NODE_NONE: as the key chooses) and this event (SIZE_MAX: the same). */
-void why_open_about(struct dashboard *d, uint8_t node, size_t number);
-/* The pages up to PAGE_WHY have a word behind --view. */
-const char *view_name(enum page page);
-void view_open(struct dashboard *d, enum page page);
-/* Judge an expectation from now on.  False: the answer says why not. */
-bool prompt_expect(struct dashboard *d, const struct statement *statement);
-/* Show this branch, as a person chooses it. */
-void branch_choose(struct dashboard *d, int to);
-/* Only lines with this text; "": all of it. */
-void help_open(struct dashboard *d, const char *search);
-/* An empty menu; rows are added by its owner. */
-void menu_open(struct dashboard *d, const char *title,
-               void (*choose)(struct dashboard *d, int row));
-void menu_add(struct dashboard *d, const char *name, const char *help);
-/* A row that only says more about the one above it. */
-void menu_add_note(struct dashboard *d, const char *name, const char *help);
-void menu_add_heading(struct dashboard *d, const char *name);
-/* The search has changed.  Nothing happens unless it is that of a menu. */
-void menu_refill(struct dashboard *d);
-/* Is a menu being searched? */
-bool menu_is_searched(const struct dashboard *d);
-
-/* Open the `:` line with this in it. */
-void prompt_begin(struct dashboard *d, const char *typed);
-/* What the dialog about groups or about one link would do.  Returns how many commands. */
-enum { LINK_COMMANDS_MAX = 2 };
-int links_commands(const struct dashboard *d, enum page dialog,
-                   struct command out[LINK_COMMANDS_MAX]);
-/* Cut the link from x to y, this way only, or restore what is cut already. */
-void apply_cut(struct dashboard *d, uint8_t x, uint8_t y);
-/* A character that is no key goes into the line being typed.  False: none is. */
-bool line_takes(struct dashboard *d, int code);
-
-/* Look now and then at what programs write to their stderr. */
-void output_look(struct dashboard *d);
-/* `:exec B COMMAND` */
-void exec_open(struct dashboard *d, const char *rest);
-/* In each turn: the command lasts no longer than its page. */
-void exec_look(struct dashboard *d);
-
+/* The main page. */
+extern const struct key main_keys[];
+bool main_click(struct dashboard *d, struct click click);
 /* Put the cursor on a beat of the story. */
 void beat_pick(struct dashboard *d, int at);
 
-/* The first line to be drawn of a sheet with room for `rows`; *position: which they are, if there
- * are more. */
-int scroll_to(struct dashboard *d, int lines, int rows, struct text *position);
+/* Asks about this node (NODE_NONE: as the key does) and this event (SIZE_MAX: its last). */
+void why_open_about(struct dashboard *d, uint8_t node, size_t number);
+
+/* The newest events, one a line. */
+void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
+                 struct cells *cells);
+/* Number in the history of the event under the list's cursor; SIZE_MAX: none. */
+size_t events_picked(const struct dashboard *d);
+
+/* The last line that the node's program wrote to stderr; "" if there is none. */
+const char *output_last_line(const struct dashboard *d, uint8_t node);
+/* `:exec NODE COMMAND`.  False: `why` says what is wrong with the line. */
+bool output_exec(struct dashboard *d, const char *line, char why[ANSWER_BYTES]);
+
+enum { MENU_ROWS_MAX = 96 };
+struct menu {
+    int count, at; /* at: the row under the cursor */
+    struct menu_row {
+        char name[40], help[116];
+        enum { MENU_CHOICE, MENU_NOTE, MENU_HEADING } kind; /* the cursor stops at choices only */
+    } row[MENU_ROWS_MAX];
+};
+typedef void menu_choice(struct dashboard *d, const struct menu *menu);
+/* Opens an empty menu.  With `fill`, it can be searched, and that adds the rows which match. */
+struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
+                       void (*fill)(struct menu *menu, const char *search));
+/* Returns the new row, a choice. */
+struct menu_row *menu_add(struct menu *menu, const char *name, const char *help);
+
+/* What the dialog on top would do to the links.  Returns the number of commands. */
+enum { LINK_COMMANDS_MAX = 2 };
+int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_MAX]);
+/* The node's group in the partition dialog, from 0. */
+uint8_t links_group(uint8_t node);
+/* Cuts the link from x to y, that way only, or restores it. */
+void links_toggle(struct dashboard *d, uint8_t x, uint8_t y);
+
+/* A word of the `:` line that is no statement of the scenario language. */
+struct prompt_word {
+    const char *word, *syntax, *help; /* help NULL: not listed */
+    /* rest: what follows the word.  False: `why` says what is wrong with it. */
+    bool (*run)(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]);
+    key_function *key;          /* instead of `run`, for a word that stands alone */
+    const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
+    bool for_logs;              /* it works on log files, too */
+};
+extern const struct prompt_word prompt_words[]; /* ends with { 0 } */
+/* Opens the `:` line with this text in it. */
+void prompt_begin(struct dashboard *d, const char *text);
+/* What is wrong with the line; "" if nothing is. */
+const char *prompt_error(void);
+/* Starts to judge an expectation.  False: the answer says why not. */
+bool prompt_expect(struct dashboard *d, const struct statement *statement);
+
+/* Opens the help with only the lines that contain `search`. */
+void help_open(struct dashboard *d, const char *search);
+/* Shows this branch, as a user's choice. */
+void branch_choose(struct dashboard *d, int to);
 
 #endif

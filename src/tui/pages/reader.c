@@ -3,19 +3,12 @@
 
 #include "tui/acts.h"
 #include "tui/draw/parts.h"
-#include "tui/moved.h"
 #include "tui/notes.h"
 #include "tui/pages/pages.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
 
 #define BY_ENTER "  (Enter does it for you)"
-
-/* Where that key is now; a name that no key has stays as it is. */
-static const char *key_asked(const char *name) {
-    const int code = code_by_name(name, strlen(name));
-    return code == CODE_NONE ? name : code_name(key_place(code));
-}
 
 /* What the scenario waits for, and how that is done. */
 static void add_wants(const struct player_page *page, struct text *out) {
@@ -25,7 +18,7 @@ static void add_wants(const struct player_page *page, struct text *out) {
         text_addf(out,
                   text_equal(page->text, code_name(CODE_ENTER)) ? "%s to continue"
                                                                 : "now you: press %s" BY_ENTER,
-                  key_asked(page->text));
+                  page->text);
         return;
     case PAGE_DEED: text_addf(out, "now you: %s" BY_ENTER, page->text); return;
     case PAGE_EVENT:
@@ -118,7 +111,7 @@ void notes_draw(struct dashboard *d, const struct layout *layout, struct cells *
     for (const char *at = notes.at; *at != '\0'; rows++) (void)draw_wrap(at, rect.cols - 4, &at);
     if (rows < rect.rows) rect.rows = rows;
     struct text hide = text_local(32);
-    text_addf(&hide, "%s hides them", key_label(d, key_notes));
+    text_addf(&hide, "%s hides them", "N");
     rect = draw_sheet(cells, rect, "speaker's notes", hide.at);
     (void)draw_lines(cells, rect, 0, STYLE_PLAIN, notes.at);
 }

@@ -30,7 +30,7 @@ uint8_t scene_side(const struct scene *self, uint8_t node) {
 
 struct node_set scene_members(const struct scene *self, uint8_t side) {
     /* who does not run can neither vote nor pass anything on */
-    return page_on_top(self->d) == PAGE_PARTITION
+    return page_on_top(self->d) == &partition_page
                ? self->side[side]
                : set_and(self->side[side], state_awake(self->view->state));
 }
@@ -83,7 +83,7 @@ static void place_keys(struct scene *self) {
         partners = beside_partners(d->beside, d->view->state, self->view->state, d->now_us);
     for (uint8_t i = 0; i < NODES_MAX; i++) self->in_first[partners.of[i]] = i;
     self->cuts = self->view->state->cuts;
-    const int count = links_commands(d, page_on_top(d), does);
+    const int count = links_commands(d, does);
     for (int i = 0; i < count; i++) {
         partners_apply(&partners, &does[i]);
         (void)cuts_command(&self->cuts, &does[i]);

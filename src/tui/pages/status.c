@@ -44,7 +44,7 @@ static void add_past_items(const struct dashboard *d, bool marked, struct strip 
         if (!marked) text_add(&words, playing(d));
         if (!marked) text_add(&words, "PAST ");
         words_add_duration(&words, newest_us(d) - d->now_us);
-        text_addf(&words, " back, %s now", key_label(d, key_now));
+        text_addf(&words, " back, %s now", "n");
     } else {
         if (!marked) text_add(&words, "REPLAY ");
         if (!marked) text_add(&words, playing(d));
@@ -390,25 +390,25 @@ static uint8_t patient(const struct dashboard *d, enum remedy way) {
 /* "h heals the ring", "4 r revives D"; the labels stand in the table, so that they are never wrong.
  */
 static void add_remedy(const struct dashboard *d, enum remedy way, struct text *out) {
-    if (way == REMEDY_ASK_WHY) text_addf(out, "; %s says why", key_label(d, key_why));
+    if (way == REMEDY_ASK_WHY) text_addf(out, "; %s says why", "y");
     if (way == REMEDY_NONE || way == REMEDY_ASK_WHY || !in_our_hands(d)) return;
     if (way == REMEDY_HEAL) {
-        text_addf(out, "; %s heals the ring", key_label(d, key_heal));
+        text_addf(out, "; %s heals the ring", "h");
         return;
     }
     const uint8_t node = patient(d, way);
     text_add(out, "; ");
     if (node != d->selected) text_addf(out, "%d ", (node + 1) % 10);
-    if (way == REMEDY_WAKE) text_addf(out, "%s wakes ", key_label(d, key_stall));
-    else if (way == REMEDY_FREE) text_addf(out, "%s frees ", key_label(d, key_disk));
-    else text_addf(out, "%s revives ", key_label(d, key_revive));
+    if (way == REMEDY_WAKE) text_addf(out, "%s wakes ", "s");
+    else if (way == REMEDY_FREE) text_addf(out, "%s frees ", "d");
+    else text_addf(out, "%s revives ", "r");
     text_add(out, node_name(node));
 }
 
 /* Of two worlds the one that is worse off, or has no leader yet. */
 static void summarize(const struct dashboard *d, struct summary *brief, struct text *out) {
     beliefs_summary(d->view->state, d->now_us, brief);
-    if (d->beside == NULL || d->page != PAGE_MAIN) return;
+    if (d->beside == NULL || d->page != &main_page) return;
     struct summary other;
     const struct state *beside = beside_view(d->beside, d->now_us)->state;
     beliefs_summary(beside, beside_us(d->beside, d->now_us), &other);

@@ -3,10 +3,11 @@
 
 #include "tui/draw/parts.h"
 #include "tui/pages/pages.h"
-#include "tui/screen.h"
 #include "tui/time.h"
 
 enum { LABEL_COLS = 9, LINE_COL = 1 };
+
+static int64_t drawn_span_us; /* what the whole line stood for when it was last drawn */
 
 /* Each mark; in the order of enum mark. */
 static const struct {
@@ -127,7 +128,7 @@ static void draw_forgotten(const struct dashboard *d, const struct layout *layou
 
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     if (layout->timeline.rows == 0) return;
-    d->timeline_us = span_us(d);
+    drawn_span_us = span_us(d);
     for (int at = 0; at < line_cols(layout); at++) draw_column(d, layout, at, cells);
     draw_folds(d, layout, cells);
     draw_forgotten(d, layout, cells);
@@ -146,7 +147,7 @@ void timeline_go(struct dashboard *d, uint32_t column) {
     struct layout layout;
     layout_of(d, &layout);
     const int at = (int)column;
-    const int64_t span = d->timeline_us;
+    const int64_t span = drawn_span_us;
     const int64_t from_us = column_us(&layout, span, at), to_us = column_us(&layout, span, at + 1);
     d->playhead.playing = false;
     playhead_to_mark(&d->playhead, from_us, to_us);

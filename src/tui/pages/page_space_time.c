@@ -1,9 +1,8 @@
 /* The space-time page: one column a node, time downwards; messages are lines, leases are bars. */
 #include "tui/draw/parts.h"
-#include "tui/pages/pages.h"
 #include "tui/time.h"
 #include "tui/pages/diagram.h"
-#include "tui/screen.h"
+#include "tui/pages/pages.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */
@@ -346,7 +345,7 @@ static void draw_diagram(const struct pen *pen, const struct view *view,
     if (pen->d->stretch.picked) draw_cursor(pen);
 }
 
-void space_time_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct journey journey;
     struct place place;
     place_of(d, layout, &place);
@@ -385,29 +384,28 @@ static void hold(struct dashboard *d, const struct place *place, int64_t top_us,
     d->stretch.top_us = top_us < last_us ? top_us : last_us;
 }
 
-void key_space_time(struct dashboard *d, int code) {
-    (void)code;
-    d->page = d->page == PAGE_SPACE_TIME ? PAGE_MAIN : PAGE_SPACE_TIME;
+static bool open_diagram(struct dashboard *d) {
     d->stretch.election = true;
+    return true;
 }
 
-void key_stretch_scroll(struct dashboard *d, int code) {
+static void key_stretch_scroll(struct dashboard *d, int code) {
     struct place place;
     place_now(d, &place);
     const int leaf = place.rect.rows > 3 ? place.rect.rows - 2 : 1;
     const int rows = code == CODE_PAGE_UP     ? -leaf
                      : code == CODE_PAGE_DOWN ? leaf
-                                              : lines_of(d, code);
+                                              : key_lines(d, code);
     if (code == CODE_HOME) hold(d, &place, 0, false);
     else hold(d, &place, place.top_us + rows * place.row_us, rows > 0);
 }
 
-void key_stretch_follow(struct dashboard *d, int code) {
+static void key_stretch_follow(struct dashboard *d, int code) {
     (void)code;
     d->stretch.held = d->stretch.picked = d->stretch.election = false;
 }
 
-void key_stretch_acks(struct dashboard *d, int code) {
+static void key_stretch_acks(struct dashboard *d, int code) {
     (void)code;
     const bool system = d->view->header.elect.system;
     if (d->view->header.elect.programs && !system) {
@@ -422,7 +420,7 @@ void key_stretch_acks(struct dashboard *d, int code) {
 }
 
 /* What is picked, or else the middle, stays on the screen. */
-void key_stretch_zoom(struct dashboard *d, int code) {
+static void key_stretch_zoom(struct dashboard *d, int code) {
     static struct event event;
     struct place place;
     const int step = code == 'X' ? -1 : 1;
@@ -470,7 +468,7 @@ static size_t pick_from(const struct dashboard *d, const struct place *place, bo
     return last < end ? last : end;
 }
 
-void key_event_pick(struct dashboard *d, int code) {
+static void key_event_pick(struct dashboard *d, int code) {
     static struct event event;
     struct place place;
     const struct history *history = &d->playhead.history;
@@ -494,25 +492,20 @@ void key_event_pick(struct dashboard *d, int code) {
     bring_into_view(d, place.top_us, event.t_us);
 }
 
-void key_event_go(struct dashboard *d, int code) {
+static void key_event_go(struct dashboard *d, int code) {
     static struct event event;
     if (!d->stretch.picked || !history_has(&d->playhead.history, d->stretch.pick)) {
         key_read_on(d, code);
         return;
     }
-    d->page = PAGE_MAIN; /* the ring is to be seen */
+    d->page = &main_page; /* the ring is to be seen */
     go_to(d, history_get(&d->playhead.history, d->stretch.pick, &event)->t_us);
 }
 
-void space_time_pick(struct dashboard *d, size_t number) {
+static void space_time_pick(struct dashboard *d, size_t number) {
     static struct event event;
     struct place place;
     if (!history_has(&d->playhead.history, number)) return;
-    if (d->view->header.elect.logs) {
-        d->stretch.picked = true;
-        d->stretch.pick = number;
-        return;
-    }
     history_get(&d->playhead.history, number, &event);
     place_now(d, &place);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
@@ -525,3 +518,47 @@ void space_time_pick(struct dashboard *d, size_t number) {
     place_now(d, &place); /* ... but what the words about it would cover */
     if (event.t_us >= top_us + stretch_us(&place)) bring_into_view(d, top_us, event.t_us);
 }
+
+static bool click(struct dashboard *d, struct click what) {
+    if (what.on == CLICK_EVENT) space_time_pick(d, what.number);
+    return what.on == CLICK_EVENT;
+}
+
+static bool is_picked(const struct dashboard *d) {
+    return d->stretch.picked;
+}
+
+static bool is_system(const struct dashboard *d) {
+    return d->view->header.elect.system;
+}
+
+static bool is_no_system(const struct dashboard *d) {
+    return !is_system(d);
+}
+
+static const struct key keys[] = {
+    { "Up Down", key_event_pick, "pick",
+      .help = "the event before or after, on the selected node's line" },
+    { "Enter", key_event_go, "go there", "look at the ring as it was at the picked event",
+      .useful = is_picked },
+    { "Z X", key_stretch_zoom, "zoom", "less time on the screen, or more", .also = "x" },
+    { "PgUp PgDn", key_stretch_scroll, "scroll", "earlier, later; Home: the beginning of the run",
+      .also = "WheelUp WheelDown Home" },
+    { "End", key_stretch_follow, "follow", .help = "follow what happens; pick nothing" },
+    { "a", key_stretch_acks, "routine", .useful = is_system },
+    { "a", key_stretch_acks, "acks",
+      "show or hide the acknowledgements of hops, or routine packets", .useful = is_no_system },
+    { "Left Right", key_select, .help = "select another node" },
+    { 0 },
+};
+
+const struct page space_time_page = {
+    .name = "space",
+    .title = "Space-time diagram",
+    .key = { "t", key_page, "time", "space-time diagram: messages as lines, leases as bars",
+             .rank = 3 },
+    .keys = keys,
+    .draw = draw,
+    .open = open_diagram,
+    .click = click,
+};

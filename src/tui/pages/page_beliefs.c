@@ -260,7 +260,7 @@ static void cursor_words(const struct dashboard *d, struct text *out) {
     }
     beliefs_link(d->view->state, from, to, out);
     if (!d->live || d->playhead.past || d->ended || d->readonly) return;
-    text_addf(out, "; %s%s%s > %s", key_label(d, key_link),
+    text_addf(out, "; %s%s%s > %s", "Enter",
               state_reaches(d->view->state, from, to) ? " cuts " : " restores ", node_name(from),
               node_name(to));
 }
@@ -328,7 +328,7 @@ static int frame_rows(const struct view *view, const struct layout *layout) {
     return layout->body.rows > view->nodes + 1 ? 1 : 0;
 }
 
-void beliefs_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct rect rect = layout->body;
     const int needed = d->view->nodes + 1;
     if (rect.rows < needed) { /* no table: at least what it amounts to */
@@ -353,16 +353,11 @@ void beliefs_draw(struct dashboard *d, const struct layout *layout, struct cells
 
 /* ---- keys ---------------------------------------------------------------------------------- */
 
-void key_beliefs(struct dashboard *d, int code) {
-    (void)code;
-    d->page = d->page == PAGE_BELIEFS ? PAGE_MAIN : PAGE_BELIEFS;
-}
-
 static uint8_t moved(uint8_t at, int step, uint8_t nodes) {
     return (uint8_t)((at + nodes + step) % nodes);
 }
 
-void key_link_move(struct dashboard *d, int code) {
+static void key_link_move(struct dashboard *d, int code) {
     const uint8_t nodes = d->view->nodes;
     if (d->link_to >= nodes) d->link_to = 0;
     if (code == CODE_UP) d->selected = moved(d->selected, -1, nodes);
@@ -370,9 +365,25 @@ void key_link_move(struct dashboard *d, int code) {
     else d->link_to = moved(d->link_to, code == CODE_LEFT ? -1 : 1, nodes);
 }
 
-void key_link(struct dashboard *d, int code) {
+static void key_link(struct dashboard *d, int code) {
     (void)code;
-    if (!may_act(d)) return;
-    if (d->selected != d->link_to) apply_cut(d, d->selected, d->link_to);
+
+    if (d->selected != d->link_to) links_toggle(d, d->selected, d->link_to);
     else answer_refuse(d, "a node always reaches itself: choose a link with the arrows");
 }
+
+static const struct key keys[] = {
+    { "arrows", key_link_move, "link", "move over the links, from row to column",
+      .also = "Left Up Down Right" },
+    { "Enter", key_link, "cut/restore", "cut or restore the link, this way only",
+      .flags = KEY_ACTS },
+    { 0 },
+};
+
+const struct page beliefs_page = {
+    .name = "beliefs",
+    .title = "Beliefs",
+    .key = { "b", key_page, "beliefs", "who believes what, and who reaches whom", .rank = 3 },
+    .keys = keys,
+    .draw = draw,
+};

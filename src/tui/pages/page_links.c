@@ -1,0 +1,208 @@
+/* The two dialogs that cut links: a partition into groups (p), and a single link (c).
+ * The page below previews what they would do; see links_commands(). */
+#include "tui/pages/pages.h"
+
+static uint8_t group[NODES_MAX];
+
+static struct {
+    uint8_t other; /* the link's other end; the first is the selected node */
+    enum { BOTH_WAYS, TO_OTHER, FROM_OTHER, DIRECTIONS } direction;
+} cut;
+
+/* ---- the commands ---------------------------------------------------------------------------- */
+
+/* A link that is cut already is restored instead.  `heal` restores both ways, so the way back is
+ * cut again if it was. */
+static int toggle_commands(const struct state *state, uint8_t x, uint8_t y, bool one_way,
+                           struct command out[LINK_COMMANDS_MAX]) {
+    const bool there = state_reaches(state, x, y), back = state_reaches(state, y, x);
+    const bool cuts = there || (back && !one_way);
+    out[0] = (struct command){
+        .kind = cuts ? COMMAND_CUT : COMMAND_HEAL, .x = x, .y = y, .one_way = cuts && one_way
+    };
+    out[1] = (struct command){ .kind = COMMAND_CUT, .x = y, .y = x, .one_way = true };
+    return one_way && !cuts && !back ? 2 : 1;
+}
+
+void links_toggle(struct dashboard *d, uint8_t x, uint8_t y) {
+    struct command commands[LINK_COMMANDS_MAX];
+    (void)act_on_ring(d, commands, toggle_commands(d->view->state, x, y, true, commands));
+}
+
+int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_MAX]) {
+    const struct state *state = d->view->state;
+    if (page_on_top(d) == &cut_page && cut.direction == FROM_OTHER)
+        return toggle_commands(state, cut.other, d->selected, true, out);
+    if (page_on_top(d) == &cut_page)
+        return toggle_commands(state, d->selected, cut.other, cut.direction == TO_OTHER, out);
+    if (page_on_top(d) != &partition_page) return 0;
+
+    out[0] = command_of(COMMAND_PARTITION);
+    for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
+        struct node_set *members = &out[0].group[out[0].group_count++];
+        for (uint8_t node = 0; node < d->view->nodes; node++) {
+            if (group[node] == group[set_first(left)]) *members = set_with(*members, node);
+        }
+        left = set_minus(left, *members);
+    }
+    if (out[0].group_count > 1) return 1;
+    out[0] = command_of(COMMAND_HEAL);
+    return cuts_any(&state->cuts) ? 1 : 0;
+}
+
+uint8_t links_group(uint8_t node) {
+    return group[node];
+}
+
+static void apply(struct dashboard *d, int code) {
+    struct command commands[LINK_COMMANDS_MAX];
+    const int count = links_commands(d, commands);
+    (void)code;
+    page_close(d);
+    if (count == 0) answer_refuse(d, "all nodes are in one group: nothing to cut");
+    else if (may_act(d)) (void)act_on_ring(d, commands, count);
+}
+
+/* The statement and what it means, in the row of answers unless a refusal is shown there. */
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    const struct rect rect = layout->message;
+    struct command commands[LINK_COMMANDS_MAX];
+    struct text statement = text_local(96), meaning = text_local(80);
+    if (d->answer_bad && d->answer[0] != '\0') return;
+    if (page_on_top(d) != &cut_page && page_on_top(d) != &partition_page) return;
+    if (links_commands(d, commands) == 0) {
+        text_add(&statement, "nothing to cut:");
+        text_add(&meaning, "all are in one group; 2 puts the selected node into another");
+    } else if (page_on_top(d) == &partition_page) {
+        command_print(&commands[0], &statement);
+        text_add(&meaning, commands[0].kind == COMMAND_HEAL
+                               ? "all reach one another again"
+                               : "these groups will not reach one another");
+    } else {
+        const char *x = node_name(commands[0].x), *y = node_name(commands[0].y);
+        const bool cuts = commands[0].kind == COMMAND_CUT, both = cut.direction == BOTH_WAYS;
+        text_addf(&statement, "%s %s%s%s", cuts ? "cut" : "restore", x, both ? " " : " > ", y);
+        if (both)
+            text_add(&meaning, cuts ? "neither hears the other" : "both hear each other again");
+        else text_addf(&meaning, "%s hears %s from %s", y, cuts ? "nothing" : "again", x);
+    }
+    draw_erase(cells, rect);
+    const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.at);
+    if (rect.rows > 1) (void)draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.at);
+    else draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.at);
+}
+
+/* ---- a partition ----------------------------------------------------------------------------- */
+
+/* Proposes what a lesson asks for, or the groups that exist already.  Otherwise it cuts the leader
+ * (or the selected node) off with a minority, but leaves enough nodes to elect another. */
+static bool open_partition(struct dashboard *d) {
+    const struct state *state = d->view->state;
+    const struct elect_config *elect = &state->elect;
+    struct cuts cuts = state->cuts;
+    struct command asked[STATEMENT_COMMANDS_MAX];
+    struct node_set side[NODES_MAX];
+    if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
+        (void)cuts_command(&cuts, &asked[0]);
+    if (cuts_sides(&cuts, side) == 1) {
+        const uint8_t leader = state_leader(state, d->now_us);
+        const uint8_t first = leader != NODE_NONE ? leader : d->selected;
+        const struct whom whom = { elect, leader, first };
+        const struct node_set minority = whom_nodes(&whom, 1u << WHO_MINORITY);
+        const struct node_set live = state_live(state);
+        side[0] = set_of(first);
+        for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {
+            const struct node_set rest = set_minus(live, set_with(side[0], node));
+            if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest)) break;
+            side[0] = set_with(side[0], node);
+        }
+        side[1] = set_minus(set_all(elect->nodes), side[0]);
+    }
+    for (uint8_t node = 0; node < elect->nodes; node++) {
+        for (group[node] = 0; !set_has(side[group[node]], node);) group[node]++;
+    }
+    return true;
+}
+
+static void to_group(struct dashboard *d, int code) {
+    uint8_t number = 0;
+    if (key_to_node(d, code, &number)) group[d->selected] = number;
+    else answer_refuse(d, "there cannot be more groups than nodes");
+}
+
+/* Cycles through the groups that exist, at least two. */
+static void to_next_group(struct dashboard *d, int code) {
+    uint8_t last = 1;
+    if (code != ' ' && !key_to_node(d, code, &d->selected)) return;
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
+        if (group[node] > last) last = group[node];
+    }
+    group[d->selected] = (uint8_t)((group[d->selected] + 1) % (last + 1));
+}
+
+static const struct key partition_keys[] = {
+    { "Enter", apply, "do it", "do it", .flags = KEY_PINNED },
+    { "1-9", to_group, "to group", "put the selected node into this group", .also = "0" },
+    { "Space", to_next_group, "next group", "put it into the next group; a-j: node A to J",
+      .also = "a-j" },
+    { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
+    { 0 },
+};
+
+const struct page partition_page = {
+    .title = "Partition",
+    .kind = PAGE_DIALOG,
+    .key = { "p", key_page, "partition",
+             "divide the ring into groups that cannot reach one another", .rank = 1, KEY_ACTS },
+    .keys = partition_keys,
+    .draw = draw,
+    .open = open_partition,
+};
+
+/* ---- one link -------------------------------------------------------------------------------- */
+
+static bool open_cut(struct dashboard *d) {
+    cut.direction = BOTH_WAYS;
+    cut.other = d->page == &beliefs_page ? d->link_to : d->view->header.elect.next[d->selected];
+    if (cut.other == d->selected) cut.other = (uint8_t)((d->selected + 1) % d->view->nodes);
+    return true;
+}
+
+static void turn(struct dashboard *d, int code) {
+    (void)d;
+    (void)code;
+    cut.direction = (cut.direction + 1) % DIRECTIONS;
+}
+
+static void choose_other(struct dashboard *d, int code) {
+    const bool is_step = code < '0' || code > 'j'; /* these pass over the selected node */
+    uint8_t other = cut.other;
+    if (!key_to_node(d, code, &other)) return;
+    if (other == d->selected && is_step) (void)key_to_node(d, code, &other);
+    if (other != d->selected) cut.other = other;
+    else answer_refuse(d, "a link has two ends: choose another node");
+}
+
+static bool click_other(struct dashboard *d, struct click click) {
+    if (click.on == CLICK_NODE) choose_other(d, 'a' + (int)click.number);
+    return click.on == CLICK_NODE;
+}
+
+static const struct key cut_keys[] = {
+    { "Enter", apply, "do it", "do it", .flags = KEY_PINNED },
+    { "Space", turn, "direction", .help = "both ways, or one of them" },
+    { "Tab a-j", choose_other, "other end", "choose the other end of the link",
+      .also = "0-9 S-Tab Up Down Left Right" },
+    { 0 },
+};
+
+const struct page cut_page = {
+    .title = "Cutting a link",
+    .kind = PAGE_DIALOG,
+    .key = { "c", key_page, "cut", "cut or restore one link, both ways or one way", .rank = 4,
+             KEY_ACTS },
+    .keys = cut_keys,
+    .draw = draw,
+    .open = open_cut,
+    .click = click_other,
+};

@@ -1,0 +1,192 @@
+/* A list to choose from. */
+#include "tui/pages/pages.h"
+
+enum {
+    MENU_COLS = 116,
+    HELP_COLS_MIN = 24, /* with less room beside the names, only names are listed */
+    LIST_ROWS_MIN = 2,
+    RULE_ROWS_MIN = 6, /* with fewer rows, no line separates the list from the detail */
+    DETAIL_ROWS_MAX = 4,
+};
+
+static struct {
+    struct menu rows;
+    const char *title;
+    menu_choice *on_choice;
+    void (*fill)(struct menu *menu, const char *search);
+    struct line search;
+} state;
+static struct menu *const menu = &state.rows;
+
+static void refill(struct dashboard *d) {
+    (void)d;
+    menu->count = menu->at = 0;
+    if (state.fill != NULL) state.fill(menu, state.search.text);
+}
+
+struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
+                       void (*fill)(struct menu *menu, const char *search)) {
+    state.title = title;
+    state.on_choice = on_choice;
+    state.fill = fill;
+    line_set(&state.search, "");
+    refill(d);
+    page_open(d, &menu_page);
+    return menu;
+}
+
+struct menu_row *menu_add(struct menu *self, const char *name, const char *help) {
+    REQUIRE(self->count < MENU_ROWS_MAX);
+    struct menu_row *row = &self->row[self->count++];
+    text_copy(row->name, sizeof row->name, name);
+    text_copy(row->help, sizeof row->help, help);
+    row->kind = MENU_CHOICE;
+    return row;
+}
+
+/* ---- drawing --------------------------------------------------------------------------------- */
+
+struct menu_layout {
+    struct rect outer;
+    int name_cols, help_cols;              /* help_cols 0: no room beside the names */
+    int list_rows, rule_rows, detail_rows; /* detail: the whole help of the row under the cursor */
+};
+
+static struct menu_layout lay_out(const struct layout *layout) {
+    struct menu_layout out = { .outer = draw_narrowed(layout->body, MENU_COLS) };
+    const int cols = out.outer.cols - 2;
+    if (state.fill != NULL) { /* a long list: everything between the title and the answers */
+        out.outer.row = layout->status.row;
+        out.outer.rows = layout->message.row - layout->status.row;
+    }
+    for (int i = 0; i < menu->count; i++) {
+        const int width = cells_width(menu->row[i].name);
+        if (width > out.name_cols) out.name_cols = width;
+    }
+    out.help_cols = cols - out.name_cols - 4;
+    if (out.help_cols < HELP_COLS_MIN) {
+        out.help_cols = 0;
+        out.name_cols = cols - 2;
+    }
+
+    /* the detail is as high as the longest help that is cut off in the list */
+    for (int i = 0; i < menu->count; i++) {
+        const char *help = menu->row[i].help;
+        if (menu->row[i].kind != MENU_CHOICE || cells_width(help) <= out.help_cols) continue;
+        int rows = 0;
+        for (; *help != '\0' && rows < DETAIL_ROWS_MAX; rows++)
+            (void)draw_wrap(help, cols - 2, &help);
+        if (rows > out.detail_rows) out.detail_rows = rows;
+    }
+    out.rule_rows = out.detail_rows > 0 && out.outer.rows - 2 >= RULE_ROWS_MIN;
+    const int wanted = menu->count + out.rule_rows + out.detail_rows + 2;
+    if (out.outer.rows > wanted && state.fill == NULL) {
+        out.outer.row += (out.outer.rows - wanted) / 2;
+        out.outer.rows = wanted;
+    }
+    const int left = out.outer.rows - 2 - out.rule_rows;
+    if (out.detail_rows > left - LIST_ROWS_MIN)
+        out.detail_rows = left > LIST_ROWS_MIN ? left - LIST_ROWS_MIN : 0;
+    out.list_rows = left - out.detail_rows;
+    return out;
+}
+
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    static const enum style styles[] = {
+        [MENU_CHOICE] = STYLE_PLAIN, [MENU_NOTE] = STYLE_DIM, [MENU_HEADING] = STYLE_TITLE
+    };
+    const struct menu_layout at = lay_out(layout);
+    const bool typing =
+        page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == &menu_page;
+    /* the cursor is in sight, and so is a little of what follows */
+    const int ahead = menu->at + at.list_rows / 4 + 1;
+    const int end = ahead < menu->count ? ahead : menu->count;
+    const int first = end > at.list_rows ? end - at.list_rows : 0;
+    struct text title = text_local(TYPED_BYTES + 32);
+    text_addf(&title, typing ? "search /%s" : "%s", typing ? state.search.text : state.title);
+    const struct rect rect =
+        draw_sheet(cells, at.outer, title.at, first + at.list_rows < menu->count ? "more ↓" : "");
+    if (typing) cells_mark(cells, at.outer, 0, 11 + state.search.cursor, 1, true);
+
+    for (int i = 0; i < at.list_rows && first + i < menu->count; i++) {
+        const struct menu_row *row = &menu->row[first + i];
+        const bool choice = row->kind == MENU_CHOICE, here = first + i == menu->at;
+        cells_begin(cells, choice ? CLICK_ROW : CLICK_NOTHING, (uint32_t)(first + i));
+        draw_text_cut(cells, rect, i, 1, at.name_cols, here ? STYLE_KEY : styles[row->kind],
+                      row->name);
+        draw_text_cut(cells, rect, i, 3 + at.name_cols, at.help_cols,
+                      here ? STYLE_PLAIN : STYLE_DIM, row->help);
+        if (here) cells_mark(cells, rect, i, 0, rect.cols, true);
+    }
+    cells_end(cells);
+
+    if (at.detail_rows == 0 || menu->at >= menu->count) return;
+    const int top = at.list_rows + at.rule_rows, indent = 1 - at.rule_rows;
+    if (at.rule_rows > 0) {
+        for (int col = 0; col < rect.cols; col++)
+            cells_put(cells, rect, top - 1, col, U'─', STYLE_KEY);
+        cells_put(cells, at.outer, top, 0, U'├', STYLE_KEY);
+        cells_put(cells, at.outer, top, rect.cols + 1, U'┤', STYLE_KEY);
+    }
+    const struct rect detail = { rect.row, rect.col + indent, rect.rows, rect.cols - indent };
+    (void)draw_lines(cells, detail, top, STYLE_PLAIN, menu->row[menu->at].help);
+}
+
+static void speak(const struct dashboard *d, struct text *out) {
+    const struct menu_row *row = &menu->row[menu->at];
+    (void)d;
+    if (menu->at < menu->count) text_addf(out, "%s: %s", row->name, row->help);
+}
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
+/* To the first choice that is far enough, or else to the last one in that direction. */
+static void move(struct dashboard *d, int code) {
+    const int rows = key_lines(d, code), step = rows < 0 ? -1 : 1, from = menu->at;
+    for (int at = from + step; at >= 0 && at < menu->count; at += step) {
+        if (menu->row[at].kind != MENU_CHOICE) continue;
+        menu->at = at;
+        if ((at - from) * step >= rows * step) break;
+    }
+}
+
+static void choose_row(struct dashboard *d, int code) {
+    (void)code;
+    page_home(d);
+    if (menu->at < menu->count && menu->row[menu->at].kind == MENU_CHOICE) state.on_choice(d, menu);
+}
+
+static bool click(struct dashboard *d, struct click what) {
+    if (what.on != CLICK_ROW) return false;
+    menu->at = (int)what.number;
+    choose_row(d, CODE_ENTER);
+    return true;
+}
+
+static bool is_searchable(const struct dashboard *d) {
+    (void)d;
+    return state.fill != NULL;
+}
+
+static void search(struct dashboard *d, int code) {
+    (void)code;
+    if (is_searchable(d)) input_open(d, &search_page, &state.search, refill);
+    else answer_refuse(d, "this menu is too short for a search");
+}
+
+static const struct key keys[] = {
+    { "Enter", choose_row, "choose", "choose the row under the cursor", .also = "Space" },
+    { "Up Down", move, "move", "from row to row", .also = "Tab S-Tab " KEYS_SCROLL_ALSO },
+    { "/", search, "search", "library: show only rows that contain a text",
+      .useful = is_searchable },
+    { 0 },
+};
+
+const struct page menu_page = {
+    .title = "Menus",
+    .kind = PAGE_SHEET,
+    .keys = keys,
+    .draw = draw,
+    .click = click,
+    .speak = speak,
+};

@@ -1,0 +1,479 @@
+/* The `:` line: statements of the scenario language, settings, and the dashboard's own words.
+ * Also the question that is asked before a statement stops every node. */
+#include <string.h>
+
+#include "tui/choices.h"
+#include "tui/library.h"
+#include "tui/link.h"
+#include "tui/next.h"
+#include "tui/pages/pages.h"
+#include "tui/remember.h"
+#include "tui/save.h"
+#include "tui/terminal/display.h"
+#include "tui/time.h"
+#include "tui/worlds.h"
+
+enum { HISTORY_MAX = 50 };
+
+/* It outlasts a run, for the sake of the history. */
+static struct {
+    struct line line;
+    char error[ANSWER_BYTES]; /* "": none */
+    int error_at;             /* byte of the line */
+    struct line typed;        /* the line before the first Tab */
+    int tabs;                 /* how often Tab has cycled through its completions */
+    char history[HISTORY_MAX + 1][TYPED_BYTES]; /* oldest first; behind them the unfinished line */
+    int history_count, history_at;
+    struct command unconfirmed;
+} prompt;
+
+/* ---- the dashboard's own words --------------------------------------------------------------- */
+
+/* Moves the caret from the start of the parsed text to the mistake.  Returns false. */
+static bool refuse(const struct statement_error *error, char why[ANSWER_BYTES]) {
+    prompt.error_at += (int)error->column - 1;
+    text_copy(why, ANSWER_BYTES, error->message);
+    return false;
+}
+
+static bool run_restart(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+    struct settings over;
+    struct statement_error error;
+    return settings_parse(&over, rest, &error) ? next_again(d, &over, why) : refuse(&error, why);
+}
+
+static bool run_beside(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+    struct settings over;
+    struct statement_error error;
+    if (strcmp(rest, "off") == 0) worlds_close(d);
+    else if (*rest == '\0') key_worlds_choose(d, CODE_NONE);
+    else if (beside_parse(&over, rest, &error)) return worlds_choose(d, &over, why);
+    else return refuse(&error, why);
+    return true;
+}
+
+static bool run_until(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+    struct statement_error error;
+    struct condition wanted;
+    if (strcmp(rest, "off") == 0) {
+        d->until.active = false;
+    } else if (*rest != '\0') {
+        if (!condition_parse(rest, d->view->nodes, &wanted, &error)) return refuse(&error, why);
+        until_set(&d->until, &wanted, d->view->state, d->now_us);
+    }
+    struct text answer = answer_begin(d, false);
+    until_say(&d->until, &answer);
+    return true;
+}
+
+/* `speed` and `theme`: the whole line is parsed as one of the config file. */
+static bool run_choice(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+    struct choice choice;
+    struct statement_error error;
+    (void)rest;
+    prompt.error_at = 0;
+    if (!choice_parse(prompt.line.text, (size_t)prompt.line.length, &choice, &error))
+        return refuse(&error, why);
+    if (choice.kind == CHOICE_SPEED) {
+        (void)set_speed(d, choice.speed_permille);
+    } else {
+        d->theme = choice.theme;
+        display_theme(d->theme);
+    }
+    return true;
+}
+
+static bool run_remember(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+    if (*rest == '\0' || strcmp(rest, "nothing") == 0) return remember(d, *rest != '\0', why);
+    text_copy(why, ANSWER_BYTES, "expected nothing more, or `nothing`");
+    return false;
+}
+
+static const char *remember_name(int i) {
+    return i == 0 ? "nothing" : NULL;
+}
+
+static bool run_help(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+    *why = '\0';
+    help_open(d, rest);
+    return true;
+}
+
+static void run_stop(struct dashboard *d, int code) {
+    (void)code;
+    library_stop(d);
+}
+
+static void run_link(struct dashboard *d, int code) {
+    (void)code;
+    if (!link_to_page(d)) link_to_terminal(d);
+}
+
+static void run_forget(struct dashboard *d, int code) {
+    (void)code;
+    forget_done(d);
+}
+
+static void run_projector(struct dashboard *d, int code) {
+    (void)code;
+    d->projector = !d->projector;
+    tell_pace(d);
+}
+
+const struct prompt_word prompt_words[] = {
+    { "play", "play NAME|FILE", "play a scenario on this ring", library_play,
+      .name = library_name },
+    { "open", "open NAME|FILE", "start a scenario on a ring of its own, in place of this one",
+      next_open, .name = library_name },
+    { "restart", "restart [SETTINGS]",
+      "start over with the same seed; so does a setting alone: quorum none, nodes 7, lease 2s",
+      .run = run_restart },
+    { "beside", "beside [WORLD | off]",
+      "a second world with the same faults: quorum none, raft, python3 node.py, built-in",
+      run_beside, .name = worlds_name },
+    { "exec", "exec NODE COMMAND",
+      "run a command inside a node of a real system: exec B redis-cli role", .run = output_exec },
+    { "stop", "stop", "stop the scenario; what it did stays", .key = run_stop },
+    { "until", "until [CONDITION | off]",
+      "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
+      .run = run_until },
+    { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
+    { "link", "link", "the command line that shows this very moment", .key = run_link },
+    { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
+      save_screen, .for_logs = true },
+    { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
+      .for_logs = true },
+    { "theme", "theme NAME", "other colours", run_choice, .name = theme_name, .for_logs = true },
+    { "remember", "remember [nothing]",
+      "start with this theme and speed from now on; or forget them", run_remember,
+      .name = remember_name, .for_logs = true },
+    { "forget", "forget", "forget which lessons are done", .key = run_forget },
+    { "projector", "projector", "large tokens, slow votes and no small print; again: as usual",
+      .key = run_projector },
+    { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
+      run_help, .for_logs = true },
+    { "pause", "pause", "stop the clock, or let it run", .key = key_pause, .for_logs = true },
+    { "undo", "undo", "undo the last fault", .key = key_undo },
+    { "quit", "quit", "quit; so does :q", .key = key_quit, .for_logs = true },
+    { "q", "q", .key = key_quit, .for_logs = true },
+    { 0 },
+};
+
+static bool begins_with_word(const char *text, const char *word) {
+    return strcspn(text, " ") == strlen(word) && text_starts(text, word);
+}
+
+/* The word that the text begins with; NULL: none of ours. */
+static const struct prompt_word *find_word(const char *text) {
+    const struct prompt_word *own = prompt_words;
+    while (own->word != NULL && !begins_with_word(text, own->word)) own++;
+    return own->word != NULL ? own : NULL;
+}
+
+/* ---- completion ------------------------------------------------------------------------------ */
+
+/* Behind one of our words; `rest` is what follows it. */
+static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
+                          uint8_t nodes, struct candidates *out) {
+    if (own->run == run_until) {
+        condition_complete(rest, typed, nodes, out);
+        if (out->start == 0) candidates_offer(out, "off", rest, typed);
+    } else if (own->run == run_beside || own->run == run_restart) {
+        settings_complete(rest, typed, out);
+        if (out->start > 0 || typed == 0) return;
+    } else {
+        struct text hint = text_in(out->hint, sizeof out->hint);
+        text_addf(&hint, "%s: %s", own->syntax, own->help != NULL ? own->help : "quit");
+    }
+    for (uint8_t i = 0; own->run == output_exec && i < nodes; i++)
+        candidates_offer(out, node_name(i), rest, typed);
+    for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
+        candidates_offer(out, own->name(i), rest, typed);
+}
+
+/* What could stand at the cursor. */
+static void find_candidates(const struct dashboard *d, const struct line *line,
+                            struct candidates *out) {
+    const bool logs = d->view->header.elect.logs;
+    const char *text = line->text;
+    const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
+    const struct prompt_word *own = find_word(text + begin);
+    memset(out, 0, sizeof *out);
+    if (own != NULL && cursor > begin + strlen(own->word)) {
+        size_t rest = begin + strlen(own->word);
+        while (rest < cursor && text[rest] == ' ') rest++;
+        if (!logs || own->for_logs)
+            complete_rest(own, text + rest, cursor - rest, d->view->nodes, out);
+        out->start += rest;
+        return;
+    }
+    if (logs) out->start = begin < cursor ? begin : cursor;
+    else statement_complete(text, (size_t)line->length, cursor, d->view->nodes, out);
+    if (begin < out->start) { /* our words and settings only begin a line */
+        if (out->count == 0) settings_complete(text, cursor, out);
+        return;
+    }
+    for (own = prompt_words; own->word != NULL; own++) {
+        if (own->help != NULL && (!logs || own->for_logs))
+            candidates_offer(out, own->word, text, cursor);
+    }
+    for (int i = 0; !logs && i < SETTING_COUNT; i++) {
+        if (i != SETTING_NAME) candidates_offer(out, setting_word((enum setting)i), text, cursor);
+    }
+}
+
+static void changed(struct dashboard *d) {
+    (void)d;
+    prompt.tabs = 0;
+    prompt.error[0] = '\0';
+}
+
+/* The first Tab goes as far as all candidates agree; further ones cycle through them. */
+static void complete(struct dashboard *d, int code) {
+    struct line *line = &prompt.line;
+    struct candidates candidates;
+    (void)code;
+    if (prompt.tabs == 0) prompt.typed = *line;
+    find_candidates(d, &prompt.typed, &candidates);
+    if (candidates.count == 0) return;
+    const char *word = candidates.word[prompt.tabs % candidates.count];
+    size_t common = strlen(word);
+    for (int i = 0; i < candidates.count; i++) {
+        while (strncmp(word, candidates.word[i], common) != 0) common--;
+    }
+    *line = prompt.typed;
+    const bool cycles = candidates.count > 1 && common <= (size_t)line->cursor - candidates.start;
+    line_replace(line, (int)candidates.start, word, cycles ? strlen(word) : common);
+    if (candidates.count == 1 && line->text[line->cursor] != ' ')
+        line_replace(line, line->cursor, " ", 1);
+    prompt.tabs += cycles;
+    prompt.error[0] = '\0';
+}
+
+/* ---- history --------------------------------------------------------------------------------- */
+
+static void add_to_history(void) {
+    const int last = prompt.history_count - 1;
+    if (last >= 0 && strcmp(prompt.history[last], prompt.line.text) == 0) return;
+    if (prompt.history_count == HISTORY_MAX)
+        memmove(prompt.history, prompt.history + 1, (size_t)--prompt.history_count * TYPED_BYTES);
+    memcpy(prompt.history[prompt.history_count++], prompt.line.text, TYPED_BYTES);
+    prompt.history_at = prompt.history_count;
+}
+
+static void recall(struct dashboard *d, int code) {
+    const int at = prompt.history_at + (code == CODE_UP || code == CONTROL('P') ? -1 : 1);
+    if (at < 0 || at > prompt.history_count) return;
+    if (prompt.history_at == prompt.history_count)
+        memcpy(prompt.history[prompt.history_count], prompt.line.text, TYPED_BYTES);
+    prompt.history_at = at;
+    line_set(&prompt.line, prompt.history[at]);
+    changed(d);
+}
+
+/* ---- running the line ------------------------------------------------------------------------ */
+
+void prompt_begin(struct dashboard *d, const char *text) {
+    line_set(&prompt.line, text);
+    prompt.history_at = prompt.history_count;
+    changed(d);
+    input_open(d, &prompt_page, &prompt.line, changed);
+}
+
+static bool open_prompt(struct dashboard *d) {
+    prompt_begin(d, "");
+    return false; /* it is open already */
+}
+
+const char *prompt_error(void) {
+    return prompt.error;
+}
+
+/* The verdict comes later, as an event. */
+bool prompt_expect(struct dashboard *d, const struct statement *statement) {
+    struct text why = answer_begin(d, true), printed = text_local(DEED_BYTES);
+    if (d->playhead.recorded) text_add(&why, "expect is about what comes: act here first");
+    else if (d->playhead.past) text_add(&why, "expect is about what comes: n returns to now");
+    else if (session_expect(d->session, statement, &why)) answer_with(d, "watching...");
+    if (d->answer_bad) return false;
+    statement_print(statement, &printed);
+    deeds_note(d, printed.at, "");
+    take_events(d); /* before the next key */
+    return true;
+}
+
+/* Returns NULL, or why it cannot be run. */
+static const char *run_statement(struct dashboard *d, const struct statement *statement) {
+    struct command commands[STATEMENT_COMMANDS_MAX];
+    struct text warning = text_local(ANSWER_BYTES);
+    if (statement->kind == STATEMENT_WAIT)
+        return "only a scenario waits; `until` stops the clock when this is true";
+    if (statement->kind >= STATEMENT_SAY)
+        return "only a scenario talks to its reader, and ends; quit leaves";
+    if (!may_act(d)) return d->answer;
+    add_to_history();
+    if (statement->kind == STATEMENT_EXPECT) {
+        (void)prompt_expect(d, statement);
+        return NULL;
+    }
+    const uint8_t leader = state_leader(d->view->state, d->now_us);
+    const struct whom whom = { &d->view->state->elect, leader, leader };
+    const int count = statement_commands(statement, &whom, commands);
+    if (count == 0)
+        return leader == NODE_NONE ? "nobody leads at the moment, so `leader` names no node"
+                                   : "that names no node at the moment";
+
+    const struct node_set awake = state_awake(d->view->state);
+    const bool stops = commands[0].kind == COMMAND_KILL || commands[0].kind == COMMAND_STALL;
+    if (stops && set_count(awake) > 1 && set_is_empty(set_minus(awake, commands[0].who))) {
+        prompt.unconfirmed = commands[0];
+        page_open(d, &confirm_page);
+        return NULL;
+    }
+    if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
+        answer_refuse(d, "%s", warning.at);
+    (void)act_on_ring(d, commands, count);
+    return NULL;
+}
+
+/* A line that is no statement may be settings, which restart the run. */
+static bool is_settings(const char *text) {
+    struct settings over;
+    struct statement_error error;
+    for (int i = 0; i < SETTING_COUNT; i++) {
+        const char *word = setting_word((enum setting)i);
+        if (i == SETTING_NAME || !begins_with_word(text, word)) continue;
+        /* `drift 5000` is a setting, but `drift A 5000` is a command */
+        return command_by_word(word) == COMMAND_COUNT || settings_parse(&over, text, &error);
+    }
+    return false;
+}
+
+/* False: `why` says what is wrong at prompt.error_at. */
+static bool run_line(struct dashboard *d, char why[ANSWER_BYTES]) {
+    char line[TYPED_BYTES];
+    struct statement statement;
+    struct statement_error error;
+    int64_t us;
+    memcpy(line, prompt.line.text, sizeof line);
+    for (int end = prompt.line.length; end > 0 && line[end - 1] == ' '; end--) line[end - 1] = '\0';
+    const char *text = line + strspn(line, " "), *wrong;
+    const struct prompt_word *own = find_word(text);
+    prompt.error_at = 0;
+    if (*text == '\0') return true;
+
+    if (d->view->header.elect.logs && (own == NULL || !own->for_logs)) {
+        wrong = why_no_branch(d);
+    } else if (own != NULL) {
+        const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");
+        add_to_history();
+        prompt.error_at = (int)(rest - line);
+        if (own->run != NULL) return own->run(d, rest, why);
+        if (*rest == '\0') own->key(d, CODE_NONE);
+        wrong = *rest == '\0' ? NULL : "expected nothing more";
+    } else if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes,
+                               &statement, &error)) {
+        const bool suits = statement_suits(&statement, &d->view->header.elect, &error);
+        wrong = suits ? run_statement(d, &statement) : error.message;
+    } else if (is_settings(text)) {
+        prompt.error_at = (int)(text - line);
+        return run_restart(d, text, why);
+    } else if (text_parse_duration(text + (*text == '+'), strcspn(text + (*text == '+'), " "),
+                                   &us)) {
+        prompt.error_at = (int)(text - line);
+        wrong = "no time here: a statement is carried out at once";
+    } else {
+        return refuse(&error, why);
+    }
+    if (wrong != NULL) text_copy(why, ANSWER_BYTES, wrong);
+    return wrong == NULL;
+}
+
+/* A line with a mistake comes back to be corrected. */
+static void accept(struct dashboard *d, int code) {
+    char why[ANSWER_BYTES];
+    (void)code;
+    page_close(d);
+    if (run_line(d, why)) return;
+    memcpy(prompt.error, why, sizeof prompt.error);
+    (void)answer_begin(d, false);
+    page_open(d, &prompt_page);
+}
+
+/* Over the footer: a caret with the mistake on whichever side has room, or what could follow. */
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    const struct rect rect = layout->footer;
+    const int width = cells_width(prompt.error);
+    const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : TYPED_BYTES,
+                                layout->message, cells);
+    if (width > 0) {
+        int col = prompt.error_at > first ? 2 + prompt.error_at - first : 2;
+        if (col > rect.cols - 2) col = rect.cols - 2;
+        draw_erase(cells, rect);
+        cells_put(cells, rect, 0, col, '^', STYLE_ERROR);
+        if (col + 2 + width < rect.cols || col < rect.cols / 2)
+            draw_text_cut(cells, rect, 0, col + 2, rect.cols - col - 3, STYLE_ERROR, prompt.error);
+        else
+            draw_text_cut(cells, rect, 0, width + 2 <= col ? col - 1 - width : 1, col - 2,
+                          STYLE_ERROR, prompt.error);
+        return;
+    }
+    struct candidates candidates;
+    struct text hints = text_local(ANSWER_BYTES);
+    find_candidates(d, prompt.tabs > 0 ? &prompt.typed : &prompt.line, &candidates);
+    for (int i = 0; i < candidates.count; i++)
+        text_addf(&hints, "%s%s", i > 0 ? "  " : "", candidates.word[i]);
+    if (candidates.count == 0) text_add(&hints, candidates.hint);
+    if (hints.length == 0) return;
+    draw_erase(cells, rect);
+    draw_text_cut(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.at);
+}
+
+static const struct key keys[] = {
+    { "Enter", accept, "do it", .help = "run the line" },
+    { "Tab", complete, "complete", .help = "complete the word" },
+    { "Up Down", recall, "history", "earlier and later statements", .also = "^P ^N" },
+    { 0 },
+};
+
+const struct page prompt_page = {
+    .title = "The : line",
+    .kind = PAGE_INPUT,
+    .key = { ":", key_page, "statement", "type any statement of the scenario language", .rank = 5,
+             .useful = in_the_present },
+    .keys = keys,
+    .draw = draw,
+    .open = open_prompt,
+};
+
+/* ---- the question ---------------------------------------------------------------------------- */
+
+static void draw_question(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    struct text question = text_local(ANSWER_BYTES);
+    (void)d;
+    command_print(&prompt.unconfirmed, &question);
+    text_add(&question, ": no node would be left. Really? (y/n)");
+    draw_erase(cells, layout->message);
+    (void)draw_lines(cells, layout->message, 0, STYLE_ERROR, question.at);
+}
+
+static void reply(struct dashboard *d, int code) {
+    page_close(d);
+    if (code != 'y' && code != 'Y') answer_with(d, "not done");
+    else if (may_act(d)) (void)act_on_ring(d, &prompt.unconfirmed, 1);
+}
+
+static const struct key confirm_keys[] = {
+    { "y", reply, "yes, do it", "do it", .also = "Y" },
+    { "Esc", reply, "cancel", .also = "^G", .flags = KEY_PINNED },
+    { "n", reply, "no", "do not do it; so does any other key", "!-p r-~ Space Enter Tab",
+      .flags = KEY_PINNED },
+    { 0 },
+};
+
+const struct page confirm_page = {
+    .title = "Confirming",
+    .kind = PAGE_DIALOG,
+    .keys = confirm_keys,
+    .draw = draw_question,
+};

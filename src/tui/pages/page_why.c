@@ -1,0 +1,242 @@
+/* The answers to "why?": why a node leads or does not, and why an event happened.
+ * They are worked out once, when a key asks; the sheet only draws them. */
+#include <inttypes.h>
+
+#include "tui/logs/logs.h"
+#include "tui/time.h"
+
+enum { LABEL_COLS = 9, WHY_COLS = 104, HEADING_BYTES = 96 };
+
+static struct {
+    struct scroll scroll;
+    char question[64];
+    char node_heading[HEADING_BYTES], event_heading[HEADING_BYTES];
+    struct why of_node, of_event;
+} state;
+
+static const char none_yet[] = "nothing has happened to this node yet";
+
+/* ---- asking ---------------------------------------------------------------------------------- */
+
+/* The node's standing at the moment that is shown, and no event yet. */
+static void ask_standing(struct dashboard *d, uint8_t node) {
+    const struct elect_config *elect = &d->view->header.elect;
+    struct text question = text_in(state.question, sizeof state.question);
+    struct text heading = text_in(state.node_heading, sizeof state.node_heading);
+    d->asked.node = d->selected = node;
+    d->asked.shown_us = d->now_us;
+    d->asked.found = d->asked.split = false;
+    state.scroll.top = state.of_event.count = 0;
+    state.of_event.rule = -1;
+    why_stands(d->view, node, d->now_us, &state.of_node);
+    text_copy(state.event_heading, HEADING_BYTES, playhead_none_before(&d->playhead, none_yet));
+
+    if (elect->logs) text_add(&question, "what do the logs say?");
+    else if (elect->programs) text_addf(&question, "what does %s say?", node_name(node));
+    else
+        text_addf(&question, "why does %s%s lead?", node_name(node),
+                  state_leads(d->view->state, node, d->now_us) ? "" : " not");
+    text_add(&heading, "at ");
+    if (elect->logs) logs_add_time(&d->view->header.logs, d->now_us, 1, &heading);
+    else text_add(&heading, why_clock(d->now_us));
+    text_add(&heading, ", when you asked");
+}
+
+static void ask_event(struct dashboard *d, size_t number) {
+    static struct event event;
+    struct text heading = text_in(state.event_heading, sizeof state.event_heading);
+    history_get(&d->playhead.history, number, &event);
+    why_look(&d->playhead.history, number, &state.of_event);
+    state.scroll.top = 0;
+    d->asked.found = true;
+    d->asked.number = number;
+    if (d->view->header.elect.logs) {
+        text_addf(&heading, "event %" PRIu64 ", ", event.seq);
+        logs_add_moment(&d->view->header.logs, event.t_us, &heading);
+        return;
+    }
+    const int64_t apart_us = time_minus(event.t_us, d->asked.shown_us);
+    text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq, why_clock(event.t_us));
+    if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).at);
+    if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).at);
+}
+
+/* With the last thing that happened to it. */
+static void ask_node(struct dashboard *d, uint8_t node) {
+    const size_t end = shown_events(d);
+    ask_standing(d, node);
+    if (end == 0) return;
+    const size_t last = why_find(&d->playhead.history, end, end, node, false, WHY_STEPS_TURNS);
+    if (last < end) ask_event(d, last);
+}
+
+/* Two leaders: about the one with the later term, and the violation that it caused. */
+static void ask_split(struct dashboard *d, struct node_set leaders) {
+    static struct event event;
+    const size_t end = shown_events(d);
+    ask_standing(d, state_leader(d->view->state, d->now_us));
+    struct text question = text_in(state.question, sizeof state.question);
+    text_addf(&question, "why do %s lead at once?", why_names(leaders));
+    d->asked.split = true;
+    size_t at = end;
+    do {
+        at = why_find(&d->playhead.history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
+        if (at == end) return;
+    } while (history_get(&d->playhead.history, at, &event)->kind != EVENT_VIOLATION);
+    ask_event(d, at);
+}
+
+/* Log files: about an event, and about its member if it has one. */
+static void ask_logged(struct dashboard *d, size_t number) {
+    static struct event event;
+    const bool found = history_has(&d->playhead.history, number);
+    const uint8_t node =
+        found ? history_get(&d->playhead.history, number, &event)->node : d->selected;
+    ask_standing(d, node < d->view->nodes ? node : d->selected);
+    if (node >= d->view->nodes) state.of_node.count = 0;
+    if (found) ask_event(d, number);
+}
+
+static bool open_why(struct dashboard *d) {
+    const struct elect_config *elect = &d->view->header.elect;
+    const struct node_set leaders = state_leaders(d->view->state, d->now_us);
+    if (elect->logs) ask_logged(d, logs_pointed_at(d));
+    else if (set_count(leaders) > 1 && !elect->programs) ask_split(d, leaders);
+    /* why a dead node does not lead is obvious; the question is why its successor does */
+    else if (set_count(leaders) == 1 && !selected_node(d)->live) ask_node(d, set_first(leaders));
+    else ask_node(d, d->selected);
+    return true;
+}
+
+void why_open_about(struct dashboard *d, uint8_t node, size_t number) {
+    (void)page_open_named(d, why_page.name);
+    if (node != NODE_NONE) ask_node(d, node);
+    if (history_has(&d->playhead.history, number)) ask_event(d, number);
+}
+
+/* ---- drawing --------------------------------------------------------------------------------- */
+
+static enum style label_style(const struct why_line *line) {
+    if (line->label != NULL) return STYLE_DIM;
+    switch ((int)line->kind) {
+    case WHY_IS_HELD: return STYLE_GOOD;
+    case WHY_IS_FAILED:
+    case WHY_IS_BROKEN: return STYLE_BAD;
+    case WHY_IS_RULE:
+    case WHY_IS_WHEN: return STYLE_KEY;
+    case WHY_IS_NOTE:
+    case WHY_IS_WHAT_IF: return STYLE_WARN;
+    default: return STYLE_DIM;
+    }
+}
+
+static void add_answer(struct sheet *sheet, const char *heading, const struct why *why,
+                       bool ascii) {
+    sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, heading);
+    for (int i = 0; i < why->count; i++) {
+        const struct why_line *line = &why->line[i];
+        const char *label = why_kind_label(line->kind);
+        if (!ascii && line->kind == WHY_IS_HELD) label = "✓";
+        if (!ascii && line->kind == WHY_IS_FAILED) label = "✗";
+        if (line->label != NULL) label = line->label;
+        if (line->kind == WHY_IS_SAYS) sheet_add(sheet, STYLE_TITLE, NULL, STYLE_TITLE, line->text);
+        else sheet_add(sheet, label_style(line), label, STYLE_PLAIN, line->text);
+    }
+}
+
+static void fill(const struct dashboard *d, struct sheet *sheet) {
+    if (d->view->header.elect.logs) { /* the event comes first: its line is what was asked for */
+        add_answer(sheet, state.event_heading, &state.of_event, d->ascii);
+        if (state.of_node.count == 0) return;
+        sheet->row++;
+        add_answer(sheet, state.node_heading, &state.of_node, d->ascii);
+        return;
+    }
+    add_answer(sheet, state.node_heading, &state.of_node, d->ascii);
+    sheet->row++;
+    add_answer(sheet, state.event_heading, &state.of_event, d->ascii);
+    if (state.of_event.rule < 0) return;
+
+    /* the whole protocol, with the quoted rule highlighted */
+    sheet->row++;
+    sheet_add(sheet, STYLE_TITLE, NULL, STYLE_TITLE, "The protocol (ringleader list protocol)");
+    for (int i = 0; i < PROTOCOL_COUNT; i++) {
+        const enum protocol_rule rule = (enum protocol_rule)i;
+        struct text label = text_local(16);
+        text_addf(&label, "rule %d", i);
+        sheet_add(sheet, STYLE_KEY, label.at, i == state.of_event.rule ? STYLE_KEY : STYLE_TITLE,
+                  protocol_name(rule));
+        sheet_add(sheet, STYLE_DIM, "  on", STYLE_PLAIN, protocol_when(rule));
+        sheet_add(sheet, STYLE_DIM, "  do", STYLE_PLAIN, protocol_what(rule));
+    }
+    sheet_add(sheet, STYLE_PLAIN, NULL, STYLE_PLAIN, PROTOCOL_ORDER);
+}
+
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    struct sheet sheet = { .outer = layout->body, .margin = 1, .label_cols = LABEL_COLS };
+    const bool floats = sheet.outer.cols > WHY_COLS + 8;
+    if (sheet.outer.rows < 3) return;
+    if (floats) sheet.outer = draw_narrowed(sheet.outer, WHY_COLS);
+    fill(d, &sheet);
+    if (floats && sheet.outer.rows > sheet.row + 2) sheet.outer.rows = sheet.row + 2;
+    sheet_frame(&sheet, cells, &state.scroll, state.question, NULL);
+    fill(d, &sheet);
+}
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
+/* False: there is none, and the answer says so. */
+static bool has_event(struct dashboard *d) {
+    if (d->asked.found && history_has(&d->playhead.history, d->asked.number)) return true;
+    answer_refuse(d, "%s", playhead_none_before(&d->playhead, none_yet));
+    return false;
+}
+
+static void other_event(struct dashboard *d, int code) {
+    const struct history *history = &d->playhead.history;
+    const bool forward = code == CODE_RIGHT || code == '.', logs = d->view->header.elect.logs;
+    const enum why_steps steps = code == ',' || code == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
+    if (!has_event(d)) return;
+    const size_t found = why_find(history, d->asked.number + forward, history->count,
+                                  logs ? NODE_NONE : d->asked.node, forward, steps);
+    if (found < history->count && logs) ask_logged(d, found);
+    else if (found < history->count) ask_event(d, found);
+    else if (logs) answer_refuse(d, forward ? "nothing later" : "nothing earlier");
+    else if (forward) answer_refuse(d, "nothing later happened to this node");
+    else
+        answer_refuse(d, "%s",
+                      playhead_none_before(&d->playhead, "nothing earlier happened to this node"));
+}
+
+static void other_node(struct dashboard *d, int code) {
+    uint8_t node = d->asked.node;
+    if (key_to_node(d, code, &node)) ask_node(d, node);
+}
+
+static void go_there(struct dashboard *d, int code) {
+    static struct event event;
+    (void)code;
+    if (!has_event(d)) return;
+    page_home(d);
+    go_to(d, history_get(&d->playhead.history, d->asked.number, &event)->t_us);
+}
+
+static const struct key keys[] = {
+    { "Enter", go_there, "go there", .help = "look at the ring as it was then" },
+    { "Left Right", other_event, "earlier, later",
+      "the event before or after; , and . stop at each message, too", .also = ", ." },
+    { "Tab 1-9", other_node, "node", "ask about another node", .also = "0 S-Tab" },
+    { 0 },
+};
+
+const struct page why_page = {
+    .name = "why",
+    .title = "Why?",
+    .kind = PAGE_SHEET,
+    .key = { "y", key_page, "why?", "why did this happen, and why does this node not lead?",
+             .rank = 2 },
+    .keys = keys,
+    .draw = draw,
+    .open = open_why,
+    .scroll = &state.scroll,
+};
