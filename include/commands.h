@@ -1,188 +1,143 @@
-/* commands.h - the subcommands, their options and their help. */
+/* commands.h - the subcommands of the program, and their options.
+ *
+ * To add a command, write src/commands/cmd_NAME.c, which defines `cmd_NAME`, and add one line to
+ * SUBCOMMANDS.  Parsing, --help, the man page and shell completions follow from that.  A command
+ * reads its options with options_has() and its kin (run.h), and prints with a writer (io.h).
+ * cmd_why.c is a short example.
+ */
 #ifndef COMMANDS_H
 #define COMMANDS_H
 
-#include <stdio.h>
-
 #include "run.h"
 
-/* ==== What the program tells of itself, made from its tables: --help, the man page,
- * `list`, completions.
- */
+/* In the order of --help.  The first one is the default. */
+#define SUBCOMMANDS(X)                                                                             \
+    X(tui)                                                                                         \
+    X(run)                                                                                         \
+    X(sweep)                                                                                       \
+    X(compare)                                                                                     \
+    X(check)                                                                                       \
+    X(grade)                                                                                       \
+    X(survey)                                                                                      \
+    X(exec)                                                                                        \
+    X(outage)                                                                                      \
+    X(verify)                                                                                      \
+    X(replay)                                                                                      \
+    X(snapshot)                                                                                    \
+    X(why)                                                                                         \
+    X(export)                                                                                      \
+    X(list)                                                                                        \
+    X(new)                                                                                         \
+    X(help)
 
-/* ---- one table, told row by row, in three forms ---- */
+/* ==== Options */
 
-enum manual_form {
-    MANUAL_TEXT,
-    MANUAL_ROFF, /* for `man` */
-    MANUAL_JSON, /* an object for each row */
+/* What an option takes, and what options_number() then returns. */
+enum option_type {
+    TAKES_NOTHING,
+    TAKES_TEXT,
+    TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */
+    TAKES_NUMBER,     /* from min to max */
+    TAKES_RANGE,      /* A..B or A, from min to max */
+    TAKES_PART,       /* I/N */
+    TAKES_SIZE,       /* WxH */
+    TAKES_DURATION,   /* microseconds, at least min */
+    TAKES_MOMENT,     /* a duration or a time of day: see options_moment() */
+    TAKES_SPEED,      /* permille */
+    TAKES_BYTES,      /* 512M or 4G, as bytes */
+    TAKES_WORD,       /* one of `words`: its index */
+    TAKES_WORDS,      /* repeatable: a bit for the index of each */
+    TAKES_PROPERTIES, /* repeatable: a bit for each enum property; "all" is PROPERTY_COUNT */
+    TAKES_SETTING,    /* only for parse.c: min is the enum setting */
 };
 
-struct column {
-    const char *name; /* in JSON; NULL behind the last */
-    int width;        /* for people; of the last one it does not count */
-};
-/* Instead of a width: on a line of its own, behind its name; or that, and a list of words. */
-enum { COLUMN_BELOW = -1, COLUMN_WORDS = -2 };
-
-struct manual {
-    FILE *out;
-    enum manual_form form;
-    const struct column *columns; /* of the rows that come next */
-    const char *section;          /* JSON: what stood above them, or NULL */
-    bool begun;                   /* something stands above; roff: and it is no heading */
-    int rows;                     /* roff: of this table, so far */
-    struct json json;
+struct option_row {
+    const char *name;     /* without the dashes; NULL ends a table */
+    const char *argument; /* as --help calls it, "" for a flag; shells complete FILE and DIR */
+    const char *help;     /* NULL: --help lists the words */
+    enum option_type type;
+    char letter; /* of the short form; 0: there is none */
+    uint64_t min, max;
+    const char *const *words; /* ends with NULL */
 };
 
-/* Of the man page, which has no other large parts. */
-void manual_section(struct manual *self, const char *title);
-/* What stands above rows; `text` must last as long as they come.  For people they are indented. */
-void manual_head(struct manual *self, const char *text);
-/* A row: a text for each column. */
-#define manual_row(self, ...) manual_cells(self, (const char *const[]){ __VA_ARGS__, NULL })
-void manual_cells(struct manual *self, const char *const *cells);
-/* Lines between tables, each with its line break; not in JSON. */
-void manual_lines(struct manual *self, const char *text);
+#define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
-/* ---- the whole ---- */
+enum { JOBS_MAX = 256 };
 
-/* What the dashboard has to tell, which app may not know. */
-struct manual_of_dashboard {
-    void (*keys)(struct manual *out);
-    void (*scripts)(struct manual *out); /* the statements of --keys FILE */
+/* Rows that several commands have. */
+/* clang-format off */
+#define FORMAT_OPTION(...) \
+    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(__VA_ARGS__) }
+#define FORCE_OPTION \
+    { "force", "", "overwrite files of any kind", .type = TAKES_NOTHING }
+#define QUIET_OPTION \
+    { "quiet", "", "only failures and the verdict", .letter = 'q' }
+#define JOBS_OPTION \
+    { "jobs", "J", "threads (default: one per core)", TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
+#define JUDGE_OPTION \
+    { "judge", "P", "exit 3 if it was not judged: S1, L1, ... or all", TAKES_PROPERTIES, \
+      .words = property_words }
+#define SPEED_OPTION \
+    { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }
+#define LOGS_OPTION \
+    { "logs", "DIR", "keep the logs of a real system's members there: A.log, B.log, ...", \
+      .type = TAKES_TEXT }
+#define TRACE_OPTION \
+    { "trace", "FILE", "write the trace (JSON Lines; - = stdout, % = scenario)", \
+      .type = TAKES_TEXT }
+#define AT_OPTION \
+    { "at", "DUR", "the cluster time (default: the end); for logs also 22:03:11", \
+      .type = TAKES_MOMENT }
+/* clang-format on */
+extern const char *const property_words[];
+
+/* Tables that several commands have. */
+extern const struct option_row log_options[];       /* all that recording_take() needs */
+extern const struct option_row screen_options[];    /* size, colours, characters */
+extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
+
+/* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
+#define SETTING_BIT(symbol) (UINT32_C(1) << SETTING_##symbol)
+#define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
+
+/* ==== Commands */
+
+struct subcommand {
+    const char *name;
+    const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
+    const char *summary;  /* one line */
+    const char *notes;    /* lines for --help, below the options; may be NULL */
+    const struct option_row *options[4]; /* its own table, then shared ones */
+    uint32_t settings;                   /* SETTING_BIT()s */
+    bool takes_program;                  /* after `--` */
+    bool needs_virtual_time;             /* so the program cannot be a real system */
+    bool has_verdict;                    /* --help lists the exit codes */
+    /* The nth fixed word that the operand can be; false after the last.  May be NULL. */
+    bool (*operand_word)(int nth, const char **word, const char **help);
+    /* Prints more tables for --help.  May be NULL. */
+    void (*more_help)(struct manual *out);
+    /* Returns the exit code. */
+    int (*main)(const struct options *line);
 };
 
-/* `ringleader COMMAND --help`; APP_COMMAND_COUNT: `ringleader --help`, commands and pages. */
-void manual_help(FILE *out, int command, const struct manual_of_dashboard *dashboard);
-/* The man page. */
-void manual_page(struct manual *self, const struct manual_of_dashboard *dashboard);
+#define X(name) extern const struct subcommand cmd_##name;
+SUBCOMMANDS(X)
+#undef X
 
-/* Parts of both. */
-extern const char manual_title[];
+/* Ends with NULL. */
+extern const struct subcommand *const subcommands[];
+/* NULL: there is none of this name. */
+const struct subcommand *subcommand_find(const char *name);
 
-const char *manual_notes(int command); /* what its options do not say, or NULL */
-void manual_option(struct manual *self, int option, int command);
-void manual_policies(struct manual *self);
-#define MANUAL_FAULTS "Kinds of faults (* not with quorum none)"
-void manual_faults(struct manual *self);
-#define MANUAL_BOUNDS                                                                              \
-    "What may go wrong, and how often (0 to 15, default 0, kills 1;"                               \
-    " of programs duplicates 1)"
-void manual_exit_codes(struct manual *self);
-void manual_statements(struct manual *self);
-void manual_lists(struct manual *self); /* what `list` lists */
-void manual_topics(struct manual *self);
+/* Parses a command line; argv is permuted.  ERR_USAGE. */
+enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info);
+/* Answers --help or --version, or runs the command.  Returns the exit code. */
+int subcommand_run(const struct options *line);
 
-/* What there is to list.  Returns how many names were written, at most max. */
-int list_names(const char **names, int max);
-
-/* ---- completions ---- */
-
-/* What shells run to complete a line; they ask the program, with COMP_LINE in its environment. */
-void completion_bash(struct manual *self);
-void completion_fish(struct manual *self);
-void completion_zsh(struct manual *self);
-
-/* What else may stand there. */
-enum completion {
-    COMPLETION_ALL,      /* nothing else */
-    COMPLETION_FILES,    /* files */
-    COMPLETION_COMMANDS, /* commands and files */
-};
-/* Print all that can stand for the last word of `line`, each with its help behind a tab. */
+/* What else a shell may offer; it is the exit code. */
+enum completion { COMPLETE_NOTHING, COMPLETE_FILES, COMPLETE_COMMANDS };
+/* Prints what the last word of `line` can become, each with its help after a tab. */
 enum completion completion_answer(const char *line);
-
-/* ==== What `run` and `verify` say at the end: text, JSON, TAP 13, JUnit.
- *
- * One struct outcome a scenario (or trace); the same four writers for both.
- */
-
-enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400, OUTCOME_INCIDENTS_MAX = 4 };
-
-struct outcome {
-    char name[128];   /* of the scenario or trace */
-    char source[256]; /* its file, "-" for stdin */
-    struct trace_header header;
-    struct trace_verdict verdict;
-    int64_t t_us;                          /* cluster time it took, or has taken so far */
-    bool cut_short;                        /* a trace that ends before its verdict */
-    char misbehaviour[OUTCOME_LINE_BYTES]; /* the first failure that is of N1; "": none is */
-    bool violated_first; /* the first failure is a violation, not an expectation */
-    int failure_count;   /* all of them; only the first OUTCOME_FAILURES_MAX have a text */
-    char failure[OUTCOME_FAILURES_MAX][OUTCOME_LINE_BYTES];
-    int incident_of[OUTCOME_FAILURES_MAX]; /* each failure's; -1: not kept */
-    int64_t failed_us; /* when something had failed, in whole milliseconds; 0: never */
-    int incident_count;
-    struct story incident[OUTCOME_INCIDENTS_MAX]; /* those in which something failed, whole */
-    char look[OUTCOME_LINE_BYTES]; /* opens the place of the first failure; "": nothing does */
-    struct availability spent;     /* up to its end */
-    struct writes writes;          /* of a real system's clients */
-    struct logs_state logs;        /* of logs: what they tell of lengths, in the place of `spent` */
-    struct unjudged unjudged;      /* what could not be judged */
-    char hint[OUTCOME_LINE_BYTES]; /* --leader-sends is missing or wrong; "": neither */
-    struct story story;            /* of what became of the ring last */
-};
-
-/* What is told of a run, from zeroes. */
-void outcome_begin(struct outcome *self, const struct trace_header *header);
-/* The next event: what is told of a failure are the beats of its incident.
- *   before  the ring before it */
-void outcome_event(struct outcome *self, const struct state *before, const struct event *event);
-
-/* The run is over, at now_us.
- *   wanted  properties, as unjudged_any() takes them: a run that holds is incomplete without
- * (--judge) */
-void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
-                 uint64_t wanted);
-
-/* Something is wrong with the run. */
-void outcome_fail(struct outcome *self, const char *text);
-/* The last event is a failed expectation or an unexpected violation: its incident is told. */
-void outcome_fail_there(struct outcome *self, const char *text);
-
-struct report {
-    FILE *out;
-    enum report_format format;
-    int total; /* outcomes that will come */
-    int given, failed;
-    struct unjudged unjudged; /* in any of them */
-    const char *sums;         /* for JUnit: what is told of all together; NULL: of each its own */
-};
-
-void report_begin(struct report *self, FILE *out, enum report_format format, int total);
-void report_outcome(struct report *self, const struct outcome *outcome);
-void report_end(struct report *self);
-
-/* "; not judged: S2 (no node tells a lease)" behind a verdict; nothing where all was judged. */
-void report_unjudged(FILE *out, const struct unjudged *unjudged);
-
-/* ==== One entry per subcommand; each returns the exit code. */
-
-int run_main(const struct options *options);
-/* Plays one scenario as `run` would, and prints nothing but errors.  Returns the exit code. */
-int run_silently(const struct options *options, const struct scenario *scenario, const char *source,
-                 struct outcome *out);
-int run_demo(const struct options *options); /* the built-in demo, headless */
-/* The story that log files tell. */
-int outage_main(const struct options *options);
-int verify_main(const struct options *options);
-int replay_headless(const struct options *options);
-int sweep_main(const struct options *line);
-int check_main(const struct options *line);
-int compare_main(const struct options *options);
-int grade_main(const struct options *line);
-int survey_main(const struct options *options);
-/* The exit code is the command's. */
-int exec_main(const struct options *options);
-/* Why an event happened, or how the nodes stood at a time (default: the end) and why. */
-int why_main(const struct options *options);
-/* The trace for other programs that draw: commands/export.h. */
-int export_main(const struct options *options);
-/* Writes a program for nodes that runs, and is to be gone on with. */
-int new_main(const struct options *options);
-int list_main(const struct options *options, const struct manual_of_dashboard *dashboard);
-/* A page of the manual, or what a command takes. */
-int help_main(const struct options *options, const struct manual_of_dashboard *dashboard);
 
 #endif

@@ -43,7 +43,7 @@ extern const int system_count;
 extern const struct builtin log_rules[];
 extern const int log_rules_count;
 
-/* The pages, for commands/page.h. */
+/* The pages of the manual, laid out for a terminal. */
 extern const struct builtin manual_pages[];
 extern const int manual_page_count;
 
@@ -75,44 +75,76 @@ bool clock_is_still(void);
 /* Requires: clock_is_still(), us >= 0. */
 void clock_pass(int64_t us);
 
-/* ==== Results as JSON, written as they are told: nothing is kept, nothing can fail.
+/* ==== The results of a command, as text or as JSON.  Nothing is kept, and nothing can fail.
  *
- * Reading is base/json.c's.
+ * A command states each result once: its key, its value, and the text that shows it to people.
+ *
+ *     struct writer out = { .out = stdout, .json = options_json(line) };
+ *     writer_begin(&out, NULL, '{');
+ *     writer_show(&out, "name", name, "%s: ");              {"name":"demo",     demo:
+ *     writer_show(&out, "events", count, "%s event%s\n");    "events":79}       79 events
+ *     writer_end(&out);
+ *
+ *   key     NULL: the value is in a list, or is the whole document
+ *   format  its first %s is the value, and may have a width; after a number, a second %s is the "s"
+ *           of the plural.  NULL: the value is only in the JSON.
  */
 
-struct json {
+struct writer {
     FILE *out;
-    bool follows; /* something stands before: a comma is due */
+    bool json;
+    bool needs_comma;
+    int depth;
+    char closing[8]; /* brackets of the open objects and lists */
 };
 
-/* An object ('{') or a list ('[').
- *   key  NULL: it stands in a list, or is the whole; the same below */
-void json_begin(struct json *self, const char *key, char bracket);
-void json_end(struct json *self, char bracket);
+/* Opens an object ('{') or a list ('['), and closes the innermost one.  Text shows neither. */
+void writer_begin(struct writer *self, const char *key, char bracket);
+void writer_end(struct writer *self);
 
-/* A number, a truth value or a string (NULL: null). */
-#define json_put(self, key, value)                                                                 \
+/* A number, a bool, or a string; a NULL string is null in JSON, and is left out of the text. */
+#define writer_show(self, key, value, format)                                                      \
     _Generic((value),                                                                              \
-        char *: json_put_text,                                                                     \
-        const char *: json_put_text,                                                               \
-        double: json_put_double,                                                                   \
-        bool: json_put_truth,                                                                      \
-        default: json_put_number)(self, key, value)
+        char *: writer_string,                                                                     \
+        const char *: writer_string,                                                               \
+        double: writer_double,                                                                     \
+        bool: writer_bool,                                                                         \
+        default: writer_number)(self, key, value, format)
+/* Only in the JSON. */
+#define writer_put(self, key, value) writer_show(self, key, value, NULL)
+/* Only in the text. */
+void writer_text(struct writer *self, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
-void json_put_text(struct json *self, const char *key, const char *string);
-void json_put_double(struct json *self, const char *key, double value);
-void json_put_number(struct json *self, const char *key, int64_t value);
-void json_put_truth(struct json *self, const char *key, bool value);
-/* Microseconds as seconds, to the millisecond: 2.301; the rest is cut off. */
-void json_put_seconds(struct json *self, const char *key, int64_t us);
-/* A string: 64 bits are more than every reader keeps of a number. */
-void json_put_seed(struct json *self, const char *key, uint64_t seed);
-void json_put_rules(struct json *self, const char *key, struct rule_set broken);
-/* [{"property":"S2","why":"no node tells a lease"}] */
-void json_put_unjudged(struct json *self, const char *key, const struct unjudged *unjudged);
+void writer_string(struct writer *self, const char *key, const char *value, const char *format);
+void writer_number(struct writer *self, const char *key, int64_t value, const char *format);
+void writer_double(struct writer *self, const char *key, double value, const char *format);
+void writer_bool(struct writer *self, const char *key, bool value, const char *format);
+/* A value that is valid JSON as it is: 2.301, null. */
+void writer_literal(struct writer *self, const char *key, const char *value, const char *format);
+/* Microseconds in JSON; "155 ms" or "0" in the text.  TIME_NEVER is null, or "-". */
+void writer_time(struct writer *self, const char *key, int64_t us, const char *format);
+/* A string in JSON: not every reader keeps all 64 bits of a number. */
+void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format);
+/* The names of the broken rules; only in the JSON. */
+void writer_rules(struct writer *self, const char *key, struct rule_set broken);
+/* [{"property":"S2","why":"..."}], or "; not judged: S2 (...)" if there is any. */
+void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged);
 
-/* In quotes; what is no UTF-8 becomes U+FFFD. */
-void json_print_string(FILE *out, const char *string);
+/* ==== Reference tables: as text for --help and `list`, or as Markdown for the man page. */
+
+struct manual {
+    FILE *out;
+    bool markdown;
+    int width;     /* text: the column at which a row's description begins, less one */
+    bool indented; /* rows stand under a heading */
+    bool begun;    /* something has been printed */
+};
+
+void manual_head(struct manual *self, const char *title);
+void manual_row(struct manual *self, const char *name, const char *description);
+/* A paragraph; each line ends with a newline.  Indented lines are commands. */
+void manual_lines(struct manual *self, const char *text);
 
 /* ==== A file read line by line: none longer than a limit, so that no file, and no end of
  * memory, is taken for a shorter one. */
@@ -160,6 +192,12 @@ void print_arguments(FILE *out, const char *format, va_list arguments)
 void print_command(FILE *out, const char *command, const char *path);
 /* One that shows a failure again, in the build that found it. */
 void print_again(FILE *out, const char *command, const char *path);
+
+/* In quotes, as JSON; bytes that are not UTF-8 are made visible. */
+void print_quoted(FILE *out, const char *string);
+/* "; did you mean `kill`?", or "" if no word is close; valid until the next call.  Leading dashes
+ * of `word` are ignored. */
+const char *did_you_mean(const char *word, const char *const *words, int count);
 
 /* The first character of `string`; returns its bytes. */
 size_t print_character(FILE *out, const char *string);

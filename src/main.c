@@ -1,6 +1,6 @@
 /* ringleader - a leader election you can watch, break and prove, in a terminal.
  *
- * Only decides which command runs; the commands are in app/ and tui/.
+ * Sets up the process and runs one command; see commands.h.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -11,6 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "commands.h"
 #include "systems.h"
 #include "tui.h"
 
@@ -40,35 +41,6 @@ static void on_require_failed(const char *text) {
     if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0) return;
 }
 
-static const struct manual_of_dashboard dashboard = { keys_list, script_help };
-
-static int carry_out(const struct options *options) {
-    switch (options->command) {
-    case APP_TUI: return tui_main(options);
-    case APP_RUN: return run_main(options);
-    case APP_SWEEP: return output_end(sweep_main(options));
-    case APP_CHECK: return output_end(check_main(options));
-    case APP_COMPARE: return output_end(compare_main(options));
-    case APP_GRADE: return output_end(grade_main(options));
-    case APP_SURVEY: return output_end(survey_main(options));
-    case APP_EXEC: return exec_main(options);
-    case APP_OUTAGE: return output_end(outage_main(options));
-    case APP_VERIFY: return output_end(verify_main(options));
-    case APP_REPLAY:
-        programs_instead(options->settings.programs.command);
-        if (options_has(options, OPTION_HEADLESS)) return output_end(replay_headless(options));
-        return tui_main(options);
-    case APP_SNAPSHOT: return output_end(snapshot_main(options, stdout, stderr));
-    case APP_WHY: return output_end(why_main(options));
-    case APP_EXPORT: return output_end(export_main(options));
-    case APP_LIST: return output_end(list_main(options, &dashboard));
-    case APP_NEW: return output_end(new_main(options));
-    case APP_HELP: return output_end(help_main(options, &dashboard));
-    case APP_COMMAND_COUNT: break;
-    }
-    UNREACHABLE();
-}
-
 int main(int argc, char **argv) {
     struct options options;
     struct err_info info = { "" };
@@ -84,17 +56,7 @@ int main(int argc, char **argv) {
     let_writing_fail();
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
-    if (options_has(&options, OPTION_HELP)) {
-        const enum app_command command =
-            options.command_given ? options.command : APP_COMMAND_COUNT;
-        manual_help(stdout, (int)command, &dashboard);
-        return output_end(EXIT_HOLDS);
-    }
-    if (options_has(&options, OPTION_VERSION)) {
-        puts("ringleader " VERSION);
-        return output_end(EXIT_HOLDS);
-    }
-    const int code = carry_out(&options);
+    const int code = subcommand_run(&options);
     programs_close();
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }

@@ -9,12 +9,12 @@
 
 /* ---- from the command line to a search --------------------------------------------------- */
 
-static uint8_t small(const struct options *options, enum option_kind kind, uint8_t otherwise) {
+static uint8_t small(const struct options *options, const char *kind, uint8_t otherwise) {
     return (uint8_t)options_number(options, kind, otherwise);
 }
 
 size_t check_memory_bytes(const struct options *line) {
-    const uint64_t bytes = options_number(line, OPTION_MEMORY, UINT64_C(4) << 30);
+    const uint64_t bytes = options_number(line, "memory", UINT64_C(4) << 30);
     return bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4;
 }
 
@@ -23,32 +23,31 @@ static void fill(struct check_options *self, const struct options *options) {
     *self = (struct check_options){
         .line = options,
         .config = { .elect = { .broken = options->settings.broken },
-                    .any = options_number(options, OPTION_START, 0) == 1,
-                    .drift = options_number(options, OPTION_CLOCKS, 0) == 1,
-                    .terms = small(options, OPTION_TERMS, TERMS_MAX),
-                    .channel = small(options, OPTION_CHANNEL, 2),
-                    .properties = (uint32_t)options_number(options, OPTION_PROPERTY, UINT32_MAX),
+                    .any = options_number(options, "start", 0) == 1,
+                    .drift = options_number(options, "clocks", 0) == 1,
+                    .terms = small(options, "terms", TERMS_MAX),
+                    .channel = small(options, "channel", 2),
+                    .properties = (uint32_t)options_number(options, "property", UINT32_MAX),
                     /* without relative terms there is no end of states */
-                    .reductions = options_has(options, OPTION_NO_REDUCTION) ? 1 << REDUCE_TERMS
-                                                                            : REDUCE_ALL },
-        .ticks = { .hop = small(options, OPTION_HOP_TICKS, 0),
-                   .hop_timeout = small(options, OPTION_HOP_TIMEOUT_TICKS, 0),
-                   .heartbeat = small(options, OPTION_HEARTBEAT_TICKS, 0),
-                   .lease = small(options, OPTION_LEASE_TICKS, 0),
-                   .promise = small(options, OPTION_PROMISE_TICKS, 0),
-                   .stand = small(options, OPTION_STAND_TICKS, 0) },
+                    .reductions =
+                        options_has(options, "no-reduction") ? 1 << REDUCE_TERMS : REDUCE_ALL },
+        .ticks = { .hop = small(options, "hop", 0),
+                   .hop_timeout = small(options, "hop-timeout", 0),
+                   .heartbeat = small(options, "heartbeat", 0),
+                   .lease = small(options, "lease", 0),
+                   .promise = small(options, "promise", 0),
+                   .stand = small(options, "stand", 0) },
         .search = { .jobs = options_jobs(options, SEARCH_JOBS_MAX),
-                    .states_max = options_number(options, OPTION_STATES, UINT32_MAX / 2),
+                    .states_max = options_number(options, "states", UINT32_MAX / 2),
                     .memory_max = check_memory_bytes(options),
-                    .exact = options_has(options, OPTION_EXACT) },
+                    .exact = options_has(options, "exact") },
     };
-#define X(symbol, name, count, help)                                                               \
-    config->bound[BOUND_##symbol] = small(options, OPTION_##symbol, count);
+#define X(symbol, name, count, help) config->bound[BOUND_##symbol] = small(options, name, count);
     BOUNDS(X)
 #undef X
     self->search.liveness =
-        options_has(options, OPTION_LIVENESS) ||
-        (options_has(options, OPTION_PROPERTY) && (config->properties >> PROPERTY_L1 & 1u) != 0);
+        options_has(options, "liveness") ||
+        (options_has(options, "property") && (config->properties >> PROPERTY_L1 & 1u) != 0);
 }
 
 /* Why some searches make no sense. */
@@ -56,14 +55,14 @@ static int take(struct check_options *self, const struct options *options) {
     const enum quorum_policy quorum = options->settings.quorum;
     const struct timers *timers = &self->config.elect.timers;
     fill(self, options);
-    if (options_has(options, OPTION_WHOLE_ANSWERS))
+    if (options_has(options, "whole-answers"))
         return setup_refuse("check: --whole-answers needs a program for the nodes: -- PROGRAM");
     if (self->search.liveness && quorum == QUORUM_NONE) {
         return setup_refuse("check: --liveness: nothing is promised with quorum none; use active "
                             "or majority");
     }
-    if (!explore_config_timers(&self->config, small(options, OPTION_CHECK_NODES, 3), quorum,
-                               &self->ticks, EXPLORE_UNIT_US)) {
+    if (!explore_config_timers(&self->config, small(options, "nodes", 3), quorum, &self->ticks,
+                               EXPLORE_UNIT_US)) {
         return setup_refuse("check: these times are too long: a hop takes at most %d ticks, "
                             "everything else less than %d",
                             DELAY_TICKS_MAX, self->config.drift ? 50 : 250);
@@ -120,7 +119,7 @@ int check_main(const struct options *line) {
     static struct counterexample found;
     static struct search_progress progress;
     struct err_info info = { "" };
-    const char *trace = options_text(line, OPTION_COUNTEREXAMPLE);
+    const char *trace = options_text(line, "trace");
     /* a trace on stdout has it for itself */
     FILE *out = trace != NULL && strcmp(trace, "-") == 0 ? stderr : stdout;
     if (trace != NULL && output_check(line, trace, OUTPUT_TRACE, &info) != ERR_NONE) {
@@ -138,7 +137,7 @@ int check_main(const struct options *line) {
     if (searched && result.violated) check_shorten(&options, &result, &found);
     check_clear_progress();
     if (searched && result.violated) {
-        const bool json = options_format(line) == REPORT_JSON;
+        const bool json = options_json(line);
         err = check_write(json ? NULL : out, &options, &found, &info);
     }
     const int code = setup_fail(err, &info);

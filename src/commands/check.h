@@ -9,7 +9,7 @@
 
 #include <stdio.h>
 
-#include "run.h"
+#include "commands/report.h"
 
 struct check_options {
     const struct options *line; /* borrowed; how results are to be shown stands only there */
@@ -57,5 +57,7 @@ enum err check_write(FILE *out, const struct check_options *options,
  *             because rule 3: free: C has promised nobody anything; a higher term */
 void check_step_say(FILE *out, const struct history *history, size_t first,
                     const struct path_step *step);
+
+int check_main(const struct options *line);
 
 #endif

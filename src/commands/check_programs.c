@@ -1,5 +1,6 @@
 #include "commands/check_programs.h"
 
+#include <string.h>
 #include <unistd.h>
 
 #include "commands/check.h"
@@ -15,47 +16,41 @@ enum {
 
 /* Most options are about the built-in election. */
 static int check_options(const struct options *line) {
-    static const enum option_kind taken[] = {
-        OPTION_CHECK_NODES, OPTION_RESIGNS,       OPTION_KILLS,   OPTION_LOSSES,
-        OPTION_TERMS,       OPTION_DUPLICATES,    OPTION_CHANNEL, OPTION_PROPERTY,
-        OPTION_STATES,      OPTION_MEMORY,        OPTION_JOBS,    OPTION_COUNTEREXAMPLE,
-        OPTION_FORMAT,      OPTION_FORCE,         OPTION_QUIET,   OPTION_NO_REDUCTION,
-        OPTION_JUDGE,       OPTION_WHOLE_ANSWERS,
-    };
-    uint64_t known[(OPTION_COUNT + 63) / 64] = { 0 };
-    for (size_t i = 0; i < sizeof taken / sizeof taken[0]; i++) {
-        known[taken[i] / 64] |= UINT64_C(1) << taken[i] % 64;
-    }
-    for (unsigned i = SETTING_COUNT; i < OPTION_COUNT; i++) {
-        if (!line->value[i].given || (known[i / 64] >> i % 64 & 1) != 0) continue;
+    static const char taken[] =
+        " nodes resigns kills losses terms duplicates channel property states "
+        "memory jobs trace format force quiet no-reduction judge whole-answers ";
+    for (int i = 0; i < line->value_count; i++) {
+        struct text word = text_local(40);
+        text_addf(&word, " %s ", line->value[i].name);
+        if (strstr(taken, word.at) != NULL) continue;
         return setup_refuse(
             "check: --%s is about the built-in election; of programs every order of "
             "messages and wakes is explored, with --kills, --losses, --duplicates and --resigns",
-            option_rows[i].name);
+            line->value[i].name);
     }
     const uint64_t judged =
         1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
-    if ((options_number(line, OPTION_PROPERTY, 0) & ~judged) != 0) {
+    if ((options_number(line, "property", 0) & ~judged) != 0) {
         return setup_refuse("check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
     }
     return EXIT_HOLDS;
 }
 
-static uint8_t small(const struct options *line, enum option_kind kind, uint8_t otherwise) {
+static uint8_t small(const struct options *line, const char *kind, uint8_t otherwise) {
     return (uint8_t)options_number(line, kind, otherwise);
 }
 
 static struct world_config config_of(const struct options *line) {
     return (struct world_config){
-        .nodes = small(line, OPTION_CHECK_NODES, 3),
-        .kills = small(line, OPTION_KILLS, KILLS_DEFAULT),
-        .losses = small(line, OPTION_LOSSES, LOSSES_DEFAULT),
-        .resigns = small(line, OPTION_RESIGNS, RESIGNS_DEFAULT),
-        .duplicates = small(line, OPTION_DUPLICATES, DOUBLED_DEFAULT),
-        .terms = small(line, OPTION_TERMS, 0),
-        .channel = small(line, OPTION_CHANNEL, CHANNEL_DEFAULT),
-        .properties = (uint32_t)options_number(line, OPTION_PROPERTY, UINT32_MAX),
-        .whole_answers = options_has(line, OPTION_WHOLE_ANSWERS),
+        .nodes = small(line, "nodes", 3),
+        .kills = small(line, "kills", KILLS_DEFAULT),
+        .losses = small(line, "losses", LOSSES_DEFAULT),
+        .resigns = small(line, "resigns", RESIGNS_DEFAULT),
+        .duplicates = small(line, "duplicates", DOUBLED_DEFAULT),
+        .terms = small(line, "terms", 0),
+        .channel = small(line, "channel", CHANNEL_DEFAULT),
+        .properties = (uint32_t)options_number(line, "property", UINT32_MAX),
+        .whole_answers = options_has(line, "whole-answers"),
     };
 }
 
@@ -79,7 +74,7 @@ static enum err explore(struct program_check *self, const struct trace_header *h
     struct launcher *launcher;
     const struct explorer_limits limits = {
         .jobs = options_jobs(self->line, SEARCH_JOBS_MAX),
-        .states_max = options_number(self->line, OPTION_STATES, UINT32_MAX / 2),
+        .states_max = options_number(self->line, "states", UINT32_MAX / 2),
         .memory_max = check_memory_bytes(self->line),
         .interrupted = signals_interrupt,
         .tick = isatty(STDERR_FILENO) != 0 ? check_show_progress : NULL,
@@ -88,7 +83,7 @@ static enum err explore(struct program_check *self, const struct trace_header *h
     if (err != ERR_NONE) return err;
     err = explorer_open(&self->explorer, header, config, command, launcher, info);
     if (err != ERR_NONE) return err;
-    self->explorer.reduces = !options_has(self->line, OPTION_NO_REDUCTION);
+    self->explorer.reduces = !options_has(self->line, "no-reduction");
     err = explorer_run(&self->explorer, &limits, info);
     self->seconds = check_seconds();
     check_clear_progress();
@@ -126,7 +121,7 @@ int check_programs(const struct options *line, FILE *out) {
     const struct explored *result = &self.explorer.result;
     /* what was found with a wrong memory means nothing */
     if (result->broken != PROPERTY_COUNT && !result->forgets) {
-        err = check_programs_tell(&self, options_format(line) == REPORT_JSON ? NULL : out, &info);
+        err = check_programs_tell(&self, options_json(line) ? NULL : out, &info);
     }
     const int code = exit_code_worse(setup_fail(err, &info), check_programs_report(&self, out));
     explorer_close(&self.explorer);

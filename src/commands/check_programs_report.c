@@ -2,7 +2,7 @@
 
 #include "commands/check.h"
 #include "commands/check_programs.h"
-#include "commands.h"
+#include "commands/report.h"
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 
@@ -45,15 +45,15 @@ static const char *broken_name(const struct explored *r) {
 
 /* ---- JSON ------------------------------------------------------------------------------- */
 
-static void json_gap(struct json *all, const struct untold *gap) {
-    json_put(all, "detail", "`memory` leaves out something that changes an answer");
-    json_put(all, "node", node_name(gap->node));
-    json_put(all, "memory", (const char *)gap->memory);
-    json_put(all, "told", (const char *)gap->told);
-    json_begin(all, "answers", '[');
-    for (int i = 0; i < 2; i++) json_put(all, NULL, (const char *)gap->answer[i]);
-    json_end(all, ']');
-    if (gap->missing[0] != '\0') json_put(all, "missing", (const char *)gap->missing);
+static void json_gap(struct writer *all, const struct untold *gap) {
+    writer_put(all, "detail", "`memory` leaves out something that changes an answer");
+    writer_put(all, "node", node_name(gap->node));
+    writer_put(all, "memory", (const char *)gap->memory);
+    writer_put(all, "told", (const char *)gap->told);
+    writer_begin(all, "answers", '[');
+    for (int i = 0; i < 2; i++) writer_put(all, NULL, (const char *)gap->answer[i]);
+    writer_end(all);
+    if (gap->missing[0] != '\0') writer_put(all, "missing", (const char *)gap->missing);
 }
 
 static void report_json(const struct program_check *self, FILE *out) {
@@ -61,42 +61,41 @@ static void report_json(const struct program_check *self, FILE *out) {
     const struct explored *r = &explorer->result;
     const struct world_config *c = &explorer->config;
     const bool told = r->broken != PROPERTY_COUNT && !r->forgets;
-    struct json json = { .out = out }, *all = &json;
-    json_begin(all, NULL, '{');
-    json_put(all, "nodes", c->nodes);
-    json_put(all, "program", explorer->header.programs.command);
-    json_put(all, "states", r->states);
-    json_put(all, "transitions", r->transitions);
-    json_put(all, "depth", r->depth);
-    json_put(all, "complete", is_complete(r));
-    json_put(all, "violations", fails(r) ? 1 : 0);
-    json_put(all, "property", broken_name(r));
-    json_put(all, "seconds", self->seconds);
-    json_begin(all, "bounds", '{');
-    json_put(all, "kills", c->kills);
-    json_put(all, "losses", c->losses);
-    json_put(all, "duplicates", c->duplicates);
-    json_put(all, "resigns", c->resigns);
-    json_put(all, "terms", c->terms);
-    json_put(all, "channel", c->channel);
-    json_end(all, '}');
-    json_begin(all, "reduction", '[');
-    if (r->interchangeable) json_put(all, NULL, "names");
-    json_end(all, ']');
-    json_put(all, "limit", search_limit_name(r->limit));
-    json_put(all, "bytes", r->bytes);
-    json_put(all, "answers", r->answers);
-    json_put(all, "beyond_terms", r->beyond_terms);
-    json_put(all, "full", r->full);
-    json_put(all, "led", r->led);
+    struct writer json = { .out = out, .json = true }, *all = &json;
+    writer_begin(all, NULL, '{');
+    writer_put(all, "nodes", c->nodes);
+    writer_put(all, "program", explorer->header.programs.command);
+    writer_put(all, "states", r->states);
+    writer_put(all, "transitions", r->transitions);
+    writer_put(all, "depth", r->depth);
+    writer_put(all, "complete", is_complete(r));
+    writer_put(all, "violations", fails(r) ? 1 : 0);
+    writer_put(all, "property", broken_name(r));
+    writer_put(all, "seconds", self->seconds);
+    writer_begin(all, "bounds", '{');
+    writer_put(all, "kills", c->kills);
+    writer_put(all, "losses", c->losses);
+    writer_put(all, "duplicates", c->duplicates);
+    writer_put(all, "resigns", c->resigns);
+    writer_put(all, "terms", c->terms);
+    writer_put(all, "channel", c->channel);
+    writer_end(all);
+    writer_begin(all, "reduction", '[');
+    if (r->interchangeable) writer_put(all, NULL, "names");
+    writer_end(all);
+    writer_put(all, "limit", search_limit_name(r->limit));
+    writer_put(all, "bytes", r->bytes);
+    writer_put(all, "answers", r->answers);
+    writer_put(all, "beyond_terms", r->beyond_terms);
+    writer_put(all, "full", r->full);
+    writer_put(all, "led", r->led);
     if (r->forgets) json_gap(all, &r->gap);
-    if (told) json_put(all, "detail", (const char *)self->detail);
-    if (told) json_put(all, "steps", r->length);
+    if (told) writer_put(all, "detail", (const char *)self->detail);
+    if (told) writer_put(all, "steps", r->length);
     const struct unjudged unjudged = check_programs_unjudged(self);
-    json_put_unjudged(all, "not_judged", &unjudged);
-    json_put(all, "version", program_version);
-    json_end(all, '}');
-    fputc('\n', out);
+    writer_unjudged(all, "not_judged", &unjudged);
+    writer_put(all, "version", program_version);
+    writer_end(all);
 }
 
 /* ---- text ------------------------------------------------------------------------------- */
@@ -214,10 +213,10 @@ static void report_text(const struct program_check *self, FILE *out) {
 
 int check_programs_report(const struct program_check *self, FILE *out) {
     const struct explored *r = &self->explorer.result;
-    if (options_format(self->line) == REPORT_JSON) report_json(self, out);
+    if (options_json(self->line)) report_json(self, out);
     else report_text(self, out);
     const struct unjudged unjudged = check_programs_unjudged(self);
-    const bool wanting = unjudged_any(&unjudged, options_number(self->line, OPTION_JUDGE, 0));
+    const bool wanting = unjudged_any(&unjudged, options_number(self->line, "judge", 0));
     if (fails(r)) return EXIT_VIOLATED;
     return is_complete(r) && !wanting ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
 }

@@ -119,7 +119,7 @@ static void judge_rest(struct path_writer *self) {
 }
 
 enum err check_programs_tell(struct program_check *self, FILE *out, struct err_info *info) {
-    const char *path = options_text(self->line, OPTION_COUNTEREXAMPLE);
+    const char *path = options_text(self->line, "trace");
     struct explorer *explorer = &self->explorer;
     const struct explored *result = &explorer->result;
     FILE *file = path != NULL ? output_open(self->line, path, OUTPUT_TRACE, info) : NULL;
@@ -128,7 +128,7 @@ enum err check_programs_tell(struct program_check *self, FILE *out, struct err_i
     writer->reader = (struct explorer_reader){ .sink = { go_in }, .step = end_step };
     writer->out.put = come_out;
     writer->check = self;
-    writer->text = options_has(self->line, OPTION_QUIET) ? NULL : out;
+    writer->text = options_has(self->line, "quiet") ? NULL : out;
     if (result->broken == PROPERTY_L1) explorer->header.programs.recover_us = STUCK_US;
     explorer->header.programs.overlap_us = overlap_us(result);
     monitor_init(&writer->monitor, &explorer->header, &writer->out);

@@ -1,8 +1,8 @@
 #include <inttypes.h>
 
 #include "commands/check.h"
-#include "commands.h"
-#include "commands/talk.h"
+#include "commands/report.h"
+#include "commands/report.h"
 
 static const char *const bound_names[] = {
 #define X(symbol, name, count, help) [BOUND_##symbol] = name,
@@ -13,7 +13,7 @@ static const char *const bound_names[] = {
 /* With the full range of terms nothing was meant to be left out. */
 static bool is_complete(const struct check_options *options, const struct search_result *r) {
     if (r->limit != LIMIT_NONE || r->beyond_flights > 0) return false;
-    return options_has(options->line, OPTION_TERMS) || r->beyond_terms == 0;
+    return options_has(options->line, "terms") || r->beyond_terms == 0;
 }
 
 /* What was left out as unable to matter; returns how many names that are. */
@@ -47,42 +47,42 @@ static struct unjudged unjudged_of(const struct check_options *options,
 
 /* ---- JSON ------------------------------------------------------------------------------- */
 
-static void put_bounds(struct json *out, const struct explore_config *config) {
-    for (int i = 0; i < BOUND_COUNT; i++) json_put(out, bound_names[i], config->bound[i]);
+static void put_bounds(struct writer *out, const struct explore_config *config) {
+    for (int i = 0; i < BOUND_COUNT; i++) writer_put(out, bound_names[i], config->bound[i]);
 }
 
-static void put_limits(struct json *out, const struct check_options *options) {
+static void put_limits(struct writer *out, const struct check_options *options) {
     const struct explore_config *c = &options->config;
     const char *names[REDUCTION_COUNT];
     const int count = reductions(c, names);
-    json_begin(out, "bounds", '{');
+    writer_begin(out, "bounds", '{');
     put_bounds(out, c);
-    if (options_has(options->line, OPTION_TERMS)) json_put(out, "terms", c->terms);
-    json_put(out, "clocks", c->drift ? "drift" : "exact");
-    json_put(out, "start", c->any ? "any" : "boot");
-    json_put(out, "channel", c->channel);
-    json_end(out, '}');
-    json_begin(out, "reduction", '[');
-    for (int i = 0; i < count; i++) json_put(out, NULL, names[i]);
-    json_end(out, ']');
+    if (options_has(options->line, "terms")) writer_put(out, "terms", c->terms);
+    writer_put(out, "clocks", c->drift ? "drift" : "exact");
+    writer_put(out, "start", c->any ? "any" : "boot");
+    writer_put(out, "channel", c->channel);
+    writer_end(out);
+    writer_begin(out, "reduction", '[');
+    for (int i = 0; i < count; i++) writer_put(out, NULL, names[i]);
+    writer_end(out);
 }
 
 /* The smallest times that matter: with drifting clocks a tick has several. */
-static void put_units(struct json *out, const struct explore_config *c) {
-    json_begin(out, "units", '{');
-    json_put(out, "tick", c->tick_us / c->unit_us);
-#define X(symbol, field, name, help) json_put(out, name, c->elect.timers.field / c->unit_us);
+static void put_units(struct writer *out, const struct explore_config *c) {
+    writer_begin(out, "units", '{');
+    writer_put(out, "tick", c->tick_us / c->unit_us);
+#define X(symbol, field, name, help) writer_put(out, name, c->elect.timers.field / c->unit_us);
     TIMERS(X)
 #undef X
-    json_end(out, '}');
+    writer_end(out);
 }
 
-static void put_shortened(struct json *out, const struct counterexample *found) {
-    json_begin(out, "shortened", '{');
-    json_put(out, "from_steps", found->steps_found);
-    json_put(out, "nodes", found->options.config.elect.nodes);
+static void put_shortened(struct writer *out, const struct counterexample *found) {
+    writer_begin(out, "shortened", '{');
+    writer_put(out, "from_steps", found->steps_found);
+    writer_put(out, "nodes", found->options.config.elect.nodes);
     put_bounds(out, &found->options.config);
-    json_end(out, '}');
+    writer_end(out);
 }
 
 static void report_json(FILE *out, const struct check_options *options,
@@ -90,33 +90,32 @@ static void report_json(FILE *out, const struct check_options *options,
                         double seconds) {
     const struct explore_config *c = &options->config;
     const bool recovers = r->judged_liveness && r->recovery_ticks_max >= 0;
-    struct json json = { .out = out }, *all = &json;
-    json_begin(all, NULL, '{');
-    json_put(all, "nodes", c->elect.nodes);
-    json_put(all, "quorum", quorum_name(c->elect.policy));
-    json_put(all, "states", r->states);
-    json_put(all, "transitions", r->transitions);
-    json_put(all, "depth", r->depth);
-    json_put(all, "complete", is_complete(options, r));
-    json_put(all, "violations", r->violated ? 1 : 0);
-    json_put(all, "property", r->violated ? property_name(r->violation.property) : NULL);
-    if (recovers) json_put(all, "recovery_ticks_max", r->recovery_ticks_max);
-    else json_put_text(all, "recovery_ticks_max", NULL);
-    if (recovers) json_put(all, "recovery_ticks_bound", r->bound_ticks);
-    json_put(all, "seconds", seconds);
+    struct writer json = { .out = out, .json = true }, *all = &json;
+    writer_begin(all, NULL, '{');
+    writer_put(all, "nodes", c->elect.nodes);
+    writer_put(all, "quorum", quorum_name(c->elect.policy));
+    writer_put(all, "states", r->states);
+    writer_put(all, "transitions", r->transitions);
+    writer_put(all, "depth", r->depth);
+    writer_put(all, "complete", is_complete(options, r));
+    writer_put(all, "violations", r->violated ? 1 : 0);
+    writer_put(all, "property", r->violated ? property_name(r->violation.property) : NULL);
+    if (recovers) writer_put(all, "recovery_ticks_max", r->recovery_ticks_max);
+    else writer_string(all, "recovery_ticks_max", NULL, NULL);
+    if (recovers) writer_put(all, "recovery_ticks_bound", r->bound_ticks);
+    writer_put(all, "seconds", seconds);
     put_limits(all, options);
-    json_put(all, "limit", search_limit_name(r->limit));
-    json_put(all, "unsure", r->unsure);
-    json_put(all, "bytes", r->bytes);
+    writer_put(all, "limit", search_limit_name(r->limit));
+    writer_put(all, "unsure", r->unsure);
+    writer_put(all, "bytes", r->bytes);
     put_units(all, c);
-    json_put_rules(all, "broken", c->elect.broken);
+    writer_rules(all, "broken", c->elect.broken);
     const struct unjudged unjudged = unjudged_of(options, r);
-    json_put_unjudged(all, "not_judged", &unjudged);
-    if (found != NULL) json_put(all, "steps", found->result.path.length);
+    writer_unjudged(all, "not_judged", &unjudged);
+    if (found != NULL) writer_put(all, "steps", found->result.path.length);
     if (found != NULL && found->steps_found > 0) put_shortened(all, found);
-    json_put(all, "version", program_version);
-    json_end(all, '}');
-    fputc('\n', out);
+    writer_put(all, "version", program_version);
+    writer_end(all);
 }
 
 /* ---- text ------------------------------------------------------------------------------- */
@@ -130,7 +129,7 @@ static void text_setup(FILE *out, const struct check_options *options) {
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (c->bound[i] > 0) print(out, ", %s %d", bound_names[i], c->bound[i]);
     }
-    if (options_has(options->line, OPTION_TERMS)) print(out, ", terms at most %d apart", c->terms);
+    if (options_has(options->line, "terms")) print(out, ", terms at most %d apart", c->terms);
     if (c->bound[BOUND_STALLS] > 0) {
         print(out, ", of a stalled node's messages %d are kept, more are lost", c->channel);
     }
@@ -147,7 +146,7 @@ static void text_setup(FILE *out, const struct check_options *options) {
         print(out, "%s %s %s", i == 0 ? "" : ",", times[i].word, ticks);
     }
     fputs("\n", out);
-    talk_broken(out, c->elect.broken);
+    narrator_broken(out, c->elect.broken);
 }
 
 static void text_costs(FILE *out, const struct check_options *options,
@@ -230,7 +229,7 @@ static void text_verdict(FILE *out, const struct check_options *options,
     if (is_complete(options, r)) {
         print(out, "complete%s: every behaviour within these bounds was seen%s",
               r->unsure > 0 ? " for safety, NOT for liveness" : "",
-              options_has(options->line, OPTION_TERMS) ? "" : ", in terms of any height");
+              options_has(options->line, "terms") ? "" : ", in terms of any height");
         if (r->beyond_terms > 0) {
             print(out, "; %" PRIu64 " moves would have led terms further apart", r->beyond_terms);
         }
@@ -249,7 +248,7 @@ static void text_verdict(FILE *out, const struct check_options *options,
 
 int check_report(FILE *out, const struct check_options *options, const struct search_result *r,
                  const struct counterexample *found, double seconds) {
-    if (options_format(options->line) == REPORT_JSON) {
+    if (options_json(options->line)) {
         report_json(out, options, r, found, seconds);
     } else {
         text_setup(out, options);
@@ -259,7 +258,7 @@ int check_report(FILE *out, const struct check_options *options, const struct se
         if (!r->violated) text_verdict(out, options, r);
     }
     const struct unjudged unjudged = unjudged_of(options, r);
-    const bool wanting = unjudged_any(&unjudged, options_number(options->line, OPTION_JUDGE, 0));
+    const bool wanting = unjudged_any(&unjudged, options_number(options->line, "judge", 0));
     if (r->violated) return EXIT_VIOLATED;
     return is_complete(options, r) && r->unsure == 0 && !wanting ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
 }

@@ -81,7 +81,7 @@ void check_shorten(const struct check_options *options, const struct search_resu
     static struct check_options less;
     const enum property property = result->violation.property;
     *out = (struct counterexample){ .options = *options, .result = *result };
-    if (options_has(options->line, OPTION_NO_SHORTEN)) return;
+    if (options_has(options->line, "no-shorten")) return;
     if (result->states <= STATES_AGAIN_MAX) {
         out->options.config.properties = UINT32_C(1) << property;
         out->options.search.liveness = property_is_liveness(property);

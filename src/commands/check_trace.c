@@ -159,7 +159,7 @@ static void say_shortened(FILE *out, const struct explore_config *was,
 
 enum err check_write(FILE *out, const struct check_options *options,
                      const struct counterexample *found, struct err_info *info) {
-    const char *path = options_text(options->line, OPTION_COUNTEREXAMPLE);
+    const char *path = options_text(options->line, "trace");
     FILE *trace = path != NULL ? output_open(options->line, path, OUTPUT_TRACE, info) : NULL;
     struct path_writer *self = calloc(1, sizeof *self); /* large */
     if (self != NULL) prepare(self, found);
@@ -168,7 +168,7 @@ enum err check_write(FILE *out, const struct check_options *options,
         return ERR_NO_MEMORY;
     }
     history_follow(&self->history, &self->monitor.state);
-    self->text = options_has(options->line, OPTION_QUIET) ? NULL : out;
+    self->text = options_has(options->line, "quiet") ? NULL : out;
     if (out != NULL) {
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n",
               found->result.path.length, self->config.tick_us / US_PER_MS);

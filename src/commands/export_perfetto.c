@@ -38,7 +38,7 @@ struct export {
     struct state state;
     struct view view;
     struct names names; /* of logs */
-    struct json json;
+    struct writer json;
     int64_t now_us;
     bool begun;                               /* the window */
     struct slice slice[NODES_MAX + 1][DEPTH]; /* of each track, the outer one first */
@@ -48,55 +48,55 @@ struct export {
 
 /* One a line. */
 static void begin_record(struct export *self, const char *phase, int track) {
-    if (self->json.follows) fputs(",\n", self->json.out);
-    self->json.follows = false;
-    json_begin(&self->json, NULL, '{');
-    json_put(&self->json, "ph", phase);
-    json_put(&self->json, "pid", PROCESS);
-    json_put(&self->json, "tid", track + TRACK_RING);
+    if (self->json.needs_comma) fputs(",\n", self->json.out);
+    self->json.needs_comma = false;
+    writer_begin(&self->json, NULL, '{');
+    writer_put(&self->json, "ph", phase);
+    writer_put(&self->json, "pid", PROCESS);
+    writer_put(&self->json, "tid", track + TRACK_RING);
 }
 
 static void begin_timed(struct export *self, const char *phase, const char *category, int track,
                         int64_t t_us) {
     begin_record(self, phase, track);
-    json_put(&self->json, "cat", category);
-    json_put(&self->json, "ts", t_us);
+    writer_put(&self->json, "cat", category);
+    writer_put(&self->json, "ts", t_us);
 }
 
 static void end_record(struct export *self) {
-    json_end(&self->json, '}');
+    writer_end(&self->json);
 }
 
 static void name_track(struct export *self, const char *what, int track, const char *name) {
     begin_record(self, "M", track);
-    json_put(&self->json, "name", what);
-    json_begin(&self->json, "args", '{');
-    if (name != NULL) json_put(&self->json, "name", name);
-    else json_put(&self->json, "sort_index", track);
-    json_end(&self->json, '}');
+    writer_put(&self->json, "name", what);
+    writer_begin(&self->json, "args", '{');
+    if (name != NULL) writer_put(&self->json, "name", name);
+    else writer_put(&self->json, "sort_index", track);
+    writer_end(&self->json);
     end_record(self);
 }
 
 static void write_head(struct export *self) {
     const struct trace_header *header = &self->view.header;
-    struct json *json = &self->json;
-    json_begin(json, NULL, '{');
-    json_put(json, "displayTimeUnit", "ms");
-    json_begin(json, "otherData", '{');
-    json_put(json, "program", header->program);
+    struct writer *json = &self->json;
+    writer_begin(json, NULL, '{');
+    writer_put(json, "displayTimeUnit", "ms");
+    writer_begin(json, "otherData", '{');
+    writer_put(json, "program", header->program);
     if (header->elect.logs) {
         struct text began = text_local(64);
         logs_add_moment(&header->logs, 0, &began);
-        json_put(json, "logs_of", header->logs.system);
-        json_put(json, "began", began.at);
+        writer_put(json, "logs_of", header->logs.system);
+        writer_put(json, "began", began.at);
         names_fit(&self->names, header, NAME_BYTES);
     } else {
-        json_put(json, "scenario", header->scenario);
-        json_put(json, "engine", engine_name(header->engine));
-        json_put_seed(json, "seed", header->seed);
+        writer_put(json, "scenario", header->scenario);
+        writer_put(json, "engine", engine_name(header->engine));
+        writer_seed(json, "seed", header->seed, NULL);
     }
-    json_end(json, '}');
-    json_begin(json, "traceEvents", '[');
+    writer_end(json);
+    writer_begin(json, "traceEvents", '[');
     fputc('\n', json->out);
     name_track(self, "process_name", 0, header->scenario[0] ? header->scenario : "ringleader");
     name_track(self, "thread_name", 0, header->elect.logs ? "all members" : "ring");
@@ -168,8 +168,8 @@ static void say_track(const struct export *self, int track, int64_t t_us, struct
 
 static void end_slice(struct export *self, int track, const struct slice *slice, int64_t t_us) {
     begin_timed(self, "X", "state", track, slice->from_us);
-    json_put(&self->json, "dur", t_us - slice->from_us);
-    json_put(&self->json, "name", slice->name);
+    writer_put(&self->json, "dur", t_us - slice->from_us);
+    writer_put(&self->json, "name", slice->name);
     end_record(self);
 }
 
@@ -197,31 +197,31 @@ static void note_slices(struct export *self, int64_t t_us, bool end) {
 static void write_source(struct export *self, const struct event *event) {
     struct text time = text_local(64), place = text_local(64);
     logs_add_moment(&self->view.header.logs, event->t_us, &time);
-    json_put(&self->json, "time", time.at);
-    json_put_truth(&self->json, "inferred", event->logged.inferred);
+    writer_put(&self->json, "time", time.at);
+    writer_bool(&self->json, "inferred", event->logged.inferred, NULL);
     if (event->logged.text[0] == '\0') return;
     text_addf(&place, "%s:%u", event->logged.file, event->line);
-    json_put(&self->json, "log", place.at);
-    json_put(&self->json, "line", event->logged.text);
+    writer_put(&self->json, "log", place.at);
+    writer_put(&self->json, "line", event->logged.text);
 }
 
 static void write_sign(struct export *self, const struct sign *sign) {
-    struct json *json = &self->json;
+    struct writer *json = &self->json;
     const bool flows = sign->arrow != ARROW_NONE;
     begin_timed(self, flows ? "X" : "i", flows ? "message" : "event", sign->track, self->now_us);
-    if (flows) json_put(json, "dur", 0);
-    else json_put(json, "s", "t");
-    json_put(json, "name", sign->name);
+    if (flows) writer_put(json, "dur", 0);
+    else writer_put(json, "s", "t");
+    writer_put(json, "name", sign->name);
     if (flows) {
-        json_put_seed(json, "bind_id", sign->id); /* any string of digits */
-        json_put_truth(json, sign->arrow == ARROW_LEAVES ? "flow_out" : "flow_in", true);
+        writer_seed(json, "bind_id", sign->id, NULL); /* any string of digits */
+        writer_bool(json, sign->arrow == ARROW_LEAVES ? "flow_out" : "flow_in", true, NULL);
     }
-    json_begin(json, "args", '{');
-    json_put(json, "seq", sign->seq); /* for `why --seq` */
-    if (!set_is_empty(sign->votes)) json_put(json, "votes", short_set(sign->votes).at);
-    if (sign->why != NULL) json_put(json, "why", sign->why);
+    writer_begin(json, "args", '{');
+    writer_put(json, "seq", sign->seq); /* for `why --seq` */
+    if (!set_is_empty(sign->votes)) writer_put(json, "votes", short_set(sign->votes).at);
+    if (sign->why != NULL) writer_put(json, "why", sign->why);
     if (sign->logged != NULL) write_source(self, sign->logged);
-    json_end(json, '}');
+    writer_end(json);
     end_record(self);
 }
 
@@ -310,7 +310,7 @@ int export_perfetto(const struct options *options) {
     if (err != ERR_NONE) return setup_fail(err, &info);
     memset(&export, 0, sizeof export);
     export.window = window;
-    export.json.out = stdout;
+    export.json = (struct writer){ .out = stdout, .json = true };
     export.now_us = -1;
     state_init(&export.state, &recording.header.elect);
     view_init(&export.view, &recording.header, &export.state);
@@ -325,9 +325,8 @@ int export_perfetto(const struct options *options) {
     if (recording.t_us > window.to_us) pass_time(&export, window.to_us + 1);
     note_slices(&export, export.now_us + 1, true);
     fputs("\n", stdout);
-    json_end(&export.json, ']');
-    json_end(&export.json, '}');
-    fputs("\n", stdout);
+    writer_end(&export.json);
+    writer_end(&export.json);
     if (err == ERR_NONE && !export.begun)
         return export_refuse_late(&recording.header, recording.t_us);
     return setup_fail(err, &info);

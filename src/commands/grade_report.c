@@ -119,56 +119,55 @@ static void print_text(const struct grading *self, const struct sheet *sheet) {
 
 /* ---- JSON ------------------------------------------------------------------------------- */
 
-static void put_finding(struct json *out, const char *missing, const struct finding *finding) {
-    json_put(out, "missing", missing);
-    if (finding->seen[0] != '\0') json_put(out, "seen", (const char *)finding->seen);
-    if (finding->command[0] != '\0') json_put(out, "command", (const char *)finding->command);
+static void put_finding(struct writer *out, const char *missing, const struct finding *finding) {
+    writer_put(out, "missing", missing);
+    if (finding->seen[0] != '\0') writer_put(out, "seen", (const char *)finding->seen);
+    if (finding->command[0] != '\0') writer_put(out, "command", (const char *)finding->command);
 }
 
-static void put_mark(struct json *out, const struct mark *mark) {
+static void put_mark(struct writer *out, const struct mark *mark) {
     struct text missing = text_local(300);
-    json_begin(out, NULL, '{');
-    json_put(out, "name", mark->name);
-    json_put(out, "title", mark->title);
-    json_put(out, "step", mark->step);
-    json_put(out, "result", result_words[mark->result]);
-    json_put(out, "points", earned(mark));
-    json_put(out, "max_points", mark->points);
+    writer_begin(out, NULL, '{');
+    writer_put(out, "name", mark->name);
+    writer_put(out, "title", mark->title);
+    writer_put(out, "step", mark->step);
+    writer_put(out, "result", result_words[mark->result]);
+    writer_put(out, "points", earned(mark));
+    writer_put(out, "max_points", mark->points);
     if (mark->result != MARK_HOLDS) {
         say_missing(mark, &missing);
         put_finding(out, missing.at, &(mark->result == MARK_BLOCKED ? mark->cause : mark)->finding);
     }
-    json_end(out, '}');
+    writer_end(out);
 }
 
-static void put_points(struct json *out, const struct exercise *exercise,
+static void put_points(struct writer *out, const struct exercise *exercise,
                        const struct sheet *sheet) {
-    json_put(out, "points", sheet->points);
-    json_put(out, "max_points", sheet->most);
-    json_begin(out, "steps", '[');
+    writer_put(out, "points", sheet->points);
+    writer_put(out, "max_points", sheet->most);
+    writer_begin(out, "steps", '[');
     for (int i = 1; i <= exercise->step_count; i++)
-        json_put_text(out, NULL, exercise->step[i].title);
-    json_end(out, ']');
-    json_begin(out, "properties", '[');
+        writer_string(out, NULL, exercise->step[i].title, NULL);
+    writer_end(out);
+    writer_begin(out, "properties", '[');
     for (int i = 0; i < sheet->count; i++) put_mark(out, sheet->mark[i]);
-    json_end(out, ']');
+    writer_end(out);
 }
 
 static void print_json(const struct grading *self, const struct sheet *sheet, int code) {
-    struct json json = { .out = stdout }, *out = &json;
-    json_begin(out, NULL, '{');
-    json_put_text(out, "exercise", self->scenario->header.name);
-    json_put_text(out, "program", self->line->settings.programs.command);
-    json_put(out, "exit", code);
+    struct writer json = { .out = stdout, .json = true }, *out = &json;
+    writer_begin(out, NULL, '{');
+    writer_string(out, "exercise", self->scenario->header.name, NULL);
+    writer_string(out, "program", self->line->settings.programs.command, NULL);
+    writer_put(out, "exit", code);
     if (code != EXIT_INCONCLUSIVE) {
         put_points(out, &self->scenario->exercise, sheet);
     } else {
-        json_put_text(out, "points", NULL);
+        writer_string(out, "points", NULL, NULL);
         put_finding(out, why_no_points(self), &self->silent);
     }
-    json_put(out, "version", program_version);
-    json_end(out, '}');
-    print(stdout, "\n");
+    writer_put(out, "version", program_version);
+    writer_end(out);
 }
 
 int grade_report(const struct grading *self) {
@@ -177,7 +176,7 @@ int grade_report(const struct grading *self) {
     const int code = self->exit != EXIT_HOLDS     ? self->exit
                      : sheet.points == sheet.most ? EXIT_HOLDS
                                                   : EXIT_VIOLATED;
-    if (options_format(self->line) == REPORT_JSON) {
+    if (options_json(self->line)) {
         print_json(self, &sheet, code);
     } else if (code == EXIT_INCONCLUSIVE) {
         print(stdout, "OPEN  %s: not graded, no points\n", self->scenario->header.name);

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "commands/check_programs.h"
-#include "commands.h"
+#include "commands/report.h"
 #include "commands/grade.h"
 #include "commands/sweep.h"
 
@@ -43,7 +43,9 @@ static bool begin(const struct grading *self, struct command_line *line, const c
     line->argv[count] = NULL;
     ENSURE(!all.cut && options_parse(&line->options, count, line->argv, &info) == ERR_NONE);
     settings_lay(&line->options.settings, &self->line->settings);
-    line->options.value[OPTION_JOBS] = self->line->value[OPTION_JOBS];
+    if (!options_has(&line->options, "jobs"))
+        options_set(&line->options, (struct option_value){ "jobs", .number = (uint64_t)options_jobs(
+                                                                       self->line, JOBS_MAX) });
     struct text command = text_in(out->command, sizeof out->command);
     text_addf(&command, "ringleader %s", words);
     if (operand != NULL) {
@@ -160,7 +162,6 @@ void grade_try_check(struct grading *self, const char *options, struct finding *
     /* with more jobs the limit on states would not end each search at the same place */
     text_addf(&words, "check -j 1%s", options);
     if (!begin(self, &line, words.at, NULL, out)) return;
-    line.options.value[OPTION_JOBS] = (struct option_value){ .given = true, .number = 1 };
     enum err err = check_programs_search(&check, &line.options, &info);
     if (err == ERR_NONE) {
         err = take_check(&check, out, &info);

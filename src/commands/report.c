@@ -1,4 +1,4 @@
-#include "commands.h"
+#include "commands/report.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -220,76 +220,76 @@ static void text_outcome(const struct report *self, const struct outcome *o) {
     if (v->exit != EXIT_HOLDS) put_failures(self, o);
 }
 
-static void json_system(struct json *out, const struct outcome *o) {
+static void json_system(struct writer *out, const struct outcome *o) {
     const struct write_cost cost = writes_cost(&o->writes, 0, o->t_us);
-    json_put(out, "system", o->header.programs.system);
-    json_put(out, "timeouts", o->header.programs.timeouts);
+    writer_put(out, "system", o->header.programs.system);
+    writer_put(out, "timeouts", o->header.programs.timeouts);
     if (!o->header.elect.clients) return;
-    json_begin(out, "writes", '{');
-    json_put(out, "confirmed", o->writes.confirmed);
-    json_put(out, "gone", o->writes.gone);
-    json_put(out, "outage_us", cost.pause_us);
-    json_put(out, "outage_from_us", cost.pause_from_us);
-    json_put(out, "two_writers_us", cost.two_us);
-    json_end(out, '}');
+    writer_begin(out, "writes", '{');
+    writer_put(out, "confirmed", o->writes.confirmed);
+    writer_put(out, "gone", o->writes.gone);
+    writer_put(out, "outage_us", cost.pause_us);
+    writer_put(out, "outage_from_us", cost.pause_from_us);
+    writer_put(out, "two_writers_us", cost.two_us);
+    writer_end(out);
 }
 
-static void json_setup(struct json *out, const struct trace_header *header) {
-    json_put(out, "engine", header->elect.logs ? "logs" : engine_name(header->engine));
-    json_put(out, "nodes", header->elect.nodes);
+static void json_setup(struct writer *out, const struct trace_header *header) {
+    writer_put(out, "engine", header->elect.logs ? "logs" : engine_name(header->engine));
+    writer_put(out, "nodes", header->elect.nodes);
     if (header->elect.logs) {
-        json_put(out, "system", header->logs.system);
+        writer_put(out, "system", header->logs.system);
         return;
     }
-    json_put(out, "quorum", quorum_name(header->elect.policy));
-    if (header->elect.programs) json_put(out, "program", header->programs.command);
-    json_put_seed(out, "seed", header->seed);
+    writer_put(out, "quorum", quorum_name(header->elect.policy));
+    if (header->elect.programs) writer_put(out, "program", header->programs.command);
+    writer_seed(out, "seed", header->seed, NULL);
 }
 
-static void json_spent(struct json *out, const struct outcome *o) {
+static void json_spent(struct writer *out, const struct outcome *o) {
     if (o->header.elect.logs) {
-        json_put(out, "outage_least_us", o->logs.longest.least_us);
+        writer_put(out, "outage_least_us", o->logs.longest.least_us);
         if (o->logs.longest.most_us != TIME_NEVER)
-            json_put(out, "outage_most_us", o->logs.longest.most_us);
+            writer_put(out, "outage_most_us", o->logs.longest.most_us);
         return;
     }
-    json_put(out, "outage_us", o->spent.longest.length_us);
-    json_put(out, "outage_from_us", o->spent.longest.from_us);
-    json_put(out, "two_leaders_us", o->spent.split_us);
+    writer_put(out, "outage_us", o->spent.longest.length_us);
+    writer_put(out, "outage_from_us", o->spent.longest.from_us);
+    writer_put(out, "two_leaders_us", o->spent.split_us);
 }
 
 static void json_outcome(const struct report *self, const struct outcome *o) {
     const struct trace_verdict *v = &o->verdict;
-    struct json run = { .out = self->out };
+    struct writer run = { .out = self->out, .json = true, .depth = 1 };
     fputs(self->given == 0 ? "\n" : ",\n", self->out);
-    json_begin(&run, NULL, '{');
-    json_put(&run, "name", o->name);
-    json_put(&run, "file", o->source);
-    json_put(&run, "exit", v->exit);
-    if (o->cut_short) json_put_truth(&run, "complete", false);
+    writer_begin(&run, NULL, '{');
+    writer_put(&run, "name", o->name);
+    writer_put(&run, "file", o->source);
+    writer_put(&run, "exit", v->exit);
+    if (o->cut_short) writer_bool(&run, "complete", false, NULL);
     json_setup(&run, &o->header);
-    json_put(&run, "t_us", o->t_us);
-    json_put(&run, "events", v->events);
-    json_put(&run, "violations", v->violations);
-    json_begin(&run, "expectations", '{');
-    json_put(&run, "met", v->expectations_met);
-    json_put(&run, "failed", v->expectations_failed);
-    json_end(&run, '}');
-    json_put(&run, "elections", v->elections);
+    writer_put(&run, "t_us", o->t_us);
+    writer_put(&run, "events", v->events);
+    writer_put(&run, "violations", v->violations);
+    writer_begin(&run, "expectations", '{');
+    writer_put(&run, "met", v->expectations_met);
+    writer_put(&run, "failed", v->expectations_failed);
+    writer_end(&run);
+    writer_put(&run, "elections", v->elections);
     json_spent(&run, o);
     if (o->header.elect.system) json_system(&run, o);
-    json_put_unjudged(&run, "not_judged", &o->unjudged);
-    if (o->hint[0] != '\0') json_put_text(&run, "hint", o->hint);
-    json_begin(&run, "failures", '[');
-    for (int i = 0; i < shown(o); i++) json_put(&run, NULL, o->failure[i]);
-    json_end(&run, ']');
-    json_end(&run, '}');
+    writer_unjudged(&run, "not_judged", &o->unjudged);
+    if (o->hint[0] != '\0') writer_string(&run, "hint", o->hint, NULL);
+    writer_begin(&run, "failures", '[');
+    for (int i = 0; i < shown(o); i++) writer_put(&run, NULL, o->failure[i]);
+    writer_end(&run);
+    writer_end(&run);
 }
 
 /* A string of YAML may be one of JSON. */
 static void tap_field(const struct report *self, const char *key, const char *string) {
     print(self->out, "  %s ", key);
-    json_print_string(self->out, string);
+    print_quoted(self->out, string);
     fputc('\n', self->out);
 }
 
@@ -341,6 +341,12 @@ static void junit_outcome(const struct report *self, const struct outcome *o) {
 }
 
 /* ---- all of them ------------------------------------------------------------------------ */
+
+enum report_format options_format(const struct options *line) {
+    const char *word = options_text(line, "format");
+    if (word != NULL && text_equal(word, "junit")) return REPORT_JUNIT;
+    return (enum report_format)options_number(line, "format", REPORT_TEXT);
+}
 
 void report_begin(struct report *self, FILE *out, enum report_format format, int total) {
     *self = (struct report){ .out = out, .format = format, .total = total };

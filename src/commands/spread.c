@@ -49,20 +49,20 @@ void spread_say(const struct spread *self, struct text *out) {
               short_time(self->worst_us).at, (unsigned long)self->worst_seed);
 }
 
-void spread_put(const struct spread *self, struct json *out, const char *key) {
-    json_begin(out, key, '{');
-    json_put(out, "median", percentile(self, 50));
-    json_put(out, "p99", percentile(self, 99));
-    json_put(out, "worst", self->worst_us);
-    json_put_seed(out, "worst_seed", self->worst_seed);
-    json_begin(out, "times", '[');
+void spread_put(const struct spread *self, struct writer *out, const char *key) {
+    writer_begin(out, key, '{');
+    writer_put(out, "median", percentile(self, 50));
+    writer_put(out, "p99", percentile(self, 99));
+    writer_put(out, "worst", self->worst_us);
+    writer_seed(out, "worst_seed", self->worst_seed, NULL);
+    writer_begin(out, "times", '[');
     for (int i = 0; i < SPREAD_STEPS; i++) {
         if (self->runs[i] == 0) continue;
-        json_begin(out, NULL, '[');
-        json_put(out, NULL, spread_us(i));
-        json_put(out, NULL, self->runs[i]);
-        json_end(out, ']');
+        writer_begin(out, NULL, '[');
+        writer_put(out, NULL, spread_us(i));
+        writer_put(out, NULL, self->runs[i]);
+        writer_end(out);
     }
-    json_end(out, ']');
-    json_end(out, '}');
+    writer_end(out);
+    writer_end(out);
 }

@@ -26,6 +26,6 @@ int spread_step(int64_t us);
 void spread_say(const struct spread *self, struct text *out);
 /* {"median":127000,"p99":1240000,"worst":3411900,"worst_seed":"17","times":[[127000,5],...]}: in
  * microseconds; `times` has in how many runs it took so long. */
-void spread_put(const struct spread *self, struct json *out, const char *key);
+void spread_put(const struct spread *self, struct writer *out, const char *key);
 
 #endif

@@ -7,7 +7,7 @@
 #ifndef COMMANDS_SWEEP_H
 #define COMMANDS_SWEEP_H
 
-#include "run.h"
+#include "commands/report.h"
 #include "commands/spread.h"
 
 enum { SWEEP_JOBS_MAX = 256, SWEEP_FAILURES_MAX = 200, SWEEP_PATH_BYTES = 1024 };

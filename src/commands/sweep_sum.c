@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "commands.h"
+#include "commands/report.h"
 #include "commands/sweep.h"
 
 uint64_t sweep_seeds(const struct sweep_options *asked) {
@@ -51,61 +51,60 @@ void sweep_sort(struct sweep_sum *sum) {
 
 /* ---- as JSON: sweep_merge.c reads it ---------------------------------------------------- */
 
-static void put_pair(struct json *out, const char *key, uint64_t first, const char *between,
+static void put_pair(struct writer *out, const char *key, uint64_t first, const char *between,
                      uint64_t second) {
     char text[64];
     snprintf(text, sizeof text, "%" PRIu64 "%s%" PRIu64, first, between, second);
-    json_put(out, key, text);
+    writer_put(out, key, text);
 }
 
-static void put_failure(struct json *out, const struct sweep_failure *failure) {
-    json_begin(out, NULL, '{');
-    json_put_seed(out, "seed", failure->seed);
-    json_put(out, "version", failure->version);
-#define X(name, bytes) json_put(out, #name, failure->name[0] != '\0' ? failure->name : NULL);
+static void put_failure(struct writer *out, const struct sweep_failure *failure) {
+    writer_begin(out, NULL, '{');
+    writer_seed(out, "seed", failure->seed, NULL);
+    writer_put(out, "version", failure->version);
+#define X(name, bytes) writer_put(out, #name, failure->name[0] != '\0' ? failure->name : NULL);
     SWEEP_FAILURE_TEXTS(X)
 #undef X
-#define X(name) json_put(out, #name, failure->name);
+#define X(name) writer_put(out, #name, failure->name);
     SWEEP_FAILURE_NUMBERS(X)
 #undef X
-    json_end(out, '}');
+    writer_end(out);
 }
 
 static void print_json(const struct sweep_sum *sum) {
     const struct sweep_options *asked = &sum->asked;
     const struct sweep_counts *counts = &sum->counts;
-    struct json json = { .out = stdout }, *out = &json;
-    json_begin(out, NULL, '{');
+    struct writer json = { .out = stdout, .json = true }, *out = &json;
+    writer_begin(out, NULL, '{');
     put_pair(out, "seeds", asked->first_seed, "..", asked->last_seed);
     put_pair(out, "shard", asked->shard, "/", asked->shards);
     put_pair(out, "nodes", asked->wish.nodes_min, "..", asked->wish.nodes_max);
-    json_put(out, "quorum", quorum_name(asked->wish.policy));
-    json_put_rules(out, "broken", asked->wish.broken);
-    json_put(out, "options", asked->replay + (asked->replay[0] == ' ')); /* as in " --for 1s" */
-    json_put(out, "complete", sweep_is_complete(sum));
-    if (sum->missing[0] != '\0') json_put(out, "missing", sum->missing);
-#define X(name) json_put(out, #name, counts->name);
+    writer_put(out, "quorum", quorum_name(asked->wish.policy));
+    writer_rules(out, "broken", asked->wish.broken);
+    writer_put(out, "options", asked->replay + (asked->replay[0] == ' ')); /* as in " --for 1s" */
+    writer_put(out, "complete", sweep_is_complete(sum));
+    if (sum->missing[0] != '\0') writer_put(out, "missing", sum->missing);
+#define X(name) writer_put(out, #name, counts->name);
     SWEEP_COUNTS(X)
 #undef X
-    json_begin(out, "failures", '[');
+    writer_begin(out, "failures", '[');
     for (size_t i = 0; i < sum->described; i++) put_failure(out, &sum->failure[i]);
-    json_end(out, ']');
-    json_begin(out, "sometimes", '{');
+    writer_end(out);
+    writer_begin(out, "sometimes", '{');
     for (unsigned i = 0; i < SOMETIMES_COUNT; i++) {
         const enum sometimes_kind kind = (enum sometimes_kind)i;
         if (!sometimes_applies(kind, asked->wish.policy)) continue;
-        json_put(out, sometimes_name(kind), counts->sometimes[i]);
+        writer_put(out, sometimes_name(kind), counts->sometimes[i]);
     }
-    json_end(out, '}');
+    writer_end(out);
     spread_put(&sum->outage, out, "outage_us");
     spread_put(&sum->split, out, "two_leaders_us");
-    json_put_unjudged(out, "not_judged", &sum->unjudged);
-    json_put(out, "recovery_permille_max", counts->recovery_permille);
-    json_put_seed(out, "recovery_seed", counts->recovery_seed);
-    json_put(out, "seconds", counts->seconds);
-    json_put(out, "version", sum->version);
-    json_end(out, '}');
-    putchar('\n');
+    writer_unjudged(out, "not_judged", &sum->unjudged);
+    writer_put(out, "recovery_permille_max", counts->recovery_permille);
+    writer_seed(out, "recovery_seed", counts->recovery_seed, NULL);
+    writer_put(out, "seconds", counts->seconds);
+    writer_put(out, "version", sum->version);
+    writer_end(out);
 }
 
 /* ---- as text ------------------------------------------------------------------------ */

@@ -1,5 +1,9 @@
 #include "io.h"
 
+#include <string.h>
+
+const char *program_version = "ringleader";
+
 /* Room for the longest path, of nothing but controls. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
 
@@ -48,4 +52,22 @@ void print_lines(FILE *out, const char *string) {
         if (*string == '\n') fputc(*string++, out);
         else string += print_character(out, string);
     }
+}
+
+void print_quoted(FILE *out, const char *string) {
+    fputc('"', out);
+    while (*string != '\0') {
+        if (*string == '"' || *string == '\\') fputc('\\', out);
+        string += print_character(out, string);
+    }
+    fputc('"', out);
+}
+
+const char *did_you_mean(const char *word, const char *const *words, int count) {
+    static char hint[100];
+    const size_t dashes = strspn(word, "-");
+    const char *nearest = text_nearest(word + dashes, words, (size_t)count);
+    if (nearest == NULL) return "";
+    snprintf(hint, sizeof hint, "; did you mean `%.*s%s`?", (int)dashes, word, nearest);
+    return hint;
 }

@@ -38,8 +38,8 @@ static bool is_in_use(const struct options *line, enum output_kind kind,
     for (int i = 0; i < line->operand_count; i++) {
         if (is_same(line->operands[i], status)) return true;
     }
-    return is_same(options_text(line, OPTION_KEYS), status) ||
-           (kind != OUTPUT_TRACE && is_same(options_text(line, OPTION_TRACE), status));
+    return is_same(options_text(line, "keys"), status) ||
+           (kind != OUTPUT_TRACE && is_same(options_text(line, "trace"), status));
 }
 
 static bool begins_with(const char *path, const char *beginning) {
@@ -63,7 +63,7 @@ enum err output_check(const struct options *line, const char *path, enum output_
     if (is_in_use(line, kind, &status)) {
         return refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
     }
-    if (status.st_size == 0 || options_has(line, OPTION_FORCE) ||
+    if (status.st_size == 0 || options_has(line, "force") ||
         begins_with(path, kinds[kind].begins)) {
         return ERR_NONE;
     }
@@ -135,7 +135,7 @@ enum err output_close(FILE *file, const char *path, struct err_info *info) {
 /* ---- the logs of a real system ------------------------------------------------------- */
 
 static void name_logs(const struct options *line, const char *run, struct text *out) {
-    text_add(out, options_text(line, OPTION_LOGS));
+    text_add(out, options_text(line, "logs"));
     if (run != NULL) output_trace_name("/%", run, out);
 }
 
@@ -154,7 +154,7 @@ enum err output_check_logs(const struct options *line, const char *run,
                            const struct trace_header *header, struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     enum err err = ERR_NONE;
-    if (!options_has(line, OPTION_LOGS)) return ERR_NONE;
+    if (!options_has(line, "logs")) return ERR_NONE;
     if (!header->elect.system)
         return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
     name_logs(line, run, &path);
@@ -163,7 +163,7 @@ enum err output_check_logs(const struct options *line, const char *run,
         return errno == ENOENT ? ERR_NONE
                                : refuse(path.at, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
                                         strerror(errno), info);
-    const char *log = options_has(line, OPTION_FORCE) ? NULL : next_log(folder);
+    const char *log = options_has(line, "force") ? NULL : next_log(folder);
     if (log != NULL)
         err = err_say(info, ERR_USAGE,
                       "--logs: %.200s has %.60s already; name another folder, or add --force",
@@ -177,9 +177,9 @@ enum err output_open_logs(const struct options *line, const char *run, struct tr
     struct text path = text_local(PATH_MAX);
     char whole[PATH_MAX];
     enum err err = output_check_logs(line, run, header, info);
-    if (err != ERR_NONE || !options_has(line, OPTION_LOGS)) return err;
+    if (err != ERR_NONE || !options_has(line, "logs")) return err;
     name_logs(line, run, &path);
-    const bool made = (mkdir(options_text(line, OPTION_LOGS), 0777) == 0 || errno == EEXIST) &&
+    const bool made = (mkdir(options_text(line, "logs"), 0777) == 0 || errno == EEXIST) &&
                       (mkdir(path.at, 0777) == 0 || errno == EEXIST);
     DIR *folder = made && realpath(path.at, whole) != NULL ? opendir(whole) : NULL;
     if (folder == NULL) return refuse(path.at, ERR_WRITE, strerror(errno), info);
@@ -203,6 +203,7 @@ int output_end(int exit_code) {
     if (output_errno == 0) output_errno = errno; /* fflush() failed without marking the stream */
     if (output_errno == EPIPE) return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
+    clearerr(stdout); /* report it once */
     return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
 }
 

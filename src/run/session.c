@@ -259,7 +259,7 @@ const struct scenario *session_branches_with(const struct session *self, int64_t
 /* ---- the outside ---------------------------------------------------------------------- */
 
 static enum err open_engine(struct session *self, const struct session_options *options) {
-    if (options->recording != NULL && options_has(options->recording, OPTION_FOLLOW))
+    if (options->recording != NULL && options_has(options->recording, "follow"))
         return engine_follow_open(options->recording, &self->header, &self->engine, &self->info);
     if (options->recording != NULL)
         return engine_replay_open(options->recording, &self->header, &self->engine, &self->info);

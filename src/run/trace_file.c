@@ -285,9 +285,9 @@ static enum err check_beside_trace(const struct options *line, const char *trace
         if (err == ERR_NONE) return refuse_both(trace, path, info);
         if (err == ERR_NO_MEMORY) return err;
     }
-    if (line->operand_count > 1 && line->command != APP_VERIFY)
+    if (line->operand_count > 1 && !text_equal(line->command, "verify"))
         return err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
-                       command_rows[line->command].name, trace);
+                       line->command, trace);
     return ERR_NONE;
 }
 
@@ -307,12 +307,12 @@ static enum err read_pipe(struct recording *self, const struct options *line, in
     enum err err = peek(file, path, info);
     if (err != ERR_NONE) return err;
     const enum content content = content_of(file);
-    const bool may_be_trace = line->operand_count == 1 && line->command != APP_OUTAGE;
+    const bool may_be_trace = line->operand_count == 1 && !text_equal(line->command, "outage");
     if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && may_be_trace)) {
         *trace = file->path;
         return at > 0 ? refuse_both(*trace, line->operands[0], info) : ERR_NONE;
     }
-    if (line->command == APP_REPLAY && text_equal(path, "-") && file->file_bytes == 0 &&
+    if (text_equal(line->command, "replay") && text_equal(path, "-") && file->file_bytes == 0 &&
         isatty(STDERR_FILENO))
         fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
     err = log_reader_descriptor(self->reader, recording_name_pipe(path, at + 1, &name), file->fd,
@@ -323,7 +323,7 @@ static enum err read_pipe(struct recording *self, const struct options *line, in
 
 static enum err read_logs(struct recording *self, const struct options *line, const char **trace,
                           struct err_info *info) {
-    enum err err = logs_read(&self->reader, options_text(line, OPTION_RULES), NULL, 0, info);
+    enum err err = logs_read(&self->reader, options_text(line, "rules"), NULL, 0, info);
     for (int i = 0; err == ERR_NONE && *trace == NULL && i < line->operand_count; i++) {
         const char *path = line->operands[i];
         err = is_pipe(path) ? read_pipe(self, line, i, trace, info)
@@ -349,9 +349,9 @@ static enum err sort_out(struct recording *self, const struct options *line, con
 }
 
 struct account_options recording_options(const struct options *line) {
-    return (struct account_options){ .system = options_text(line, OPTION_SYSTEM),
-                                     .group = options_text(line, OPTION_GROUP),
-                                     .timeout_us = options_us(line, OPTION_TIMEOUT, 0) };
+    return (struct account_options){ .system = options_text(line, "system"),
+                                     .group = options_text(line, "group"),
+                                     .timeout_us = options_us(line, "timeout", 0) };
 }
 
 static enum err open_account(struct recording *self, const struct options *line,

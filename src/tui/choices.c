@@ -4,16 +4,21 @@
 
 #include "tui/time.h"
 
+const char *const theme_names[] = {
+#define X(symbol, name, help) name,
+    THEMES(X)
+#undef X
+    NULL
+};
+
 const char *theme_name(int i) {
-    const char *words[OPTION_WORDS_MAX];
-    return i < option_words(OPTION_THEME, APP_TUI, words) ? words[i] : NULL;
+    return i < THEME_COUNT ? theme_names[i] : NULL;
 }
 
 /* ---- reading ---------------------------------------------------------------------------- */
 
 static bool read_theme(struct reader *in, struct choice *out) {
-    const char *words[OPTION_WORDS_MAX];
-    const int theme = reader_choice(in, words, option_words(OPTION_THEME, APP_TUI, words));
+    const int theme = reader_choice(in, theme_names, THEME_COUNT);
     if (theme < 0) return reader_fail(in);
     out->theme = (enum theme)theme;
     return true;

@@ -23,9 +23,9 @@ static int open_outputs(struct session *session, const struct next_run *next, st
     const struct options *options = &next->options;
     const bool begins = cast != NULL && cast->file == NULL; /* else it goes on */
     const char *trace = next_trace(next);
-    const char *record = begins ? options_text(options, OPTION_RECORD) : NULL;
-    enum report_format format = REPORT_TEXT;
-    const bool moves = record != NULL && picture_format(record, &format) && format == REPORT_SVG;
+    const char *record = begins ? options_text(options, "record") : NULL;
+    enum picture_format format = PICTURE_TEXT;
+    const bool moves = record != NULL && picture_format(record, &format) && format == PICTURE_SVG;
     const enum output_kind kind = moves ? OUTPUT_PICTURE : OUTPUT_RECORDING;
     struct err_info info;
     if (is_dash(trace) || is_dash(record))
@@ -49,10 +49,10 @@ static int open_outputs(struct session *session, const struct next_run *next, st
  */
 static int check_beside(const struct next_run *next, const struct trace_header *header) {
     struct text why_not = text_local(300);
-    if (next->number > 1 || !options_has(next->given, OPTION_BESIDE) || !next->two_worlds)
+    if (next->number > 1 || !options_has(next->given, "beside") || !next->two_worlds)
         return EXIT_HOLDS;
     if (header->elect.logs) return setup_refuse("--beside: logs cannot be simulated");
-    if (header->elect.system && next->options.command == APP_REPLAY)
+    if (header->elect.system && text_equal(next->options.command, "replay"))
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
     struct beside *beside = beside_open(header, &next->beside, &why_not);
     if (beside == NULL) return setup_refuse("--beside: %s", why_not.at);
@@ -61,7 +61,7 @@ static int check_beside(const struct next_run *next, const struct trace_header *
 }
 
 static bool reads_stdin(const struct options *options) {
-    for (int i = 0; options->command == APP_REPLAY && i < options->operand_count; i++) {
+    for (int i = 0; text_equal(options->command, "replay") && i < options->operand_count; i++) {
         if (is_dash(options->operands[i]) || text_equal(options->operands[i], "/dev/stdin"))
             return true;
     }
@@ -72,8 +72,8 @@ static bool reads_stdin(const struct options *options) {
 static int open_run(struct session *session, const struct next_run *next,
                     const struct scenario *scenario, struct cast *cast) {
     const struct options *options = &next->options;
-    const bool recorded = options->command == APP_REPLAY,
-               follows = options_has(options, OPTION_FOLLOW);
+    const bool recorded = text_equal(options->command, "replay"),
+               follows = options_has(options, "follow");
     const struct session_options opening = {
         .header = &next->header,
         .recording = recorded ? options : NULL,
@@ -84,11 +84,11 @@ static int open_run(struct session *session, const struct next_run *next,
     if (setup_say(&next->wrong) != EXIT_HOLDS) return next->wrong.exit;
     if (!recorded || follows) signals_install();
     /* without a terminal nobody sees real time pass; threads need it */
-    if (options_has(options, OPTION_NO_TERMINAL) && !follows &&
+    if (options_has(options, "no-terminal") && !follows &&
         (recorded || next->header.engine == ENGINE_SIM))
         clock_still();
     int code = setup_fail(session_open(session, &opening), &session->info);
-    if (code == EXIT_HOLDS && reads_stdin(options) && !options_has(options, OPTION_NO_TERMINAL))
+    if (code == EXIT_HOLDS && reads_stdin(options) && !options_has(options, "no-terminal"))
         tty_as_stdin(); /* the recording has its own descriptor by now */
     if (code == EXIT_HOLDS) code = check_beside(next, &session->header);
     if (code == EXIT_HOLDS) code = open_outputs(session, next, cast);
@@ -101,8 +101,7 @@ static int open_run(struct session *session, const struct next_run *next,
 static int close_run(struct session *session, const struct options *options, int shown) {
     session_end(session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int code = setup_fail(session_close(session), &session->info);
-    const bool fails =
-        options_has(options, OPTION_STRICT) && session->monitor.verdict.violations > 0;
+    const bool fails = options_has(options, "strict") && session->monitor.verdict.violations > 0;
     return fails ? EXIT_VIOLATED : code;
 }
 
@@ -123,9 +122,8 @@ static int show(struct next_run *next, const struct beginning *beginning, struct
     static struct session session; /* large */
     struct scenario *scenario = next->scenario;
     const struct options *options = &next->options;
-    const bool alone = options_has(options, OPTION_NO_TERMINAL);
-    const struct option_value *size = &options->value[OPTION_SIZE];
-    const bool sized = alone || options_has(options, OPTION_SIZE);
+    const bool alone = options_has(options, "no-terminal");
+    const bool sized = alone || options_has(options, "size");
     next->begins = false;
     next->scenario = NULL;
     const int code = open_run(&session, next, scenario, cast);
@@ -135,28 +133,28 @@ static int show(struct next_run *next, const struct beginning *beginning, struct
     }
     struct tui_options look = {
         .display = {
-            .term = { .ascii = options_has(options, OPTION_ASCII),
-                      .no_color = options_has(options, OPTION_NO_COLOR),
-                      .theme = (enum theme)options_number(options, OPTION_THEME,
+            .term = { .ascii = options_has(options, "ascii"),
+                      .no_color = options_has(options, "no-color"),
+                      .theme = (enum theme)options_number(options, "theme",
                                                           beginning->choices.theme) },
             .no_terminal = alone,
-            .rows = sized ? (int)size->second : 0,
-            .cols = sized ? (int)size->number : 0,
+            .rows = sized ? (int)options_second(options, "size", 24) : 0,
+            .cols = sized ? (int)options_number(options, "size", 80) : 0,
         },
         .script = keys,
         .cast = cast,
         .out = stdout,
         .talk = stderr,
         .next = next,
-        .readonly = options_has(options, OPTION_READONLY),
-        .speed_permille = (uint32_t)options_number(options, OPTION_SPEED,
+        .readonly = options_has(options, "readonly"),
+        .speed_permille = (uint32_t)options_number(options, "speed",
                                                    beginning->choices.speed_permille),
-        .past_bytes = (size_t)options_number(options, OPTION_PAST, 0),
+        .past_bytes = (size_t)options_number(options, "memory", 0),
         .wrong = beginning->wrong,
     };
     struct err_info info = { "" };
-    const enum err err = options_moment(options, OPTION_AT, &session.header, &look.at_us, &info);
-    if (session.header.elect.logs && options_has(options, OPTION_AT) && look.at_us == 0)
+    const enum err err = options_moment(options, "at", &session.header, &look.at_us, &info);
+    if (session.header.elect.logs && options_has(options, "at") && look.at_us == 0)
         look.at_us = 1; /* the beginning, not the first incident */
     const int shown = err == ERR_NONE ? tui_run(&session, &look) : setup_fail(err, &info);
     const int closed = close_run(&session, options, shown);
@@ -168,8 +166,8 @@ static int show(struct next_run *next, const struct beginning *beginning, struct
 static int refuse_without_terminal(const struct options *options, const char *stream) {
     static struct recording recording;
     struct err_info info = { "" };
-    const bool replay = options->command == APP_REPLAY;
-    if (options_has(options, OPTION_FOLLOW))
+    const bool replay = text_equal(options->command, "replay");
+    if (options_has(options, "follow"))
         return setup_fail(
             err_say(&info, ERR_NO_TERMINAL, "--follow needs a terminal, but %s is not one", stream),
             &info);
@@ -197,14 +195,10 @@ int tui_main(const struct options *options) {
     struct beginning beginning = { .choices = { THEME_DARK, 1000 } };
     const bool out = isatty(STDOUT_FILENO) != 0;
     const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
-    const bool alone = options_has(options, OPTION_NO_TERMINAL);
-    const char *keys = options_text(options, OPTION_KEYS);
-    const char *record = options_text(options, OPTION_RECORD);
-    const bool plain = !options->command_given && options->operand_count == 0 && !alone;
+    const bool alone = options_has(options, "no-terminal");
+    const char *keys = options_text(options, "keys");
+    const char *record = options_text(options, "record");
     int code = EXIT_HOLDS;
-    const bool looks = options_has(options, OPTION_BESIDE) || options_name_moment(options) ||
-                       options_has(options, OPTION_SCENARIO);
-    if (plain && !in && !out && !looks) return run_demo(options);
     if (!alone && (!in || !out)) return refuse_without_terminal(options, !in ? "stdin" : "stdout");
     if (keys != NULL) {
         code = script_load(&script, keys, !alone, stderr);

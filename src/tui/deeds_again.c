@@ -262,14 +262,14 @@ static void do_instant(struct dashboard *d) {
 /* All lines are done. */
 static void go_to_moment(struct dashboard *d) {
     const struct options *given = d->next->given;
-    const int64_t at_us = options_us(given, OPTION_MOMENT, d->now_us);
+    const int64_t at_us = options_us(given, "at", d->now_us);
     if (at_us > d->present_us) {
         d->deeds.again.to_us = at_us;
         return;
     }
     if (at_us != d->now_us) look_back(d, at_us, history_until(&d->playhead.history, at_us));
-    arrive(d, options_has(given, OPTION_MOMENT));
-    if (!link_is_as_marked(d, options_text(given, OPTION_MARK))) d->answered_us += READ_US;
+    arrive(d, options_has(given, "at"));
+    if (!link_is_as_marked(d, options_text(given, "mark"))) d->answered_us += READ_US;
 }
 
 static void step(struct dashboard *d) {
@@ -302,13 +302,14 @@ void deeds_begin(struct dashboard *d) {
     struct text world = text_in(d->deeds.world, sizeof d->deeds.world);
     const struct options *given = d->next != NULL && d->next->number == 1 ? d->next->given : NULL;
     deeds_say_world(d, &world);
-    d->stretch.election = given != NULL && given->command == APP_TUI; /* as its key opens it */
+    d->stretch.election =
+        given != NULL && text_equal(given->command, "tui"); /* as its key opens it */
     if (given == NULL || !options_name_moment(given)) {
         if (d->live) take_events(d);
         if (given != NULL) link_show_view(d, given);
         return;
     }
-    const char *lines = options_text(given, OPTION_DO);
+    const char *lines = options_text(given, "do");
     d->first_start = false;
     d->deeds.borrowed = d->deeds.again.goes_on = true;
     d->deeds.again.rest = lines != NULL ? lines : "";

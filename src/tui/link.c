@@ -36,12 +36,12 @@ bool link_is_as_marked(struct dashboard *d, const char *mark) {
 /* ---- what is looked at ----------------------------------------------------------------------- */
 
 void link_show_view(struct dashboard *d, const struct options *given) {
-    const uint8_t otherwise = options_has(given, OPTION_MARK) ? 0 : d->selected;
-    const uint64_t node = options_number(given, OPTION_SELECTED, otherwise);
+    const uint8_t otherwise = options_has(given, "mark") ? 0 : d->selected;
+    const uint64_t node = options_number(given, "node", otherwise);
     if (node < d->view->nodes) d->selected = (uint8_t)node;
     else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
-    if (options_has(given, OPTION_VIEW))
-        (void)page_open_named(d, pages[options_number(given, OPTION_VIEW, 0)]->name);
+    if (options_has(given, "view"))
+        (void)page_open_named(d, pages[options_number(given, "view", 0)]->name);
 }
 
 static void say_event(const struct dashboard *d, size_t number, struct text *out) {
@@ -92,8 +92,8 @@ static void say_deeds(const struct dashboard *d, struct text *out) {
 
 /* ---- the line -------------------------------------------------------------------------------- */
 
-static void add_option(enum option_kind kind, const char *value, struct text *out) {
-    text_addf(out, "%s--%s", out->length > 0 ? " " : "", option_rows[kind].name);
+static void add_option(const char *name, const char *value, struct text *out) {
+    text_addf(out, "%s--%s", out->length > 0 ? " " : "", name);
     if (value == NULL) return;
     text_add_char(out, ' ');
     text_add_argument(out, value);
@@ -108,26 +108,26 @@ static void add_run(const struct dashboard *d, struct text *out) {
     settings.given &= ~(1u << SETTING_ENGINE | 1u << SETTING_NAME);
     say_mark(d, &mark);
     if (next_source(d->next) != NULL) text_add_shell_word(out, next_source(d->next));
-    add_option(OPTION_MARK, mark.at, out);
+    add_option("mark", mark.at, out);
     options_print_settings(&settings, out);
-    if (next_written(d->next) != NULL) add_option(OPTION_SCENARIO, next_written(d->next), out);
-    if (d->deeds.world[0] != '\0') add_option(OPTION_BESIDE, d->deeds.world, out);
+    if (next_written(d->next) != NULL) add_option("scenario", next_written(d->next), out);
+    if (d->deeds.world[0] != '\0') add_option("beside", d->deeds.world, out);
 }
 
 static void add_view(const struct dashboard *d, struct text *out) {
     struct text speed = text_local(16);
     text_add_decimal(&speed, d->speed_permille, 1000);
-    if (d->page != &main_page || d->deeds.looked) add_option(OPTION_VIEW, d->page->name, out);
-    if (d->selected != 0) add_option(OPTION_SELECTED, node_name(d->selected), out);
-    if (d->speed_permille != 0) add_option(OPTION_SPEED, speed.at, out);
-    if (d->projector) add_option(OPTION_PROJECTOR, NULL, out);
-    if (d->readonly) add_option(OPTION_READONLY, NULL, out);
+    if (d->page != &main_page || d->deeds.looked) add_option("view", d->page->name, out);
+    if (d->selected != 0) add_option("node", node_name(d->selected), out);
+    if (d->speed_permille != 0) add_option("speed", speed.at, out);
+    if (d->projector) add_option("projector", NULL, out);
+    if (d->readonly) add_option("readonly", NULL, out);
 }
 
 const char *link_write(const struct dashboard *d, struct text *out) {
     static char bytes[DEEDS_BYTES + 4 * DEED_BYTES];
     struct text deeds = text_in(bytes, sizeof bytes), at = text_local(32);
-    if (d->next == NULL || d->next->given->command != APP_TUI)
+    if (d->next == NULL || !text_equal(d->next->given->command, "tui"))
         return "no link: this is a recording; ringleader replay --at shows a moment of it";
     if (d->session->header.elect.system) return "no link: a real system never does the same twice";
     if (next_source(d->next) != NULL && text_equal(next_source(d->next), "-"))
@@ -137,8 +137,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     add_view(d, out);
     say_deeds(d, &deeds);
     deeds_say_time(d->present_us, &at);
-    if (deeds.length > 0) add_option(OPTION_DO, deeds.at, out);
-    if (!d->playhead.past) add_option(OPTION_MOMENT, at.at, out);
+    if (deeds.length > 0) add_option("do", deeds.at, out);
+    if (!d->playhead.past) add_option("at", at.at, out);
     options_print_program(settings, out);
     if (settings_have(settings, SETTING_PROGRAM) && !settings_run_program(settings))
         text_add(out, " -- none");

@@ -76,7 +76,7 @@ static void keep_what_suits(struct next_run *self, const char *source) {
 }
 
 bool next_is_lecture(const struct next_run *self) {
-    return self->given->command == APP_TUI && self->given->operand_count > 1;
+    return text_equal(self->given->command, "tui") && self->given->operand_count > 1;
 }
 
 const char *next_source(const struct next_run *self) {
@@ -102,7 +102,7 @@ static bool has_engine(struct next_run *self) {
 }
 
 const char *next_written(const struct next_run *self) {
-    return next_source(self) == NULL ? options_text(self->given, OPTION_SCENARIO) : NULL;
+    return next_source(self) == NULL ? options_text(self->given, "scenario") : NULL;
 }
 
 /* Only the simulator comes to the same moment again. */
@@ -138,7 +138,7 @@ static bool prepare(struct next_run *self) {
 
 const char *next_trace(const struct next_run *self) {
     static char path[4096]; /* a longer one cannot be opened */
-    const char *name = options_text(&self->options, OPTION_TRACE);
+    const char *name = options_text(&self->options, "trace");
     if (name == NULL || self->number == 1) return name;
     struct text text = text_in(path, sizeof path);
     text_add(&text, name);
@@ -150,14 +150,14 @@ const char *next_trace(const struct next_run *self) {
 static enum err open_logs(struct next_run *self, struct err_info *info) {
     struct options options = self->options;
     struct text path = text_local(4096);
-    if (self->number > 1 && options_has(&options, OPTION_LOGS)) {
+    if (self->number > 1 && options_has(&options, "logs")) {
         if (!self->header.elect.system) return ERR_NONE;
-        const char *name = options_text(&options, OPTION_LOGS);
+        const char *name = options_text(&options, "logs");
         size_t length = strlen(name);
         while (length > 1 && name[length - 1] == '/') length--;
         text_add_n(&path, name, length);
         text_addf(&path, "-%d", self->number);
-        options.value[OPTION_LOGS].text = path.at;
+        options_set(&options, (struct option_value){ "logs", .text = path.at });
     }
     return output_open_logs(&options, NULL, &self->header, info);
 }
@@ -172,7 +172,7 @@ static void point_to_name(struct next_run *self) {
 
 /* One of the command line's scenarios, as that asks for it.  False: *error is about --beside. */
 static bool want_act(struct next_run *self, int act, struct statement_error *error) {
-    const char *beside = options_text(self->given, OPTION_BESIDE);
+    const char *beside = options_text(self->given, "beside");
     self->options = *self->given;
     self->act = act;
     self->typed[0] = '\0';
@@ -219,10 +219,9 @@ int next_first(struct next_run *self, const struct options *given) {
     struct err_info info;
     *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
     if (!want_act(self, 0, &error))
-        return setup_refuse("--beside `%.100s`: %s", options_text(given, OPTION_BESIDE),
-                            error.message);
-    if (given->command == APP_REPLAY) return EXIT_HOLDS;
-    if (given->operand_count > 0 && options_has(given, OPTION_SCENARIO))
+        return setup_refuse("--beside `%.100s`: %s", options_text(given, "beside"), error.message);
+    if (text_equal(given->command, "replay")) return EXIT_HOLDS;
+    if (given->operand_count > 0 && options_has(given, "scenario"))
         return setup_refuse("--scenario stands in the place of `%.100s`; --do acts on top of it",
                             given->operands[0]);
     const int code = next_is_lecture(self) ? check_acts(self) : EXIT_HOLDS;
@@ -267,7 +266,7 @@ static bool begin(struct dashboard *d, const struct next_run *wanted, char why[A
     const struct next_run before = *next;
     *next = *wanted;
     next->number++;
-    next->options.value[OPTION_THEME] = (struct option_value){ .given = true, .number = d->theme };
+    options_set(&next->options, (struct option_value){ "theme", .number = d->theme });
     point_to_name(next);
     next->begins = true;
     if (can_begin(next, why)) {
@@ -280,7 +279,7 @@ static bool begin(struct dashboard *d, const struct next_run *wanted, char why[A
 }
 
 static bool may_begin(struct dashboard *d, char why[ANSWER_BYTES]) {
-    if (d->next == NULL || d->next->given->command == APP_REPLAY) {
+    if (d->next == NULL || text_equal(d->next->given->command, "replay")) {
         text_copy(why, ANSWER_BYTES, "this is a recording: ringleader tui SCENARIO");
         return false;
     }

@@ -62,7 +62,7 @@ static bool is_our_screen(int fd) {
 }
 
 int notes_open(const struct options *options) {
-    const char *path = options_text(options, OPTION_NOTES);
+    const char *path = options_text(options, "notes");
     struct err_info info;
     if (path == NULL) return EXIT_HOLDS;
     if (output_check(options, path, OUTPUT_NOTES, &info) != ERR_NONE)

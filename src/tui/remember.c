@@ -185,7 +185,7 @@ static void say_choices(const struct choices *choices, struct text *out) {
 }
 
 static bool may_remember(const struct dashboard *d) {
-    return d->next == NULL || options_text(d->next->given, OPTION_KEYS) == NULL;
+    return d->next == NULL || options_text(d->next->given, "keys") == NULL;
 }
 
 bool remember(struct dashboard *d, bool nothing, char why[ANSWER_BYTES]) {
@@ -233,12 +233,12 @@ static const struct builtin *named_by(const char *line, size_t length) {
 }
 
 void remembered_done(const struct options *options) {
-    const char *given = options_text(options, OPTION_PROGRESS);
+    const char *given = options_text(options, "progress");
     REQUIRE(builtin_count <= MENU_ROWS_MAX);
     if (given != NULL) {
         text_copy(progress.path, sizeof progress.path, given);
         text_copy(progress.shown, sizeof progress.shown, given);
-    } else if (options_has(options, OPTION_KEYS) ||
+    } else if (options_has(options, "keys") ||
                !find_in(&progress, "XDG_STATE_HOME", "/.local/state", "done")) {
         progress.path[0] = '\0';
     }

@@ -86,7 +86,7 @@ void key_save(struct dashboard *d, int code) {
 
 bool save_screen(struct dashboard *d, const char *path, char why[ANSWER_BYTES]) {
     char file[TYPED_BYTES + 40];
-    enum report_format format;
+    enum picture_format format;
     name_file(path, ".svg", file, sizeof file);
     if (!picture_format(file, &format)) {
         text_copy(why, ANSWER_BYTES, "expected a file's name that ends in .txt, .ans or .svg");

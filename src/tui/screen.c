@@ -214,3 +214,6 @@ void screen_draw(struct dashboard *d) {
     }
     if (d->projector || d->ascii) adapt_to_display(d, cells);
 }
+
+/* The first pages of the list, which --view can name. */
+const char *const view_names[] = { "dashboard", "space", "beliefs", "why", NULL };

@@ -28,7 +28,7 @@ static bool find_on_screen(const struct cells *cells, const char *text, int *row
 /* In the format of the file's name; what has none is text. */
 static bool save_screen(const struct script_sight *sight, const char *path, FILE *out,
                         struct err_info *info) {
-    enum report_format format = REPORT_TEXT;
+    enum picture_format format = PICTURE_TEXT;
     if (strcmp(path, "-") == 0) {
         picture_write(sight->cells, format, sight->theme, sight->depth, out);
         (void)fflush(out);
@@ -188,5 +188,5 @@ void script_fail(const struct script *self, const struct cells *cells, FILE *tal
               step->kind == SCRIPT_WAIT_NOT ? "did not go away" : "did not appear", waited.at);
     }
     print(talk, "; the screen shows:\n");
-    (void)picture_write(cells, REPORT_TEXT, THEME_DARK, DEPTH_MONO, talk);
+    (void)picture_write(cells, PICTURE_TEXT, THEME_DARK, DEPTH_MONO, talk);
 }

@@ -20,15 +20,15 @@ static bool read_until(struct dashboard *d, int64_t at_us, FILE *talk) {
 }
 
 static void draw(struct dashboard *d, const struct options *options, FILE *out) {
-    const struct option_value *size = &options->value[OPTION_SIZE];
     d->playhead.past = false; /* a picture of that moment, not of looking back at it */
     (void)answer_begin(d, false);
-    d->rows = (int)size->second;
-    d->cols = (int)size->number;
-    d->ascii = options_has(options, OPTION_ASCII);
-    (void)page_open_named(d, pages[options_number(options, OPTION_VIEW, 0)]->name);
+    d->rows = (int)options_second(options, "size", 24);
+    d->cols = (int)options_number(options, "size", 80);
+    d->ascii = options_has(options, "ascii");
+    (void)page_open_named(d, pages[options_number(options, "view", 0)]->name);
     screen_draw(d);
-    picture_write(&d->cells, options_format(options), d->theme, d->depth, out);
+    picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
+                  d->theme, d->depth, out);
 }
 
 int snapshot_main(const struct options *options, FILE *out, FILE *talk) {
@@ -36,14 +36,14 @@ int snapshot_main(const struct options *options, FILE *out, FILE *talk) {
     static struct session session;
     const struct session_options opening = { .recording = options, .interactive = true };
     const struct tui_options look = {
-        .display.term = { .no_color = options_has(options, OPTION_NO_COLOR),
-                          .theme = (enum theme)options_number(options, OPTION_THEME, THEME_DARK) },
+        .display.term = { .no_color = options_has(options, "no-color"),
+                          .theme = (enum theme)options_number(options, "theme", THEME_DARK) },
         .speed_permille = 1000,
     };
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
     int64_t at_us = TIME_NEVER;
     struct err_info info = { "" };
-    if (options_moment(options, OPTION_AT, &session.header, &at_us, &info) != ERR_NONE) {
+    if (options_moment(options, "at", &session.header, &at_us, &info) != ERR_NONE) {
         (void)session_close(&session);
         return setup_fail(ERR_USAGE, &info);
     }

@@ -141,18 +141,18 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
 }
 
 /* Those of its label; nodes are chosen by a click. */
-static void write_keys(const struct key *key, struct json *json) {
+static void write_keys(const struct key *key, struct writer *json) {
     const char *at = key->label;
     if (strcmp(at, "1-9") == 0) at = "1 2 3";
     if (strcmp(at, "arrows") == 0) at = key->also;
-    json_begin(json, NULL, '[');
+    writer_begin(json, NULL, '[');
     for (; *at != '\0'; at += strspn(at, " ")) {
         const size_t length = strcspn(at, " ");
         const int code = code_by_name(at, length);
-        if (code != CODE_NONE) json_put(json, NULL, code_name(code));
+        if (code != CODE_NONE) writer_put(json, NULL, code_name(code));
         at += length;
     }
-    json_end(json, ']');
+    writer_end(json);
 }
 
 /* Is it in the list behind "more"? */
@@ -178,33 +178,33 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     return useful;
 }
 
-void buttons_write(struct dashboard *d, struct json *json) {
+void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown shown[PLACES];
     const struct key *keys[KEYS_MAX];
     const int count = keys_of(d, page_on_top(d), keys);
     place_buttons(d, shown);
     follow_lesson(d, shown);
-    json_begin(json, "buttons", '[');
+    writer_begin(json, "buttons", '[');
     for (int i = 0; i < PLACES; i++) {
-        json_begin(json, NULL, '[');
-        json_put(json, NULL, shown[i].code != CODE_NONE ? code_name(shown[i].code) : "");
-        json_put(json, NULL, shown[i].word);
-        json_put(json, NULL, shown[i].useful);
-        json_end(json, ']');
+        writer_begin(json, NULL, '[');
+        writer_put(json, NULL, shown[i].code != CODE_NONE ? code_name(shown[i].code) : "");
+        writer_put(json, NULL, shown[i].word);
+        writer_put(json, NULL, shown[i].useful);
+        writer_end(json);
     }
-    json_end(json, ']');
+    writer_end(json);
     const bool covered = d->on_top_count > 0;
-    json_put(json, "course", covered ? "" : "L");
-    json_put(json, "link", covered ? "" : "w");
-    json_begin(json, "more", '[');
+    writer_put(json, "course", covered ? "" : "L");
+    writer_put(json, "link", covered ? "" : "w");
+    writer_begin(json, "more", '[');
     for (int i = 0; i < count; i++) {
         const char *word = keys[i]->word != NULL ? keys[i]->word : "";
         if (!is_listed(d, keys[i])) continue;
-        json_begin(json, NULL, '[');
+        writer_begin(json, NULL, '[');
         write_keys(keys[i], json);
-        json_put(json, NULL, keys[i] == &cut_page.key ? "cut one link" : word);
-        json_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
-        json_end(json, ']');
+        writer_put(json, NULL, keys[i] == &cut_page.key ? "cut one link" : word);
+        writer_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
+        writer_end(json);
     }
-    json_end(json, ']');
+    writer_end(json);
 }

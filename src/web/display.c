@@ -66,7 +66,7 @@ void display_theme(enum theme theme) {
 
 /* The browser's, until somebody chooses one. */
 static void follow_theme(struct dashboard *d) {
-    if (theme_chosen || options_has(d->next->given, OPTION_THEME)) return;
+    if (theme_chosen || options_has(d->next->given, "theme")) return;
     const bool light = prefers("light");
     if (prefers("forced")) d->theme = THEME_MONO;
     else if (prefers("contrast")) d->theme = light ? THEME_COLOUR_BLIND_LIGHT : THEME_CONTRAST;

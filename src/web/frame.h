@@ -24,10 +24,10 @@ void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out);
 /* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;
  * "course", "link": the KEY for each, or "" while there is none;
  * "more": all that is of use now, [[KEY...], WORD, HELP].  A KEY is a name of code_name(). */
-void buttons_write(struct dashboard *d, struct json *json);
+void buttons_write(struct dashboard *d, struct writer *json);
 
 /* "says": sentences about how things stand.  A screen reader is told those that are new, so none
  * of them changes with time alone. */
-void spoken_write(const struct dashboard *d, bool keyed, struct json *json);
+void spoken_write(const struct dashboard *d, bool keyed, struct writer *json);
 
 #endif

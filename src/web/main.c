@@ -1,8 +1,12 @@
 /* ringleader in a page: those of its commands that need neither threads nor processes. */
 #include <stdio.h>
 
+#include "commands.h"
 #include "tui.h"
 #include "web/page.h"
+
+const struct subcommand *const subcommands[] = { &cmd_tui, &cmd_run, &cmd_check, &cmd_replay,
+                                                 NULL };
 
 static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
@@ -14,20 +18,24 @@ int main(int argc, char **argv) {
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
     require_on_failure = on_require_failed;
+#define X(name) #name,
+    static const char *const names[] = { SUBCOMMANDS(X) };
+#undef X
+    for (size_t i = 0; argc > 1 && i < sizeof names / sizeof names[0]; i++) {
+        if (text_equal(argv[1], names[i]) && subcommand_find(names[i]) == NULL)
+            return setup_refuse("a page has no `%s`; " PAGE_ADVICE, names[i]);
+    }
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
-    if (options_has(&options, OPTION_HELP) || options_has(&options, OPTION_VERSION))
+    const struct subcommand *command = subcommand_find(options.command);
+    if (options_has(&options, "help") || options_has(&options, "version"))
         return setup_refuse("this is %s; ? shows its help", program_version);
-    if (options.command != APP_CHECK && !settings_have(&options.settings, SETTING_ENGINE)) {
+    if (command != &cmd_check && !settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
         options.settings.given |= 1u << SETTING_ENGINE;
     }
-    switch ((int)options.command) {
-    case APP_REPLAY: programs_instead(options.settings.programs.command); /* fall through */
-    case APP_TUI: return tui_main(&options);
-    case APP_RUN: return run_main(&options);
-    case APP_CHECK: return output_end(check_main(&options));
-    default:
-        return setup_refuse("a page has no `%s`; " PAGE_ADVICE, command_rows[options.command].name);
-    }
+    if (command == &cmd_replay) programs_instead(options.settings.programs.command);
+    /* The dashboard waits, so it must not be called through a pointer: see page.h. */
+    if (command == &cmd_tui || command == &cmd_replay) return tui_main(&options);
+    return output_end(command->main(&options));
 }

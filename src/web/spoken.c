@@ -72,45 +72,45 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     }
 }
 
-static void write_story(const struct story *story, const char *before, struct json *json) {
+static void write_story(const struct story *story, const char *before, struct writer *json) {
     for (int i = 0; i < story->count; i++) {
         struct story_step once = story->step[i];
         struct text words = text_local(ANSWER_BYTES);
         once.times = 1;
         text_add(&words, before);
         story_step_say(&once, &words);
-        json_put(json, NULL, words.at);
+        writer_put(json, NULL, words.at);
     }
 }
 
-static void write_lesson(const struct dashboard *d, struct json *json) {
+static void write_lesson(const struct dashboard *d, struct writer *json) {
     struct player_page page;
     struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
     if (!is_reading(d) || !player_page(&d->session->player, d->present_us, &page)) return;
     for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
     for (int i = 0; i < page.choice_count; i++)
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
-    json_put(json, NULL, d->session->player.here.remark);
-    json_put(json, NULL, words.at);
+    writer_put(json, NULL, d->session->player.here.remark);
+    writer_put(json, NULL, words.at);
     const bool astray = reader_say_wants(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
-    if (astray || !by_itself) json_put(json, NULL, wants.at);
+    if (astray || !by_itself) writer_put(json, NULL, wants.at);
 }
 
-void spoken_write(const struct dashboard *d, bool keyed, struct json *json) {
+void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
     const struct story story = scene_story(d);
     if (keyed) {
         struct text anew = text_in(opened, sizeof opened);
         say_opened(d, &anew);
     }
-    json_begin(json, "says", '[');
-    json_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
-    json_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
-    json_put(json, NULL, opened);
+    writer_begin(json, "says", '[');
+    writer_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
+    writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
+    writer_put(json, NULL, opened);
     write_lesson(d, json);
     write_story(&story, "", json);
     if (d->beside != NULL)
         write_story(&beside_view(d->beside, d->now_us)->story, "in the second world ", json);
-    json_end(json, ']');
+    writer_end(json);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "commands.h"
 #include "fuzz/fuzz.h"
 #include "tui/loop.h"
 
@@ -42,12 +43,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     fflush(file);
 #define PLAY(command, ...)                                                                         \
     play(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
-    if (PLAY(verify_main, "verify") == EXIT_USAGE) return 0; /* refused by all */
-    PLAY(replay_headless, "replay", "--headless");
-    PLAY(why_main, "why", "--format", "json");
-    PLAY(export_main, "export");
-    PLAY(export_main, "export", "--from", "0s");
-    PLAY(export_main, "export", "--format", "perfetto");
+    if (PLAY(cmd_verify.main, "verify") == EXIT_USAGE) return 0; /* refused by all */
+    PLAY(cmd_replay.main, "replay", "--headless");
+    PLAY(cmd_why.main, "why", "--format", "json");
+    PLAY(cmd_export.main, "export");
+    PLAY(cmd_export.main, "export", "--from", "0s");
+    PLAY(cmd_export.main, "export", "--format", "perfetto");
     PLAY(snapshot, "snapshot", "--view", "why");
     PLAY(snapshot, "snapshot", "--view", "space", "--format", "svg");
     return 0;

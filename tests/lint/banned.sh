@@ -17,7 +17,7 @@ u?sleep | - | wait in poll, with a deadline
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | base.h stays on in every build
 (secure_)?getenv | src/(io|run|commands|tui)/|src/main|src/systems/member | read the environment in io, run, commands or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|commands/manual|run/trace_file)[.]c|src/tui/draw/ | print() of io.h: foreign text may hold orders to the terminal
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file)[.]c|src/tui/draw/ | print() of io.h: foreign text may hold orders to the terminal
 (exit|_exit|_Exit|quick_exit|abort) | src/(run|commands|tui|web)/|src/main|src/systems/member | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016

@@ -82,7 +82,7 @@ check -n 2 --break promise --trace o.jsonl
 help nodes
 outage --rules own.logs night
 outage --explain hello
-list events --format json
+list events
 compare --engine sim --seed 1 first-election
 compare --engine sim --seed 1 --format json first-election
 compare --engine sim --seed 1 --format csv first-election

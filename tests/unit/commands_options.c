@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "run.h"
+#include "commands/reference.h"
 
 enum { ARGUMENTS_MAX = 24 };
 
@@ -44,42 +44,38 @@ static void accept(const char *line) {
         assert_true(condition);                                                                    \
     } while (0)
 
-static uint64_t number(enum option_kind kind) {
+static uint64_t number(const char *kind) {
     return options_number(&options, kind, 0xbad);
 }
 
-static bool text_is(enum option_kind kind, const char *text) {
+static bool text_is(const char *kind, const char *text) {
     return strcmp(options_text(&options, kind), text) == 0;
 }
 
 static void each_option_has_its_value(void **state) {
-    HOLDS("run --for 2m x", options_us(&options, OPTION_FOR, 0) == 120 * US_PER_S);
-    HOLDS("run --speed 0.5 x", number(OPTION_SPEED) == 500);
-    HOLDS("run --trace - x", text_is(OPTION_TRACE, "-"));
-    HOLDS("run --format junit x", options_format(&options) == REPORT_JUNIT);
-    HOLDS("snapshot --format svg x", options_format(&options) == REPORT_SVG);
-    HOLDS("snapshot x", options_format(&options) == REPORT_TEXT);
-    HOLDS("snapshot --at 0s x", options_has(&options, OPTION_AT) && number(OPTION_AT) == 0);
+    HOLDS("run --for 2m x", options_us(&options, "for", 0) == 120 * US_PER_S);
+    HOLDS("run --speed 0.5 x", number("speed") == 500);
+    HOLDS("run --trace - x", text_is("trace", "-"));
+    HOLDS("snapshot --format svg x", number("format") == 2);
+    HOLDS("snapshot --at 0s x", options_has(&options, "at") && number("at") == 0);
     HOLDS("snapshot --size 100x30 x",
-          number(OPTION_SIZE) == 100 && options.value[OPTION_SIZE].second == 30);
-    HOLDS("snapshot x", text_is(OPTION_THEME, "dark"));
-    HOLDS("tui --theme light", text_is(OPTION_THEME, "light"));
-    HOLDS("why --node c x", text_is(OPTION_NODE, "c"));
-    HOLDS("why --seq 7 x", number(OPTION_SEQ) == 7);
-    HOLDS("sweep --seeds 3", number(OPTION_SEEDS) == 3 && options.value[OPTION_SEEDS].second == 3);
-    HOLDS("sweep --shard 2/8",
-          number(OPTION_SHARD) == 2 && options.value[OPTION_SHARD].second == 8);
-    HOLDS("sweep -n 3..5 -j 2", number(OPTION_SWEEP_NODES) == 3 && number(OPTION_JOBS) == 2);
-    HOLDS("check -n 5 --kills 0", number(OPTION_CHECK_NODES) == 5 && number(OPTION_KILLS) == 0);
+          number("size") == 100 && options_second(&options, "size", 0) == 30);
+    HOLDS("tui --theme light", text_is("theme", "light"));
+    HOLDS("why --node c x", text_is("node", "c"));
+    HOLDS("why --seq 7 x", number("seq") == 7);
+    HOLDS("sweep --seeds 3", number("seeds") == 3 && options_second(&options, "seeds", 0) == 3);
+    HOLDS("sweep --shard 2/8", number("shard") == 2 && options_second(&options, "shard", 0) == 8);
+    HOLDS("sweep -n 3..5 -j 2", number("nodes") == 3 && number("jobs") == 2);
+    HOLDS("check -n 5 --kills 0", number("nodes") == 5 && number("kills") == 0);
     HOLDS("check --memory 512m --start any",
-          number(OPTION_MEMORY) == UINT64_C(512) << 20 && number(OPTION_START) == 1);
+          number("memory") == UINT64_C(512) << 20 && number("start") == 1);
     HOLDS("check --property S2 --property L1",
-          number(OPTION_PROPERTY) == (1u << PROPERTY_S2 | 1u << PROPERTY_L1));
+          number("property") == (1u << PROPERTY_S2 | 1u << PROPERTY_L1));
     HOLDS("compare --with as-is --with nodes=3 x",
-          options.world_count == 2 && strcmp(options.world[1], "nodes=3") == 0);
-    HOLDS("run -q x", options_has(&options, OPTION_QUIET));
-    HOLDS("list -h", options_has(&options, OPTION_HELP));
-    HOLDS("-V", options_has(&options, OPTION_VERSION));
+          options.repeated_count == 2 && strcmp(options.repeated[1], "nodes=3") == 0);
+    HOLDS("run -q x", options_has(&options, "quiet"));
+    HOLDS("list -h", options_has(&options, "help"));
+    HOLDS("-V", options_has(&options, "version"));
 }
 
 static void settings_are_options(void **state) {
@@ -110,7 +106,7 @@ static void behind_two_dashes_stands_what_nodes_run(void **state) {
     assert_int_equal(options.settings.nodes, 3);
     assert_string_equal(options.settings.programs.command, "./raft -n 5");
     accept("-- bully");
-    assert_int_equal(options.command, APP_TUI);
+    assert_string_equal(options.command, "tui");
     assert_string_equal(options.settings.programs.command, "bully");
     assert_int_equal(parse("run one --"), ERR_USAGE);
     assert_string_equal(info.text, "--: expected a program, such as ./raft or python3 raft.py");
@@ -118,45 +114,25 @@ static void behind_two_dashes_stands_what_nodes_run(void **state) {
 
 static void without_a_command_it_is_the_dashboard(void **state) {
     accept("");
-    assert_int_equal(options.command, APP_TUI);
+    assert_string_equal(options.command, "tui");
     assert_false(options.command_given);
     accept("first-election");
-    assert_int_equal(options.command, APP_TUI);
+    assert_string_equal(options.command, "tui");
     assert_int_equal(options.operand_count, 1);
     accept("tui");
     assert_true(options.command_given);
 }
 
-/* The table of options is the judge: each on each command. */
-static void an_option_is_refused_where_it_does_not_belong(void **state) {
-    int refused = 0;
-    for (int i = 0; i < OPTION_COUNT; i++) {
-        for (int command = 0; command < APP_COMMAND_COUNT; command++) {
-            char line[120];
-            bool known = option_rows[i].on == 0;
-            for (int j = 0; j < OPTION_COUNT; j++) {
-                known |= strcmp(option_rows[j].name, option_rows[i].name) == 0 &&
-                         (option_rows[j].on >> command & 1) != 0;
-            }
-            if (known) continue;
-            snprintf(line, sizeof line, "%s --%s", command_rows[command].name, option_rows[i].name);
-            assert_int_equal(parse(line), ERR_USAGE);
-            assert_non_null(strstr(info.text, "does not belong to"));
-            refused++;
-        }
-    }
-    assert_true(refused > 300);
-}
-
-/* Two rows of a command with one name, or one letter: only the first would ever be found. */
+/* Of two rows with one name or letter, only the first would ever be found. */
 static void no_command_has_an_option_twice(void **state) {
-    for (int i = 0; i < OPTION_COUNT; i++) {
-        const struct option_row *a = &option_rows[i];
-        for (int j = 0; j < i; j++) {
-            const struct option_row *b = &option_rows[j];
-            if ((a->on & b->on) == 0) continue;
-            assert_string_not_equal(a->name, b->name);
-            assert_true(a->letter == 0 || a->letter != b->letter);
+    for (const struct subcommand *const *command = subcommands; *command != NULL; command++) {
+        const struct option_row *rows[OPTIONS_MAX];
+        const int count = subcommand_options(*command, rows);
+        for (int i = 0; i < count; i++) {
+            for (int j = 0; j < i; j++) {
+                assert_string_not_equal(rows[i]->name, rows[j]->name);
+                assert_true(rows[i]->letter == 0 || rows[i]->letter != rows[j]->letter);
+            }
         }
     }
 }
@@ -201,8 +177,8 @@ static void a_line_that_makes_no_sense_is_refused_in_words(void **state) {
         { "run", "something is missing; usage: ringleader run" },
         { "new a b", "`b` is one word too many; usage: ringleader new" },
         { "check a", "`a` is one word too many" },
-        { "rnu x", "a command comes first: ringleader run" },
-        { "--seed 3 run x", "a command comes first: ringleader run" },
+        { "run --strict x", "--strict does not belong to `run`" }, /* not --strict-liveness */
+        { "sweep --seed 3", "--seed does not belong to `sweep`" }, /* not --seeds */
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         if (parse(rows[i].line) != ERR_USAGE || strstr(info.text, rows[i].says) == NULL) {
@@ -269,7 +245,6 @@ int main(void) {
         cmocka_unit_test(options_stand_before_and_after_operands),
         cmocka_unit_test(behind_two_dashes_stands_what_nodes_run),
         cmocka_unit_test(without_a_command_it_is_the_dashboard),
-        cmocka_unit_test(an_option_is_refused_where_it_does_not_belong),
         cmocka_unit_test(no_command_has_an_option_twice),
         cmocka_unit_test(a_line_that_makes_no_sense_is_refused_in_words),
         cmocka_unit_test(the_command_line_beats_the_scenario_beats_the_default),

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "commands.h"
+#include "commands/report.h"
 
 #define NASTY "a<b & \"c\" \\ \t\x01"
 

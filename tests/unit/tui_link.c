@@ -7,6 +7,7 @@
 #include <wordexp.h>
 
 #include "tui/acts.h"
+#include "commands.h"
 #include "tui/link.h"
 #include "tui/next.h"
 #include "tui/time.h"
@@ -30,7 +31,7 @@ static void begin_run(void) {
     const struct tui_options look = {
         .display = { .no_terminal = true, .rows = ROWS, .cols = COLS },
         .next = &next,
-        .speed_permille = (uint32_t)options_number(&options, OPTION_SPEED, 0),
+        .speed_permille = (uint32_t)options_number(&options, "speed", 0),
     };
     const struct session_options opening = {
         .header = &next.header, .scenario = next.scenario, .clock = CLOCK_PACED, .interactive = true

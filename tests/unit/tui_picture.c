@@ -25,7 +25,7 @@ static const char *svg_of(int rows, const char *const *lines) {
         (void)cells_text(&cells, (struct rect){ 0, 0, rows, 20 }, row, 0, STYLE_PLAIN, lines[row]);
     FILE *out = open_memstream(&made, &length);
     assert_non_null(out);
-    picture_write(&cells, REPORT_SVG, THEME_DARK, DEPTH_256, out);
+    picture_write(&cells, PICTURE_SVG, THEME_DARK, DEPTH_256, out);
     assert_int_equal(fclose(out), 0);
     return made;
 }

@@ -344,7 +344,7 @@ enum err engine_follow_open(const struct options *line, struct trace_header *hea
     self->engine.fd = -1;
     self->options = recording_options(line);
     self->waits = true;
-    enum err err = logs_read(&self->reader, options_text(line, OPTION_RULES), NULL, 0, info);
+    enum err err = logs_read(&self->reader, options_text(line, "rules"), NULL, 0, info);
     if (err == ERR_NONE)
         err = feeds_open(&self->feeds, self->reader, line->operands, line->operand_count, info);
     if (err == ERR_NONE) err = make_recording(self);

@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "commands.h"
+#include "run.h"
 #include "systems.h"
 
 #define FAILOVER_US (3 * US_PER_S) /* P, where nobody tells it */
@@ -158,16 +158,14 @@ static enum err find_version(const struct system_file *file, struct programs *pr
                    install.at[0] != '\0' ? "; to install it: " : "", install.at);
 }
 
-void systems_list(struct manual *out) {
-    for (int i = 0; i < system_count; i++) {
-        struct programs programs = { .system = "not installed" };
-        struct system_file file;
-        struct err_info info;
-        (void)find_file(systems[i].name, &file);
-        (void)find_version(&file, &programs, &info);
-        manual_row(out, systems[i].name, systems[i].title, programs.system,
-                   value_of(&file, "install").at);
-    }
+void systems_describe(const char *name, struct text *version, struct text *install) {
+    struct programs programs = { .system = "not installed" };
+    struct system_file file;
+    struct err_info info;
+    (void)find_file(name, &file);
+    (void)find_version(&file, &programs, &info);
+    text_add(version, programs.system);
+    text_add(install, value_of(&file, "install").at);
 }
 
 /* ---- settings --------------------------------------------------------------------------- */
@@ -247,18 +245,4 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                      i >= JOB_WRITE ? verbs[i] : "");
     }
     return err == ERR_NONE ? system_open(header, &config, launcher, out, info) : err;
-}
-
-int exec_main(const struct options *options) {
-    const char *name = options->operands[0];
-    const uint8_t node = (uint8_t)((name[0] & ~32) - 'A');
-    struct err_info info;
-    int status = 0;
-    if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
-        return setup_refuse(
-            "exec: expected a node and a command: ringleader exec B -- redis-cli info");
-    const enum err err = member_exec((long)options_number(options, OPTION_RUN, 0), node,
-                                     options->operands + 1, &status, &info);
-    /* Half in a sandbox, handlers at exit must not run: that of LeakSanitizer would hang. */
-    _exit(err == ERR_NONE ? status : setup_fail(err, &info));
 }

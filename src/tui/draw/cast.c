@@ -21,7 +21,7 @@ static void put_event(struct cast *self, int64_t at_us, char kind, const char *b
     const int64_t us = at_us - self->start_us;
     fprintf(self->file, "[%lld.%06lld, \"%c\", ", (long long)(us / US_PER_S),
             (long long)(us % US_PER_S), kind);
-    json_print_string(self->file, bytes);
+    print_quoted(self->file, bytes);
     fputs("]\n", self->file);
 }
 

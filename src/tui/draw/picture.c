@@ -169,18 +169,18 @@ static void put_svg(const struct cells *cells, enum theme theme, enum depth dept
 
 /* ---- files ------------------------------------------------------------------------- */
 
-void picture_write(const struct cells *cells, enum report_format format, enum theme theme,
+void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    enum depth depth, FILE *out) {
-    if (format == REPORT_SVG) put_svg(cells, theme, depth, out);
-    else if (format == REPORT_ANSI) put_ansi(cells, theme, depth, out);
+    if (format == PICTURE_SVG) put_svg(cells, theme, depth, out);
+    else if (format == PICTURE_ANSI) put_ansi(cells, theme, depth, out);
     else put_text(cells, out);
 }
 
-bool picture_format(const char *path, enum report_format *out) {
+bool picture_format(const char *path, enum picture_format *out) {
     static const struct {
         const char *ending;
-        enum report_format format;
-    } endings[] = { { ".txt", REPORT_TEXT }, { ".ans", REPORT_ANSI }, { ".svg", REPORT_SVG } };
+        enum picture_format format;
+    } endings[] = { { ".txt", PICTURE_TEXT }, { ".ans", PICTURE_ANSI }, { ".svg", PICTURE_SVG } };
     const size_t length = strlen(path);
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
         const size_t ending = strlen(endings[i].ending);

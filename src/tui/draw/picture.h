@@ -9,7 +9,7 @@
 #include "tui/draw/theme.h"
 
 /* Formats but SVG and ANSI are text. */
-void picture_write(const struct cells *cells, enum report_format format, enum theme theme,
+void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    enum depth depth, FILE *out);
 
 /* Cells [col, end) of a row for a terminal, with the sequences that give them their look. */
@@ -28,6 +28,6 @@ void picture_svg_piece(const struct cell *cell, int count, int row, int col, enu
                        enum depth depth, FILE *out);
 
 /* The format a file's name ends in: .txt, .ans or .svg; false: none of them. */
-bool picture_format(const char *path, enum report_format *out);
+bool picture_format(const char *path, enum picture_format *out);
 
 #endif

@@ -1,12 +1,12 @@
 /* tui/draw/theme.h - what each style looks like, and what each glyph is in ASCII.
  *
- * Themes are columns of one table in theme.c; their names are in commands/options.c.  One accent
+ * Themes are columns of one table in theme.c; their names are in tui.h.  One accent
  * per role; besides, every state has a word and a glyph, and nothing blinks.
  */
 #ifndef TUI_DRAW_THEME_H
 #define TUI_DRAW_THEME_H
 
-#include "run.h"
+#include "tui.h"
 #include "tui/draw/cells.h"
 
 enum depth { DEPTH_MONO, DEPTH_8, DEPTH_256, DEPTH_COUNT };

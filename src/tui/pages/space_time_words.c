@@ -7,19 +7,19 @@
 enum { WORD_BYTES = 400 };
 
 /* Writes words into a rectangle, broken between words. */
-struct writer {
+struct sentence {
     struct cells *cells;
     struct rect rect;
     int row, col;
 };
 
-static void new_line(struct writer *w) {
+static void new_line(struct sentence *w) {
     if (w->col > 0) w->row++;
     w->col = 0;
 }
 
 /* One piece that is not broken, two columns from the one before. */
-static void piece(struct writer *w, enum style style, const char *words) {
+static void piece(struct sentence *w, enum style style, const char *words) {
     const int width = cells_width(words), room = w->rect.cols - 2;
     if (w->col > 0 && w->col + 2 + width > room) new_line(w);
     if (w->row >= w->rect.rows) return;
@@ -29,12 +29,12 @@ static void piece(struct writer *w, enum style style, const char *words) {
 }
 
 /* A long sentence, broken at blanks. */
-static void sentence(struct writer *w, enum style style, const char *words) {
+static void sentence(struct sentence *w, enum style style, const char *words) {
     w->row = draw_lines(w->cells, w->rect, w->row, style, words);
     w->col = 0;
 }
 
-static void legend(const struct dashboard *d, struct writer *w) {
+static void legend(const struct dashboard *d, struct sentence *w) {
     if (d->playhead.history.count == 0) {
         sentence(w, STYLE_DIM, "Nothing has happened yet.");
         return;
@@ -77,7 +77,7 @@ static void add_link(struct text *out, const struct stretch_message *m) {
 }
 
 /* "heartbeat of A, term 1, A > B, votes of A B" */
-static void say_message(struct writer *w, const struct event *event, const struct hop *hop) {
+static void say_message(struct sentence *w, const struct event *event, const struct hop *hop) {
     const struct stretch_message *m = &hop->message;
     struct text text = text_local(WORD_BYTES);
     text_addf(&text, "%s of %s", message_kind_words(m->kind), node_name(m->origin));
@@ -97,7 +97,8 @@ static void say_message(struct writer *w, const struct event *event, const struc
 }
 
 /* "ask from D to E, term 1" and its body */
-static void say_told(struct writer *w, const struct event *event, const struct stretch_message *m) {
+static void say_told(struct sentence *w, const struct event *event,
+                     const struct stretch_message *m) {
     struct text text = text_local(WORD_BYTES);
     text_addf(&text, "%s from %s to %s", m->word, node_name(m->from), node_name(m->to));
     if (m->term != TERM_NONE) text_addf(&text, ", term %s", short_term(m->term).at);
@@ -106,7 +107,7 @@ static void say_told(struct writer *w, const struct event *event, const struct s
 }
 
 /* "sent 1.234 s, arrived 1.274 s: 40 ms" */
-static void say_times(struct writer *w, const struct stretch_message *m) {
+static void say_times(struct sentence *w, const struct stretch_message *m) {
     struct text text = text_local(WORD_BYTES);
     text_addf(&text, "sent %s", short_time(m->sent_us).at);
     if (m->fate == FATE_UNDER_WAY) {
@@ -123,7 +124,7 @@ static void say_times(struct writer *w, const struct stretch_message *m) {
 }
 
 /* "A > B 40 ms ✓", one for each hop. */
-static void say_hops(struct writer *w, const struct journey *journey) {
+static void say_hops(struct sentence *w, const struct journey *journey) {
     for (int i = 0; i < journey->count; i++) {
         const struct hop *hop = &journey->hop[i];
         const struct stretch_message *m = &hop->message;
@@ -148,7 +149,7 @@ static void say_hops(struct writer *w, const struct journey *journey) {
 void picked_draw(const struct dashboard *d, const struct journey *journey, struct rect rect,
                  struct cells *cells) {
     static struct event event;
-    struct writer w = { cells, rect, 0, 0 };
+    struct sentence w = { cells, rect, 0, 0 };
     if (rect.rows <= 0 || rect.cols < 4) return;
     if (!d->stretch.picked || !history_has(&d->playhead.history, d->stretch.pick)) {
         legend(d, &w);

@@ -1,19 +1,19 @@
-#include "commands/talk.h"
+#include "commands/report.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
 
 #include "io.h"
 
-void talk_init(struct talk *self, FILE *out, enum talk_level level) {
-    *self = (struct talk){ .out = out, .level = level };
+void narrator_init(struct narrator *self, FILE *out, enum narration level) {
+    *self = (struct narrator){ .out = out, .level = level };
     for (int i = 0; i < NODES_MAX; i++) self->follows[i] = NODE_NONE;
 }
 
-static void line(const struct talk *self, const struct event *event, const char *format, ...)
+static void line(const struct narrator *self, const struct event *event, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-static void line(const struct talk *self, const struct event *event, const char *format, ...) {
+static void line(const struct narrator *self, const struct event *event, const char *format, ...) {
     va_list arguments;
     print(self->out, "%4" PRId64 ".%03" PRId64 " s  ", event->t_us / US_PER_S,
           event->t_us % US_PER_S / US_PER_MS);
@@ -24,7 +24,7 @@ static void line(const struct talk *self, const struct event *event, const char 
     fflush(self->out);
 }
 
-void talk_broken(FILE *out, struct rule_set broken) {
+void narrator_broken(FILE *out, struct rule_set broken) {
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
         if (!rule_broken(broken, rule)) continue;
@@ -32,7 +32,7 @@ void talk_broken(FILE *out, struct rule_set broken) {
     }
 }
 
-static void talk_logs_header(struct talk *self, const struct trace_header *header) {
+static void talk_logs_header(struct narrator *self, const struct trace_header *header) {
     struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
     struct names names;
     self->logs = header;
@@ -45,7 +45,7 @@ static void talk_logs_header(struct talk *self, const struct trace_header *heade
 }
 
 /* With the line that it comes from, and the date where that changes. */
-static void talk_logged(struct talk *self, const struct event *event) {
+static void talk_logged(struct narrator *self, const struct event *event) {
     const struct logs_header *logs = &self->logs->logs;
     struct text time = text_local(32), words = text_local(600);
     struct names names;
@@ -67,11 +67,11 @@ static void talk_logged(struct talk *self, const struct event *event) {
     fflush(self->out);
 }
 
-void talk_header(struct talk *self, const struct trace_header *header) {
+void narrator_header(struct narrator *self, const struct trace_header *header) {
     self->broken = header->elect.broken;
     self->programs = header->elect.programs;
     self->system = header->elect.system;
-    if (self->level <= TALK_QUIET) return;
+    if (self->level <= NARRATE_QUIET) return;
     if (header->elect.logs) {
         talk_logs_header(self, header);
         return;
@@ -106,19 +106,19 @@ void talk_header(struct talk *self, const struct trace_header *header) {
     print(self->out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n",
           header->scenario[0] != '\0' ? header->scenario : "no scenario", header->elect.nodes,
           quorum_name(header->elect.policy), engine_name(header->engine), header->seed, text.at);
-    talk_broken(self->out, header->elect.broken);
+    narrator_broken(self->out, header->elect.broken);
     fflush(self->out);
 }
 
 /* Beside the column of times: it happens to nobody. */
-void talk_say(struct talk *self, const char *text) {
-    if (self->level <= TALK_QUIET) return;
+void narrator_say(struct narrator *self, const char *text) {
+    if (self->level <= NARRATE_QUIET) return;
     print(self->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
     fflush(self->out);
 }
 
 /* Events in their plain words. */
-static void say(const struct talk *self, const struct event *event, const char *prefix) {
+static void say(const struct narrator *self, const struct event *event, const char *prefix) {
     struct text text = text_local(400);
     event_say_broken(event, self->broken, &text);
     line(self, event, "%s%s", prefix, text.at);
@@ -126,7 +126,7 @@ static void say(const struct talk *self, const struct event *event, const char *
 
 /* In the program's words, if it has any.  That it leads it says with its lease; that it is a
  * follower is no news at the start. */
-static void talk_own_role(const struct talk *self, const struct event *event, bool led) {
+static void talk_own_role(const struct narrator *self, const struct event *event, bool led) {
     const bool follower = text_equal(event->word, "follower");
     const char *why = event->text;
     if (self->system && text_equal(event->word, "starting")) return; /* as its START has said */
@@ -145,7 +145,7 @@ static void talk_own_role(const struct talk *self, const struct event *event, bo
          why[0] != '\0' ? ": " : "", why);
 }
 
-static void talk_role(struct talk *self, const struct event *event, bool led) {
+static void talk_role(struct narrator *self, const struct event *event, bool led) {
     const char name = node_letter(event->node);
     if (self->programs) {
         talk_own_role(self, event, led);
@@ -177,22 +177,22 @@ static bool is_routine(const struct event *event) {
            (event->kind == EVENT_DUTY && !is_news(event->count));
 }
 
-static void talk_stand(struct talk *self, const struct event *event) {
+static void talk_stand(struct narrator *self, const struct event *event) {
     const bool again = self->stands[event->node];
     self->stands[event->node] = true;
-    if (again && self->level != TALK_VERBOSE) return;
+    if (again && self->level != NARRATE_VERBOSE) return;
     line(self, event, "Node %c: \"I stand for election.\"", node_letter(event->node));
 }
 
-void talk_event(struct talk *self, const struct event *event) {
+void narrator_event(struct narrator *self, const struct event *event) {
     const bool failed = event->kind == EVENT_EXPECT && !event->met;
-    if (self->level == TALK_SILENT) return;
+    if (self->level == NARRATE_SILENT) return;
     if (self->logs != NULL) {
         talk_logged(self, event);
         return;
     }
-    if (self->level == TALK_QUIET && event->kind != EVENT_VIOLATION && !failed) return;
-    if (self->level != TALK_VERBOSE && is_routine(event)) return;
+    if (self->level == NARRATE_QUIET && event->kind != EVENT_VIOLATION && !failed) return;
+    if (self->level != NARRATE_VERBOSE && is_routine(event)) return;
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
     const char name = node_letter(node);
     const bool led = self->leads[node];

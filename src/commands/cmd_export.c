@@ -23,19 +23,36 @@ enum err export_open(struct recording *recording, const struct options *options,
     if (err != ERR_NONE) return err;
     *window = (struct export_window){
         .to_us = TIME_NEVER,
-        .given = options_has(options, OPTION_FROM) || options_has(options, OPTION_TO),
+        .given = options_has(options, "from") || options_has(options, "to"),
     };
-    err = options_moment(options, OPTION_FROM, &recording->header, &window->from_us, info);
+    err = options_moment(options, "from", &recording->header, &window->from_us, info);
     if (err == ERR_NONE)
-        err = options_moment(options, OPTION_TO, &recording->header, &window->to_us, info);
+        err = options_moment(options, "to", &recording->header, &window->to_us, info);
     if (err == ERR_NONE && window->from_us > window->to_us)
         err = err_say(info, ERR_USAGE, "export: --from %s is later than --to %s",
-                      options_text(options, OPTION_FROM), options_text(options, OPTION_TO));
+                      options_text(options, "from"), options_text(options, "to"));
     if (err != ERR_NONE) recording_close(recording);
     return err;
 }
 
-int export_main(const struct options *options) {
-    if (options_format(options) == REPORT_PERFETTO) return export_perfetto(options);
+static int export_main(const struct options *options) {
+    if (options_number(options, "format", 0) == 1) return export_perfetto(options);
     return export_mermaid(options);
 }
+
+static const struct option_row export_options[] = {
+    FORMAT_OPTION("mermaid", "perfetto"),
+    { "from", "DUR",
+      "the cluster time to begin at (mermaid: default the last incident); for logs also 22:03",
+      .type = TAKES_MOMENT },
+    { "to", "DUR", "the cluster time to end at", .type = TAKES_MOMENT },
+    { 0 },
+};
+
+const struct subcommand cmd_export = {
+    .name = "export",
+    .operands = "TRACE|LOG...",
+    .summary = "a trace for Mermaid (GitHub issues) or for Perfetto",
+    .options = { export_options, log_options },
+    .main = export_main,
+};

@@ -188,29 +188,28 @@ static void print_text(const struct contender *worlds, int count) {
 /* ---- for other programs: a row a run -------------------------------------------------- */
 
 static void put_json(const struct contender *worlds, int count) {
-    struct json json = { .out = stdout }, *out = &json;
-    json_begin(out, NULL, '{');
-    json_put(out, "scenario", worlds[0].header.scenario);
-    json_begin(out, "runs", '[');
+    struct writer json = { .out = stdout, .json = true }, *out = &json;
+    writer_begin(out, NULL, '{');
+    writer_put(out, "scenario", worlds[0].header.scenario);
+    writer_begin(out, "runs", '[');
     for (int i = 0; i < count; i++) {
         for (const struct run *run = worlds[i].run; run < worlds[i].run + worlds[i].count; run++) {
-            json_begin(out, NULL, '{');
-            json_put(out, "world", worlds[i].label);
-            json_put_seed(out, "seed", run->seed);
+            writer_begin(out, NULL, '{');
+            writer_put(out, "world", worlds[i].label);
+            writer_seed(out, "seed", run->seed, NULL);
             for (unsigned j = 0; j < FIGURE_COUNT; j++) {
                 if (!is_there(j, have_clients(worlds, count))) continue;
-                if (run->figure[j] == TIME_NEVER) json_put_text(out, figures[j].key, NULL);
-                else json_put(out, figures[j].key, run->figure[j]);
+                if (run->figure[j] == TIME_NEVER) writer_string(out, figures[j].key, NULL, NULL);
+                else writer_put(out, figures[j].key, run->figure[j]);
             }
-            json_put(out, "holds", run->holds);
-            json_put_text(out, "wrong", run->holds ? NULL : run->wrong);
-            json_end(out, '}');
+            writer_put(out, "holds", run->holds);
+            writer_string(out, "wrong", run->holds ? NULL : run->wrong, NULL);
+            writer_end(out);
         }
     }
-    json_end(out, ']');
-    json_put(out, "version", program_version);
-    json_end(out, '}');
-    putchar('\n');
+    writer_end(out);
+    writer_put(out, "version", program_version);
+    writer_end(out);
 }
 
 /* RFC 4180: in quotes when it must be. */
@@ -292,24 +291,27 @@ static int prepare(const struct options *options, const struct scenario *scenari
 
 static int play_world(const struct options *options, const struct scenario *scenario,
                       struct contender *world) {
-    const struct option_value *seeds = &options->value[OPTION_SEEDS];
-    const uint64_t first = seeds->given ? seeds->number : world->header.seed;
-    const uint64_t runs = seeds->given ? seeds->second - seeds->number + 1 : 1;
+    const uint64_t first =
+        options_has(options, "seeds") ? options_number(options, "seeds", 0) : world->header.seed;
+    const uint64_t runs =
+        options_has(options, "seeds")
+            ? options_second(options, "seeds", 0) - options_number(options, "seeds", 0) + 1
+            : 1;
     int code = EXIT_HOLDS;
     world->run = calloc((size_t)runs, sizeof *world->run);
     if (world->run == NULL) return setup_fail(ERR_NO_MEMORY, NULL);
     for (uint64_t i = 0; i < runs && code == EXIT_HOLDS; i++) {
-        code = play(scenario, options_us(options, OPTION_FOR, 0), world, first + i);
+        code = play(scenario, options_us(options, "for", 0), world, first + i);
     }
     return code;
 }
 
 /* Without --strict a world that does not hold is a result like any other. */
 static int print_all(const struct options *options, const struct contender *worlds, int count) {
-    if (options_format(options) == REPORT_TEXT) print_text(worlds, count);
-    else if (options_format(options) == REPORT_CSV) put_csv(worlds, count);
+    if (options_number(options, "format", 0) == 0) print_text(worlds, count);
+    else if (!options_json(options)) put_csv(worlds, count);
     else put_json(worlds, count);
-    for (int i = 0; options_has(options, OPTION_STRICT) && i < count; i++) {
+    for (int i = 0; options_has(options, "strict") && i < count; i++) {
         for (int j = 0; j < worlds[i].count; j++) {
             if (!worlds[i].run[j].holds) return EXIT_VIOLATED;
         }
@@ -317,30 +319,30 @@ static int print_all(const struct options *options, const struct contender *worl
     return EXIT_HOLDS;
 }
 
-int compare_main(const struct options *options) {
-    static struct contender worlds[OPTION_WORLDS_MAX];
+static int compare_main(const struct options *options) {
+    static struct contender worlds[OPTIONS_REPEATED_MAX];
     static const char *const policies[] = {
 #define X(symbol, name, help) "quorum=" name,
         QUORUM_POLICIES(X)
 #undef X
     };
-    const struct option_value *seeds = &options->value[OPTION_SEEDS];
-    const char *const *texts = options->world_count > 0 ? options->world : policies;
-    const int count = options->world_count > 0 ? options->world_count : QUORUM_COUNT;
+    const char *const *texts = options->repeated_count > 0 ? options->repeated : policies;
+    const int count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
     struct scenario *scenario = NULL;
-    if (seeds->given && settings_have(&options->settings, SETTING_SEED)) {
+    if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED)) {
         return setup_refuse("compare: --seed and --seeds: give one of them");
     }
-    if (seeds->second - seeds->number >= SEEDS_MAX) {
-        return setup_refuse("compare: --seeds: `%.60s`; at most %d seeds", seeds->text, SEEDS_MAX);
+    if (options_second(options, "seeds", 0) - options_number(options, "seeds", 0) >= SEEDS_MAX) {
+        return setup_refuse("compare: --seeds: `%.60s`; at most %d seeds",
+                            options_text(options, "seeds"), SEEDS_MAX);
     }
-    if (options->world_count == 0 && settings_have(&options->settings, SETTING_QUORUM)) {
+    if (options->repeated_count == 0 && settings_have(&options->settings, SETTING_QUORUM)) {
         return setup_refuse("compare: --quorum with nothing to compare: the worlds are the three "
                             "policies; say --with SETTINGS");
     }
     int code = EXIT_HOLDS;
     for (int i = 0; i < count && code == EXIT_HOLDS; i++) {
-        code = read_world(texts[i], seeds->given, &worlds[i]);
+        code = read_world(texts[i], options_has(options, "seeds"), &worlds[i]);
     }
     if (code == EXIT_HOLDS) {
         struct complaints wrong;
@@ -359,3 +361,34 @@ int compare_main(const struct options *options) {
     free(scenario);
     return code;
 }
+
+static const struct option_row compare_options[] = {
+    { "with", "SETTINGS", "settings to compare (repeatable; default: the three policies)",
+      .type = TAKES_TEXTS },
+    { "seeds", "A..B", "every seed from A to B", TAKES_RANGE, .max = UINT64_MAX - 1 },
+    { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
+    FORMAT_OPTION("text", "json", "csv"),
+    { "strict", "", "exit 1 when a world does not hold", .type = TAKES_NOTHING },
+    { 0 },
+};
+
+const struct subcommand cmd_compare = {
+    .name = "compare",
+    .operands = "SCENARIO",
+    .summary = "a scenario in several worlds, side by side",
+    .options = { compare_options },
+    .notes =
+        "SETTINGS is SETTING=VALUE,... or as-is: the scenario with another header (ringleader\n"
+        "list statements); name=WORD heads its row. --SETTING VALUE is for all worlds.\n"
+        "The default engine is sim, the default seed 1:\n\n"
+        "  ringleader compare leader-dies\n"
+        "  ringleader compare leader-dies --with as-is --with lease=2s\n"
+        "  ringleader compare lossy-ring --seeds 1..20\n\n"
+        "The table: when somebody first led, how long nobody did and how long two at once, how\n"
+        "often a node came to lead, messages on all hops, writes of a leader refused for an old\n"
+        "fencing token. CSV and JSON have a row for every run.\n",
+    .settings = ALL_SETTINGS,
+    .takes_program = true,
+    .has_verdict = true,
+    .main = compare_main,
+};

@@ -4,7 +4,7 @@
 #include <unistd.h>
 
 #include "commands.h"
-#include "commands/talk.h"
+#include "commands/report.h"
 
 /* One scenario, ready to be played. */
 struct job {
@@ -22,7 +22,7 @@ enum {
 static void name_trace(const struct options *options, const struct job *job,
                        char path[PATH_BYTES]) {
     struct text text = text_in(path, PATH_BYTES);
-    output_trace_name(options_text(options, OPTION_TRACE), job->header.scenario, &text);
+    output_trace_name(options_text(options, "trace"), job->header.scenario, &text);
 }
 
 static uint32_t column_of(const struct scenario *scenario, uint32_t line) {
@@ -95,11 +95,11 @@ static void say_look(const struct options *options, const struct job *job, const
         trace = "look.jsonl";
         text_addf(&text, "ringleader run -q --trace %s", trace);
         options_print_settings(&settings, &text);
-        if (options_has(options, OPTION_FOR)) {
-            text_addf(&text, " --for %s", options_text(options, OPTION_FOR));
+        if (options_has(options, "for")) {
+            text_addf(&text, " --for %s", options_text(options, "for"));
         }
-        if (options_has(options, OPTION_STEP)) {
-            text_addf(&text, " --step %s", options_text(options, OPTION_STEP));
+        if (options_has(options, "step")) {
+            text_addf(&text, " --step %s", options_text(options, "step"));
         }
         text_add_char(&text, ' ');
         text_add_shell_word(&text, job->source);
@@ -123,12 +123,12 @@ static void hint_at_simulator(const struct job *job, int64_t *hint_us) {
 
 static int64_t first_hint_us(const struct options *options) {
     const bool chosen = settings_have(&options->settings, SETTING_ENGINE);
-    const bool quiet = options_has(options, OPTION_QUIET) || isatty(STDERR_FILENO) == 0;
+    const bool quiet = options_has(options, "quiet") || isatty(STDERR_FILENO) == 0;
     return chosen || quiet ? TIME_NEVER : clock_now_us() + PATIENCE_US;
 }
 
 /* Plays what is opened to its end; the session keeps the verdict. */
-static void play_session(struct session *session, const struct job *job, struct talk *talk,
+static void play_session(struct session *session, const struct job *job, struct narrator *talk,
                          int64_t *hint_us) {
     static struct event event;
     /* Our lessons explain our election, which these nodes do not hold. */
@@ -140,10 +140,10 @@ static void play_session(struct session *session, const struct job *job, struct 
         hint_at_simulator(job, hint_us);
         const enum engine_answer answer = session_next(session, true, &event);
         for (const char *said; (said = player_said(&session->player)) != NULL;) {
-            if (!tells_of_ours) talk_say(talk, said);
+            if (!tells_of_ours) narrator_say(talk, said);
         }
         if (answer != ENGINE_EVENT) continue;
-        talk_event(talk, &event);
+        narrator_event(talk, &event);
         output_note(talk->out);
     }
 }
@@ -157,13 +157,13 @@ static void fail(struct outcome *outcome, enum err err, const struct err_info *i
 }
 
 /* Play one scenario to its end; outcome->verdict.exit is its exit code. */
-static void play(const struct options *options, const struct job *job, struct talk *talk,
+static void play(const struct options *options, const struct job *job, struct narrator *talk,
                  struct outcome *outcome, int64_t *hint_us) {
     static struct session session; /* large; one run at a time */
     const struct session_options opening = {
         .header = &job->header,
         .scenario = job->scenario,
-        .for_us = options_us(options, OPTION_FOR, 0),
+        .for_us = options_us(options, "for", 0),
     };
     struct run_listener listener = { { hear }, job, &session.monitor, outcome };
     FILE *trace = NULL;
@@ -174,7 +174,7 @@ static void play(const struct options *options, const struct job *job, struct ta
     text_copy(outcome->source, sizeof outcome->source, job->shown);
 
     /* The engine first: a trace of an earlier run outlives an environment that refuses. */
-    if (session_open(&session, &opening) == ERR_NONE && options_has(options, OPTION_TRACE)) {
+    if (session_open(&session, &opening) == ERR_NONE && options_has(options, "trace")) {
         name_trace(options, job, path);
         trace = output_open(options, path, OUTPUT_TRACE, &session.info);
         if (trace != NULL) session_write(&session, trace);
@@ -184,16 +184,15 @@ static void play(const struct options *options, const struct job *job, struct ta
         fail(outcome, session_close(&session), &session.info);
         return;
     }
-    if (options_has(options, OPTION_SPEED)) {
-        session.engine->ops->speed(
-            session.engine, (uint32_t)options_number(options, OPTION_SPEED, 1000), TIME_NEVER, 0);
+    if (options_has(options, "speed")) {
+        session.engine->ops->speed(session.engine, (uint32_t)options_number(options, "speed", 1000),
+                                   TIME_NEVER, 0);
     }
-    session.monitor.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
+    session.monitor.strict_liveness = options_has(options, "strict-liveness");
     session.to = &listener.sink;
     play_session(&session, job, talk, hint_us);
     (void)session_close(&session);
-    outcome_end(outcome, &session.monitor, session.now_us,
-                options_number(options, OPTION_JUDGE, 0));
+    outcome_end(outcome, &session.monitor, session.now_us, options_number(options, "judge", 0));
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.elect.programs &&
         !job->header.elect.system && job->scenario->suits[0] != '\0') {
         struct text text = text_local(OUTCOME_LINE_BYTES);
@@ -210,12 +209,12 @@ static void play(const struct options *options, const struct job *job, struct ta
 static int play_all(const struct options *options, const struct job *jobs, int count) {
     static struct outcome outcome;
     struct report report;
-    struct talk talk;
-    const char *trace = options_text(options, OPTION_TRACE);
+    struct narrator talk;
+    const char *trace = options_text(options, "trace");
     const bool to_trace = trace != NULL && strcmp(trace, "-") == 0;
     FILE *out = to_trace ? stderr : stdout;
-    enum talk_level level = options_has(options, OPTION_VERBOSE) ? TALK_VERBOSE : TALK_NORMAL;
-    if (options_has(options, OPTION_QUIET)) level = TALK_SILENT;
+    enum narration level = options_has(options, "verbose") ? NARRATE_VERBOSE : NARRATE_NORMAL;
+    if (options_has(options, "quiet")) level = NARRATE_SILENT;
     const bool talks = options_format(options) == REPORT_TEXT;
     int exit_code = EXIT_HOLDS;
     int64_t hint_us = first_hint_us(options);
@@ -223,8 +222,8 @@ static int play_all(const struct options *options, const struct job *jobs, int c
     signals_install();
     report_begin(&report, out, options_format(options), count);
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
-        talk_init(&talk, talks ? out : stderr, talks ? level : TALK_QUIET);
-        talk_header(&talk, &jobs[i].header);
+        narrator_init(&talk, talks ? out : stderr, talks ? level : NARRATE_QUIET);
+        narrator_header(&talk, &jobs[i].header);
         play(options, &jobs[i], &talk, &outcome, &hint_us);
         exit_code = exit_code_worse(exit_code, outcome.verdict.exit);
         /* nobody reads on: what was broken off has neither passed nor failed */
@@ -238,7 +237,7 @@ static int play_all(const struct options *options, const struct job *jobs, int c
 }
 
 static int check_usage(const struct options *options) {
-    const char *problem = NULL, *trace = options_text(options, OPTION_TRACE);
+    const char *problem = NULL, *trace = options_text(options, "trace");
     if (options->operand_count == 0) {
         problem = "run: expected at least one scenario file, or - for stdin "
                   "(ringleader list scenarios; ringleader run --help)";
@@ -271,8 +270,8 @@ static int open_logs(const struct options *options, struct job *jobs, int count)
 
 /* No trace may replace what is no trace, nor another one of this run. */
 static int check_traces(const struct options *options, const struct job *jobs, int count) {
-    const bool traces = options_has(options, OPTION_TRACE);
-    if (!traces && !options_has(options, OPTION_LOGS)) return EXIT_HOLDS;
+    const bool traces = options_has(options, "trace");
+    if (!traces && !options_has(options, "logs")) return EXIT_HOLDS;
     for (int i = 0; i < count; i++) {
         char path[PATH_BYTES];
         struct err_info info;
@@ -295,7 +294,7 @@ static int check_traces(const struct options *options, const struct job *jobs, i
 /* With --step the lines of other steps go. */
 static int keep_step(const struct options *options, const struct job *job) {
     struct scenario *scenario = job->scenario;
-    const int step = (int)options_number(options, OPTION_STEP, 0);
+    const int step = (int)options_number(options, "step", 0);
     int kept = 0;
     if (step == 0) return EXIT_HOLDS;
     if (step > scenario->exercise.step_count)
@@ -317,19 +316,19 @@ int run_silently(const struct options *options, const struct scenario *scenario,
     static struct scenario copy; /* large */
     struct job job = { .source = source, .shown = shown_as(source), .scenario = &copy };
     struct complaints wrong;
-    struct talk talk;
+    struct narrator talk;
     int64_t hint_us = TIME_NEVER;
     copy = *scenario;
     if (!setup_header(&options->settings, &copy, source, &job.header, &wrong))
         return setup_say(&wrong);
     if (keep_step(options, &job) != EXIT_HOLDS) return EXIT_USAGE;
-    talk_init(&talk, stderr, TALK_SILENT);
+    narrator_init(&talk, stderr, NARRATE_SILENT);
     play(options, &job, &talk, out, &hint_us);
     return out->verdict.exit;
 }
 
 /* Everything is read and checked before anything is run. */
-int run_main(const struct options *options) {
+static int run_main(const struct options *options) {
     struct complaints wrong;
     int exit_code = check_usage(options);
     if (exit_code != EXIT_HOLDS) return exit_code;
@@ -355,15 +354,28 @@ int run_main(const struct options *options) {
     return exit_code;
 }
 
-enum { DEMO_NODES = 5 };
+static const struct option_row run_options[] = {
+    { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
+    { "step", "N", "play only this step of an exercise", TAKES_NUMBER, .min = 1, .max = STEPS_MAX },
+    SPEED_OPTION,
+    TRACE_OPTION,
+    LOGS_OPTION,
+    FORMAT_OPTION("text", "json", "tap", "junit"),
+    FORCE_OPTION,
+    { "strict-liveness", "", "L1-L3 fail a threaded run, too", .type = TAKES_NOTHING },
+    JUDGE_OPTION,
+    QUIET_OPTION,
+    { "verbose", "", "every event, including messages", .letter = 'v' },
+    { 0 },
+};
 
-int run_demo(const struct options *options) {
-    static char names[][16] = { "demo", "first-election", "leader-dies" };
-    const bool other_ring = options->settings.nodes != DEMO_NODES;
-    /* the demo cuts and kills nodes by name, and knows who leads */
-    char *operands[] = { names[settings_run_program(&options->settings) ? 2 : other_ring] };
-    struct options demo = *options;
-    demo.operands = operands;
-    demo.operand_count = 1;
-    return run_main(&demo);
-}
+const struct subcommand cmd_run = {
+    .name = "run",
+    .operands = "SCENARIO...",
+    .summary = "play scenarios headless, judge them; - is stdin",
+    .options = { run_options },
+    .settings = ALL_SETTINGS,
+    .takes_program = true,
+    .has_verdict = true,
+    .main = run_main,
+};

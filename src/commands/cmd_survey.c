@@ -11,6 +11,23 @@
 #define BEFORE_US (3 * US_PER_S)
 #define AFTER_US (20 * US_PER_S) /* and on, until the writes are read back */
 
+/* name, the statement that begins it, the one that ends it */
+#define SURVEY_FAULTS(X)                                                                           \
+    X("kill", "kill leader", "revive all")                                                         \
+    X("clean-stop", "shutdown leader", "revive all")                                               \
+    X("cut", "isolate leader", "heal")                                                             \
+    X("mute", "cut leader > others", "heal")                                                       \
+    X("deaf", "cut others > leader", "heal")                                                       \
+    X("frozen", "stall leader", "wake all")                                                        \
+    X("hung-disk", "hang disk leader", "free disk all")                                            \
+    X("follower-cut", "isolate next", "heal")                                                      \
+    X("link-cut", "cut leader next", "heal")                                                       \
+    X("kill-all", "kill all", "revive all")
+
+#define X(name, begin, end) name,
+static const char *const fault_names[] = { SURVEY_FAULTS(X) NULL };
+#undef X
+
 static const struct survey_fault {
     const char *name, *begin, *end;
 } faults[] = {
@@ -115,7 +132,7 @@ static int play(const struct options *options, struct trace_header *header,
     static struct session session; /* large, all three */
     static struct scenario scenario;
     static struct event event;
-    const char *trace = options_text(options, OPTION_TRACE);
+    const char *trace = options_text(options, "trace");
     struct text text = text_local(200), path = text_local(4096);
     struct scenario_error error;
     text_addf(&text, "+%ldus %s\n+%ldus %s\n+%ldus end\n", (long)BEFORE_US, fault->begin,
@@ -139,7 +156,7 @@ static int play(const struct options *options, struct trace_header *header,
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
     if (row->phase != AFTER) return setup_refuse("survey: %s: %s", fault->name, row->remark);
     measure(row, &session);
-    if (options_has(options, OPTION_STRICT) && session.monitor.verdict.exit != EXIT_HOLDS)
+    if (options_has(options, "strict") && session.monitor.verdict.exit != EXIT_HOLDS)
         return EXIT_VIOLATED;
     return header->elect.clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
@@ -170,32 +187,32 @@ static void print_row(const char *name, const struct row *row, bool clients) {
     if (row->remark[0] != '\0') print(stdout, "             %s\n", row->remark);
 }
 
-static void put_us(struct json *out, const char *key, int64_t us) {
-    if (us == TIME_NEVER) json_put_text(out, key, NULL);
-    else json_put(out, key, us);
+static void put_us(struct writer *out, const char *key, int64_t us) {
+    if (us == TIME_NEVER) writer_string(out, key, NULL, NULL);
+    else writer_put(out, key, us);
 }
 
-static void put_row(struct json *out, const char *name, const struct row *row) {
+static void put_row(struct writer *out, const char *name, const struct row *row) {
     static const char *const keys[] = { "no_writes_us", "two_leaders_us", "two_writers_us",
                                         "no_leader_us" };
-    json_begin(out, NULL, '{');
-    json_put(out, "fault", name);
+    writer_begin(out, NULL, '{');
+    writer_put(out, "fault", name);
     put_us(out, "next_leader_us", row->next_us);
     for (int phase = DURING; phase < OVER; phase++) {
-        json_begin(out, phase == DURING ? "during" : "after", '{');
+        writer_begin(out, phase == DURING ? "during" : "after", '{');
         for (int i = 0; i < FIGURE_COUNT; i++) put_us(out, keys[i], row->figure_us[phase][i]);
-        json_end(out, '}');
+        writer_end(out);
     }
-    json_put(out, "leader", last_leader(row));
-    json_put(out, "confirmed", row->confirmed);
-    json_put(out, "gone", row->gone);
-    json_put(out, "read_back", row->read_back);
-    json_put_text(out, "remark", row->remark);
-    json_end(out, '}');
+    writer_put(out, "leader", last_leader(row));
+    writer_put(out, "confirmed", row->confirmed);
+    writer_put(out, "gone", row->gone);
+    writer_put(out, "read_back", row->read_back);
+    writer_string(out, "remark", row->remark, NULL);
+    writer_end(out);
 }
 
 /* json: NULL for text. */
-static void begin_table(const struct trace_header *header, int64_t lasts_us, struct json *json) {
+static void begin_table(const struct trace_header *header, int64_t lasts_us, struct writer *json) {
     const char *none = header->elect.clients ? "writes" : "leader";
     const time_t now = time(NULL);
     struct text system = text_local(100);
@@ -203,15 +220,15 @@ static void begin_table(const struct trace_header *header, int64_t lasts_us, str
     struct tm day;
     if (gmtime_r(&now, &day) != NULL) (void)strftime(date, sizeof date, "%Y-%m-%d", &day);
     if (json != NULL) {
-        json_begin(json, NULL, '{');
-        json_put(json, "version", program_version);
-        json_put_text(json, "date", date);
-        json_put_text(json, "program", header->programs.command);
-        json_put_text(json, "system", header->programs.system);
-        json_put_text(json, "timeouts", header->programs.timeouts);
-        json_put(json, "nodes", header->elect.nodes);
-        json_put(json, "fault_us", lasts_us);
-        json_begin(json, "faults", '[');
+        writer_begin(json, NULL, '{');
+        writer_put(json, "version", program_version);
+        writer_string(json, "date", date, NULL);
+        writer_string(json, "program", header->programs.command, NULL);
+        writer_string(json, "system", header->programs.system, NULL);
+        writer_string(json, "timeouts", header->programs.timeouts, NULL);
+        writer_put(json, "nodes", header->elect.nodes);
+        writer_put(json, "fault_us", lasts_us);
+        writer_begin(json, "faults", '[');
         return;
     }
     header_add_system(header, &system);
@@ -228,7 +245,7 @@ static void begin_table(const struct trace_header *header, int64_t lasts_us, str
 /* ---- all of it -------------------------------------------------------------------------- */
 
 static int prepare(const struct options *options, struct trace_header *header) {
-    const char *trace = options_text(options, OPTION_TRACE);
+    const char *trace = options_text(options, "trace");
     struct settings settings = options->settings;
     struct statement_error error;
     struct complaints wrong;
@@ -249,10 +266,10 @@ static int prepare(const struct options *options, struct trace_header *header) {
     return setup_say(&wrong);
 }
 
-int survey_main(const struct options *options) {
-    const uint64_t chosen = options_number(options, OPTION_ONLY, UINT64_MAX);
-    struct json *json =
-        options_format(options) == REPORT_JSON ? &(struct json){ .out = stdout } : NULL;
+static int survey_main(const struct options *options) {
+    const uint64_t chosen = options_number(options, "only", UINT64_MAX);
+    struct writer *json =
+        options_json(options) ? &(struct writer){ .out = stdout, .json = true } : NULL;
     struct trace_header header = { .seed = 0 };
     struct err_info info;
     struct row row;
@@ -263,7 +280,7 @@ int survey_main(const struct options *options) {
     }
     if (code != EXIT_HOLDS) return code;
     const int64_t lasts_us =
-        options_us(options, OPTION_FAULT_FOR, header.programs.failover_us + 15 * US_PER_S);
+        options_us(options, "for", header.programs.failover_us + 15 * US_PER_S);
     signals_install();
     begin_table(&header, lasts_us, json);
     for (int i = 0; i < FAULT_COUNT && fflush(stdout) == 0; i++) {
@@ -274,6 +291,32 @@ int survey_main(const struct options *options) {
         else print_row(faults[i].name, &row, header.elect.clients);
     }
     output_note(stdout);
-    if (json != NULL) fputs("]}\n", stdout);
+    if (json != NULL) writer_end(json);
+    if (json != NULL) writer_end(json);
     return code;
 }
+
+static const struct option_row survey_options[] = {
+    { "for", "DUR", "how long each fault lasts (default: a failover and 15s)", TAKES_DURATION,
+      .min = 1 },
+    { "only", "FAULT", "only this row: kill, cut, frozen, hung-disk, ... (repeatable)", TAKES_WORDS,
+      .words = fault_names },
+    TRACE_OPTION,
+    LOGS_OPTION,
+    FORMAT_OPTION("text", "json"),
+    FORCE_OPTION,
+    { "strict", "", "exit 1 after a violation", .type = TAKES_NOTHING },
+    { 0 },
+};
+
+const struct subcommand cmd_survey = {
+    .name = "survey",
+    .operands = "[SYSTEM]",
+    .summary = "what ten kinds of fault cost a real system",
+    .options = { survey_options },
+    .notes =
+        "Options of the system itself follow its name: ringleader survey -- SYSTEM OPTION...\n",
+    .settings = SETTING_BIT(NODES) | SETTINGS_OF_SYSTEMS,
+    .takes_program = true,
+    .main = survey_main,
+};

@@ -27,7 +27,7 @@ static const struct builtin *scenario_named(const char *path, const char *end) {
     return builtin_find(name.at);
 }
 
-int new_main(const struct options *options) {
+static int new_main(const struct options *options) {
     const char *path = options->operands[0], *end = strrchr(path, '.');
     const struct builtin *program = gallery_find("new");
     const struct builtin *system = system_find(options->settings.programs.command);
@@ -63,3 +63,12 @@ int new_main(const struct options *options) {
     print_command(stdout, "test it:  ringleader run leader-dies --engine sim -- python3 ", path);
     return EXIT_HOLDS;
 }
+
+const struct subcommand cmd_new = {
+    .name = "new",
+    .operands = "FILE",
+    .summary = "write a simple node program to start from: new raft.py",
+    .notes = "NAME.ring is a copy of the built-in scenario of that name: new build-raft.ring\n",
+    .takes_program = true,
+    .main = new_main,
+};

@@ -276,7 +276,7 @@ static void list_marks(struct grading *self) {
     }
 }
 
-int grade_main(const struct options *line) {
+static int grade_main(const struct options *line) {
     static struct grading self;
     struct trace_header header;
     struct complaints wrong;
@@ -293,7 +293,7 @@ int grade_main(const struct options *line) {
         self.first_term = 1;
         self.scenario = scenario;
         signals_install();
-        signals_interrupt_after(options_us(line, OPTION_GRADE_TIMEOUT, TIMEOUT_US));
+        signals_interrupt_after(options_us(line, "timeout", TIMEOUT_US));
         programs_give_up_when(signals_interrupt);
         list_marks(&self);
         mark_all(&self);
@@ -302,3 +302,35 @@ int grade_main(const struct options *line) {
     free(scenario);
     return code;
 }
+
+static void list_criteria(struct manual *out) {
+    manual_head(out, "PROPERTY, as in `points 5 sweep`");
+#define X(symbol, word, title) manual_row(out, word, title);
+    CRITERIA(X)
+#undef X
+}
+
+static const struct option_row grade_options[] = {
+    { "timeout", "DUR", "give up without points after this much real time (default 110s)",
+      TAKES_DURATION, .min = 1 },
+    JOBS_OPTION,
+    FORMAT_OPTION("text", "json"),
+    { 0 },
+};
+
+const struct subcommand cmd_grade = {
+    .name = "grade",
+    .operands = "SCENARIO",
+    .summary = "points for a program, by an exercise",
+    .options = { grade_options },
+    .notes =
+        "The program comes after --. Any scenario is an exercise; a sweep and `check` always\n"
+        "belong to it. Exit code 0 for full points, else 1; 3 and no points if it is too slow.\n"
+        "To build Raft's election in four steps (ringleader help teaching):\n\n"
+        "  ringleader new build-raft.ring\n"
+        "  ringleader grade build-raft -- python3 node.py\n",
+    .takes_program = true,
+    .needs_virtual_time = true,
+    .more_help = list_criteria,
+    .main = grade_main,
+};

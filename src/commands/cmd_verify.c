@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "commands.h"
-#include "commands/talk.h"
+#include "commands/report.h"
 
 struct verification {
     struct event_sink sink; /* the monitor tells here */
@@ -129,10 +129,10 @@ static enum err judge_trace(struct verification *self, const struct options *opt
     self->outcome.header = self->recording.header;
     self->sink.put = on_event;
     monitor_init(&self->monitor, &self->recording.header, &self->sink);
-    self->monitor.strict_liveness = options_has(options, OPTION_STRICT_LIVENESS);
+    self->monitor.strict_liveness = options_has(options, "strict-liveness");
     enum err err = take_all(self, info);
     outcome_end(&self->outcome, &self->monitor, self->recording.t_us,
-                options_number(options, OPTION_JUDGE, 0));
+                options_number(options, "judge", 0));
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE) err = check_verdict(self, info);
     self->outcome.cut_short = err == ERR_CUT_SHORT;
@@ -140,12 +140,11 @@ static enum err judge_trace(struct verification *self, const struct options *opt
     return err;
 }
 
-int verify_main(const struct options *options) {
+static int verify_main(const struct options *options) {
     static struct verification self; /* large */
     struct report report;
     int exit_code = EXIT_HOLDS;
-    const bool talks =
-        options_format(options) == REPORT_TEXT && !options_has(options, OPTION_QUIET);
+    const bool talks = options_format(options) == REPORT_TEXT && !options_has(options, "quiet");
     struct err_info info = { "" };
     memset(&self, 0, sizeof self);
     enum err err = recording_take(&self.recording, options, &info);
@@ -178,22 +177,19 @@ int verify_main(const struct options *options) {
     return exit_code;
 }
 
-int replay_headless(const struct options *options) {
-    static struct recording recording;
-    static struct event event;
-    struct talk talk;
-    struct err_info info = { "" };
-    enum err err = recording_take(&recording, options, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
-    bool violated = false;
-    talk_init(&talk, stdout, TALK_VERBOSE);
-    talk_header(&talk, &recording.header);
-    while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == RECORDING_EVENT) {
-        talk_event(&talk, &event);
-        output_note(stdout);
-        violated = violated || (event.kind == EVENT_VIOLATION && !event.expected);
-    }
-    recording_close(&recording);
-    const int code = setup_fail(err, &info);
-    return err == ERR_CUT_SHORT && violated ? EXIT_VIOLATED : code;
-}
+static const struct option_row verify_options[] = {
+    FORMAT_OPTION("text", "json", "tap", "junit"),
+    { "strict-liveness", "", "L1-L3 fail a threaded run, too", .type = TAKES_NOTHING },
+    JUDGE_OPTION,
+    QUIET_OPTION,
+    { 0 },
+};
+
+const struct subcommand cmd_verify = {
+    .name = "verify",
+    .operands = "TRACE|LOG...",
+    .summary = "judge recorded traces, or logs, offline",
+    .options = { verify_options, log_options },
+    .has_verdict = true,
+    .main = verify_main,
+};

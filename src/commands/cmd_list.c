@@ -1,0 +1,156 @@
+/* `list`: the tables of the program that people may want to read. */
+#include "commands/reference.h"
+#include "tui.h"
+
+static void list_scenarios(struct manual *out) {
+    static struct scenario scenario; /* large */
+    const struct elect_config programs = { .programs = true };
+    struct scenario_error error;
+    for (const struct builtin *row = builtins; row->name != NULL; row++) {
+        const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
+                         scenario_suits(&scenario, &programs, &error, 1) == 0;
+        print(out->out, "%-32s %-9s %-14s %s\n", row->name, any ? "any" : "built-in", row->section,
+              row->title);
+    }
+}
+
+static void list_nodes(struct manual *out) {
+    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
+        print(out->out, "%-32s %s\n", gallery[i].name, gallery[i].title);
+}
+
+static void list_systems(struct manual *out) {
+    for (const struct builtin *row = systems; row->name != NULL; row++) {
+        struct text version = text_local(300), install = text_local(300);
+        systems_describe(row->name, &version, &install);
+        print(out->out, "%-15s %s\n   version: %s\n   install: %s\n", row->name, row->title,
+              version.at, install.at);
+    }
+}
+
+static void list_themes(struct manual *out) {
+#define X(symbol, name, help) manual_row(out, name, help);
+    THEMES(X)
+#undef X
+}
+
+static void list_properties(struct manual *out) {
+    for (enum property i = 0; i < PROPERTY_COUNT; i++)
+        print(out->out, "%-4s %-22s %s\n", property_name(i), property_info[i].title,
+              property_info[i].help);
+}
+
+static void list_protocol(struct manual *out) {
+    for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++)
+        print(out->out, "%-2d %s\n   on:  %s\n   do:  %s\n   see: src/election/elect.c, %s()\n",
+              (int)i, protocol_name(i), protocol_when(i), protocol_what(i), protocol_function(i));
+    print(out->out, "\n%s\n", PROTOCOL_ORDER);
+}
+
+static void list_rules(struct manual *out) {
+    for (enum rule i = 0; i < RULE_COUNT; i++)
+        print(out->out, "%-22s %-50s %s\n", rule_name(i), rule_change(i), rule_caught(i));
+}
+
+void list_statements(struct manual *out) {
+    const char *syntax, *help;
+    for (enum setting i = 0; i < SETTING_COUNT; i++) {
+        struct text setting = text_local(40);
+        text_addf(&setting, "%s %s", setting_word(i), setting_argument(i));
+        manual_row(out, setting.at, setting_help(i));
+    }
+    for (int i = 0; statement_help(i, &syntax, &help); i++) manual_row(out, syntax, help);
+}
+
+void list_policies(struct manual *out) {
+    for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
+        manual_row(out, quorum_name(i), quorum_help(i));
+}
+
+static void list_events(struct manual *out) {
+    for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
+        manual_row(out, event_name(i), event_info[i].help);
+        fputs("   fields:", out->out);
+        for (int k = 0; event_field_name(i, k) != NULL; k++)
+            print(out->out, " %s", event_field_name(i, k));
+        fputc('\n', out->out);
+    }
+}
+
+static void list_drops(struct manual *out) {
+    for (enum drop_reason i = 0; i < DROP_COUNT; i++)
+        manual_row(out, drop_reason_name(i), drop_reason_words(i));
+}
+
+static void list_timers(struct manual *out) {
+#define X(symbol, field, word, help) manual_row(out, word, help);
+    TIMERS(X)
+#undef X
+    manual_head(out, "Inequalities that must hold (--unsafe allows others)");
+#define X(symbol, formula, why) manual_row(out, formula, why);
+    TIMER_INEQUALITIES(X)
+#undef X
+}
+
+static const struct list {
+    const char *name, *help;
+    void (*print)(struct manual *out);
+    int width;        /* of manual_row()'s first column */
+    const char *text; /* instead of `print` */
+} lists[] = {
+    { "scenarios", "built-in scenarios, run by name, and whether nodes can be programs",
+      .print = list_scenarios },
+    { "nodes", "programs that nodes can run: ringleader -- NAME", .print = list_nodes },
+    { "systems", "real systems for ringleader -- NAME, and how to install them",
+      .print = list_systems },
+    { "themes", "looks of the dashboard, for --theme NAME and :theme", list_themes, .width = 26 },
+    { "keys", "keys of the dashboard", keys_list, .width = 13 },
+    { "properties", "what is judged in every run", .print = list_properties },
+    { "protocol", "the rules of the protocol by number, in words", .print = list_protocol },
+    { "rules", "rules that --break NAME breaks, and who catches it", .print = list_rules },
+    { "statements", "the scenario language; its settings are those of compare --with, too",
+      list_statements, .width = 40 },
+    { "policies", "quorum policies", list_policies, .width = 26 },
+    { "events", "events of a trace, each with its fields", list_events, .width = 26 },
+    { "drops", "reasons why a message had no effect", list_drops, .width = 26 },
+    { "timers", "timers and their inequalities", list_timers, .width = 26 },
+    { "reference", "all commands, statements and keys as Markdown, as in the man page",
+      .print = help_reference },
+    { "completion-bash", "what bash completes: . <(ringleader list completion-bash)",
+      .text = completion_bash },
+    { "completion-fish", "the same for fish: ringleader list completion-fish | source",
+      .text = completion_fish },
+    { "completion-zsh", "the same for zsh, after compinit: . <(ringleader list completion-zsh)",
+      .text = completion_zsh },
+    { 0 },
+};
+
+static bool list_name(int nth, const char **word, const char **help) {
+    *word = lists[nth].name;
+    *help = lists[nth].help;
+    return *word != NULL;
+}
+
+static int list_main(const struct options *line) {
+    const struct list *list = lists;
+    if (line->operand_count == 0) {
+        for (; list->name != NULL; list++) print(stdout, "%-26s %s\n", list->name, list->help);
+        return EXIT_HOLDS;
+    }
+    const char *name = line->operands[0];
+    while (list->name != NULL && !text_equal(list->name, name)) list++;
+    if (list->name == NULL)
+        return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
+                            name, subcommand_suggest(&cmd_list, name));
+    if (list->text != NULL) print_lines(stdout, list->text);
+    else list->print(&(struct manual){ .out = stdout, .width = list->width });
+    return EXIT_HOLDS;
+}
+
+const struct subcommand cmd_list = {
+    .name = "list",
+    .operands = "[WHAT]",
+    .summary = "scenarios, properties, rules, keys, ...",
+    .operand_word = list_name,
+    .main = list_main,
+};

@@ -1,0 +1,23 @@
+/* `snapshot`: one screen of the dashboard, without a terminal. */
+#include "commands.h"
+#include "tui.h"
+
+static const struct option_row options[] = {
+    FORMAT_OPTION("text", "ansi", "svg"),
+    AT_OPTION,
+    { "view", "PAGE", "dashboard (default), space, beliefs or why: the page to show", TAKES_WORD,
+      .words = view_names },
+    { 0 },
+};
+
+static int print_snapshot(const struct options *line) {
+    return snapshot_main(line, stdout, stderr);
+}
+
+const struct subcommand cmd_snapshot = {
+    .name = "snapshot",
+    .operands = "TRACE|LOG...",
+    .summary = "one screen of the dashboard, as text, ansi or svg",
+    .options = { options, log_options, screen_options },
+    .main = print_snapshot,
+};

@@ -1,0 +1,352 @@
+/* Parses a command line by the tables of its command. */
+#include <getopt.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "commands/reference.h"
+
+/* ---- the tables ------------------------------------------------------------------------------ */
+
+const char *const property_words[] = { "all",
+#define X(symbol, name, ...) name,
+                                       PROPERTIES(X)
+#undef X
+                                           NULL };
+
+const struct option_row log_options[] = {
+    { "system", "NAME", "which system, if the logs are of several: etcd, patroni, ...",
+      .type = TAKES_TEXT },
+    { "group", "NAME", "which queue, stream or lease, if the logs have several",
+      .type = TAKES_TEXT },
+    { "timeout", "DUR", "the system's time-out, if its logs do not state it", TAKES_DURATION,
+      .min = 1000 },
+    { "rules", "FILE", "what the lines of your own service mean (ringleader help logs)",
+      .type = TAKES_TEXT },
+    { 0 },
+};
+
+static const struct option_row setting_options[] = {
+#define X(symbol, field, word, letter, argument, help)                                             \
+    [SETTING_##symbol] = { word, argument, help, TAKES_SETTING, letter, .min = SETTING_##symbol },
+    SETTINGS(X)
+#undef X
+};
+
+static const struct option_row help_option = { "help", "", "this help", .letter = 'h' };
+static const struct option_row version_option = { "version", "", "the version", .letter = 'V' };
+
+const struct subcommand *subcommand_find(const char *name) {
+    const struct subcommand *const *command = subcommands;
+    while (*command != NULL && !text_equal((*command)->name, name)) command++;
+    return *command;
+}
+
+int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
+    int count = 0;
+    for (int i = 0; i < SETTING_COUNT; i++) {
+        if ((self->settings >> i & 1) != 0) rows[count++] = &setting_options[i];
+    }
+    for (size_t i = 0; i < sizeof self->options / sizeof self->options[0]; i++) {
+        for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
+             row++) {
+            REQUIRE(count + 2 < OPTIONS_MAX);
+            rows[count++] = row;
+        }
+    }
+    rows[count++] = &help_option;
+    rows[count++] = &version_option;
+    return count;
+}
+
+const struct option_row *subcommand_option(const struct subcommand *self, const char *name) {
+    const struct option_row *rows[OPTIONS_MAX];
+    const int count = subcommand_options(self, rows);
+    for (int i = 0; i < count; i++) {
+        if (text_equal(rows[i]->name, name)) return rows[i];
+    }
+    return NULL;
+}
+
+int option_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
+    int count = 0;
+    if (row->type == TAKES_SETTING) return setting_words((enum setting)row->min, words);
+    for (; row->words != NULL && row->words[count] != NULL; count++)
+        words[count] = row->words[count];
+    return count;
+}
+
+void option_join_words(const struct option_row *row, struct text *out) {
+    for (const char *const *word = row->words; *word != NULL; word++) {
+        if (word != row->words) text_add(out, word[1] == NULL ? " or " : ", ");
+        text_add(out, *word);
+    }
+}
+
+/* ---- values ---------------------------------------------------------------------------------- */
+
+/* "A..B", "I/N" or "WxH"; both numbers from min to max. */
+static bool read_pair(struct option_value *value, const char *between, uint64_t min, uint64_t max) {
+    const char *end = strstr(value->text, between);
+    if (end == NULL) return false;
+    const char *second = end + strlen(between);
+    return text_parse_uint(value->text, (size_t)(end - value->text), &value->number) &&
+           text_parse_uint(second, strlen(second), &value->second) && value->number >= min &&
+           value->number <= max && value->second >= min && value->second <= max;
+}
+
+static bool read_bytes(struct option_value *value) {
+    static const char units[] = "KMGT";
+    const size_t digits = strspn(value->text, "0123456789");
+    const char letter = (char)(value->text[digits] & ~32);
+    const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a blank gives \0, too */
+    if (unit == NULL || value->text[digits + 1] != '\0') return false;
+    const int shift = 10 * (int)(unit - units + 1);
+    if (!text_parse_uint(value->text, digits, &value->number)) return false;
+    if (value->number == 0 || value->number > UINT64_MAX >> shift) return false;
+    value->number <<= shift;
+    return true;
+}
+
+/* Turns value->text into its numbers.  value->number comes in as that of an earlier occurrence. */
+static bool read_value(const struct option_row *row, struct option_value *value) {
+    const char *text = value->text;
+    int64_t us = 0;
+    unsigned word = 0;
+    char *end;
+    while (row->words != NULL && !text_equal(row->words[word], text)) {
+        if (row->words[++word] == NULL) return false;
+    }
+    switch (row->type) {
+    case TAKES_NOTHING:
+    case TAKES_TEXT:
+    case TAKES_TEXTS:
+    case TAKES_SETTING: return true;
+    case TAKES_WORD: value->number = word; return true;
+    case TAKES_WORDS: value->number |= UINT64_C(1) << word; return true;
+    case TAKES_PROPERTIES: value->number |= UINT64_C(1) << property_by_name(text); return true;
+    case TAKES_NUMBER:
+    case TAKES_RANGE:
+        if (row->type == TAKES_RANGE && read_pair(value, "..", row->min, row->max))
+            return value->number <= value->second;
+        if (!text_parse_uint(text, strlen(text), &value->number)) return false;
+        value->second = value->number;
+        return value->number >= row->min && value->number <= row->max;
+    case TAKES_PART: return read_pair(value, "/", 1, UINT64_MAX) && value->number <= value->second;
+    case TAKES_SIZE: return read_pair(value, "x", 1, 320) && value->second <= 110;
+    case TAKES_MOMENT:
+    case TAKES_DURATION:
+        if (!text_parse_duration(text, strlen(text), &us))
+            return row->type == TAKES_MOMENT &&
+                   logs_parse_time(&(struct logs_header){ 0 }, text, &us);
+        value->number = (uint64_t)us;
+        return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
+    case TAKES_SPEED: {
+        const double speed = strtod(text, &end);
+        if (*end != '\0' || !(speed >= 0.01 && speed <= 10.0)) return false;
+        value->number = (uint64_t)(speed * 1000 + 0.5);
+        return true;
+    }
+    case TAKES_BYTES: return read_bytes(value);
+    }
+    UNREACHABLE();
+}
+
+static enum err refuse_value(const struct option_row *row, const char *text,
+                             struct err_info *info) {
+    const char *words[OPTION_WORDS_MAX];
+    const int count = option_words(row, words);
+    struct text expected = text_local(200);
+    if (count > 0) {
+        option_join_words(row, &expected);
+    } else if (row->type == TAKES_DURATION || row->type == TAKES_MOMENT) {
+        text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
+        if (row->type == TAKES_MOMENT && strchr(text, ':') != NULL)
+            text_add(&expected, "; of logs also 22:03:11 or 2026-12-23T22:03:11");
+    } else if (row->type == TAKES_NUMBER && row->max == UINT64_MAX) {
+        text_addf(&expected, "a number from %" PRIu64 " on", row->min);
+    } else if (row->type == TAKES_NUMBER) {
+        text_addf(&expected, "a number from %" PRIu64 " to %" PRIu64, row->min, row->max);
+    } else {
+        text_addf(&expected, "%s: %s", row->argument, row->help);
+    }
+    return err_say(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text, expected.at,
+                   did_you_mean(text, words, count));
+}
+
+static enum err take_option(struct options *self, const struct option_row *row, const char *text,
+                            struct err_info *info) {
+    struct option_value value = { row->name, text, options_number(self, row->name, 0), 0 };
+    struct statement_error error;
+    if (row->type == TAKES_SETTING) {
+        if (settings_set(&self->settings, (enum setting)row->min, text, strlen(text), &error))
+            return ERR_NONE;
+        return err_say(info, ERR_USAGE, "--%s: %s", row->name, error.message);
+    }
+    if (row->type == TAKES_TEXTS) {
+        if (self->repeated_count == OPTIONS_REPEATED_MAX)
+            return err_say(info, ERR_USAGE, "--%s: at most %d of them", row->name,
+                           OPTIONS_REPEATED_MAX);
+        self->repeated[self->repeated_count++] = text;
+    }
+    if (!read_value(row, &value)) return refuse_value(row, text, info);
+    options_set(self, value);
+    return ERR_NONE;
+}
+
+/* ---- the line -------------------------------------------------------------------------------- */
+
+enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
+
+/* Is `name` an option of other commands only?  getopt may have taken it for an abbreviation. */
+static bool is_foreign(const struct subcommand *command, const char *name) {
+    const struct subcommand *const *other = subcommands;
+    while (*other != NULL && subcommand_option(*other, name) == NULL) other++;
+    return *other != NULL && subcommand_option(command, name) == NULL;
+}
+
+static enum err take_options(struct options *self, const struct subcommand *command, int argc,
+                             char **argv, struct err_info *info) {
+    const struct option_row *rows[OPTIONS_MAX];
+    const char *names[OPTIONS_MAX];
+    const int count = subcommand_options(command, rows);
+    struct option longs[OPTIONS_MAX + 1] = { 0 };
+    struct text shorts = text_local(2 * OPTIONS_MAX + 2);
+    text_add(&shorts, ":"); /* so that getopt tells a missing value from an unknown option */
+    for (int i = 0; i < count; i++) {
+        const bool has_value = rows[i]->argument[0] != '\0';
+        names[i] = rows[i]->name;
+        longs[i] = (struct option){ names[i], has_value ? required_argument : no_argument, NULL,
+                                    LONG_OPTION + i };
+        if (rows[i]->letter != '\0')
+            text_addf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
+    }
+
+    opterr = 0;
+    optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
+    for (int answer; (answer = getopt_long(argc, argv, shorts.at, longs, NULL)) != -1;) {
+        const bool bad = answer == '?' || answer == ':';
+        const int code = bad ? optopt : answer;
+        const char *word = argv[optind - (!bad && optarg == argv[optind - 1] ? 2 : 1)];
+        struct text typed = text_local(64);
+        if (code > 0 && code < LONG_OPTION) text_addf(&typed, "-%c", code);
+        else text_add_n(&typed, word, strcspn(word, "="));
+
+        if (is_foreign(command, typed.at + 2))
+            return err_say(info, ERR_USAGE, "%s does not belong to `%s` (ringleader %s --help)",
+                           typed.at, command->name, command->name);
+        if (answer == ':') return err_say(info, ERR_USAGE, "`%s` needs a value", typed.at);
+        if (bad && subcommand_option(command, typed.at + 2) != NULL)
+            return err_say(info, ERR_USAGE, "`%s` takes no value", typed.at);
+        if (bad)
+            return err_say(info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)",
+                           typed.at, did_you_mean(typed.at, names, typed.length > 2 ? count : 0),
+                           command->name);
+        int i = 0;
+        while (answer != LONG_OPTION + i && answer != rows[i]->letter) i++;
+        const enum err err = take_option(self, rows[i], optarg != NULL ? optarg : "", info);
+        if (err != ERR_NONE) return err;
+    }
+    self->operands = argv + optind;
+    self->operand_count = argc - optind;
+    return ERR_NONE;
+}
+
+/* `-- ./start.sh --state ./state.sh`: a program may have an option of that name, too, but hardly
+ * one that takes the path of another program. */
+static bool take_late_command(struct options *self, const char *option, const char *command) {
+    const enum setting setting = text_equal(option, "--state") ? SETTING_STATE : SETTING_CLIENT;
+    struct text path = text_local(PATH_MAX);
+    struct statement_error error;
+    struct stat file;
+    text_add_n(&path, command, strcspn(command, " "));
+    return text_starts(option, "--") && text_equal(option + 2, setting_options[setting].name) &&
+           (subcommand_find(self->command)->settings >> setting & 1) != 0 &&
+           strchr(path.at, '/') != NULL && stat(path.at, &file) == 0 && S_ISREG(file.st_mode) &&
+           access(path.at, X_OK) == 0 &&
+           settings_set(&self->settings, setting, command, strlen(command), &error);
+}
+
+/* The words after `--` are what each node runs; they are taken off *argc. */
+static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
+    struct text command = text_local(PROGRAM_BYTES + 1);
+    struct statement_error error;
+    int dashes = 1;
+    while (dashes < *argc && !text_equal(argv[dashes], "--")) dashes++;
+    if (dashes >= *argc) return ERR_NONE;
+    self->program = argv + dashes + 1;
+    for (int i = dashes + 1; i < *argc; i++) {
+        if (i + 1 < *argc && take_late_command(self, argv[i], argv[i + 1])) {
+            i++;
+            continue;
+        }
+        if (i > dashes + 1) text_add_char(&command, ' ');
+        text_add_argument(&command, argv[i]);
+    }
+    *argc = dashes;
+    if (settings_set_program(&self->settings, command.at, &error)) return ERR_NONE;
+    return err_say(info, ERR_USAGE, "--: %s", error.message);
+}
+
+/* Real systems have no virtual time, and --judge must name what can be judged in these nodes. */
+static enum err check_program(const struct options *self, const struct subcommand *command,
+                              struct err_info *info) {
+    const struct elect_config nodes = { .programs = true,
+                                        .system = systems_meant(&self->settings.programs) };
+    const uint64_t judged = options_number(self, "judge", 0);
+    if ((judged >> PROPERTY_W1 & 1) != 0 && !nodes.system)
+        return err_say(info, ERR_USAGE, "--judge W1 is about real systems");
+    if (nodes.system && (command->needs_virtual_time || options_has(self, "speed")))
+        return programs_refuse_system(info);
+    for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
+        if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, &nodes)) continue;
+        return err_say(info, ERR_USAGE,
+                       nodes.system ? "--judge %s: that is not judged in real systems"
+                                    : "--judge %s is about the built-in election, not programs",
+                       property_name(i));
+    }
+    return ERR_NONE;
+}
+
+static enum err check_operands(struct options *self, const struct subcommand *command,
+                               struct err_info *info) {
+    static char dash[] = "-", *const only_stdin[] = { dash };
+    const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
+    const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
+    struct stat input;
+    /* `journalctl | ringleader replay` */
+    if (self->operand_count == 0 && strstr(syntax, "LOG") != NULL &&
+        fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
+        self->operands = only_stdin;
+        self->operand_count = 1;
+    }
+    if (self->operand_count > most)
+        return err_say(info, ERR_USAGE,
+                       "`%.60s` is one word too many; usage: ringleader %s [OPTIONS]%s%s",
+                       self->operands[most], command->name, blank, syntax);
+    if (self->operand_count > 0 || most == 0 || syntax[0] == '[') return ERR_NONE;
+    return err_say(info, ERR_USAGE,
+                   "something is missing; usage: ringleader %s [OPTIONS] %s (--help tells more)",
+                   command->name, syntax);
+}
+
+enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
+    const struct subcommand *named = argc > 1 ? subcommand_find(argv[1]) : NULL;
+    const struct subcommand *command = named != NULL ? named : subcommands[0];
+    *self = (struct options){ .command = command->name, .command_given = named != NULL };
+    settings_init(&self->settings);
+    /* One of our own lines, pasted with its VERSION_COMMENT: zsh's prompt has no comments. */
+    if (argc > 3 && text_equal(argv[argc - 3], "#") && text_equal(argv[argc - 2], "ringleader"))
+        argc -= 3;
+    argc -= self->command_given;
+    argv += self->command_given;
+
+    enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
+    if (err == ERR_NONE) err = take_options(self, command, argc, argv, info);
+    if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version")) return err;
+    err = check_program(self, command, info);
+    return err != ERR_NONE ? err : check_operands(self, command, info);
+}

@@ -1,0 +1,30 @@
+/* commands/reference.h - what parsing, help, `list` and completions share. */
+#ifndef COMMANDS_REFERENCE_H
+#define COMMANDS_REFERENCE_H
+
+#include "commands.h"
+
+enum { OPTION_WORDS_MAX = SETTING_WORDS_MAX };
+
+/* All options of a command, in the order of --help.  Returns their number. */
+int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);
+/* NULL: the command has no option of this name. */
+const struct option_row *subcommand_option(const struct subcommand *self, const char *name);
+/* The fixed words that an option takes.  Returns their number. */
+int option_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]);
+/* The same as "text, json or tap". */
+void option_join_words(const struct option_row *row, struct text *out);
+/* did_you_mean() among the command's operand words. */
+const char *subcommand_suggest(const struct subcommand *self, const char *word);
+
+/* `ringleader COMMAND --help`; with NULL, `ringleader --help`. */
+void help_print(const struct subcommand *command);
+/* The part of the man page that is made from our tables. */
+void help_reference(struct manual *out);
+void list_policies(struct manual *out);
+void list_statements(struct manual *out);
+
+/* Scripts for shells.  They run the program with COMP_LINE set: see completion_answer(). */
+extern const char completion_bash[], completion_fish[], completion_zsh[];
+
+#endif

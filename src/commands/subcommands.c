@@ -1,0 +1,25 @@
+/* The list of commands.  The browser build has a shorter one. */
+#include "commands/reference.h"
+
+const struct subcommand *const subcommands[] = {
+#define X(name) &cmd_##name,
+    SUBCOMMANDS(X)
+#undef X
+    NULL
+};
+
+int subcommand_run(const struct options *line) {
+    const struct subcommand *command = subcommand_find(line->command);
+    int code = EXIT_HOLDS;
+    if (options_has(line, "help")) help_print(line->command_given ? command : NULL);
+    else if (options_has(line, "version")) print(stdout, "%s\n", program_version);
+    else code = command->main(line);
+    return output_end(code);
+}
+
+const char *subcommand_suggest(const struct subcommand *self, const char *word) {
+    const char *words[100], *help;
+    int count = 0;
+    while (count < 100 && self->operand_word(count, &words[count], &help)) count++;
+    return did_you_mean(word, words, count);
+}

@@ -1,0 +1,107 @@
+#include <inttypes.h>
+
+#include "io.h"
+
+static void begin_value(struct writer *self, const char *key) {
+    if (self->needs_comma) fputc(',', self->out);
+    self->needs_comma = true;
+    if (key != NULL) print(self->out, "\"%s\":", key);
+}
+
+void writer_begin(struct writer *self, const char *key, char bracket) {
+    if (!self->json) return;
+    REQUIRE(self->depth < (int)sizeof self->closing);
+    begin_value(self, key);
+    print(self->out, "%c", bracket);
+    self->closing[self->depth++] = bracket == '{' ? '}' : ']';
+    self->needs_comma = false;
+}
+
+void writer_end(struct writer *self) {
+    if (!self->json) return;
+    REQUIRE(self->depth > 0);
+    print(self->out, "%c", self->closing[--self->depth]);
+    self->needs_comma = self->depth > 0;
+    if (self->depth == 0) fputc('\n', self->out);
+}
+
+void writer_text(struct writer *self, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    if (!self->json) print_arguments(self->out, format, arguments);
+    va_end(arguments);
+}
+
+/* The formats are literals of our callers. */
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+
+void writer_literal(struct writer *self, const char *key, const char *value, const char *format) {
+    if (self->json) {
+        begin_value(self, key);
+        print(self->out, "%s", value);
+    } else if (format != NULL) {
+        print(self->out, format, value, text_equal(value, "1") ? "" : "s");
+    }
+}
+
+void writer_string(struct writer *self, const char *key, const char *value, const char *format) {
+    if (value == NULL) {
+        writer_literal(self, key, "null", NULL);
+    } else if (self->json) {
+        begin_value(self, key);
+        print_quoted(self->out, value);
+    } else {
+        writer_literal(self, key, value, format);
+    }
+}
+
+void writer_number(struct writer *self, const char *key, int64_t value, const char *format) {
+    char digits[32];
+    snprintf(digits, sizeof digits, "%" PRId64, value);
+    writer_literal(self, key, digits, format);
+}
+
+void writer_double(struct writer *self, const char *key, double value, const char *format) {
+    char digits[32];
+    snprintf(digits, sizeof digits, self->json ? "%.6g" : "%.1f", value);
+    writer_literal(self, key, digits, format);
+}
+
+void writer_bool(struct writer *self, const char *key, bool value, const char *format) {
+    writer_literal(self, key, value ? "true" : "false", format);
+}
+
+void writer_time(struct writer *self, const char *key, int64_t us, const char *format) {
+    if (self->json && us == TIME_NEVER) writer_literal(self, key, "null", NULL);
+    else if (self->json || us == 0) writer_number(self, key, us, format);
+    else writer_literal(self, key, short_time(us).at, format);
+}
+
+void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
+    char digits[32];
+    snprintf(digits, sizeof digits, "%" PRIu64, seed);
+    writer_string(self, key, digits, format);
+}
+
+void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
+    writer_begin(self, key, '[');
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(broken, rule)) writer_put(self, NULL, rule_name(rule));
+    }
+    writer_end(self);
+}
+
+void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
+    struct text all = text_local(400);
+    unjudged_say(unjudged, &all);
+    if (all.length > 0) writer_text(self, "; not judged: %s", all.at);
+    writer_begin(self, key, '[');
+    for (enum property property = 0; property < PROPERTY_COUNT; property++) {
+        if (unjudged->why[property] == UNJUDGED_NOT) continue;
+        writer_begin(self, NULL, '{');
+        writer_put(self, "property", property_name(property));
+        writer_put(self, "why", unjudged_reason(unjudged->why[property]));
+        writer_end(self);
+    }
+    writer_end(self);
+}

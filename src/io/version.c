@@ -1,3 +1,0 @@
-#include "io.h"
-
-const char *program_version = "ringleader";
