@@ -205,8 +205,6 @@ int text_columns(const char *string);
 /* The bytes of the longest prefix that fits into `columns`.  Combining marks stay with their base.
  */
 size_t text_fit(const char *string, int columns);
-/* 0 for a combining mark, 1 or 2; -1 if the character is hidden or unknown. */
-int text_code_columns(uint32_t code);
 
 /* Texts to be put into a sentence at once: text_addf(out, "for %s", short_time(us).at). */
 struct short_text {

@@ -127,7 +127,7 @@ export function begin(words, options = {}) {
   });
 }
 
-// name: as in KEY_NAMES, or a character.
+// name: as in code_names, or a character.
 export function key(name) {
   keyedMs = performance.now();
   hurryNotice();

@@ -64,7 +64,7 @@ export function start(words, {
       hear[news]?.(...rest);
   };
   return {
-    key: name => tell('key', name), // one of KEY_NAMES, a character, or ^L
+    key: name => tell('key', name), // one of code_names, a character, or ^L
     click: (row, col) => tell('key', 'Click', row, col),
     size: (rows, cols) => tell('size', rows, cols),
     prefer: names => tell('prefer', names), // see page_prefers()

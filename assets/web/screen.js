@@ -2,8 +2,8 @@
 //
 // A cell is a whole number of the device's pixels wide and high, so lines meet in every font.
 
-const BOLD = 1, DIM = 2, REVERSE = 4, UNDERLINE = 8; // tui/draw/theme.h
-const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/svg_lines.h
+const BOLD = 1, DIM = 2, REVERSE = 4, UNDERLINE = 8; // tui/draw/draw.h
+const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/picture.c
 const DIM_ALPHA = 0.7;
 const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
 // Columns and rows: for all of the main page, for the last row of a hall, and for a ring at all.
@@ -116,12 +116,17 @@ function stampOf(character, look) {
   return stamp;
 }
 
+// Foreign text comes with its width; in all other text each character takes one column.
+const columnsOf = ([text, , , columns]) => Number(columns ?? text.length);
+
+const isLine = ([text, , , columns]) => columns === undefined && text[0] in strokes;
+
 function strokeRow(pieces, row) {
   let col = 0;
   pen.clearRect(0, row * cell.height, canvas.width, cell.height);
-  for (const [text, look] of pieces) {
-    const end = col + text.length;
-    for (; text[0] in strokes && col < end; col++) {
+  for (const piece of pieces) {
+    const [text, look] = piece, end = col + columnsOf(piece);
+    for (; isLine(piece) && col < end; col++) {
       const stamp = stamps.get(text[0] + look) ?? stampOf(text[0], look);
       pen.drawImage(stamp, col * cell.width, row * cell.height);
     }
@@ -139,8 +144,8 @@ function redraw() {
 // These are emoji, too.
 const AS_TEXT = { '♥': '♥\ufe0e', '✖': '✖\ufe0e', '✂': '✂\ufe0e' };
 
-function classOf([text, look, clickable]) {
-  const kind = text[0] in strokes ? ' line' : text < '\x80' ? '' : ' sign';
+function classOf([text, look, clickable, columns]) {
+  const kind = columns ? ' foreign' : text[0] in strokes ? ' line' : text < '\x80' ? '' : ' sign';
   return `l${look}${kind}${clickable ? ' clicks' : ''}`;
 }
 
@@ -156,7 +161,8 @@ function writeRow(div, pieces, before) {
     const [text] = piece, old = before[i]?.[0], name = classOf(piece);
     span ??= div.appendChild(newSpan());
     if (!before[i] || name !== classOf(before[i])) span.className = name;
-    if (text.length !== old?.length) span.style.width = `calc(${text.length} * var(--col))`;
+    if (!before[i] || columnsOf(piece) !== columnsOf(before[i]))
+      span.style.width = `calc(${columnsOf(piece)} * var(--col))`;
     if (text !== old) span.firstChild.data = text.length === 1 ? AS_TEXT[text] ?? text : text;
     span = span.nextSibling;
   });
@@ -165,7 +171,7 @@ function writeRow(div, pieces, before) {
 
 // Where the lines of a row stand, and how they look.
 const linesOf = pieces =>
-  pieces.map(([text, look]) => text[0] in strokes ? text + look : text.length).join();
+  pieces.map(piece => isLine(piece) ? piece[0] + piece[1] : columnsOf(piece)).join();
 
 // Shows a frame of src/web/frame.c, and touches only what has changed.
 export function paint(frame) {

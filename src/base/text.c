@@ -132,10 +132,6 @@ void text_add_argument(struct text *self, const char *argument) {
     if (quotes) text_add_char(self, '\'');
 }
 
-int text_code_columns(uint32_t code) {
-    return text_is_hidden(code) ? -1 : wcwidth((wchar_t)code);
-}
-
 /* The columns of the first character once it is made visible. */
 static int next_columns(const char *string, size_t *bytes) {
     bool hidden;

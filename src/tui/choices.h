@@ -6,7 +6,7 @@
 #ifndef TUI_CHOICES_H
 #define TUI_CHOICES_H
 
-#include "tui/draw/theme.h"
+#include "tui/draw/draw.h"
 
 /* symbol, word */
 #define CHOICES(X)                                                                                 \

@@ -4,12 +4,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "tui/draw/picture.h"
+#include "tui/draw/draw.h"
 #include "tui/link.h"
 #include "tui/next.h"
 #include "tui/notes.h"
 #include "tui/remember.h"
-#include "tui/terminal/tty.h"
+#include "tui/terminal/display.h"
 #include "tui/loop.h"
 
 /* ---- opening ------------------------------------------------------------------------------ */
@@ -24,14 +24,13 @@ static int open_outputs(struct session *session, const struct next_run *next, st
     const bool begins = cast != NULL && cast->file == NULL; /* else it goes on */
     const char *trace = next_trace(next);
     const char *record = begins ? options_text(options, "record") : NULL;
-    enum picture_format format = PICTURE_TEXT;
-    const bool moves = record != NULL && picture_format(record, &format) && format == PICTURE_SVG;
-    const enum output_kind kind = moves ? OUTPUT_PICTURE : OUTPUT_RECORDING;
     struct err_info info;
     if (is_dash(trace) || is_dash(record))
         return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
+    if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
+        return setup_refuse("--record writes an asciicast; name it NAME.cast");
     if ((trace != NULL && output_check(options, trace, OUTPUT_TRACE, &info) != ERR_NONE) ||
-        (record != NULL && output_check(options, record, kind, &info) != ERR_NONE))
+        (record != NULL && output_check(options, record, OUTPUT_RECORDING, &info) != ERR_NONE))
         return setup_fail(ERR_USAGE, &info);
     if (trace != NULL) {
         FILE *file = output_open(options, trace, OUTPUT_TRACE, &info);
@@ -39,9 +38,9 @@ static int open_outputs(struct session *session, const struct next_run *next, st
         session_write(session, file);
     }
     if (record == NULL) return EXIT_HOLDS;
-    FILE *file = output_open(options, record, kind, &info);
+    FILE *file = output_open(options, record, OUTPUT_RECORDING, &info);
     if (file == NULL) return setup_fail(ERR_WRITE, &info);
-    cast_begin(cast, file, moves);
+    cast->file = file;
     return EXIT_HOLDS;
 }
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "tui/dashboard.h"
-#include "tui/draw/strip.h"
+#include "tui/draw/draw.h"
 #include "tui/time.h"
 #include "tui/worlds.h"
 #include "tui/pages/pages.h"

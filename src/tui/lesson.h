@@ -8,9 +8,8 @@
 #ifndef TUI_LESSON_H
 #define TUI_LESSON_H
 
-#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
 #include "run.h"
-#include "tui/draw/cells.h"
 
 struct dashboard;
 struct page;

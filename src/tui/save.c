@@ -4,7 +4,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "tui/draw/picture.h"
+#include "tui/draw/draw.h"
 #include "tui/link.h"
 #include "tui/pages/pages.h"
 

@@ -183,7 +183,9 @@ static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
                 cell->style == STYLE_DIM || cell->style == STYLE_LINK || cell->style == STYLE_FRAME;
             if (d->projector && cell->style == STYLE_PLAIN) cell->style = STYLE_SELECTED;
             if (d->projector && grey) cell->style = STYLE_PLAIN;
-            if (d->ascii) cell->rune = (unsigned char)theme_ascii(cell->rune);
+            if (d->ascii)
+                *cell = (struct cell){ (unsigned char)theme_ascii(cell->rune), .style = cell->style,
+                                       .reverse = cell->reverse };
         }
     }
 }

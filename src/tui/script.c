@@ -27,11 +27,8 @@ static struct script_step *add(struct script *self, struct reader *in, enum scri
 }
 
 static bool read_keys(struct script *self, struct reader *in, uint32_t line) {
-    static const char *const names[] = {
-#define X(name, code) name,
-        KEY_NAMES(X)
-#undef X
-    };
+    const char *names[CODE_NAME_COUNT];
+    for (int i = 0; i < CODE_NAME_COUNT; i++) names[i] = code_names[i].name;
     const char *word;
     do {
         const struct reader before = *in;

@@ -16,9 +16,8 @@
 #include <stdio.h>
 
 #include "tui.h"
-#include "tui/draw/cells.h"
-#include "tui/draw/theme.h"
-#include "tui/terminal/term.h"
+#include "tui/draw/draw.h"
+#include "tui/terminal/display.h"
 
 /* symbol, word, syntax, help */
 #define SCRIPT_STATEMENTS(X)                                                                       \

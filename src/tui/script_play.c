@@ -1,11 +1,11 @@
 /* A script while it runs: one step after the other, each when its time has come. */
 #include <string.h>
 
-#include "tui/draw/picture.h"
+#include "tui/draw/draw.h"
 #include "tui/script.h"
 #include "tui/pages/pages.h"
 
-enum { ROW_BYTES = 4 * CELLS_COLS_MAX + 1 };
+enum { ROW_BYTES = CELLS_ROW_BYTES };
 
 static const char *text_of(const struct script *self, const struct script_step *step) {
     return self->bytes + step->text;

@@ -1,5 +1,5 @@
 /* `snapshot`: one screen of the dashboard, drawn from a trace without a terminal. */
-#include "tui/draw/picture.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 #include "tui/loop.h"
 

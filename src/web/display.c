@@ -5,8 +5,6 @@
 #include <string.h>
 
 #include "tui/next.h"
-#include "tui/terminal/guard.h"
-#include "tui/terminal/tty.h"
 #include "web/frame.h"
 #include "web/page.h"
 

@@ -1,33 +1,44 @@
 #include "web/frame.h"
 
-#include "tui/draw/svg_lines.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 
 static bool is_clickable(const struct cells *cells, int row, int col) {
     return cells->under[row][col].on != CLICK_NOTHING;
 }
 
-/* What a font may lack stands alone, so that it cannot push its neighbours aside. */
-static bool goes_on(const struct cells *cells, int row, int first, int col) {
-    const struct cell *a = &cells->cell[row][first], *b = &cells->cell[row][col];
-    if (!cells_same_look(a, b) || is_clickable(cells, row, first) != is_clickable(cells, row, col))
-        return false;
-    if (a->rune < 0x80) return b->rune < 0x80;
-    return a->rune == b->rune && (col == first || svg_lines_has(a->rune));
+static bool is_foreign(const struct cells *cells, int row, int col) {
+    if (col >= cells->cols) return false;
+    const struct cell *cell = &cells->cell[row][col];
+    return cell_is_foreign(cell) || (col + 1 < cells->cols && cell[1].rune == RUNE_RIGHT_HALF);
 }
 
-/* Returns the column behind it. */
+/* A sign that a font may lack stands alone, so that it cannot push its neighbours aside.  Foreign
+ * words stay together, so that the browser can join and order their letters. */
+static bool continues_piece(const struct cells *cells, int row, int first, int col) {
+    const struct cell *a = &cells->cell[row][first], *b = &cells->cell[row][col];
+    if (b->rune == RUNE_RIGHT_HALF) return true;
+    if (cell_look(a) != cell_look(b) ||
+        is_clickable(cells, row, first) != is_clickable(cells, row, col))
+        return false;
+    if (is_foreign(cells, row, first)) return is_foreign(cells, row, col + (b->rune == ' '));
+    if (a->rune < 0x80) return b->rune < 0x80 && b->mark[0] == 0;
+    return a->rune == b->rune && b->mark[0] == 0 && picture_stroke(a->rune) != NULL;
+}
+
+/* Returns the column after it. */
 static int write_piece(struct writer *json, const struct cells *cells, int row, int first) {
-    char text[CELLS_COLS_MAX * CELLS_RUNE_BYTES + 1];
+    char buffer[CELLS_ROW_BYTES];
+    struct text text = text_in(buffer, sizeof buffer);
     const struct cell *line = cells->cell[row];
-    int length = 0, col = first;
-    for (; col < cells->cols && goes_on(cells, row, first, col); col++)
-        length += cells_encode(line[col].rune, &text[length]);
-    text[length] = '\0';
+    int col = first;
+    do cell_add_text(&line[col++], &text);
+    while (col < cells->cols && continues_piece(cells, row, first, col));
     writer_begin(json, NULL, '[');
-    writer_put(json, NULL, text);
-    writer_put(json, NULL, 2 * line[first].style + line[first].reverse);
+    writer_put(json, NULL, buffer);
+    writer_put(json, NULL, cell_look(&line[first]));
     writer_put(json, NULL, is_clickable(cells, row, first) ? 1 : 0);
+    if (is_foreign(cells, row, first)) writer_put(json, NULL, col - first);
     writer_end(json);
     return col;
 }
@@ -37,8 +48,8 @@ static void write_looks(struct writer *json, enum theme theme, enum depth depth)
     for (int i = 0; i < 2 * STYLE_COUNT; i++) {
         const struct theme_look look = theme_look(theme, depth, (enum style)(i / 2));
         writer_begin(json, NULL, '[');
-        writer_put(json, NULL, look.fg == THEME_DEFAULT ? theme_ink(theme) : theme_rgb(look.fg));
-        writer_put(json, NULL, look.bg == THEME_DEFAULT ? theme_paper(theme) : theme_rgb(look.bg));
+        writer_put(json, NULL, theme_ink(theme, look));
+        writer_put(json, NULL, theme_paper(theme, look));
         writer_put(json, NULL, look.attributes ^ (i % 2 != 0 ? THEME_REVERSE : 0));
         writer_end(json);
     }
@@ -50,14 +61,13 @@ static void write_strokes(struct writer *json) {
     enum { LINES_FIRST = 0x2500, LINES_END = 0x25a0 }; /* Unicode's box drawing and blocks */
     writer_begin(json, "strokes", '{');
     for (uint32_t rune = LINES_FIRST; rune < LINES_END; rune++) {
-        char name[CELLS_RUNE_BYTES + 1] = "";
-        int width;
-        const char *path = svg_lines_path(rune, &width);
-        if (path == NULL) continue;
-        (void)cells_encode(rune, name);
-        writer_begin(json, name, '[');
-        writer_put(json, NULL, width);
-        writer_put(json, NULL, path);
+        const struct picture_stroke *stroke = picture_stroke(rune);
+        struct text name = text_local(CELL_BYTES + 1);
+        if (stroke == NULL) continue;
+        cell_add_text(&(struct cell){ .rune = rune }, &name);
+        writer_begin(json, name.at, '[');
+        writer_put(json, NULL, stroke->width);
+        writer_put(json, NULL, stroke->path);
         writer_end(json);
     }
     writer_end(json);

@@ -7,11 +7,12 @@
 #include "tui/dashboard.h"
 
 /* An object:
- *   lines     the rows, each a list of pieces [TEXT, LOOK, FLAGS]; a piece is ASCII, or one
- *             character repeated.  FLAGS: 1 a click does something there
+ *   lines     the rows, each a list of pieces [TEXT, LOOK, FLAGS, COLUMNS]; a piece is ASCII, one
+ *             character repeated, or foreign text.  FLAGS: 1 a click does something there.  COLUMNS
+ *             is only given for foreign text
  *   looks     by LOOK, [INK, PAPER, ATTRIBUTES] with 0xRRGGBB and THEME_BOLD and its kin; and
  *   keyLook   the LOOK of keys; and
- *   strokes   {CHARACTER: [WIDTH, PATH]} of tui/draw/svg_lines.h; all three only if `themed`
+ *   strokes   {CHARACTER: [WIDTH, PATH]} of picture_stroke(); all three only if `themed`
  *   timeline  its row, or -1
  *   typing    a line is typed
  *   wrong     what is wrong with it

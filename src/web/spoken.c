@@ -9,15 +9,15 @@ enum { SHEET_BYTES = 4096 };
 static void add_rows(const struct cells *cells, int from, int to, struct text *out) {
     bool gap = false;
     for (int at = from * cells->cols; at < to * cells->cols; at++) {
-        const uint32_t rune = cells->cell[at / cells->cols][at % cells->cols].rune;
-        char bytes[CELLS_RUNE_BYTES];
+        const struct cell *cell = &cells->cell[at / cells->cols][at % cells->cols];
+        const uint32_t rune = cell->rune;
         gap |= at % cells->cols == 0;
         if (rune == ' ' || (rune >= 0x2500 && rune < 0x25a0)) {
             gap = true;
             continue;
         }
         if (gap && out->length > 0) text_add_char(out, ' ');
-        text_add_n(out, bytes, (size_t)cells_encode(rune, bytes));
+        cell_add_text(cell, out);
         gap = false;
     }
 }

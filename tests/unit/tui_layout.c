@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "tui/draw/layout.h"
+#include "tui/draw/draw.h"
 
 static void every_row_belongs_to_one(void **state) {
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {

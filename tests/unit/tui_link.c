@@ -13,7 +13,7 @@
 #include "tui/time.h"
 #include "tui/worlds.h"
 
-enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16, ROW_BYTES = COLS * CELLS_RUNE_BYTES + 1 };
+enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16, ROW_BYTES = COLS * CELL_BYTES + 1 };
 
 static struct chooser chance;
 static wordexp_t words;

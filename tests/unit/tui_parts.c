@@ -6,8 +6,7 @@
 
 #include <cmocka.h>
 
-#include "tui/draw/parts.h"
-#include "tui/draw/strip.h"
+#include "tui/draw/draw.h"
 #include "why.h"
 
 static void durations_are_rounded_alike_and_never_wide(void **state) {

@@ -10,8 +10,7 @@
 
 #include <cmocka.h>
 
-#include "tui/draw/picture.h"
-#include "tui/draw/svg_lines.h"
+#include "tui/draw/draw.h"
 
 static struct cells cells;
 static char *made;
@@ -59,13 +58,6 @@ static void a_vertical_line_reaches_the_next_row(void **state) {
     assert_non_null(strstr(svg, "stroke-width=\"9\" d=\"M30 12m4.5-.25v19.5\""));
 }
 
-static void letters_are_no_lines(void **state) {
-    assert_true(svg_lines_has(0x2502));
-    assert_true(svg_lines_has(0x256d));
-    assert_false(svg_lines_has('-'));
-    assert_false(svg_lines_has(0x2605));
-}
-
 static int forget(void **state) {
     free(made);
     return 0;
@@ -76,7 +68,6 @@ int main(void) {
         cmocka_unit_test(lines_are_drawn_and_words_written),
         cmocka_unit_test(blanks_stay_as_many_as_they_are),
         cmocka_unit_test(a_vertical_line_reaches_the_next_row),
-        cmocka_unit_test(letters_are_no_lines),
     };
     return cmocka_run_group_tests(tests, NULL, forget);
 }

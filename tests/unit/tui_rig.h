@@ -25,7 +25,7 @@ static inline void draw_at(int rows, int cols) {
 
 /* Does a line of the screen contain the text, drawn anew at the size it has? */
 static inline bool shows(const char *text) {
-    char line[CELLS_COLS_MAX * CELLS_RUNE_BYTES + 1];
+    char line[CELLS_ROW_BYTES];
     screen_draw(&d);
     for (int row = 0; row < d.rows; row++) {
         (void)cells_row_text(&d.cells, row, line, sizeof line);

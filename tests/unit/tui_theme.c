@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <math.h>
 
-#include "tui/draw/theme.h"
+#include "tui/draw/draw.h"
 
 static double linear(unsigned byte) {
     const double v = byte / 255.0;
@@ -80,12 +80,12 @@ static double distance(uint32_t a, uint32_t b) {
 
 static uint32_t ink(enum theme theme, enum style style) {
     const struct theme_look look = theme_look(theme, DEPTH_256, style);
-    return look.fg == THEME_DEFAULT ? theme_ink(theme) : theme_rgb(look.fg);
+    return theme_ink(theme, look);
 }
 
 static uint32_t paper(enum theme theme, enum style style) {
     const struct theme_look look = theme_look(theme, DEPTH_256, style);
-    return look.bg == THEME_DEFAULT ? theme_paper(theme) : theme_rgb(look.bg);
+    return theme_paper(theme, look);
 }
 
 static const enum style roles[] = { STYLE_FOLLOWER, STYLE_STANDING, STYLE_ELECTED, STYLE_LEADER,

@@ -1,55 +1,137 @@
-#include "tui/draw/cells.h"
+/* The grid of cells, and the frames, bars and texts that pages draw on it. */
+#include "tui/draw/draw.h"
 
 #include <string.h>
 
-#include "base.h"
-
-static int clamp(int value, int low, int high) {
-    return value < low ? low : value > high ? high : value;
+bool cell_is_foreign(const struct cell *cell) {
+    const bool latin = cell->rune >= ' ' && cell->rune < 0x300;
+    const bool symbol = cell->rune >= 0x2000 && cell->rune < 0x2800; /* all our glyphs */
+    return cell->mark[0] != 0 || !(latin || symbol);
 }
+
+static void add_utf8(struct text *out, uint32_t rune) {
+    static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
+    const int more = (rune >= 0x80) + (rune >= 0x800) + (rune >= 0x10000);
+    text_add_char(out, (char)(lead[more] | rune >> 6 * more));
+    for (int i = more - 1; i >= 0; i--) text_add_char(out, (char)(0x80u | (rune >> 6 * i & 0x3fu)));
+}
+
+void cell_add_text(const struct cell *cell, struct text *out) {
+    if (cell->rune == RUNE_RIGHT_HALF) return;
+    add_utf8(out, cell->rune);
+    for (int i = 0; i < CELL_MARKS_MAX && cell->mark[i] != 0; i++) add_utf8(out, cell->mark[i]);
+}
+
+/* ---- the grid ---- */
 
 void cells_clear(struct cells *self, int rows, int cols) {
     self->rows = clamp(rows, 1, CELLS_ROWS_MAX);
     self->cols = clamp(cols, 1, CELLS_COLS_MAX);
-    for (int col = 0; col < self->cols; col++) {
-        self->cell[0][col] = (struct cell){ .rune = ' ', .style = STYLE_PLAIN };
-    }
+    const size_t count = (size_t)self->cols;
+    for (size_t col = 0; col < count; col++) self->cell[0][col] = (struct cell){ .rune = ' ' };
     for (int row = 0; row < self->rows; row++) {
-        if (row > 0) {
-            memcpy(self->cell[row], self->cell[0], (size_t)self->cols * sizeof self->cell[0][0]);
-        }
-        memset(self->under[row], 0, (size_t)self->cols * sizeof self->under[0][0]);
+        if (row > 0) memcpy(self->cell[row], self->cell[0], count * sizeof(struct cell));
+        memset(self->under[row], 0, count * sizeof(struct click));
     }
     cells_end(self);
 }
 
-/* One column wide is all a cell can hold: what is hidden, combining characters and those of
- * double width (a note may contain any) become a question mark. */
-static uint32_t one_column(uint32_t rune) {
-    static const uint32_t refused[][2] = {
-        { 0x0300, 0x036f }, { 0x0483, 0x0489 }, { 0x0591, 0x08ff },     { 0x0900, 0x109f },
-        { 0x1100, 0x11ff }, { 0x1ab0, 0x1aff }, { 0x1dc0, 0x1dff },     { 0x20d0, 0x20ff },
-        { 0x231a, 0x231b }, { 0x2329, 0x232a }, { 0x23e9, 0x23f3 },     { 0x25fd, 0x25fe },
-        { 0x2614, 0x2615 }, { 0x2648, 0x2653 }, { 0x26a1, 0x26a1 },     { 0x2705, 0x2705 },
-        { 0x274c, 0x274e }, { 0x2753, 0x2757 }, { 0x2e80, 0xa4cf },     { 0xa960, 0xa97f },
-        { 0xac00, 0xfaff }, { 0xfe00, 0xfe6f }, { 0xff00, 0xffffffff },
-    };
-    if (rune >= 0x20 && rune < 0x7f) return rune; /* nearly all are */
-    if (rune >= 0x2500 && rune < 0x25fd) return rune;
-    if (text_is_hidden(rune)) return '?';
-    for (unsigned i = 0; i < sizeof refused / sizeof refused[0]; i++) {
-        if (rune >= refused[i][0] && rune <= refused[i][1]) return '?';
-    }
-    return rune;
+static bool is_inside(const struct cells *self, struct rect clip, int row, int col) {
+    if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols) return false;
+    row += clip.row;
+    col += clip.col;
+    return row >= 0 && col >= 0 && row < self->rows && col < self->cols;
+}
+
+/* Returns the cell, or NULL if it is clipped. */
+static struct cell *put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
+                        enum style style) {
+    if (!is_inside(self, clip, row, col)) return NULL;
+    row += clip.row;
+    col += clip.col;
+    struct cell *cell = &self->cell[row][col];
+    /* Never leave half a wide character. */
+    if (cell->rune == RUNE_RIGHT_HALF) cell[-1] = (struct cell){ ' ', .style = cell[-1].style };
+    if (col + 1 < self->cols && cell[1].rune == RUNE_RIGHT_HALF) cell[1].rune = ' ';
+    *cell = (struct cell){ rune, .style = (uint8_t)style };
+    self->under[row][col] = self->click;
+    return cell;
 }
 
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
                enum style style) {
-    if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols) return;
-    const int r = clip.row + row, c = clip.col + col;
-    if (r < 0 || c < 0 || r >= self->rows || c >= self->cols) return;
-    self->cell[r][c] = (struct cell){ .rune = one_column(rune), .style = (uint8_t)style };
-    self->under[r][c] = self->click;
+    const bool common = (rune >= ' ' && rune <= '~') || (rune >= 0x2500 && rune < 0x2800);
+    put(self, clip, row, col, common || !text_is_hidden(rune) ? rune : '?', style);
+}
+
+/* A mark without a base character is dropped, and so is one that a cell has no room for. */
+static void add_mark(struct cell *base, uint32_t mark) {
+    for (int i = 0; base != NULL && mark <= UINT16_MAX && i < CELL_MARKS_MAX; i++) {
+        if (base->mark[i] != 0) continue;
+        base->mark[i] = (uint16_t)mark;
+        return;
+    }
+}
+
+int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
+               const char *text) {
+    const int first = col;
+    struct cell *base = NULL;
+    while (*text != '\0') {
+        if (*text >= ' ' && *text <= '~') { /* nearly always */
+            base = put(self, clip, row, col++, (uint32_t)*text++, style);
+            continue;
+        }
+        struct text visible = text_local(VISIBLE_BYTES);
+        text += text_add_visible(&visible, text);
+        if (visible.at[0] == '\\') { /* an escape stands for it */
+            for (const char *at = visible.at; *at != '\0'; at++)
+                base = put(self, clip, row, col++, (uint32_t)*at, style);
+            continue;
+        }
+        const uint32_t rune = text_code(visible.at, visible.length);
+        const int width = text_columns(visible.at);
+        if (width == 0) {
+            add_mark(base, rune);
+        } else if (width == 1) {
+            base = put(self, clip, row, col, rune, style);
+        } else {
+            struct cell *right = put(self, clip, row, col + 1, ' ', style);
+            base = put(self, clip, row, col, right != NULL ? rune : ' ', style);
+            if (right == NULL) base = NULL;
+            else if (base != NULL) right->rune = RUNE_RIGHT_HALF;
+        }
+        col += width;
+    }
+    return col - first;
+}
+
+void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse) {
+    for (int at = col; at < col + cols; at++) {
+        if (is_inside(self, clip, row, at))
+            self->cell[clip.row + row][clip.col + at].reverse = reverse;
+    }
+}
+
+uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col) {
+    return is_inside(self, clip, row, col) ? self->cell[clip.row + row][clip.col + col].rune : 0;
+}
+
+int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
+    struct text text = text_in(out, (size_t)bytes);
+    for (int col = 0; row >= 0 && row < self->rows && col < self->cols; col++)
+        cell_add_text(&self->cell[row][col], &text);
+    while (text.length > 0 && out[text.length - 1] == ' ') out[--text.length] = '\0';
+    return (int)text.length;
+}
+
+void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number) {
+    for (int row = 0; row < rect.rows; row++) {
+        for (int col = 0; col < rect.cols; col++) {
+            if (is_inside(self, rect, row, col))
+                self->under[rect.row + row][rect.col + col] = (struct click){ what, number };
+        }
+    }
 }
 
 struct click cells_click(const struct cells *self, int row, int col) {
@@ -57,68 +139,126 @@ struct click cells_click(const struct cells *self, int row, int col) {
     return inside ? self->under[row][col] : (struct click){ CLICK_NOTHING, 0 };
 }
 
-void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number) {
-    for (int row = rect.row; row < rect.row + rect.rows && row < self->rows; row++) {
-        for (int col = rect.col; col < rect.col + rect.cols && col < self->cols; col++) {
-            if (row >= 0 && col >= 0) self->under[row][col] = (struct click){ what, number };
+/* ---- frames and bars ---- */
+
+void draw_erase(struct cells *cells, struct rect rect) {
+    for (int row = 0; row < rect.rows; row++) {
+        for (int col = 0; col < rect.cols; col++) put(cells, rect, row, col, ' ', STYLE_PLAIN);
+    }
+}
+
+struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum style style,
+                       const char *title, const char *right) {
+    const int bottom = rect.rows - 1, last = rect.cols - 1;
+    for (int col = 0; col <= last; col++) {
+        put(cells, rect, 0, col, U'─', style);
+        if (boxed) put(cells, rect, bottom, col, U'─', style);
+    }
+    if (boxed) {
+        for (int row = 1; row < bottom; row++) {
+            put(cells, rect, row, 0, U'│', style);
+            put(cells, rect, row, last, U'│', style);
         }
+        put(cells, rect, bottom, 0, U'╰', style);
+        put(cells, rect, bottom, last, U'╯', style);
+        put(cells, rect, 0, 0, U'╭', style);
+        put(cells, rect, 0, last, U'╮', style);
+    }
+    int used = 2;
+    if (title[0] != '\0') {
+        used = 5 + cells_text(cells, rect, 0, 3, STYLE_TITLE, title);
+        put(cells, rect, 0, 2, ' ', style);
+        put(cells, rect, 0, used - 2, ' ', style);
+    }
+    const int width = text_columns(right);
+    if (width > 0 && used + width + 4 <= rect.cols) {
+        put(cells, rect, 0, last - width - 3, ' ', style);
+        cells_text(cells, rect, 0, last - width - 2, STYLE_DIM, right);
+        put(cells, rect, 0, last - 2, ' ', style);
+    }
+    if (!boxed) return (struct rect){ rect.row + 1, rect.col, rect.rows - 1, rect.cols };
+    return (struct rect){ rect.row + 1, rect.col + 1, rect.rows - 2, rect.cols - 2 };
+}
+
+struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title,
+                       const char *right) {
+    draw_erase(cells, (struct rect){ rect.row, 0, rect.rows, cells->cols });
+    return draw_frame(cells, rect, true, STYLE_KEY, title, right);
+}
+
+void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,
+              int64_t part, int64_t whole) {
+    int64_t halves = 0;
+    if (whole > 0 && part > 0) {
+        const int64_t unit = whole / 100000 + 1; /* scale down first, or the product overflows */
+        halves = (part > whole ? whole : part) / unit * 2 * cols / (whole / unit);
+        if (halves == 0) halves = 1; /* a little must not look like nothing */
+    }
+    for (int i = 0; i < cols; i++, halves -= 2) {
+        if (halves <= 0) put(cells, clip, row, col + i, U'╌', STYLE_BAR_EMPTY);
+        else put(cells, clip, row, col + i, halves == 1 ? U'╸' : U'━', style);
     }
 }
 
-/* A byte that begins no character counts as one '?'. */
-int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
-               const char *utf8) {
-    int width = 0;
-    for (size_t bytes; *utf8 != '\0'; utf8 += bytes > 0 ? bytes : 1, width++) {
-        bytes = text_character(utf8, SIZE_MAX);
-        cells_put(self, clip, row, col + width, bytes > 0 ? text_code(utf8, bytes) : '?', style);
-    }
-    return width;
+struct rect draw_narrowed(struct rect rect, int cols) {
+    if (rect.cols <= cols) return rect;
+    return (struct rect){ rect.row, rect.col + (rect.cols - cols) / 2, rect.rows, cols };
 }
 
-int cells_width(const char *utf8) {
-    return cells_text(NULL, (struct rect){ 0 }, 0, 0, STYLE_PLAIN, utf8);
+/* ---- texts that fit ---- */
+
+void draw_text_right(struct cells *cells, struct rect clip, int row, int end, enum style style,
+                     const char *text) {
+    cells_text(cells, clip, row, end - text_columns(text), style, text);
 }
 
-uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col) {
-    if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols) return 0;
-    const int r = clip.row + row, c = clip.col + col;
-    if (r < 0 || c < 0 || r >= self->rows || c >= self->cols) return 0;
-    return self->cell[r][c].rune;
+/* How many columns to keep of a text that is wider than `room`.  It is cut before an open
+ * parenthesis or after a word, unless too little would be left. */
+static int columns_to_keep(const char *text, int room) {
+    const int width = text_columns(text);
+    const char *end = text + text_fit(text, room - 1), *word = text, *open = text;
+    for (const char *at = text; at <= end; at++) {
+        if (*at == ' ' && at < end) word = at + 1;
+        if (*at == '(') open = at;
+        if (*at == ')') open = text;
+    }
+    if (width - text_columns(open) > room / 2) return width - text_columns(open);
+    if (width - text_columns(word) > room * 2 / 3) return width - text_columns(word);
+    return width - text_columns(end);
 }
 
-void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse) {
-    for (int i = 0; i < cols; i++) {
-        const int r = clip.row + row, c = clip.col + col + i;
-        if (row < 0 || row >= clip.rows || col + i < 0 || col + i >= clip.cols) continue;
-        if (r < 0 || c < 0 || r >= self->rows || c >= self->cols) continue;
-        self->cell[r][c].reverse = reverse;
+void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
+                   enum style style, const char *text) {
+    const int room = clip.cols - col < cols ? clip.cols - col : cols;
+    if (room <= 0) return;
+    if (text[text_fit(text, room)] != '\0') {
+        const int end = col + columns_to_keep(text, room);
+        put(cells, clip, row, end, U'…', style);
+        clip.cols = end;
     }
+    cells_text(cells, clip, row, col, style, text);
 }
 
-int cells_encode(uint32_t rune, char out[CELLS_RUNE_BYTES]) {
-    if (rune < 0x80) {
-        out[0] = (char)rune;
-        return 1;
+int draw_wrap(const char *text, int cols, const char **rest) {
+    size_t end = text_fit(text, cols);
+    if (text[end] != '\0') {
+        size_t blank = end;
+        while (blank > 0 && text[blank] != ' ') blank--;
+        if (blank > 0) end = blank;
+        /* A character that is wider than a whole line gets a line anyway. */
+        if (end == 0) end = (size_t)clamp((int)text_character(text, SIZE_MAX), 1, 4);
     }
-    if (rune < 0x800) {
-        out[0] = (char)(0xc0u | rune >> 6);
-        out[1] = (char)(0x80u | (rune & 0x3fu));
-        return 2;
-    }
-    out[0] = (char)(0xe0u | rune >> 12);
-    out[1] = (char)(0x80u | (rune >> 6 & 0x3fu));
-    out[2] = (char)(0x80u | (rune & 0x3fu));
-    return 3;
+    *rest = text + end + strspn(text + end, " ");
+    return (int)end;
 }
 
-int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
-    int length = 0, cols = 0;
-    if (row >= 0 && row < self->rows) cols = self->cols;
-    while (cols > 0 && self->cell[row][cols - 1].rune == ' ') cols--;
-    for (int col = 0; col < cols && length + 4 <= bytes; col++) {
-        length += cells_encode(self->cell[row][col].rune, out + length);
+int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text) {
+    const int cols = rect.cols > 2 ? rect.cols - 2 : 1;
+    for (const char *rest; *text != '\0' && row < rect.rows; row++, text = rest) {
+        char buffer[CELLS_ROW_BYTES];
+        struct text line = text_in(buffer, sizeof buffer);
+        text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
+        draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.at : text);
     }
-    if (bytes > 0) out[length] = '\0';
-    return length;
+    return row;
 }

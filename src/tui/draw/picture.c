@@ -1,149 +1,130 @@
-#include "tui/draw/picture.h"
+/* A screen as a file: plain text, coloured text or an SVG picture. */
+#include "tui/draw/draw.h"
 
 #include <string.h>
 
-#include "tui/draw/svg_lines.h"
+enum { CELL_WIDTH = 9, CELL_HEIGHT = 19, BASELINE = 14, MARGIN = 12 }; /* pixels */
 
-enum { SVG_BASELINE = 14, SVG_MARGIN = 12 };
-
-static void put_rune(FILE *out, uint32_t rune) {
-    char bytes[CELLS_RUNE_BYTES];
-    fwrite(bytes, 1, (size_t)cells_encode(rune, bytes), out);
-}
-
-/* Columns of the row up to the last one that is not blank. */
-static int used_cols(const struct cells *grid, int row) {
-    int used = grid->cols;
-    while (used > 0 && grid->cell[row][used - 1].rune == ' ' &&
-           !grid->cell[row][used - 1].reverse) {
-        used--;
-    }
-    return used;
-}
-
-/* ---- text ------------------------------------------------------------------------ */
-
-static void put_text(const struct cells *cells, FILE *out) {
-    static char line[CELLS_COLS_MAX * 4 + 1];
-    for (int row = 0; row < cells->rows; row++) {
-        cells_row_text(cells, row, line, sizeof line);
-        fprintf(out, "%s\n", line);
-    }
-}
-
-/* ---- ANSI ------------------------------------------------------------------------ */
-
-static void put_sgr(FILE *out, struct theme_look look, bool reverse) {
-    fputs("\033[0", out);
-    if ((look.attributes & THEME_BOLD) != 0) fputs(";1", out);
-    if ((look.attributes & THEME_DIM) != 0) fputs(";2", out);
-    if ((look.attributes & THEME_UNDERLINE) != 0) fputs(";4", out);
-    if (((look.attributes & THEME_REVERSE) != 0) != reverse) fputs(";7", out);
-    if (look.fg != THEME_DEFAULT) fprintf(out, ";38;5;%d", look.fg);
-    if (look.bg != THEME_DEFAULT) fprintf(out, ";48;5;%d", look.bg);
-    fputc('m', out);
-}
-
-void picture_run(const struct cells *cells, int row, int col, int end, enum theme theme,
-                 enum depth depth, FILE *out) {
-    if (theme_unwanted()) depth = DEPTH_MONO;
-    for (int i = col; i < end; i++) {
-        const struct cell *cell = &cells->cell[row][i];
-        if (i == col || !cells_same_look(cell, cell - 1)) {
-            put_sgr(out, theme_look(theme, depth, (enum style)cell->style), cell->reverse);
-        }
-        put_rune(out, cell->rune);
-    }
-}
-
-static void put_ansi(const struct cells *cells, enum theme theme, enum depth depth, FILE *out) {
-    for (int row = 0; row < cells->rows; row++) {
-        picture_run(cells, row, 0, used_cols(cells, row), theme, depth, out);
-        fputs("\033[0m\n", out);
-    }
-}
-
-/* ---- SVG --------------------------------------------------------------------------- */
-
-struct colours {
-    uint32_t fg, bg;
-    bool bold, dim, filled;
+/* Vertical lines reach a little into the next row, or viewers that smooth edges show a seam. */
+static const struct picture_stroke strokes[] = {
+    { U'─', 1, "m0 9.5h9" },
+    { U'│', 1, "m4.5-.25v19.5" },
+    { U'━', 3, "m0 9.5h9" },
+    { U'┃', 3, "m4.5-.25v19.5" },
+    { U'┏', 3, "m4.5 19v-9.5h4.5" },
+    { U'┓', 3, "m4.5 19v-9.5h-4.5" },
+    { U'┛', 3, "m4.5 0v9.5h-4.5" },
+    { U'┗', 3, "m4.5 0v9.5h4.5" },
+    { U'╸', 3, "m0 9.5h4.5" },
+    { U'┬', 1, "m0 9.5h9m-4.5 0v9.5" },
+    { U'┴', 1, "m0 9.5h9m-4.5 0v-9.5" },
+    { U'├', 1, "m4.5 0v19m0-9.5h4.5" },
+    { U'┤', 1, "m4.5 0v19m0-9.5h-4.5" },
+    { U'┼', 1, "m4.5 0v19m-4.5-9.5h9" },
+    { U'╭', 1, "m4.5 19v-5q0-4.5 4.5-4.5" },
+    { U'╮', 1, "m4.5 19v-5q0-4.5-4.5-4.5" },
+    { U'╯', 1, "m4.5 0v5q0 4.5-4.5 4.5" },
+    { U'╰', 1, "m4.5 0v5q0 4.5 4.5 4.5" },
+    { U'═', 1, "m0 7.5h9m-9 4h9" },
+    { U'╪', 1, "m4.5-.25v19.5m-4.5-11.75h9m-9 4h9" },
+    { U'╌', 1, "m.75 9.5h3m1.5 0h3" },
+    { U'┊', 1, "m4.5 1.5v2m0 2.75v2m0 2.75v2m0 2.75v2" },
+    { U'█', 9, "m4.5-.25v19.5" },
 };
 
-static struct colours colours_of(const struct cell *cell, enum theme theme, enum depth depth) {
-    const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
-    struct colours paint = {
-        .fg = look.fg == THEME_DEFAULT ? theme_ink(theme) : theme_rgb(look.fg),
-        .bg = look.bg == THEME_DEFAULT ? theme_paper(theme) : theme_rgb(look.bg),
-        .bold = (look.attributes & THEME_BOLD) != 0,
-        .dim = (look.attributes & THEME_DIM) != 0,
-        .filled = look.bg != THEME_DEFAULT,
-    };
-    if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse) {
-        const uint32_t fg = paint.fg;
-        paint.fg = paint.bg;
-        paint.bg = fg;
-        paint.filled = true;
+const struct picture_stroke *picture_stroke(uint32_t rune) {
+    for (size_t i = 0; rune >= U'─' && i < sizeof strokes / sizeof strokes[0]; i++) {
+        if (strokes[i].rune == rune) return &strokes[i];
     }
-    return paint;
+    return NULL;
 }
 
-static void put_xml(FILE *out, uint32_t rune) {
-    if (rune == '<') fputs("&lt;", out);
-    else if (rune == '>') fputs("&gt;", out);
-    else if (rune == '&') fputs("&amp;", out);
-    else put_rune(out, rune);
-}
+/* Neighbouring cells of one look, and where and how they are drawn. */
+struct svg_piece {
+    const struct cell *cell;
+    int count, x, y;
+    uint32_t ink;
+    bool own_ink; /* not the picture's default */
+    uint8_t attributes;
+};
 
-/* Nothing is seen there; the ground of the status line is. */
-static bool is_empty_cell(const struct cell *cell) {
-    return cell->rune == ' ' && !cell->reverse && cell->style != STYLE_STATUS;
-}
-
-int picture_piece_end(const struct cell *line, int col, int cols) {
-    int end = col + 1, blanks = 0;
-    while (end < cols && cells_same_look(&line[end], &line[col]) &&
-           (blanks < 2 || line[end].rune == ' ')) {
-        blanks = line[end].rune == ' ' ? blanks + 1 : 0;
-        end++;
+/* One path for all strokes of this width; horizontal neighbours become one line. */
+static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
+    bool any = false;
+    for (int i = 0; i < piece->count; i++) {
+        const uint32_t rune = piece->cell[i].rune;
+        const struct picture_stroke *stroke = picture_stroke(rune);
+        if (stroke == NULL || stroke->width != width) continue;
+        if (!any) {
+            fprintf(out, "<path stroke=\"#%06x\"", piece->ink);
+            if (piece->attributes & THEME_DIM) fputs(" opacity=\"0.6\"", out);
+            if (width != 1) fprintf(out, " stroke-width=\"%d\"", width);
+            fputs(" d=\"", out);
+        }
+        any = true;
+        const int first = i, x = piece->x + i * CELL_WIDTH;
+        if (rune == U'─' || rune == U'━') {
+            while (i + 1 < piece->count && piece->cell[i + 1].rune == rune) i++;
+            fprintf(out, "M%d %d.5h%d", x, piece->y + CELL_HEIGHT / 2,
+                    (i + 1 - first) * CELL_WIDTH);
+        } else {
+            fprintf(out, "M%d %d%s", x, piece->y, stroke->path);
+        }
     }
-    while (end > col && is_empty_cell(&line[end - 1])) end--;
-    return end;
+    if (any) fputs("\"/>\n", out);
 }
 
 static bool is_text(const struct cell *cell) {
-    return cell->rune != ' ' && !svg_lines_has(cell->rune);
+    return cell->rune != ' ' && picture_stroke(cell->rune) == NULL;
 }
 
-void picture_svg_piece(const struct cell *cell, int count, int row, int col, enum theme theme,
-                       enum depth depth, FILE *out) {
-    const int x = SVG_MARGIN + col * SVG_CELL_W, y = SVG_MARGIN + row * SVG_CELL_H;
-    const struct colours paint = colours_of(cell, theme, depth);
-    int from = 0, end = count;
-    if (paint.filled) {
-        fprintf(out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n", x, y,
-                count * SVG_CELL_W, SVG_CELL_H, paint.bg);
-    }
-    svg_lines_put(out, cell, 0, count, x, y, paint.fg, paint.dim);
+/* The text is stretched to its cells, so that columns line up in any font. */
+static void write_text(const struct svg_piece *piece, FILE *out) {
+    const struct cell *cell = piece->cell;
+    int from = 0, end = piece->count;
     while (from < end && !is_text(&cell[from])) from++;
     while (end > from && !is_text(&cell[end - 1])) end--;
     if (from == end) return;
-    fprintf(out, "<text x=\"%d\" y=\"%d\"", x + from * SVG_CELL_W, y + SVG_BASELINE);
-    if (end - from > 1) fprintf(out, " textLength=\"%d\"", (end - from) * SVG_CELL_W);
-    if (paint.fg != theme_ink(theme)) fprintf(out, " fill=\"#%06x\"", paint.fg);
-    fprintf(out, "%s%s>", paint.bold ? " font-weight=\"bold\"" : "",
-            paint.dim ? " opacity=\"0.6\"" : "");
+    struct text text = text_local(CELLS_ROW_BYTES);
     for (int i = from; i < end; i++) {
-        /* browsers make one of several blanks, unless they are no-break spaces */
-        if (is_text(&cell[i])) put_xml(out, cell[i].rune);
-        else put_rune(out, is_text(&cell[i - 1]) ? ' ' : 0xa0);
+        /* Browsers collapse several blanks, but not no-break spaces. */
+        if (!is_text(&cell[i])) text_add(&text, is_text(&cell[i - 1]) ? " " : "\u00a0");
+        else if (cell[i].rune == '<') text_add(&text, "&lt;");
+        else if (cell[i].rune == '>') text_add(&text, "&gt;");
+        else if (cell[i].rune == '&') text_add(&text, "&amp;");
+        else cell_add_text(&cell[i], &text);
     }
-    fputs("</text>\n", out);
+    fprintf(out, "<text x=\"%d\" y=\"%d\"", piece->x + from * CELL_WIDTH, piece->y + BASELINE);
+    if (end - from > 1) fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
+    /* Spacing alone would tear apart the letters of a joined script. */
+    if (cell_is_foreign(&cell[from])) fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
+    if (piece->own_ink) fprintf(out, " fill=\"#%06x\"", piece->ink);
+    if (piece->attributes & THEME_BOLD) fputs(" font-weight=\"bold\"", out);
+    if (piece->attributes & THEME_DIM) fputs(" opacity=\"0.6\"", out);
+    fprintf(out, ">%s</text>\n", text.at);
 }
 
-void picture_svg_begin(int rows, int cols, enum theme theme, FILE *out) {
-    const int width = 2 * SVG_MARGIN + cols * SVG_CELL_W;
-    const int height = 2 * SVG_MARGIN + rows * SVG_CELL_H;
+/* How many of `most` cells form a piece.  It ends after two blanks and where foreign text begins
+ * or ends.  Invisible cells at its end are left out, so it may be empty. */
+static int piece_length(const struct cell *cell, int most) {
+    int count = 1;
+    for (int blanks = 0; count < most; count++) {
+        const struct cell *next = &cell[count];
+        if (next->rune == RUNE_RIGHT_HALF) continue;
+        if (cell_look(next) != cell_look(cell)) break;
+        if (next->rune != ' ' && (blanks >= 2 || cell_is_foreign(next) != cell_is_foreign(cell)))
+            break;
+        blanks = next->rune == ' ' ? blanks + 1 : 0;
+    }
+    if (cell->reverse || cell->style == STYLE_STATUS) return count; /* they have a background */
+    while (count > 0 && cell[count - 1].rune == ' ') count--;
+    return count;
+}
+
+static void write_svg(const struct cells *cells, enum theme theme, enum depth depth, FILE *out) {
+    const struct theme_look plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
+    const int width = 2 * MARGIN + cells->cols * CELL_WIDTH;
+    const int height = 2 * MARGIN + cells->rows * CELL_HEIGHT;
     fprintf(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" "
@@ -151,43 +132,57 @@ void picture_svg_begin(int rows, int cols, enum theme theme, FILE *out) {
         "font-size=\"15\" fill=\"#%06x\">\n"
         "<style>path{fill:none}</style>\n"
         "<rect width=\"100%%\" height=\"100%%\" rx=\"8\" fill=\"#%06x\"/>\n",
-        width, height, width, height, theme_ink(theme), theme_paper(theme));
-}
-
-static void put_svg(const struct cells *cells, enum theme theme, enum depth depth, FILE *out) {
-    picture_svg_begin(cells->rows, cells->cols, theme, out);
-    for (int row = 0; row < cells->rows; row++) {
-        const struct cell *line = cells->cell[row];
-        for (int col = 0; col < cells->cols;) {
-            const int end = picture_piece_end(line, col, cells->cols);
-            if (end > col) picture_svg_piece(line + col, end - col, row, col, theme, depth, out);
-            col = end > col ? end : col + 1;
+        width, height, width, height, theme_ink(theme, plain), theme_paper(theme, plain));
+    for (int at = 0; at < cells->rows * cells->cols; at++) {
+        const int row = at / cells->cols, col = at % cells->cols;
+        const struct cell *cell = &cells->cell[row][col];
+        const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
+        const bool reverse = ((look.attributes & THEME_REVERSE) != 0) != cell->reverse;
+        const uint32_t ink = theme_ink(theme, look), paper = theme_paper(theme, look);
+        struct svg_piece piece = {
+            .cell = cell,
+            .count = piece_length(cell, cells->cols - col),
+            .x = MARGIN + col * CELL_WIDTH,
+            .y = MARGIN + row * CELL_HEIGHT,
+            .ink = reverse ? paper : ink,
+            .attributes = look.attributes,
+        };
+        if (piece.count == 0) continue;
+        piece.own_ink = piece.ink != theme_ink(theme, plain);
+        if (reverse || look.bg != THEME_DEFAULT) {
+            fprintf(out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n",
+                    piece.x, piece.y, piece.count * CELL_WIDTH, CELL_HEIGHT, reverse ? ink : paper);
         }
+        write_strokes(&piece, 1, out);
+        write_strokes(&piece, 3, out);
+        write_strokes(&piece, CELL_WIDTH, out);
+        write_text(&piece, out);
+        at += piece.count - 1;
     }
     fputs("</svg>\n", out);
 }
 
-/* ---- files ------------------------------------------------------------------------- */
-
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    enum depth depth, FILE *out) {
-    if (format == PICTURE_SVG) put_svg(cells, theme, depth, out);
-    else if (format == PICTURE_ANSI) put_ansi(cells, theme, depth, out);
-    else put_text(cells, out);
+    if (format == PICTURE_SVG) {
+        write_svg(cells, theme, depth, out);
+    } else if (format == PICTURE_ANSI) {
+        ansi_write(cells, theme, depth, out);
+    } else {
+        for (int row = 0; row < cells->rows; row++) {
+            char line[CELLS_ROW_BYTES];
+            cells_row_text(cells, row, line, sizeof line);
+            fprintf(out, "%s\n", line);
+        }
+    }
 }
 
 bool picture_format(const char *path, enum picture_format *out) {
-    static const struct {
-        const char *ending;
-        enum picture_format format;
-    } endings[] = { { ".txt", PICTURE_TEXT }, { ".ans", PICTURE_ANSI }, { ".svg", PICTURE_SVG } };
-    const size_t length = strlen(path);
-    for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
-        const size_t ending = strlen(endings[i].ending);
-        if (length <= ending || strcmp(path + length - ending, endings[i].ending) != 0) continue;
-        if (path[length - ending - 1] == '/') continue;
-        *out = endings[i].format;
-        return true;
-    }
-    return false;
+    const char *dot = strrchr(path, '.');
+    if (dot == NULL || dot == path || dot[-1] == '/') return false;
+    if (strcmp(dot, ".txt") == 0) *out = PICTURE_TEXT;
+    else if (strcmp(dot, ".ans") == 0) *out = PICTURE_ANSI;
+    else if (strcmp(dot, ".svg") == 0) *out = PICTURE_SVG;
+    else return false;
+    return true;
 }

@@ -36,10 +36,6 @@ struct shape {
     int cols, height, gap;
 };
 
-static int clamp(int value, int low, int high) {
-    return value < low ? low : value > high ? high : value;
-}
-
 static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct shape *out) {
     const int panel = cols * (wide ? 25 : 31) / 100 / 2 * 2;
     *out = (struct shape){

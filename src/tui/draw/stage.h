@@ -8,7 +8,7 @@
 #define TUI_DRAW_STAGE_H
 
 #include "base.h"
-#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
 
 enum { STAGE_PATH_MAX = 2 * (CELLS_ROWS_MAX + CELLS_COLS_MAX) };
 

@@ -1,6 +1,5 @@
-#include "tui/draw/theme.h"
-
-#include <stdlib.h>
+/* What each style looks like, and what replaces each glyph in ASCII. */
+#include "tui/draw/draw.h"
 
 enum {
     NONE = THEME_DEFAULT,
@@ -10,9 +9,9 @@ enum {
     U = THEME_UNDERLINE
 };
 
-/* Colours differ from theme to theme, emphasis does not.  Gold leads and green follows; hues
- * after Okabe and Ito.  How far roles are apart for every colour vision, and how well words can be
- * read, is measured in tests/unit/tui_theme.c. */
+/* Themes differ in their colours, not in emphasis.  Leaders are gold and followers green; the hues
+ * follow Okabe and Ito.  Every state also has a word and a glyph, and nothing blinks.  Contrast and
+ * colour-blind safety are measured in tests/unit/tui_theme.c. */
 static const struct {
     uint8_t mono;     /* attributes without colours */
     uint8_t few;      /* with 8 colours */
@@ -52,97 +51,75 @@ static const struct {
     /* clang-format on */
 };
 
-/* The status line has a background of its own. */
-static const int16_t status_ground[] = { 236, 254 };
-
 static bool is_light(enum theme theme) {
     return theme == THEME_LIGHT || theme == THEME_COLOUR_BLIND_LIGHT;
 }
 
 struct theme_look theme_look(enum theme theme, enum depth depth, enum style style) {
     REQUIRE(depth < DEPTH_COUNT && style < STYLE_COUNT && theme < THEME_COUNT);
-    const int ground = is_light(theme);
-    if (depth == DEPTH_MONO || theme == THEME_MONO) {
+    const bool light = is_light(theme);
+    if (depth == DEPTH_MONO || theme == THEME_MONO)
         return (struct theme_look){ NONE, NONE, looks[style].mono };
-    }
-    if (depth == DEPTH_8) {
-        return (struct theme_look){ looks[style].colour[ground], NONE, looks[style].few };
-    }
-    return (struct theme_look){ looks[style].fine[theme],
-                                style == STYLE_STATUS ? status_ground[ground] : NONE,
-                                looks[style].many };
+    if (depth == DEPTH_8)
+        return (struct theme_look){ looks[style].colour[light], NONE, looks[style].few };
+    struct theme_look look = { looks[style].fine[theme], NONE, looks[style].many };
+    if (style == STYLE_STATUS) look.bg = light ? 254 : 236;
+    return look;
 }
 
-bool theme_unwanted(void) {
-    const char *unwanted = getenv("NO_COLOR");
-    return unwanted != NULL && unwanted[0] != '\0';
-}
-
-uint32_t theme_rgb(int colour) {
-    static const uint32_t named[16] = {
-        0x000000, 0xcd3131, 0x0dbc79, 0xe5e510, 0x2472c8, 0xbc3fbc, 0x11a8cd, 0xe5e5e5,
-        0x666666, 0xf14c4c, 0x23d18b, 0xf5f543, 0x3b8eea, 0xd670d6, 0x29b8db, 0xffffff,
-    };
+/* Of xterm's 256 colours the themes use only the 6x6x6 cube and the 24 greys. */
+static uint32_t rgb_of(int colour) {
     static const uint32_t level[6] = { 0, 95, 135, 175, 215, 255 };
-    REQUIRE(colour >= 0 && colour < 256);
-    if (colour < 16) return named[colour];
+    REQUIRE(colour >= 16 && colour < 256);
     if (colour >= 232) return (uint32_t)(8 + 10 * (colour - 232)) * 0x010101u;
     const int cube = colour - 16;
     return level[cube / 36] << 16 | level[cube / 6 % 6] << 8 | level[cube % 6];
 }
 
-uint32_t theme_ink(enum theme theme) {
+uint32_t theme_ink(enum theme theme, struct theme_look look) {
+    if (look.fg != THEME_DEFAULT) return rgb_of(look.fg);
     return is_light(theme) ? 0x24292f : 0xd8dee9;
 }
 
-uint32_t theme_paper(enum theme theme) {
+uint32_t theme_paper(enum theme theme, struct theme_look look) {
+    if (look.bg != THEME_DEFAULT) return rgb_of(look.bg);
     return is_light(theme) ? 0xffffff : 0x101418;
 }
 
 char theme_ascii(uint32_t rune) {
     static const struct {
-        uint16_t rune;
-        char ascii;
-    } stand_ins[] = {
-        { 0x2605, '*' }, /* ★ leader */
-        { 0x2606, '%' }, /* ☆ leader whose lease is over */
-        { 0x25c6, '+' }, /* ◆ elected */
-        { 0x25b2, '^' }, /* ▲ standing */
-        { 0x25cf, 'o' }, /* ● follower */
-        { 0x2716, 'X' }, /* ✖ down */
-        { 0x2016, '=' }, /* ‖ stalled, paused */
-        { 0x25c7, '&' }, /* ◇ ELECTION token */
-        { 0x25c9, '@' }, /* ◉ LEADER token */
-        { 0x2702, 'x' }, /* ✂ cut */
-        { 0x2501, '#' }, /* ━ bar */
-        { 0x2578, '#' }, /* ╸ half a cell of bar */
-        { 0x254c, '.' }, /* ╌ rest of a bar */
-        { 0x2500, '-' }, /* ─ */
-        { 0x2502, '|' }, /* │ */
-        { 0x256d, '+' }, { 0x256e, '+' }, { 0x256f, '+' }, { 0x2570, '+' }, /* ╭ ╮ ╯ ╰ */
-        { 0x252c, '+' }, { 0x2534, '+' },                                   /* ┬ ┴ */
-        { 0x251c, '+' }, { 0x2524, '+' }, { 0x253c, '+' },                  /* ├ ┤ ┼ */
-        { 0x2542, '+' }, { 0x256a, '+' }, { 0x256b, '+' },                  /* ╂ ╪ ╫ */
-        { 0x2190, '<' }, { 0x2191, '^' }, { 0x2192, '>' }, { 0x2193, 'v' }, /* ← ↑ → ↓ */
-        { 0x25b8, '>' },                                                    /* ▸ selected */
-        { 0x00b7, '.' },                                                    /* · */
-        { 0x2022, 'o' },                                                    /* • a message */
-        { 0x2013, '-' },                                                    /* – */
-        { 0x2026, '~' },                                                    /* … cut off here */
-        { 0x00d7, 'x' },                                                    /* × */
-        { 0x00bb, '>' },                                                    /* » */
-        { 0x2503, '#' }, { 0x2550, '=' },                                   /* ┃ ═ */
-        { 0x250f, '#' }, { 0x2513, '#' }, { 0x2517, '#' }, { 0x251b, '#' }, /* ┏ ┓ ┗ ┛ */
-        { 0x2665, '@' },                                                    /* ♥ heartbeat */
-        { 0x25cb, '.' },                                                    /* ○ a vote to come */
-        { 0x2588, '#' }, { 0x2591, '%' }, { 0x250a, ':' },                  /* █ ░ ┊ */
-        { 0x25c2, '<' },                                                    /* ◂ */
-        { 0x2717, 'X' },                                                    /* ✗ lost */
-        { 0x2713, '+' },                                                    /* ✓ */
+        const uint32_t *glyphs;
+        const char *ascii;
+    } table[] = {
+        { U"★☆◆▲●✖‖", "*%+^oX=" },                           /* states of nodes */
+        { U"◇◉♥•○✂✗✓", "&@@o.xX+" },                         /* messages, votes, verdicts */
+        { U"━╸╌█░┊", "##.#%:" },                             /* bars */
+        { U"─│╭╮╯╰┬┴├┤┼╂╪╫┃═┏┓┗┛", "-|++++++++++++#=####" }, /* lines */
+        { U"←↑→↓▸◂·–…×»", "<^>v><.-~x>" },                   /* arrows, punctuation */
     };
-    if (rune >= 0x20 && rune <= 0x7e) return (char)rune;
-    for (size_t i = 0; i < sizeof stand_ins / sizeof stand_ins[0]; i++) {
-        if (stand_ins[i].rune == rune) return stand_ins[i].ascii;
+    if (rune >= ' ' && rune <= '~') return (char)rune;
+    for (size_t row = 0; row < sizeof table / sizeof table[0]; row++) {
+        for (size_t i = 0; table[row].glyphs[i] != 0; i++) {
+            if (table[row].glyphs[i] == rune) return table[row].ascii[i];
+        }
     }
     return '?';
+}
+
+static const struct {
+    enum style style;
+    const char *glyph;
+} statuses[STATUS_COUNT] = {
+    [STATUS_DOWN] = { STYLE_DOWN, "✖" },         [STATUS_STALLED] = { STYLE_STALLED, "‖" },
+    [STATUS_LEADER] = { STYLE_LEADER, "★" },     [STATUS_LAPSED] = { STYLE_WARN, "☆" },
+    [STATUS_ELECTED] = { STYLE_ELECTED, "◆" },   [STATUS_STANDING] = { STYLE_STANDING, "◇" },
+    [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●" },
+};
+
+enum style status_style(enum node_status status) {
+    return statuses[status].style;
+}
+
+const char *status_glyph(enum node_status status) {
+    return statuses[status].glyph;
 }

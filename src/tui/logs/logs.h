@@ -6,7 +6,7 @@
 #ifndef TUI_LOGS_LOGS_H
 #define TUI_LOGS_LOGS_H
 
-#include "tui/draw/strip.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 
 /* In the place of the list of pages, and of the keys that all full pages share. */

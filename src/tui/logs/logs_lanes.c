@@ -1,6 +1,6 @@
 /* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
  * far apart they are: a row of its own says how long nothing happened. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
 #include "tui/time.h"
 

@@ -2,7 +2,7 @@
  *
  * Names are long and the story is what matters: the panels stand on the ring only where that leaves
  * room for whole sentences; else side by side above the story, or one to a line. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
 #include "tui/pages/scene.h"
 

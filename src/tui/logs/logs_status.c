@@ -1,5 +1,5 @@
 /* Logs: title, status line and sentence; and what all their pages draw with. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
 #include "tui/time.h"
 

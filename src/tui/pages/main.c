@@ -1,5 +1,5 @@
 /* The main page: the ring and its story; selecting nodes and beats. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/acts.h"
 #include "tui/library.h"
 #include "tui/pages/pages.h"

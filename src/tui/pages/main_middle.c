@@ -1,5 +1,5 @@
 /* Main page: what lies between the panels: what matters now, and how it came to that. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 

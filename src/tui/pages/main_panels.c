@@ -1,5 +1,5 @@
 /* Main page: the panels of the nodes, which stand on the ring, and the links between them. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/panel.h"
 #include "tui/terminal/display.h"
 #include "tui/pages/pages.h"

@@ -1,7 +1,7 @@
 /* Main page: messages on their way round the ring, and where they die. */
 #include <string.h>
 
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/scene.h"
 
 enum { TRAIL_CELLS = 4, TOKENS_MAX = STATE_FLIGHTS_MAX + VIEW_ENDS_MAX };

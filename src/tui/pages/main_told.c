@@ -1,5 +1,5 @@
 /* Main page: what stands on the panel of a node that is somebody else's program: what it says. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/panel.h"
 #include "tui/pages/pages.h"
 

@@ -1,5 +1,5 @@
 /* Main page: which writes of clients were confirmed, and which of them are gone. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/scene.h"
 
 #define SHOWN_US (60 * US_PER_S)

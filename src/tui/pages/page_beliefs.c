@@ -1,6 +1,6 @@
 /* The page "who believes what": a row a node, a column a link, and what it amounts to. */
 
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 
 enum {

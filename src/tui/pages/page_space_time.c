@@ -1,5 +1,5 @@
 /* The space-time page: one column a node, time downwards; messages are lines, leases are bars. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/time.h"
 #include "tui/pages/diagram.h"
 #include "tui/pages/pages.h"

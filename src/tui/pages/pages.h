@@ -8,7 +8,7 @@
 #define TUI_PAGES_PAGES_H
 
 #include "tui/dashboard.h"
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 
 /* ==== The list.  The first page is home; the help lists the others in this order. */
 

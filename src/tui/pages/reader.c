@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "tui/acts.h"
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/notes.h"
 #include "tui/pages/pages.h"
 

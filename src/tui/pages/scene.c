@@ -1,7 +1,7 @@
 /* One ring as it is to be drawn: what its panels, links, tokens and texts ask in common. */
 #include "tui/pages/scene.h"
 
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
 #include "tui/time.h"
 

@@ -1,5 +1,5 @@
 /* Space-time page: the words below the diagram, about what is picked. */
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 
 #include <inttypes.h>
 #include "tui/pages/diagram.h"

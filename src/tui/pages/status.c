@@ -2,8 +2,7 @@
 #include <string.h>
 
 #include "tui/acts.h"
-#include "tui/draw/parts.h"
-#include "tui/draw/strip.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "tui/time.h"

@@ -1,7 +1,7 @@
 /* The whole run as one line: marks, the playhead, what lies ahead. */
 #include <stddef.h>
 
-#include "tui/draw/parts.h"
+#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 #include "tui/time.h"
 

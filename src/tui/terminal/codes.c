@@ -1,33 +1,48 @@
+/* The names of keys. */
 #include <string.h>
 
-#include "tui/terminal/term.h"
+#include "tui/terminal/display.h"
 
-static const struct {
-    const char *name;
-    int code;
-} names[] = {
-#define X(name, code) { name, code },
-    KEY_NAMES(X)
-#undef X
+const struct code_name code_names[] = {
+    { "Enter", CODE_ENTER },
+    { "Esc", CODE_ESC },
+    { "Space", ' ' },
+    { "Tab", CODE_TAB },
+    { "S-Tab", CODE_BACKTAB },
+    { "Up", CODE_UP },
+    { "Down", CODE_DOWN },
+    { "Left", CODE_LEFT },
+    { "Right", CODE_RIGHT },
+    { "Home", CODE_HOME },
+    { "End", CODE_END },
+    { "PgUp", CODE_PAGE_UP },
+    { "PgDn", CODE_PAGE_DOWN },
+    { "WheelUp", CODE_WHEEL_UP },
+    { "WheelDown", CODE_WHEEL_DOWN },
+    { "Delete", CODE_DELETE },
+    { "Backspace", CODE_BACKSPACE },
+    { "F1", CODE_F1 },
+    { "F10", CODE_F10 },
+    { "Resize", CODE_RESIZE },
+    { "Other", CODE_OTHER },
 };
-enum { NAMES = sizeof names / sizeof names[0] };
 
 const char *code_name(int code) {
     static char name[3];
-    for (int i = 0; i < NAMES; i++) {
-        if (names[i].code == code) return names[i].name;
+    for (int i = 0; i < CODE_NAME_COUNT; i++) {
+        if (code_names[i].code == code) return code_names[i].name;
     }
-    if (code < ' ') memcpy(name, (char[]){ '^', (char)(code + '@'), '\0' }, 3);
-    else memcpy(name, (char[]){ (char)code, '\0' }, 2);
+    if (code < ' ') snprintf(name, sizeof name, "^%c", code + '@');
+    else snprintf(name, sizeof name, "%c", code);
     return name;
 }
 
 int code_by_name(const char *name, size_t length) {
     if (length == 1 && *name > ' ' && *name <= '~') return *name;
     if (length == 2 && *name == '^' && name[1] >= 'A' && name[1] <= '_') return CONTROL(name[1]);
-    for (int i = 0; i < NAMES; i++) {
-        if (strlen(names[i].name) == length && memcmp(names[i].name, name, length) == 0)
-            return names[i].code;
+    for (int i = 0; i < CODE_NAME_COUNT; i++) {
+        if (strlen(code_names[i].name) == length && memcmp(code_names[i].name, name, length) == 0)
+            return code_names[i].code;
     }
     return CODE_NONE;
 }

@@ -1,3 +1,4 @@
+/* The terminal's modes and output, and the signals that must not leave it broken. */
 #include "tui/terminal/tty.h"
 
 #include <errno.h>
@@ -8,128 +9,217 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "base.h"
+#include "tui.h"
 
-enum { PATIENCE_MS = 1000, PATH_BYTES = 256 };
+enum { LEAVE_TIMEOUT_MS = 1000 };
 
 static int out = -1;
-static struct termios before, ours;
-static struct tty_words hello, goodbye;
-static volatile sig_atomic_t is_ours;
+static struct termios saved_modes;
+static const char *leave_sequence;
+static volatile sig_atomic_t is_taken;
 
-static char waiting[TTY_BYTES_MAX]; /* [written, length) is still to be written */
-static size_t written, length;
+static char queued[ANSI_FRAME_BYTES];
+struct text tty_queue;
+static size_t written; /* bytes of the queue */
 
-/* ---- opening --------------------------------------------------------------------------- */
+static int signal_pipe[2] = { -1, -1 };
+static struct sigaction saved_actions[NSIG];
 
-/* O_NONBLOCK belongs to an open file, and that of stdout is the shell's, too: so this is one of
- * our own.  A terminal that may not be opened by its name, because another user has logged in
- * there (su), can be as that of the session.  Where neither is allowed, writing may wait, until
- * a signal comes. */
-static int open_again(int how) {
-    how |= O_NOCTTY | O_CLOEXEC;
-    char path[PATH_BYTES];
-    int fd = ttyname_r(STDOUT_FILENO, path, sizeof path) == 0 ? open(path, how) : -1;
-    if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0) fd = open("/dev/tty", how);
+/* ---- modes ---- */
+
+/* O_NONBLOCK belongs to an open file, and stdout's is shared with the shell, so we need our own.
+ * After su the terminal may only be open to us as /dev/tty.  If that fails as well, writes may
+ * block until a signal comes. */
+static int reopen_stdout(int flags) {
+    char path[256];
+    flags |= O_NOCTTY | O_CLOEXEC;
+    int fd = ttyname_r(STDOUT_FILENO, path, sizeof path) == 0 ? open(path, flags) : -1;
+    if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0) fd = open("/dev/tty", flags);
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
 }
 
 void tty_as_stdin(void) {
-    const int fd = isatty(STDIN_FILENO) ? -1 : open_again(O_RDWR);
+    const int fd = isatty(STDIN_FILENO) ? -1 : reopen_stdout(O_RDWR);
     if (fd < 0) return;
     (void)dup2(fd, STDIN_FILENO);
     close(fd);
 }
 
-bool tty_open(const struct tty_words *taking, const struct tty_words *leaving) {
+bool tty_open(const char *leave) {
     REQUIRE(out < 0);
-    if (tcgetattr(STDIN_FILENO, &before) != 0) return false;
-    ours = before;
-    ours.c_iflag &= ~(tcflag_t)(ICRNL | IXON); /* Enter stays \r, Ctrl-S does not stop the screen */
-    ours.c_oflag &= ~(tcflag_t)OPOST;
-    ours.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
-    ours.c_lflag |= NOFLSH; /* Ctrl-Z breaks no sequence off */
-    ours.c_cc[VMIN] = 1;
-    ours.c_cc[VTIME] = 0;
-    hello = *taking;
-    goodbye = *leaving;
-    written = length = 0;
-    out = open_again(O_WRONLY | O_NONBLOCK);
+    if (tcgetattr(STDIN_FILENO, &saved_modes) != 0) return false;
+    leave_sequence = leave;
+    out = reopen_stdout(O_WRONLY | O_NONBLOCK);
     return true;
 }
 
 void tty_close(void) {
+    tui_restore_terminal();
     if (out >= 0) close(out);
     out = -1;
 }
 
-/* ---- taking it, giving it back ------------------------------------------------------------ */
-
-static void set_modes(const struct termios *modes) {
-    while (tcsetattr(STDIN_FILENO, TCSANOW, modes) != 0 && errno == EINTR) continue;
+void tty_take(const char *enter) {
+    struct termios raw = saved_modes;
+    raw.c_iflag &= ~(tcflag_t)(ICRNL | IXON); /* Enter stays \r; Ctrl-S does not stop the screen */
+    raw.c_oflag &= ~(tcflag_t)OPOST;
+    raw.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
+    raw.c_lflag |= NOFLSH; /* Ctrl-Z does not cut a sequence short */
+    raw.c_cc[VMIN] = 1;
+    raw.c_cc[VTIME] = 0;
+    /* In the background this stops us, before anything is written. */
+    while (tcsetattr(STDIN_FILENO, TCSANOW, &raw) != 0 && errno == EINTR) continue;
+    tty_queue = text_in(queued, sizeof queued);
+    written = 0;
+    /* After SIGSTOP the screen is still ours, but others have written on it. */
+    if (is_taken) text_add(&tty_queue, leave_sequence);
+    is_taken = 1;
+    text_add(&tty_queue, enter);
 }
 
-void tty_take(void) {
-    set_modes(&ours); /* in the background this stops us, before anything is written */
-    written = length = 0;
-    /* stopped without a word and continued: others have written on our screen */
-    if (is_ours) tty_put(goodbye.at, goodbye.length);
-    is_ours = 1;
-    tty_put(hello.at, hello.length);
-}
-
-/* An escape character ends whatever sequence was begun.  What a stalled terminal has not taken of
- * the screen that is left now stands in the way, and nobody will miss it. */
-static void say_goodbye(void) {
+/* Its first escape character ends any sequence that was begun.  If the terminal is stalled, the
+ * output that it has not taken is discarded to make room. */
+static void write_leave_sequence(void) {
     struct pollfd wait = { .fd = out, .events = POLLOUT };
-    bool is_cleared = false;
-    for (size_t at = 0; at < goodbye.length;) {
-        const int ready = poll(&wait, 1, PATIENCE_MS);
+    bool discarded = false;
+    for (const char *at = leave_sequence; *at != '\0';) {
+        const int ready = poll(&wait, 1, LEAVE_TIMEOUT_MS);
         if (ready == 0) {
-            if (is_cleared || tcflush(out, TCOFLUSH) != 0) return;
-            is_cleared = true;
-            at = 0;
+            if (discarded || tcflush(out, TCOFLUSH) != 0) return;
+            discarded = true;
+            at = leave_sequence;
             continue;
         }
-        const ssize_t count = ready > 0 ? write(out, goodbye.at + at, goodbye.length - at) : -1;
-        if (count > 0) at += (size_t)count;
+        const ssize_t count = ready > 0 ? write(out, at, strlen(at)) : -1;
+        if (count > 0) at += count;
         else if (errno != EINTR && errno != EAGAIN) return;
     }
 }
 
-void tty_give_back(void) {
-    if (!is_ours) return;
-    is_ours = 0;
-    const int saved = errno;
+/* Async-signal-safe, and returns within about two seconds. */
+void tui_restore_terminal(void) {
+    if (!is_taken) return;
+    is_taken = 0;
+    const int saved_errno = errno;
     sigset_t output, mask;
     sigemptyset(&output);
-    sigaddset(&output, SIGTTOU); /* from the background it would stop us */
+    sigaddset(&output, SIGTTOU); /* in the background it would stop us */
     pthread_sigmask(SIG_BLOCK, &output, &mask);
-    say_goodbye();
-    set_modes(&before);
+    write_leave_sequence();
+    while (tcsetattr(STDIN_FILENO, TCSANOW, &saved_modes) != 0 && errno == EINTR) continue;
     pthread_sigmask(SIG_SETMASK, &mask, NULL);
-    errno = saved;
+    errno = saved_errno;
 }
 
-/* ---- bytes ---------------------------------------------------------------------------------- */
+/* ---- output ---- */
 
-void tty_put(const char *bytes, size_t count) {
-    if (count > TTY_BYTES_MAX - length) return;
-    memcpy(waiting + length, bytes, count);
-    length += count;
-}
-
-/* Once: where writing may wait, a signal has to be seen in between. */
+/* Only one write(): where that can block, signals must be seen in between. */
 bool tty_write(void) {
-    if (written == length) return true;
-    const ssize_t count = write(out, waiting + written, length - written);
+    if (tty_queue.length == 0) return true;
+    const ssize_t count = write(out, queued + written, tty_queue.length - written);
+    const bool gone = count < 0 && errno != EAGAIN && errno != EINTR; /* reading will report it */
     if (count > 0) written += (size_t)count;
-    else if (errno != EAGAIN && errno != EINTR) written = length; /* gone: reading will tell */
-    if (written < length) return false;
-    written = length = 0;
+    if (!gone && written < tty_queue.length) return false;
+    tty_queue = text_in(queued, sizeof queued);
+    written = 0;
     return true;
 }
 
-int tty_waits_fd(void) {
-    return written < length ? out : -1;
+int tty_wait(int ms) {
+    struct pollfd wait[] = { { .fd = out >= 0 ? STDIN_FILENO : -1, .events = POLLIN },
+                             { .fd = tty_queue.length > 0 ? out : -1, .events = POLLOUT },
+                             { .fd = signal_pipe[0], .events = POLLIN } };
+    if (poll(wait, 3, ms) < 0) {
+        ENSURE(errno == EINTR);
+        return 0;
+    }
+    if (wait[1].revents != 0) tty_write();
+    return wait[0].revents;
+}
+
+/* ---- signals ---- */
+
+/* A full pipe loses the byte, but then the loop wakes up anyway. */
+static void on_signal(int number) {
+    const int saved_errno = errno;
+    const unsigned char byte = (unsigned char)number;
+    if (write(signal_pipe[1], &byte, 1) < 0) errno = saved_errno;
+}
+
+/* SA_RESETHAND has restored the default action, so the shell and a core dump see the true cause. */
+static void on_fatal_signal(int number) {
+    tui_restore_terminal();
+    raise(number);
+}
+
+/* Every signal that would end the process gets a handler, real-time signals included. */
+enum err guard_open(struct err_info *info) {
+    REQUIRE(signal_pipe[0] < 0);
+    if (pipe2(signal_pipe, O_CLOEXEC | O_NONBLOCK) != 0)
+        return err_say(info, ERR_NO_FD, "cannot open a pipe: %s", strerror(errno));
+    for (int number = 1; number < NSIG; number++) {
+        struct sigaction action = { .sa_handler = on_signal };
+        sigemptyset(&action.sa_mask);
+        if (sigaction(number, NULL, &saved_actions[number]) != 0) continue;
+        if (saved_actions[number].sa_handler == SIG_IGN) continue;
+        switch (number) {
+#ifdef SIGINFO /* Ctrl-T on BSD */
+        case SIGINFO:
+#endif
+        case SIGCHLD:
+        case SIGURG:
+        case SIGTTIN:
+        case SIGTTOU: continue;
+        case SIGSEGV:
+        case SIGABRT:
+        case SIGBUS:
+        case SIGFPE:
+        case SIGILL:
+        case SIGTRAP:
+        case SIGSYS:
+            action.sa_handler = on_fatal_signal;
+            action.sa_flags = (int)(SA_RESETHAND | SA_NODEFER);
+            break;
+        default: break;
+        }
+        sigaction(number, &action, NULL); /* fails for SIGKILL and SIGSTOP */
+    }
+    return ERR_NONE;
+}
+
+void guard_close(void) {
+    if (signal_pipe[0] < 0) return;
+    for (int number = 1; number < NSIG; number++) {
+        struct sigaction now;
+        if (sigaction(number, NULL, &now) != 0) continue;
+        if (now.sa_handler == on_signal || now.sa_handler == on_fatal_signal)
+            sigaction(number, &saved_actions[number], NULL);
+    }
+    close(signal_pipe[0]);
+    close(signal_pipe[1]);
+    signal_pipe[0] = signal_pipe[1] = -1;
+}
+
+struct guard_news guard_take(void) {
+    struct guard_news news = { 0 };
+    for (unsigned char number; read(signal_pipe[0], &number, 1) == 1;) {
+        if (number == SIGTSTP) news.stop = true;
+        else if (number == SIGCONT) news.continued = true;
+        else if (number == SIGWINCH) news.resized = true;
+        else if (news.ending == 0) news.ending = number;
+    }
+    return news;
+}
+
+void guard_stop_process(void) {
+    struct sigaction standard = { .sa_handler = SIG_DFL }, ours;
+    sigset_t stop, mask;
+    sigemptyset(&standard.sa_mask);
+    sigemptyset(&stop);
+    sigaddset(&stop, SIGTSTP);
+    sigaction(SIGTSTP, &standard, &ours);
+    pthread_sigmask(SIG_UNBLOCK, &stop, &mask);
+    raise(SIGTSTP);
+    pthread_sigmask(SIG_SETMASK, &mask, NULL);
+    sigaction(SIGTSTP, &ours, NULL);
 }

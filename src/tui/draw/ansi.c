@@ -1,0 +1,171 @@
+/* Cells as ECMA-48 escape sequences: for the terminal, for .ans files and for recordings.
+ *
+ * Curses could draw, too, but it blocks while the terminal takes no output, and then so would keys,
+ * signals and the trace.  It also writes a fifth more. */
+#include "tui/draw/draw.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+    GAP_MAX = 4,            /* rewriting so few unchanged cells is shorter than skipping them */
+    CAST_FRAME_US = 100000, /* between two frames of a recording, at least */
+};
+_Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
+_Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
+
+static void add_sgr(struct text *out, const struct cell *cell, enum theme theme, enum depth depth) {
+    const char *no_color = getenv("NO_COLOR");
+    if (no_color != NULL && no_color[0] != '\0') depth = DEPTH_MONO;
+    const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
+    text_add(out, "\033[0");
+    if (look.attributes & THEME_BOLD) text_add(out, ";1");
+    if (look.attributes & THEME_DIM) text_add(out, ";2");
+    if (look.attributes & THEME_UNDERLINE) text_add(out, ";4");
+    if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse) text_add(out, ";7");
+    if (look.fg != THEME_DEFAULT) text_addf(out, depth == DEPTH_8 ? ";3%d" : ";38;5;%d", look.fg);
+    if (look.bg != THEME_DEFAULT) text_addf(out, ";48;5;%d", look.bg);
+    text_add_char(out, 'm');
+}
+
+void ansi_write(const struct cells *cells, enum theme theme, enum depth depth, FILE *out) {
+    for (int row = 0; row < cells->rows; row++) {
+        const struct cell *line = cells->cell[row];
+        struct text text = text_local(CELLS_COLS_MAX * 64);
+        int used = cells->cols;
+        while (used > 0 && line[used - 1].rune == ' ' && !line[used - 1].reverse) used--;
+        for (int col = 0; col < used; col++) {
+            if (col == 0 || cell_look(&line[col]) != cell_look(&line[col - 1]))
+                add_sgr(&text, &line[col], theme, depth);
+            cell_add_text(&line[col], &text);
+        }
+        fprintf(out, "%s\033[0m\n", text.at);
+    }
+}
+
+/* ---- only what has changed ---- */
+
+static bool differs(const struct cell *a, const struct cell *b) {
+    return memcmp(a, b, sizeof *a) != 0;
+}
+
+/* Writes the changed cells of one row that have this look.  The terminal may disagree about the
+ * width of foreign text, so what follows it is placed by its absolute position. */
+static void update_row(struct ansi_screen *self, const struct cell *line, int row, int look,
+                       struct text *out) {
+    int cursor = -1; /* its column in this row, if known */
+    for (int col = 0; col < self->cols; col++) {
+        const struct cell *cell = &line[col];
+        if (cell_look(cell) != look || !differs(cell, &self->cell[row][col])) continue;
+        if (cell->rune == RUNE_RIGHT_HALF) continue;
+        const bool after_foreign = cursor > 0 && cell_is_foreign(&line[cursor - 1]);
+        if (after_foreign && (cursor < col || !cell_is_foreign(cell))) cursor = -1;
+        int end = cursor;
+        while (end >= 0 && end < col && cell_look(&line[end]) == look &&
+               !cell_is_foreign(&line[end]))
+            end++;
+        if (cursor < 0) {
+            text_addf(out, "\033[%d;%dH", row + 1, col + 1);
+        } else if (end < col || col - cursor > GAP_MAX) {
+            text_addf(out, "\033[%dC", col - cursor);
+        } else {
+            while (cursor < col) cell_add_text(&line[cursor++], out);
+        }
+        cell_add_text(cell, out);
+        cursor = col + 1;
+        if (cursor < self->cols && line[cursor].rune == RUNE_RIGHT_HALF) cursor++;
+    }
+}
+
+void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, int cols,
+                 enum theme theme, enum depth depth, struct text *out) {
+    rows = clamp(rows, 1, cells->rows);
+    cols = clamp(cols, 1, cells->cols);
+    if (self->rows != rows || self->cols != cols || self->theme != theme || self->depth != depth) {
+        self->rows = rows;
+        self->cols = cols;
+        self->theme = theme;
+        self->depth = depth;
+        text_add(out, "\033[0m\033[H\033[J");
+        for (int i = 0; i < rows * cols; i++)
+            self->cell[i / cols][i % cols] = (struct cell){ .rune = ' ' };
+    }
+    const size_t row_bytes = (size_t)cols * sizeof(struct cell);
+    uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* the looks that have changes, by row */
+    for (int row = 0; row < rows; row++) {
+        if (memcmp(cells->cell[row], self->cell[row], row_bytes) == 0) continue;
+        for (int col = 0; col < cols; col++) {
+            const struct cell *cell = &cells->cell[row][col];
+            if (differs(cell, &self->cell[row][col])) changed[row] |= 1ull << cell_look(cell);
+        }
+    }
+    /* Look by look, because changing the colours takes more bytes than moving the cursor. */
+    for (int look = 0; look < 2 * STYLE_COUNT; look++) {
+        const struct cell sample = { .style = (uint8_t)(look / 2), .reverse = look % 2 };
+        const size_t before = out->length;
+        for (int row = 0; row < rows; row++) {
+            if ((changed[row] >> look & 1) == 0) continue;
+            if (out->length == before) add_sgr(out, &sample, theme, depth);
+            update_row(self, cells->cell[row], row, look, out);
+        }
+    }
+    for (int row = 0; row < rows; row++) {
+        if (changed[row] != 0) memcpy(self->cell[row], cells->cell[row], row_bytes);
+    }
+}
+
+/* ---- recordings ---- */
+
+static void write_event(struct cast *self, char kind, const char *data) {
+    const long long us = self->last_us - self->start_us;
+    fprintf(self->file, "[%lld.%06lld, \"%c\", ", us / US_PER_S, us % US_PER_S, kind);
+    print_quoted(self->file, data);
+    fputs("]\n", self->file);
+}
+
+static void write_frame(struct cast *self, const struct cells *cells, int64_t now_us) {
+    static char bytes[ANSI_FRAME_BYTES];
+    struct text text = text_in(bytes, sizeof bytes);
+    self->last_us = now_us;
+    if (self->shown.rows == 0) {
+        self->start_us = now_us;
+        fprintf(self->file,
+                "{\"version\": 2, \"width\": %d, \"height\": %d, "
+                "\"env\": {\"TERM\": \"xterm-256color\"}}\n",
+                cells->cols, cells->rows);
+        text_add(&text, "\033[?25l"); /* hide the cursor */
+    } else if (self->shown.rows != cells->rows || self->shown.cols != cells->cols) {
+        char size[24];
+        snprintf(size, sizeof size, "%dx%d", cells->cols, cells->rows);
+        write_event(self, 'r', size);
+    }
+    ansi_update(&self->shown, cells, cells->rows, cells->cols, self->theme, self->depth, &text);
+    if (text.length > 0) write_event(self, 'o', bytes);
+    fflush(self->file);
+    output_note(self->file);
+}
+
+void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, enum depth depth,
+                int64_t now_us) {
+    const bool too_soon = self->shown.rows > 0 && now_us - self->last_us < CAST_FRAME_US;
+    /* A held frame that was on the screen for a while is recorded at its own time. */
+    if (!too_soon && self->held.rows > 0 && now_us - self->held_us >= CAST_FRAME_US)
+        write_frame(self, &self->held, self->held_us);
+    self->theme = theme;
+    self->depth = depth;
+    if (too_soon) {
+        self->held = *cells;
+        self->held_us = now_us;
+    } else {
+        self->held.rows = 0;
+        write_frame(self, cells, now_us);
+    }
+}
+
+enum err cast_close(struct cast *self, const char *path, struct err_info *info) {
+    FILE *file = self->file;
+    if (file == NULL) return ERR_NONE;
+    if (self->held.rows > 0) write_frame(self, &self->held, self->held_us);
+    self->file = NULL;
+    return output_close(file, path, info);
+}

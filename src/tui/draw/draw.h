@@ -1,0 +1,285 @@
+/* Drawing: a grid of cells, the parts that pages draw with, themes, and the grid as text, ANSI, SVG
+ * or a recording.  Nothing here touches a terminal.
+ *
+ * Positions are 0-based and relative to a clip rectangle.  All drawing is clipped to that rectangle
+ * and to the grid, so negative positions are fine.  Texts are UTF-8 and measured in columns, as by
+ * text_columns(). */
+#ifndef TUI_DRAW_DRAW_H
+#define TUI_DRAW_DRAW_H
+
+#include <stdio.h>
+
+#include "tui.h"
+
+/* ---- cells (cells.c) ---- */
+
+enum { CELLS_ROWS_MAX = 110, CELLS_COLS_MAX = 320 };
+enum { CELL_MARKS_MAX = 3, CELL_BYTES = 4 + 3 * CELL_MARKS_MAX /* of its text, as UTF-8 */ };
+enum { CELLS_ROW_BYTES = CELLS_COLS_MAX * CELL_BYTES + 1 };
+
+/* Styles name meanings, not colours; the theme gives each its look. */
+enum style {
+    STYLE_PLAIN,
+    STYLE_DIM,
+    STYLE_TITLE,
+    STYLE_SELECTED,
+    STYLE_FOLLOWER,
+    STYLE_STANDING,
+    STYLE_ELECTED,
+    STYLE_LEADER,
+    STYLE_DOWN,
+    STYLE_STALLED,
+    STYLE_GOOD,
+    STYLE_WARN,
+    STYLE_BAD,
+    STYLE_TOKEN_ELECTION,
+    STYLE_TOKEN_LEADER,
+    STYLE_CUT,
+    STYLE_KEY,
+    STYLE_BAR,
+    STYLE_BAR_EMPTY,
+    STYLE_FRAME,
+    STYLE_PROMPT,
+    STYLE_ERROR,
+    STYLE_STATUS,
+    STYLE_LINK,
+    STYLE_SIDE_1,
+    STYLE_SIDE_2,
+    STYLE_SIDE_3,
+    STYLE_SIDE_4,
+    STYLE_COUNT
+};
+
+/* The rune of the cell that the right half of a wide character covers. */
+enum { RUNE_RIGHT_HALF = 1 };
+
+struct cell {
+    uint32_t rune;                 /* a printable Unicode character, or RUNE_RIGHT_HALF */
+    uint16_t mark[CELL_MARKS_MAX]; /* its combining marks, then zeros */
+    uint8_t style;                 /* enum style */
+    bool reverse;
+};
+
+/* What a click on a cell refers to. */
+enum click_on {
+    CLICK_NOTHING,
+    CLICK_NODE,
+    CLICK_KEY,
+    CLICK_ROW,   /* of a menu */
+    CLICK_EVENT, /* of the history */
+    CLICK_BEAT,  /* of the story */
+    CLICK_TIME,  /* a column of the timeline */
+};
+
+struct click {
+    enum click_on on;
+    uint32_t number; /* which node, key, row... */
+};
+
+/* The whole screen.  About 700 kB: keep it static. */
+struct cells {
+    int rows, cols;     /* at least 1 */
+    struct click click; /* given to every cell that is drawn */
+    struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+    struct click under[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+};
+
+struct rect {
+    int row, col, rows, cols;
+};
+
+static inline int clamp(int value, int low, int high) {
+    if (value < low) return low;
+    return value > high ? high : value;
+}
+
+/* Style and reverse as one number, below 2 * STYLE_COUNT. */
+static inline int cell_look(const struct cell *cell) {
+    return 2 * cell->style + cell->reverse;
+}
+/* Is it part of a text whose width terminals and fonts may disagree about?  True for wide and
+ * combined characters and for all scripts but Latin. */
+bool cell_is_foreign(const struct cell *cell);
+/* Appends its character and marks; nothing for a right half. */
+void cell_add_text(const struct cell *cell, struct text *out);
+
+void cells_clear(struct cells *self, int rows, int cols);
+/* Draws a character that is one column wide. */
+void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
+               enum style style);
+/* Draws a text and returns its unclipped width.  Control characters are shown as \uXXXX.  A wide
+ * character that is half clipped or half overwritten becomes a blank. */
+int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
+               const char *text);
+#define cells_width text_columns
+/* Switches reverse video on or off in `cols` cells. */
+void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse);
+/* The character there; 0 outside. */
+uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col);
+/* A row as text, without trailing blanks.  Returns its length in bytes. */
+int cells_row_text(const struct cells *self, int row, char *out, int bytes);
+
+/* A click on what is drawn between these two calls refers to `what`. */
+static inline void cells_begin(struct cells *self, enum click_on what, uint32_t number) {
+    self->click = (struct click){ what, number };
+}
+static inline void cells_end(struct cells *self) {
+    self->click = (struct click){ CLICK_NOTHING, 0 };
+}
+/* The same for a whole rectangle, drawn or not. */
+void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number);
+struct click cells_click(const struct cells *self, int row, int col);
+
+/* ---- frames, bars and texts that fit (cells.c) ---- */
+
+void draw_erase(struct cells *cells, struct rect rect);
+/* A frame if `boxed`, else only its top line, which holds `title` and `right` (both may be "").
+ * Returns the inside. */
+struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum style style,
+                       const char *title, const char *right);
+/* A framed sheet on top of a page; its rows are erased across the whole screen first. */
+struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title, const char *right);
+/* A bar of `cols` cells, filled to part/whole in steps of half a cell; empty if whole <= 0. */
+void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,
+              int64_t part, int64_t whole);
+/* A text that ends before column `end`. */
+void draw_text_right(struct cells *cells, struct rect clip, int row, int end, enum style style,
+                     const char *text);
+/* A text of at most `cols` columns; a longer one ends with an ellipsis. */
+void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
+                   enum style style, const char *text);
+/* Wraps at a blank if there is one.  Returns the bytes of the first line; *rest is the next. */
+int draw_wrap(const char *text, int cols, const char **rest);
+/* A wrapped text from `row` on, with a margin of one column on each side.  The last row of `rect`
+ * is cut if needed.  Returns the next free row. */
+int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text);
+/* The middle `cols` columns of a rectangle, or all of it. */
+struct rect draw_narrowed(struct rect rect, int cols);
+
+/* ---- the rows around a page (layout.c) ---- */
+
+enum { LAYOUT_COLS_MIN = 30, LAYOUT_BOXED_COLS = 100 };
+
+/* It depends on the size and the number of nodes only, so nothing moves under the cursor. */
+struct layout {
+    bool too_small;
+    int rows_needed, cols_needed;
+    bool boxed;                                           /* pages have room for frames */
+    struct rect title, status, timeline, message, footer; /* no rows: not shown */
+    struct rect body;                                     /* where the page draws */
+    struct rect reader;                                   /* a lesson's text, below the body */
+};
+
+/* The reader gets as many of `reader_rows` as the nodes leave free. */
+void layout_compute(int rows, int cols, uint8_t nodes, int reader_rows, struct layout *out);
+
+/* ---- a strip: one row of items, of which the least important are left out (layout.c) ---- */
+
+enum { STRIP_ITEMS_MAX = 48, STRIP_TEXT_BYTES = 100 };
+/* Added to the number of a CLICK_KEY for each word of a label before the clicked one. */
+enum { STRIP_NEXT_KEY = 1 << 16 };
+
+struct strip_item {
+    const char *label; /* drawn in STYLE_KEY before the text; may be NULL */
+    char text[STRIP_TEXT_BYTES];
+    enum style style;
+    int weight; /* the lightest item is left out first; of equal ones the last */
+    bool right; /* aligned to the right end */
+    struct click click;
+    int col, cols; /* set by strip_fit(); cols is 0 if it was left out */
+};
+
+struct strip {
+    const char *separator;
+    int count;
+    struct strip_item item[STRIP_ITEMS_MAX];
+};
+
+/* Adds an item; the caller writes its text to `words`.  Empty items are left out. */
+void strip_begin(struct strip *self, int weight, enum style style, struct text *words);
+void strip_say(struct strip *self, int weight, enum style style, const char *text);
+/* Aligns the last item to the right. */
+void strip_right(struct strip *self);
+/* Makes the last item a key with this ASCII label. */
+void strip_key(struct strip *self, const char *label, uint32_t row);
+void strip_fit(struct strip *self, int cols);
+void strip_draw(const struct strip *self, struct cells *cells, struct rect rect);
+
+/* ---- themes (theme.c) ---- */
+
+enum depth { DEPTH_MONO, DEPTH_8, DEPTH_256, DEPTH_COUNT };
+enum { THEME_BOLD = 1, THEME_DIM = 2, THEME_REVERSE = 4, THEME_UNDERLINE = 8 };
+enum { THEME_DEFAULT = -1 }; /* the terminal's own colour */
+
+struct theme_look {
+    int16_t fg, bg;     /* below 8 or 256, by depth; or THEME_DEFAULT */
+    uint8_t attributes; /* THEME_BOLD | ... */
+};
+
+struct theme_look theme_look(enum theme theme, enum depth depth, enum style style);
+/* 0xRRGGBB of a look's foreground and background, for pictures and the browser. */
+uint32_t theme_ink(enum theme theme, struct theme_look look);
+uint32_t theme_paper(enum theme theme, struct theme_look look);
+/* The ASCII replacement of a glyph that pages draw; '?' for other characters beyond ASCII. */
+char theme_ascii(uint32_t rune);
+
+/* How a node's status looks on every page. */
+enum style status_style(enum node_status status);
+const char *status_glyph(enum node_status status);
+
+/* ---- escape sequences for terminals (ansi.c) ---- */
+
+enum { ANSI_FRAME_BYTES = 1 << 20 }; /* enough for any ansi_update() */
+
+/* What a terminal shows.  About 400 kB: keep it static. */
+struct ansi_screen {
+    int rows, cols; /* set rows to 0 to have everything drawn again */
+    enum theme theme;
+    enum depth depth;
+    struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+};
+
+/* Appends what makes the terminal show `cells`, or as many `rows` and `cols` of them as it has.
+ * Only changes are written.  Here and below, NO_COLOR (no-color.org) overrides the depth. */
+void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, int cols,
+                 enum theme theme, enum depth depth, struct text *out);
+/* The screen as coloured lines, for `cat`. */
+void ansi_write(const struct cells *cells, enum theme theme, enum depth depth, FILE *out);
+
+/* ---- recordings: asciicast version 2, https://docs.asciinema.org/manual/asciicast/v2/ ---- */
+
+/* Over 1 MB: keep it static.  To begin, zero it and set `file`, which it then owns. */
+struct cast {
+    FILE *file;
+    struct ansi_screen shown;
+    int64_t start_us, last_us; /* real time of the first and the last frame in the file */
+    enum theme theme;          /* of the held frame */
+    enum depth depth;
+    int64_t held_us;
+    struct cells held; /* the newest frame, if it came too soon to be written; else no rows */
+};
+
+/* Records at most ten frames a second.  `now_us` never decreases. */
+void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, enum depth depth,
+                int64_t now_us);
+/* Writes the last frame and closes the file, if there is one.  Fails with ERR_WRITE. */
+enum err cast_close(struct cast *self, const char *path, struct err_info *info);
+
+/* ---- pictures (picture.c) ---- */
+
+/* Every format but PICTURE_SVG and PICTURE_ANSI is plain text. */
+void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
+                   enum depth depth, FILE *out);
+/* The format that a file name's .txt, .ans or .svg stands for; false for other names. */
+bool picture_format(const char *path, enum picture_format *out);
+
+/* A box-drawing character as lines.  Those of a font leave gaps between the rows. */
+struct picture_stroke {
+    uint32_t rune;
+    int width;
+    const char *path; /* SVG, from the top left corner of a cell of 9 x 19 */
+};
+/* NULL: the character is drawn as text. */
+const struct picture_stroke *picture_stroke(uint32_t rune);
+
+#endif
