@@ -2,6 +2,7 @@
 # Every allocation of every command may fail: then the program says so and exits with 4, or nobody
 # notices.  Each command is played for each place at which it allocates (fail.c, beside).
 set -u
+[ -z "${ALL:-}" ] || export MEMORY_VISITS=${MEMORY_VISITS:-3}
 [ -z "${SAN:-}" ] || { echo "1..0 # SKIP a sanitizer allocates itself"; exit 0; }
 program=$(realpath "${RINGLEADER:-build/ringleader}")
 here=$(mktemp -d)

@@ -5,7 +5,7 @@
  * A place is a chain of calls that allocates.  At each, the first visits fail and the last one
  * does: the hundreds between them have nothing new to show.
  *
- *   MEMORY_VISITS  how many are the first (default 3)
+ *   MEMORY_VISITS  how many are the first (default 1)
  *   MEMORY_FAIL    only the allocation of this number fails, in this process: for a debugger
  *
  * Before main() the process forks; each child goes on into main(), the parent judges. */
@@ -148,7 +148,7 @@ __attribute__((constructor)) static void play_all(void) {
     static struct result wanted, got;
     static struct counts whole;
     const char *visits = getenv("MEMORY_VISITS"), *one = getenv("MEMORY_FAIL");
-    const long first = visits != NULL ? atol(visits) : 3;
+    const long first = visits != NULL ? atol(visits) : 1;
     unsetenv("LD_PRELOAD");
     places = shared(PLACES_MAX * sizeof *places);
     (void)backtrace((void *[1]){ NULL }, 1); /* the first one allocates */
