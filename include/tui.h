@@ -25,7 +25,9 @@ enum picture_format { PICTURE_TEXT, PICTURE_ANSI, PICTURE_SVG };
 
 /* The words of --theme and --view; each list ends with NULL. */
 extern const char *const theme_names[];
-extern const char *const view_names[];
+extern const char *view_names[];
+enum { VIEW_HELP_BYTES = 200 };
+extern char view_help[VIEW_HELP_BYTES];
 
 /* ==== The commands of the dashboard; they return the exit code. */
 

@@ -5,8 +5,7 @@
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "ansi", "svg"),
     AT_OPTION,
-    { "view", "PAGE", "dashboard (default), space, beliefs or why: the page to show", TAKES_WORD,
-      .words = view_names },
+    { "view", "PAGE", view_help, TAKES_WORD, .words = view_names },
     { 0 },
 };
 

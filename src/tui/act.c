@@ -60,7 +60,6 @@ void branch_show(struct dashboard *d, int to) {
     d->ended = next->ended;
     d->speed_permille = next->speed_permille;
 
-    d->stretch.held = d->stretch.picked = d->asked.found = false;
     if (d->playhead.past) d->beats.picked = false; /* it would stay what it was in the other */
     d->present_us = d->session->engine->ops->now_us(d->session->engine);
     tell_pace(d);

@@ -62,23 +62,6 @@ struct dashboard {
         int at;             /* the beat under the cursor */
         struct story story; /* as it was when that was picked */
     } beats;
-    struct {           /* SPACE_TIME */
-        bool held;     /* stands still at top_us; else it follows what is shown */
-        bool election; /* following, it shows the last election while nothing else goes on */
-        int64_t top_us;
-        int zoom;    /* steps nearer (> 0) or farther than what fits by itself */
-        bool acks;   /* acknowledgements of hops, too */
-        bool picked; /* an event: its number in the history */
-        size_t pick;
-    } stretch;
-    uint8_t link_to; /* BELIEFS: the column under the cursor; the row is `selected` */
-    struct {         /* WHY: answered once, when it was asked; a key asks anew */
-        uint8_t node;
-        bool split;       /* the question is why two lead */
-        int64_t shown_us; /* what was on the screen then */
-        bool found;       /* an event that is asked about, too */
-        size_t number;    /* in the history */
-    } asked;
 
     /* ---- the answer to the last key, for some seconds */
     char answer[ANSWER_BYTES]; /* "" for none */

@@ -52,6 +52,9 @@ void deeds_say(const char *word, const char *rest, struct text *out);
 void deeds_say_time(int64_t t_us, struct text *out);
 /* The moment at t_us after `count` events: "2.5s", or "2.5s -3" without the last 3 of that time. */
 void deeds_say_moment(const struct dashboard *d, int64_t t_us, size_t count, struct text *out);
+/* The same for the moment after this event, behind a blank unless `out` is empty; and back. */
+void deeds_say_event(const struct dashboard *d, size_t number, struct text *out);
+bool deeds_read_event(const struct dashboard *d, struct reader *in, size_t *number);
 /* The second world as --beside takes it; nothing if there is none. */
 void deeds_say_world(const struct dashboard *d, struct text *out);
 /* A line that opens or closes it, unless it is sure to be as the run began. */

@@ -15,7 +15,6 @@ enum {
     TURN_US = 100000,   /* a key need not wait longer */
     TURN_STEPS = 200,   /* the same where real time stands still */
     READ_US = 30000000, /* what is wrong stays that much longer than an answer */
-    ZOOM_MAX = 99,
 };
 
 /* Commands that are to be given in one instant. */
@@ -113,42 +112,12 @@ static bool do_view(struct dashboard *d, struct reader *in) {
     return reader_fail(in);
 }
 
-static bool do_why(struct dashboard *d, struct reader *in) {
-    uint8_t node = NODE_NONE;
-    int64_t t_us = 0;
-    size_t count = 0;
-    (void)reader_node(in, &node);
-    if (reader_more(in) && !read_moment(d, in, &t_us, &count)) return false;
-    why_open_about(d, node, count > 0 ? count - 1 : SIZE_MAX);
-    return true;
-}
-
-static bool do_zoom(struct dashboard *d, struct reader *in) {
-    int64_t zoom;
-    if (!reader_int(in, WANT_END, -ZOOM_MAX, ZOOM_MAX, &zoom))
-        return reader_fail_with(in, "expected steps nearer, such as 2, or farther, such as -1");
-    d->stretch.zoom = (int)zoom;
-    return true;
-}
-
-static bool do_top(struct dashboard *d, struct reader *in) {
-    d->stretch.election = false;
-    d->stretch.held = reader_duration(in, &d->stretch.top_us);
-    return true;
-}
-
-static bool do_pick(struct dashboard *d, struct reader *in) {
+bool deeds_read_event(const struct dashboard *d, struct reader *in, size_t *number) {
     int64_t t_us = 0;
     size_t count = 0;
     if (!read_moment(d, in, &t_us, &count)) return false;
-    d->stretch.picked = count > 0;
-    d->stretch.pick = count - d->stretch.picked;
+    *number = count - 1;
     return true;
-}
-
-static bool do_acks(struct dashboard *d, struct reader *in) {
-    d->stretch.acks = true;
-    return reader_end(in);
 }
 
 /* assets/manual/dashboard.md tells what each does. */
@@ -156,10 +125,8 @@ static const struct {
     const char *word;
     bool (*function)(struct dashboard *d, struct reader *in);
 } words[] = {
-    { "back", do_back },     { "branch", do_branch }, { "press", do_press }, { "play", do_play },
-    { "stop", do_stop },     { "beside", do_beside }, { "why", do_why },     { "zoom", do_zoom },
-    { "top", do_top },       { "pick", do_pick },     { "acks", do_acks },   { "view", do_view },
-    { "return", do_return },
+    { "back", do_back }, { "branch", do_branch }, { "press", do_press }, { "play", do_play },
+    { "stop", do_stop }, { "beside", do_beside }, { "view", do_view },   { "return", do_return },
 };
 
 /* ---- one line -------------------------------------------------------------------------------- */
@@ -202,6 +169,13 @@ static bool do_line(struct dashboard *d, struct batch *batch, struct reader *in)
         if (!reader_is(in, words[i].word)) continue;
         return give(d, batch, in) && reader_word(in, words[i].word) && words[i].function(d, in) &&
                reader_end(in);
+    }
+    for (const struct page *const *page = pages; *page != NULL; page++) {
+        for (const char *const *word = (*page)->link_words; word != NULL && *word != NULL; word++) {
+            if (!reader_is(in, *word)) continue;
+            return give(d, batch, in) && reader_word(in, *word) &&
+                   (*page)->read_link(d, *word, in) && reader_end(in);
+        }
     }
     return do_statement(d, batch, in);
 }
@@ -302,8 +276,6 @@ void deeds_begin(struct dashboard *d) {
     struct text world = text_in(d->deeds.world, sizeof d->deeds.world);
     const struct options *given = d->next != NULL && d->next->number == 1 ? d->next->given : NULL;
     deeds_say_world(d, &world);
-    d->stretch.election =
-        given != NULL && text_equal(given->command, "tui"); /* as its key opens it */
     if (given == NULL || !options_name_moment(given)) {
         if (d->live) take_events(d);
         if (given != NULL) link_show_view(d, given);

@@ -229,11 +229,11 @@ static bool has_cut(const struct dashboard *d) {
     return cuts_any(&d->view->state->cuts);
 }
 
-static bool is_system(const struct dashboard *d) {
+bool runs_system(const struct dashboard *d) {
     return d->view->header.elect.system;
 }
 
-static bool is_builtin(const struct dashboard *d) {
+bool runs_builtin(const struct dashboard *d) {
     return !d->view->header.elect.programs;
 }
 
@@ -254,7 +254,7 @@ static bool disk_hangs(const struct dashboard *d) {
 }
 
 static bool disk_works(const struct dashboard *d) {
-    return !is_builtin(d) && !disk_hangs(d);
+    return !runs_builtin(d) && !disk_hangs(d);
 }
 
 /* ---- the tables ------------------------------------------------------------------------------ */
@@ -280,7 +280,7 @@ static const struct key full_keys[] = {
     { "K", kill_leader, "kill leader", "kill the leader", .rank = 1, KEY_ACTS, has_leader },
     { "i", isolate, "isolate", "cut the selected node off from all others, or reconnect it",
       .rank = 2, KEY_ACTS },
-    { "o", key_page, "log", .rank = 2, .useful = is_system },
+    { "o", key_page, "log", .rank = 2, .useful = runs_system },
     { ",", key_back, "back", "step back in time by one event", .rank = 2,
       .useful = in_the_present },
     { "L", key_library, "library", "lessons and failures, each on a fresh ring", "P", .rank = 3,
@@ -309,7 +309,7 @@ static const struct key full_keys[] = {
       .rank = 6, KEY_BROWSER, in_the_present },
     { "W", key_worlds, "two worlds",
       "a second world with the same faults (at first: no quorum), or back to one", .rank = 6,
-      KEY_REPLAYS, is_builtin },
+      KEY_REPLAYS, runs_builtin },
     { "V", key_worlds_choose,
       .help = "choose the second world: another quorum, algorithm or system", .rank = 6 },
     { "A", key_elections,

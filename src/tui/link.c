@@ -5,6 +5,7 @@
 #include "tui/next.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
+#include "tui.h"
 
 enum { LINK_BYTES = 4 * DEEDS_BYTES, MARK_BYTES = 16 };
 
@@ -41,39 +42,14 @@ void link_show_view(struct dashboard *d, const struct options *given) {
     if (node < d->view->nodes) d->selected = (uint8_t)node;
     else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
     if (options_has(given, "view"))
-        (void)page_open_named(d, pages[options_number(given, "view", 0)]->name);
+        (void)page_open_named(d, view_names[options_number(given, "view", 0)]);
 }
 
-static void say_event(const struct dashboard *d, size_t number, struct text *out) {
+void deeds_say_event(const struct dashboard *d, size_t number, struct text *out) {
     static struct event event;
     if (!history_has(&d->playhead.history, number)) return;
     if (out->length > 0) text_add_char(out, ' ');
     deeds_say_moment(d, history_get(&d->playhead.history, number, &event)->t_us, number + 1, out);
-}
-
-/* The answer is of the moment at which it was asked for. */
-static void say_why(const struct dashboard *d, struct text *out) {
-    struct text about = text_local(DEED_BYTES);
-    if (d->asked.shown_us != d->now_us) {
-        deeds_say_time(d->asked.shown_us, &about);
-        deeds_say("back", about.at, out);
-        about = text_in(about.at, about.bytes);
-    }
-    if (!d->asked.split) text_add(&about, node_name(d->asked.node));
-    if (d->asked.found) say_event(d, d->asked.number, &about);
-    deeds_say("why", about.at, out);
-    if (d->asked.shown_us != d->now_us) deeds_say_now(d, out);
-}
-
-static void say_stretch(const struct dashboard *d, struct text *out) {
-    struct text zoom = text_local(16), top = text_local(32), pick = text_local(64);
-    text_add_int(&zoom, d->stretch.zoom);
-    if (d->stretch.held) deeds_say_time(d->stretch.top_us > 0 ? d->stretch.top_us : 0, &top);
-    if (d->stretch.picked) say_event(d, d->stretch.pick, &pick);
-    if (d->stretch.zoom != 0) deeds_say("zoom", zoom.at, out);
-    if (d->stretch.held || !d->stretch.election) deeds_say("top", top.at, out);
-    if (pick.length > 0) deeds_say("pick", pick.at, out);
-    if (d->stretch.acks) deeds_say("acks", "", out);
 }
 
 /* All that was done, and then where the screen looks. */
@@ -83,8 +59,8 @@ static void say_deeds(const struct dashboard *d, struct text *out) {
     deeds_say_now(d, out);
     const size_t now = out->length;
     deeds_say_other_world(d, out);
-    if (d->page == &space_time_page) say_stretch(d, out);
-    if (d->on_top_count > 0 && d->on_top[0] == &why_page) say_why(d, out);
+    if (d->page->write_link != NULL) d->page->write_link(d, out);
+    if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL) d->on_top[0]->write_link(d, out);
     if (out->length > now || d->playhead.past) return;
     out->length = done; /* --at says it */
     out->at[done] = '\0';

@@ -1,6 +1,7 @@
 /* The stack of open pages, and the whole screen drawn from it. */
 #include <string.h>
 
+#include "tui.h"
 #include "tui/logs/logs.h"
 #include "tui/terminal/display.h"
 
@@ -12,6 +13,23 @@ const struct page *const pages[] = {
 #undef X
         NULL,
 };
+
+const char *view_names[COUNT_OF(pages)];
+char view_help[VIEW_HELP_BYTES];
+
+/* Before main(), because the tables of options point at both. */
+__attribute__((constructor)) static void list_views(void) {
+    struct text help = text_in(view_help, sizeof view_help);
+    int count = 0;
+    for (int i = 0; pages[i] != NULL; i++) {
+        if (pages[i]->name != NULL) view_names[count++] = pages[i]->name;
+    }
+    for (int i = 0; i < count; i++) {
+        text_add_separator(&help, i, count, " or ");
+        text_addf(&help, "%s%s", view_names[i], i == 0 ? " (default)" : "");
+    }
+    text_add(&help, ": the page to show");
+}
 
 const struct page *const *pages_of(const struct dashboard *d) {
     return d != NULL && d->session->header.elect.logs ? logs_pages : pages;
@@ -216,6 +234,3 @@ void screen_draw(struct dashboard *d) {
     }
     if (d->projector || d->ascii) adapt_to_display(d, cells);
 }
-
-/* The first pages of the list, which --view can name. */
-const char *const view_names[] = { "dashboard", "space", "beliefs", "why", NULL };

@@ -2,6 +2,7 @@
 #include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 #include "tui/loop.h"
+#include "tui.h"
 
 /* Reads all of it, and goes to that moment; false: it cannot be read. */
 static bool read_until(struct dashboard *d, int64_t at_us, FILE *talk) {
@@ -25,7 +26,7 @@ static void draw(struct dashboard *d, const struct options *options, FILE *out) 
     d->rows = (int)options_second(options, "size", 24);
     d->cols = (int)options_number(options, "size", 80);
     d->ascii = options_has(options, "ascii");
-    (void)page_open_named(d, pages[options_number(options, "view", 0)]->name);
+    (void)page_open_named(d, view_names[options_number(options, "view", 0)]);
     screen_draw(d);
     picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
                   d->theme, d->depth, out);

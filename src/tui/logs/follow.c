@@ -1,5 +1,5 @@
 /* Logs that still grow: their whole past is told anew, and the screen stays where it was. */
-#include "tui/dashboard.h"
+#include "tui/logs/logs.h"
 
 /* A place between events that outlasts their numbers. */
 struct place {
@@ -52,11 +52,9 @@ static void look_as_before(struct dashboard *d, const struct old *old) {
     struct playhead *is = &d->playhead;
     const int64_t shift_us = old->logs.began_us - d->session->header.logs.began_us;
     d->selected = find_member(d, old, d->selected);
-    d->link_to = find_member(d, old, d->link_to);
-    d->asked.node = find_member(d, old, d->asked.node);
-    d->asked.found = d->asked.found && find_event(d, old, &d->asked.number);
-    d->stretch.picked = d->stretch.picked && find_event(d, old, &d->stretch.pick);
-    d->stretch.top_us += shift_us;
+    for (const struct page *const *page = logs_pages; *page != NULL; page++) {
+        if ((*page)->event != NULL) (void)find_event(d, old, (*page)->event);
+    }
     if (!was->past) return;
     playhead_to(is, was->t_us + shift_us);
     is->playing = was->playing;

@@ -6,6 +6,12 @@
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 
+static struct {
+    int zoom; /* -1, 0 or 1 */
+    bool picked;
+    size_t pick; /* number in the history */
+} shown;
+
 /* Where things are. */
 struct lanes {
     const struct dashboard *d;
@@ -17,10 +23,10 @@ struct lanes {
 /* ---- which events ---------------------------------------------------------------------------- */
 
 /* Zoom 0 shows the beats of the story and messages with both ends; nearer all, farther marks. */
-static bool is_shown(const struct dashboard *d, const struct event *event) {
+static bool is_shown(const struct event *event) {
     if (event->kind != EVENT_LOG) return false; /* a violation only repeats its cause */
-    const bool arrow = event->logged.caused && d->stretch.zoom == 0;
-    return arrow || (int)logged_weight(event) >= WEIGHT_STORY - d->stretch.zoom;
+    const bool arrow = event->logged.caused && shown.zoom == 0;
+    return arrow || (int)logged_weight(event) >= WEIGHT_STORY - shown.zoom;
 }
 
 /* The one before or after event `number`; the history's count: there is none. */
@@ -28,14 +34,14 @@ static size_t neighbour(const struct dashboard *d, size_t number, bool forward, 
     const struct history *history = &d->playhead.history;
     do {
         number = history_find(history, HISTORY_TURNS, number + forward, forward, out);
-    } while (number < history->count && !is_shown(d, out));
+    } while (number < history->count && !is_shown(out));
     return number;
 }
 
 static size_t cursor_of(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead.history;
-    if (d->stretch.picked && history_has(history, d->stretch.pick)) return d->stretch.pick;
+    if (shown.picked && history_has(history, shown.pick)) return shown.pick;
     const size_t last = neighbour(d, shown_events(d), false, &event);
     return last < history->count ? last : neighbour(d, history->first, true, &event);
 }
@@ -245,7 +251,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     struct text heading = text_local(WORDS_BYTES);
     if (any) history_get(&d->playhead.history, cursor, &event);
     logs_add_date(&d->view->header.logs, any ? event.t_us : 0, &heading);
-    text_addf(&heading, ", %s", shows[d->stretch.zoom + 1]);
+    text_addf(&heading, ", %s", shows[shown.zoom + 1]);
     const struct rect rect =
         draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
     const int words_rows = rect.rows >= ROOMY_ROWS ? SOURCE_ROWS + 1 : 0;
@@ -279,39 +285,40 @@ static void key_lanes_move(struct dashboard *d, int code) {
         at = next;
     }
     if (at == from) answer_refuse(d, lines > 0 ? "nothing later" : "nothing earlier");
-    d->stretch.picked = at < count;
-    d->stretch.pick = at;
+    shown.picked = at < count;
+    shown.pick = at;
 }
 
 static void key_lanes_zoom(struct dashboard *d, int code) {
-    const int zoom = d->stretch.zoom + (code == 'X' ? -1 : 1);
-    if (zoom >= -1 && zoom <= 1) d->stretch.zoom = zoom;
+    const int zoom = shown.zoom + (code == 'X' ? -1 : 1);
+    if (zoom >= -1 && zoom <= 1) shown.zoom = zoom;
     else
         answer_refuse(d, zoom > 0 ? "every line is shown" : "only changes of the leader are shown");
 }
 
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_EVENT) return false;
-    d->stretch.picked = history_has(&d->playhead.history, what.number);
-    d->stretch.pick = what.number;
+    shown.picked = history_has(&d->playhead.history, what.number);
+    shown.pick = what.number;
     return true;
 }
 
 static bool is_picked(const struct dashboard *d) {
-    return d->stretch.picked;
+    return shown.picked && history_has(&d->playhead.history, shown.pick);
 }
 
 static void follow(struct dashboard *d, int code) {
+    (void)d;
     (void)code;
-    d->stretch.picked = false;
+    shown.picked = false;
 }
 
 static void go_there(struct dashboard *d, int code) {
     static struct event event;
     (void)code;
-    if (!d->stretch.picked || !history_has(&d->playhead.history, d->stretch.pick)) return;
+    if (!is_picked(d)) return;
     d->page = &logs_main_page;
-    go_to(d, history_get(&d->playhead.history, d->stretch.pick, &event)->t_us);
+    go_to(d, history_get(&d->playhead.history, shown.pick, &event)->t_us);
 }
 
 static const struct key keys[] = {
@@ -333,4 +340,7 @@ const struct page logs_lanes_page = {
     .keys = keys,
     .draw = logs_lanes_draw,
     .click = click,
+    .event = &shown.pick,
+    .state = &shown,
+    .state_bytes = sizeof shown,
 };

@@ -1,553 +1,790 @@
-/* The space-time page: one column a node, time downwards; messages are lines, leases are bars. */
-#include "tui/draw/draw.h"
-#include "tui/time.h"
-#include "tui/pages/diagram.h"
+/* The space-time diagram: one lane a node, time downwards; messages are lines, leases are bars.
+ * The first lane is repeated on the right, so that tokens go left to right all round the ring. */
+#include <inttypes.h>
+
 #include "tui/pages/pages.h"
+#include "tui/time.h"
+#include "tui/view/diagram.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */
     SPACING_MIN = 3,
     SPACING_MAX = 24,
-    BESIDE_COLS = 44,   /* of the words, where they stand beside */
-    BESIDE_SPACING = 9, /* only if the lanes keep this distance */
-    WORD_BYTES = 80,
+    DETAIL_COLS = 44,   /* if the detail is right of the diagram, ... */
+    DETAIL_SPACING = 9, /* ... which it is if the lanes stay this far apart */
+    ZOOM_MAX = 99,
+    TEXT_BYTES = 400,
 };
 
-static struct moment moment;
-static struct stretch window;
+static struct {
+    uint64_t run; /* the history that `held` and `picked` refer to */
+    bool held;    /* the window stays at top_us; else it follows the time that is shown */
+    bool newest;  /* when following: do not stay at the last election while nothing happens */
+    bool acks, picked;
+    int64_t top_us;
+    int zoom;    /* steps nearer (> 0) or farther than the default */
+    size_t pick; /* number in the history */
+} state;
 
-/* ---- which stretch ----------------------------------------------------------------------- */
+/* Where everything is, and what to draw into. */
+struct canvas {
+    const struct dashboard *d;
+    struct cells *cells;
+    struct rect head, rect, detail; /* names of the lanes, the diagram, words about it */
+    int spacing;
+    int scale;  /* the default, in scales_us */
+    bool stays; /* at the last election */
+    int64_t row_us, top_us;
+};
 
-static const int64_t scale_us[] = { 100,   200,   500,   1000,   2000,  5000,
-                                    10000, 20000, 50000, 100000, 200000 };
-enum { SCALES = sizeof scale_us / sizeof scale_us[0] };
+static struct diagram diagram;
 
-/* What fits without being asked: one and a half rounds, and a heartbeat where it fits; a hop is at
- * least two rows high. */
-static int scale_default(const struct view *view, int rows) {
-    const int64_t hop_us = view->header.elect.timers.hop_us;
-    const int64_t round_us = hop_us * view->nodes * 3 / 2;
-    const int64_t beat_us = view->header.elect.timers.heartbeat_us * 9 / 8;
-    const int64_t wanted_us = rows > 0 ? (round_us > beat_us ? round_us : beat_us) / rows : hop_us;
+/* ---- layout ---------------------------------------------------------------------------------- */
+
+static const int64_t scales_us[] = { 100,   200,   500,   1000,   2000,  5000,
+                                     10000, 20000, 50000, 100000, 200000 };
+enum { SCALES = COUNT_OF(scales_us) };
+
+/* One and a half rounds should fit, and a heartbeat; but a hop is at least two rows high. */
+static int default_scale(const struct view *view, int rows) {
+    const struct timers *timers = &view->header.elect.timers;
+    const int64_t span_us =
+        time_max(timers->hop_us * view->nodes * 3 / 2, timers->heartbeat_us * 9 / 8);
+    const int64_t wanted_us = rows > 0 ? span_us / rows : timers->hop_us;
     int at = 0;
     if (view->header.elect.system) return SCALES - 2; /* its elections take seconds, not hops */
-    while (at + 1 < SCALES && scale_us[at] < wanted_us) at++;
-    while (at > 0 && scale_us[at] > hop_us / 2) at--;
+    while (at + 1 < SCALES && scales_us[at] < wanted_us) at++;
+    while (at > 0 && scales_us[at] > timers->hop_us / 2) at--;
     return at;
 }
 
-static int zoom_limit(const struct view *view, const struct place *place, int zoom) {
-    const int at = scale_default(view, place->rect.rows);
-    if (zoom > at) return at;
-    return zoom < at - (SCALES - 1) ? at - (SCALES - 1) : zoom;
+static int limit_zoom(const struct canvas *c, int zoom) {
+    if (zoom > c->scale) return c->scale;
+    return zoom < c->scale - (SCALES - 1) ? c->scale - (SCALES - 1) : zoom;
 }
 
-/* A journey has more to say than the legend. */
-static int detail_rows(const struct dashboard *d, int rows) {
-    const int most = d->stretch.picked ? 9 : 4;
-    const int wanted = rows >= 30 ? 9 : rows >= 20 ? 5 : rows >= 14 ? 4 : rows >= 9 ? 2 : 0;
-    return wanted < most ? wanted : most;
-}
-
-/* The time of the last row, when it follows.  Of a steady leader there is little to see but how it
- * came to lead; and while all wait for a promise to end, what they wait for stays in the middle. */
-static int64_t last_row_us(const struct dashboard *d, const struct place *place) {
+/* The time of the last row when following.  A steady leader is dull, so its election stays in
+ * view; and while all wait for a promise to end, the last thing that happened does. */
+static int64_t last_row_us(const struct canvas *c) {
+    const struct dashboard *d = c->d;
     const struct story *story = &d->view->story;
     const struct state *ring = d->view->state;
     const uint8_t leader = state_leader(ring, d->now_us);
+    const bool is_snapshot = !d->live && !d->playhead.past;
     int64_t us = d->now_us;
-    if (!d->stretch.election || story->count == 0) return us;
-    if (ring->elect.system && leader != NODE_NONE) { /* of two leaders the newer one */
+    if (state.newest || is_snapshot || story->count == 0) return us;
+    if (ring->elect.system && leader != NODE_NONE) { /* of two leaders, the newer one */
         us = 0;
         for (uint8_t i = 0; i < ring->elect.nodes; i++) {
-            if (state_leads(ring, i, d->now_us) && ring->node[i].changed_us > us)
-                us = ring->node[i].changed_us;
+            if (state_leads(ring, i, d->now_us)) us = time_max(us, ring->node[i].changed_us);
         }
-        us += place->rect.rows / 4 * place->row_us;
+        us += c->rect.rows / 4 * c->row_us;
     } else if (story->over && leader != NODE_NONE) {
-        us = ring->node[leader].changed_us + place->row_us;
+        us = ring->node[leader].changed_us + c->row_us;
     } else if (leader == NODE_NONE && !ring->elect.system &&
                !view_any_travels(d->view, d->now_us)) {
-        us = story->step[story->count - 1].last_us + place->rect.rows / 2 * place->row_us;
+        us = story->step[story->count - 1].last_us + c->rect.rows / 2 * c->row_us;
     }
-    return us < d->now_us ? us : d->now_us;
+    return time_min(us, d->now_us);
 }
 
-static void place_of(const struct dashboard *d, const struct layout *layout, struct place *out) {
-    struct rect rect = layout->body;
-    *out = (struct place){ .lanes = d->view->nodes + 1 };
-    if (layout->boxed && rect.rows > 2) {
-        rect = (struct rect){ rect.row + 1, rect.col + 1, rect.rows - 2, rect.cols - 2 };
+static int64_t floor_to(int64_t t_us, int64_t step_us) {
+    const int64_t rest = t_us % step_us;
+    return t_us - (rest < 0 ? rest + step_us : rest);
+}
+
+/* Also lets go of what belonged to another branch, or is forgotten. */
+static struct canvas lay_out(const struct dashboard *d) {
+    const struct history *history = &d->playhead.history;
+    struct canvas c = { .d = d };
+    struct layout layout;
+    if (state.run != history_run(history)) state.held = state.picked = false;
+    if (!history_has(history, state.pick)) state.picked = false;
+    state.run = history_run(history);
+
+    layout_of(d, &layout);
+    const int box = layout.boxed && layout.body.rows > 2;
+    const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
+                             layout.body.cols - 2 * box };
+    int cols = in.cols, rows = in.rows - 1;
+    if (cols - DETAIL_COLS - GUTTER >= DETAIL_SPACING * (d->view->nodes + 1)) {
+        cols -= DETAIL_COLS;
+        c.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
     } else {
-        rect = (struct rect){ rect.row + 1, rect.col, rect.rows - 1, rect.cols };
-    }
-    out->head = (struct rect){ rect.row, rect.col, rect.rows > 1 ? 1 : 0, rect.cols };
-    int cols = rect.cols, rows = rect.rows - 1;
-    if (cols - BESIDE_COLS - GUTTER >= BESIDE_SPACING * out->lanes) {
-        cols -= BESIDE_COLS;
-        out->detail = (struct rect){ rect.row, rect.col + cols + 2, rect.rows, BESIDE_COLS - 2 };
-    } else {
-        const int words = detail_rows(d, rows);
+        int words = rows >= 14 ? 4 : 2 * (rows >= 9);
+        if (state.picked && rows >= 20) words = rows >= 30 ? 9 : 5; /* a route needs more */
         rows -= words;
-        out->detail = (struct rect){ rect.row + 1 + rows, rect.col, words, cols };
+        c.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
     }
-    if (rows > STRETCH_ROWS_MAX) rows = STRETCH_ROWS_MAX;
-    out->head.cols = cols;
-    out->rect = (struct rect){ rect.row + 1, rect.col, rows > 0 ? rows : 0, cols };
-    out->first_col = GUTTER;
-    out->spacing = (cols - GUTTER - 3) / (out->lanes - 1);
-    if (out->spacing < SPACING_MIN) out->spacing = SPACING_MIN;
-    if (out->spacing > SPACING_MAX) out->spacing = SPACING_MAX;
-    const int zoom = zoom_limit(d->view, out, d->stretch.zoom);
-    out->row_us = scale_us[scale_default(d->view, rows) - zoom];
+    if (rows > DIAGRAM_ROWS_MAX) rows = DIAGRAM_ROWS_MAX;
+    c.head = (struct rect){ in.row, in.col, 1, cols };
+    c.rect = (struct rect){ in.row + 1, in.col, rows > 0 ? rows : 0, cols };
+    c.spacing = (cols - GUTTER - 3) / d->view->nodes;
+    if (c.spacing < SPACING_MIN) c.spacing = SPACING_MIN;
+    if (c.spacing > SPACING_MAX) c.spacing = SPACING_MAX;
+
+    c.scale = default_scale(d->view, rows);
+    c.row_us = scales_us[c.scale - limit_zoom(&c, state.zoom)];
+    const int64_t last_us = last_row_us(&c);
+    c.stays = last_us < d->now_us;
+    c.top_us = state.held ? state.top_us : last_us - (rows - 1) * c.row_us;
     /* a young run grows downwards, and what is forgotten is not shown */
-    const int64_t first_us = history_from_us(&d->playhead.history);
-    out->top_us =
-        d->stretch.held ? d->stretch.top_us : last_row_us(d, out) - (rows - 1) * out->row_us;
-    if (out->top_us < first_us) out->top_us = first_us;
-    out->top_us = floor_to(out->top_us, out->row_us);
+    c.top_us = floor_to(time_max(c.top_us, history_from_us(history)), c.row_us);
+    return c;
 }
 
-/* ---- lanes ------------------------------------------------------------------------------ */
-
-static uint32_t lane_rune(enum node_status status) {
-    switch (status) {
-    case STATUS_DOWN: return 0x00b7;    /* · */
-    case STATUS_STALLED: return 0x2016; /* ‖ */
-    case STATUS_LEADER: return 0x2588;  /* █ */
-    case STATUS_LAPSED: return 0x2591;  /* ░ */
-    case STATUS_ELECTED: return 0x2503; /* ┃ */
-    case STATUS_STANDING:
-    case STATUS_FOLLOWER:
-    case STATUS_COUNT: return 0x2502; /* │ */
-    }
-    return 0x2502;
+static int row_at(const struct canvas *c, int64_t t_us) {
+    return (int)(floor_to(t_us - c->top_us, c->row_us) / c->row_us);
 }
 
-static void draw_lanes(const struct pen *pen, const struct view *view) {
-    for (int lane = 0; lane < pen->place->lanes; lane++) {
-        const uint8_t node = view->header.ring[lane % view->nodes];
-        const int col = lane_col(pen->place, lane);
-        for (int row = 0; row < window.known_rows && row < pen->place->rect.rows; row++) {
-            const struct stretch_cell *cell = &window.cell[node][row];
-            cells_begin(pen->cells, CLICK_NODE, node);
-            pen_put(pen, row, col, lane_rune(cell->status), status_style(cell->status));
-            if (cell->promised) pen_put(pen, row, col + 1, 0x250a, STYLE_BAR); /* ┊ */
-        }
-    }
-    cells_end(pen->cells);
+static int lane_col(const struct canvas *c, int lane) {
+    return GUTTER + lane * c->spacing;
 }
 
-static void draw_times(const struct pen *pen) {
-    const int64_t ms = US_PER_MS;
-    const bool fine = pen->place->row_us < ms;
-    for (int row = 0; row < pen->place->rect.rows; row++) {
-        const int64_t t_us = pen->place->top_us + row * pen->place->row_us;
-        if (t_us < 0 || (row > 0 && floor_to(t_us, 2 * pen->place->row_us) != t_us)) continue;
+static bool is_lane(const struct canvas *c, int col) {
+    return col >= GUTTER && (col - GUTTER) % c->spacing == 0 &&
+           col <= lane_col(c, c->d->view->nodes);
+}
+
+static void put(const struct canvas *c, int row, int col, uint32_t rune, enum style style) {
+    cells_put(c->cells, c->rect, row, col, rune, style);
+}
+
+/* ---- lanes ----------------------------------------------------------------------------------- */
+
+static void draw_times(const struct canvas *c) {
+    const bool fine = c->row_us < US_PER_MS;
+    for (int row = 0; row < c->rect.rows; row++) {
+        const int64_t t_us = c->top_us + row * c->row_us, seconds = t_us / US_PER_S;
+        if (row > 0 && floor_to(t_us, 2 * c->row_us) != t_us) continue;
         struct text text = text_local(32);
-        const int64_t seconds = t_us / US_PER_S;
         if (seconds < (fine ? 1000 : 10000)) text_add_int(&text, seconds);
         else text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
-        text_add_char(&text, '.');
-        for (int64_t unit = 100 * ms; unit >= (fine ? ms / 10 : ms); unit /= 10) {
-            text_add_char(&text, (char)('0' + t_us / unit % 10));
-        }
-        draw_text_right(pen->cells, pen->place->rect, row, GUTTER - 2, STYLE_DIM, text.at);
+        text_addf(&text, fine ? ".%04d" : ".%03d", (int)(t_us % US_PER_S / (fine ? 100 : 1000)));
+        draw_text_right(c->cells, c->rect, row, GUTTER - 2, STYLE_DIM, text.at);
     }
 }
 
-/* ---- marks --------------------------------------------------------------------------------- */
+static void draw_lane(const struct canvas *c, int lane) {
+    static const uint32_t runes[STATUS_COUNT] = {
+        [STATUS_DOWN] = U'·',     [STATUS_STALLED] = U'‖', [STATUS_LEADER] = U'█',
+        [STATUS_LAPSED] = U'░',   [STATUS_ELECTED] = U'┃', [STATUS_STANDING] = U'│',
+        [STATUS_FOLLOWER] = U'│',
+    };
+    const struct dashboard *d = c->d;
+    const uint8_t node = d->view->header.ring[lane % d->view->nodes];
+    const enum node_status status = state_status(d->view->state, node, d->now_us);
+    const int col = lane_col(c, lane);
+    cells_begin(c->cells, CLICK_NODE, node);
+    if (lane == d->view->nodes) {
+        (void)cells_text(c->cells, c->head, 0, col, STYLE_DIM, node_name(node));
+    } else {
+        const bool selected = node == d->selected;
+        if (selected) (void)cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
+        (void)cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
+                         node_name(node));
+        (void)cells_text(
+            c->cells, c->head, 0, col + 1, status_style(status),
+            text_temp("%s%s", status_glyph(status), c->spacing >= 11 ? status_word(status) : ""));
+    }
+    for (int row = 0; row < c->rect.rows && row <= row_at(c, d->now_us); row++) {
+        const struct lane_cell *cell = &diagram.cell[node][row];
+        put(c, row, col, runes[cell->status], status_style(cell->status));
+        if (cell->promised) put(c, row, col + 1, U'┊', STYLE_BAR);
+    }
+}
 
-struct sign {
-    uint32_t rune; /* 0: none */
+/* ---- messages -------------------------------------------------------------------------------- */
+
+/* How a message is drawn. */
+struct stroke {
+    const struct arrow *arrow;
+    int from, to, step; /* columns; step: 1 to the right, -1 to the left */
+    int64_t until_us;   /* how far it has come */
+    uint32_t rune;      /* of its line; a dotted one has no corners */
     enum style style;
-    int weight;
-    char word[12];
 };
 
-static struct sign role_sign(const struct stretch_mark *mark) {
-    if (mark->role == ROLE_LEADER) return (struct sign){ 0x2605, STYLE_LEADER, 7, "" };
-    if (mark->role == ROLE_ELECTED) return (struct sign){ 0x25c6, STYLE_ELECTED, 6, "" };
-    return (struct sign){ 0x25cf, STYLE_FOLLOWER, 5, "" };
+static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow) {
+    const struct view *view = c->d->view;
+    const struct state_flight *sent = &arrow->sent;
+    int from = view->place[sent->from], to = view->place[sent->to];
+    /* the first node has two lanes: use the nearer one */
+    if (to == 0 && view->nodes - from <= from) to = view->nodes;
+    else if (from == 0 && view->nodes - to < to) from = view->nodes;
+    struct stroke s = {
+        arrow, lane_col(c, from), lane_col(c, to), to >= from ? 1 : -1, arrow->end_us,
+        U'─',  STYLE_TOKEN_LEADER
+    };
+    if (arrow->fate == FATE_UNDER_WAY) s.until_us = c->d->now_us;
+    if (sent->word[0] != '\0') {
+        if (sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER))
+            s.style = STYLE_DIM;
+    } else if (sent->message == MESSAGE_ELECTION) {
+        s.rune = U'╌';
+        s.style = STYLE_TOKEN_ELECTION;
+    } else if (sent->message == MESSAGE_RELEASE) {
+        s.style = STYLE_FOLLOWER;
+    } else if (sent->message == MESSAGE_HOPACK) {
+        s.rune = U'·';
+        s.style = STYLE_DIM;
+    }
+    return s;
 }
 
-static struct sign sign_of(const struct stretch_mark *mark) {
-    switch ((int)mark->kind) {
-    case EVENT_STOP: return (struct sign){ 0x2716, STYLE_BAD, 9, "killed" };
-    case EVENT_START: return (struct sign){ 0x25cf, STYLE_GOOD, 9, "starts" };
-    case EVENT_STALL: return (struct sign){ 0x2016, STYLE_STALLED, 8, "stalls" };
-    case EVENT_HANG: return (struct sign){ 0x2016, STYLE_STALLED, 8, "disk" };
-    case EVENT_WAKE: return (struct sign){ 0x25cf, STYLE_GOOD, 8, "wakes" };
-    case EVENT_ROLE: return role_sign(mark);
-    case EVENT_STAND: return (struct sign){ 0x25b2, STYLE_STANDING, 4, "" };
-    case EVENT_LEASE: return (struct sign){ 0x2605, STYLE_LEADER, mark->begins ? 7 : 1, "" };
-    case EVENT_SIGN: return (struct sign){ 0x2713, STYLE_GOOD, 3, "" };
-    case EVENT_RELEASE: return (struct sign){ 0x25cb, STYLE_FOLLOWER, 3, "free" };
-    case EVENT_SKIP: return (struct sign){ 0x00bb, STYLE_WARN, 2, "" };
-    case EVENT_LOST: return (struct sign){ 0x2717, STYLE_BAD, 9, "writes gone" };
-    case EVENT_ERROR: return (struct sign){ 0x2717, STYLE_BAD, 9, "error" };
-    default: return (struct sign){ 0, STYLE_PLAIN, 0, "" };
-    }
+static int col_at(const struct stroke *s, int64_t t_us) {
+    const int64_t sent_us = s->arrow->sent.sent_us;
+    const int64_t whole_us = time_max(s->arrow->end_us - sent_us, 1);
+    return s->from + (int)((s->to - s->from) * (t_us - sent_us) / whole_us);
 }
 
-static void draw_mark(const struct pen *pen, const struct view *view,
-                      const struct stretch_mark *mark, const struct sign *sign) {
-    const int row = row_at(pen->place, mark->t_us);
-    cells_begin(pen->cells, CLICK_EVENT, (uint32_t)mark->number);
-    for (int lane = 0; lane < pen->place->lanes; lane++) {
-        if (view->header.ring[lane % view->nodes] != mark->node) continue;
-        pen_put(pen, row, lane_col(pen->place, lane), sign->rune, sign->style);
-    }
+/* Where the line changes rows: never on a lane in between, which would hide the corner. */
+static int corner_col(const struct canvas *c, const struct stroke *s, int row) {
+    const int col = col_at(s, c->top_us + row * c->row_us);
+    return is_lane(c, col) && col != s->from && col != s->to ? col - s->step : col;
 }
 
-/* "killed", beside the lane where there is room; lines across the row go over it. */
-static void draw_mark_word(const struct pen *pen, const struct view *view,
-                           const struct stretch_mark *mark, const struct sign *sign) {
-    const int row = row_at(pen->place, mark->t_us);
-    const int room = pen->place->spacing - 2;
-    if (sign->word[0] == '\0' || room < cells_width(sign->word)) return;
-    cells_begin(pen->cells, CLICK_EVENT, (uint32_t)mark->number);
-    for (int lane = 0; lane < view->nodes; lane++) {
-        if (view->header.ring[lane] != mark->node) continue;
-        (void)cells_text(pen->cells, pen->place->rect, row, lane_col(pen->place, lane) + 1,
-                         sign->style, sign->word);
+/* A line crosses a plain lane, and passes behind a bar. */
+static void put_line(const struct canvas *c, const struct stroke *s, int row, int col,
+                     uint32_t rune) {
+    const uint32_t lane = is_lane(c, col) ? cells_at(c->cells, c->rect, row, col) : ' ';
+    if (lane != ' ' && lane != U'·') {
+        const bool doubled = s->rune == U'═';
+        if (s->rune == U'·') return;
+        if (lane == U'┃') rune = doubled ? U'╫' : U'╂';
+        else if (lane == U'│' || lane == U'┼') rune = doubled ? U'╪' : U'┼';
+        else return;
     }
+    put(c, row, col, rune, s->style);
 }
 
-/* Across all lanes: what was done to the ring, and what broke. */
-static void draw_across(const struct pen *pen, const struct stretch_mark *mark) {
-    static struct event event;
-    const struct place *place = pen->place;
-    const int row = row_at(place, mark->t_us), end = lane_col(place, place->lanes - 1);
-    const bool bad = mark->kind != EVENT_COMMAND;
-    const enum style style = bad ? STYLE_BAD : STYLE_CUT;
-    history_get(&pen->d->playhead.history, mark->number, &event);
-    cells_begin(pen->cells, CLICK_EVENT, (uint32_t)mark->number);
-    struct text text = text_local(WORD_BYTES);
-    text_add_char(&text, ' ');
-    if (mark->kind == EVENT_COMMAND) {
-        command_print(&event.command, &text);
-    } else if (mark->kind == EVENT_VIOLATION) {
-        text_addf(&text, "%s: %s%s", property_info[event.property].breach,
-                  property_name((enum property)event.property),
-                  event.expected ? " broken, as expected" : " BROKEN");
-    } else {
-        text_addf(&text, "not met: %s", event.text);
-    }
-    text_add_char(&text, ' ');
-    for (int col = GUTTER - 1; col <= end; col++) {
-        if (!is_lane(place, col) && cells_at(pen->cells, place->rect, row, col) == ' ') {
-            pen_put(pen, row, col, bad ? 0x2550 : 0x254c, style); /* ═ ╌ */
+/* One row of the line, from the column where it enters to the one where it leaves. */
+static void draw_line_row(const struct canvas *c, const struct stroke *s, int row) {
+    static const uint32_t corners[2][2][2] = { /* ascii, to the right, leaving */
+                                               { { U'╯', U'╭' }, { U'╰', U'╮' } },
+                                               { { '\'', '.' }, { '`', '.' } }
+    };
+    const uint32_t *corner = corners[c->d->ascii][s->step > 0];
+    const bool first = row <= row_at(c, s->arrow->sent.sent_us);
+    const bool last = row >= row_at(c, s->until_us);
+    int enter = first ? s->from : corner_col(c, s, row);
+    int leave = last ? col_at(s, s->until_us) : corner_col(c, s, row + 1);
+    if (enter == s->from) enter += s->step;
+    if (leave == s->to) leave -= s->step;
+    for (int col = enter; (leave - col) * s->step >= 0; col += s->step) {
+        uint32_t rune = s->rune;
+        if (s->rune == U'·') {
+            if (col % 2 != 0) continue;
+        } else if (!first && col == enter) {
+            rune = !last && enter == leave ? U'│' : corner[0];
+        } else if (!last && col == leave) {
+            rune = corner[1];
         }
-    }
-    draw_text_cut(pen->cells, place->rect, row, GUTTER + 1, end - GUTTER - 1, style, text.at);
-}
-
-static void draw_marks(const struct pen *pen, const struct view *view) {
-    for (int i = 0; i < window.mark_count; i++) {
-        const struct sign sign = sign_of(&window.mark[i]);
-        if (window.mark[i].node != NODE_NONE) draw_mark_word(pen, view, &window.mark[i], &sign);
-    }
-    for (int i = 0; i < window.mark_count; i++) {
-        if (window.mark[i].node == NODE_NONE) draw_across(pen, &window.mark[i]);
-    }
-    for (int pass = 0; pass < 10; pass++) {
-        for (int i = 0; i < window.mark_count; i++) {
-            const struct stretch_mark *mark = &window.mark[i];
-            const struct sign sign = sign_of(mark);
-            if (mark->node == NODE_NONE || sign.rune == 0 || sign.weight != pass) continue;
-            draw_mark(pen, view, mark, &sign);
-        }
-    }
-    cells_end(pen->cells);
-}
-
-/* ---- all of it ------------------------------------------------------------------------------ */
-
-static void draw_head(const struct pen *pen, const struct view *view) {
-    const struct place *place = pen->place;
-    for (int lane = 0; lane < place->lanes; lane++) {
-        const uint8_t node = view->header.ring[lane % view->nodes];
-        const enum node_status status = state_status(view->state, node, pen->d->now_us);
-        const char *name = node_name(node);
-        const int col = lane_col(place, lane);
-        const bool selected = node == pen->d->selected;
-        const bool again = lane == view->nodes;
-        cells_begin(pen->cells, CLICK_NODE, node);
-        if (selected && !again)
-            (void)cells_text(pen->cells, place->head, 0, col - 1, STYLE_KEY, "▸");
-        (void)cells_text(pen->cells, place->head, 0, col,
-                         again      ? STYLE_DIM
-                         : selected ? STYLE_KEY
-                                    : STYLE_TITLE,
-                         name);
-        if (again) continue;
-        (void)cells_text(pen->cells, place->head, 0, col + 1, status_style(status),
-                         status_glyph(status));
-        if (place->spacing >= 11) {
-            (void)cells_text(pen->cells, place->head, 0, col + 2, status_style(status),
-                             status_word(status));
-        }
-    }
-    cells_end(pen->cells);
-}
-
-static void heading(const struct dashboard *d, const struct place *place, struct text *out) {
-    const bool system = d->view->header.elect.system;
-    text_add_duration(out, place->row_us);
-    text_add(out, " a row");
-    if (d->stretch.acks) text_add(out, system ? ", routine" : ", hop-acks");
-    if (window.crowded) text_add(out, ", not all shown");
-    if (d->stretch.held) text_add(out, ", held: End follows");
-    else if (last_row_us(d, place) < d->now_us) {
-        text_add(out, d->view->story.over || system ? ", the last election" : ", nothing since");
-        text_add(out, ": End follows");
-    } else if (d->playhead.past) {
-        text_add(out, ", up to the playhead");
+        put_line(c, s, row, col, rune);
     }
 }
 
-/* The picked event's place on its lane. */
-static void draw_cursor(const struct pen *pen) {
-    static struct event event;
-    const struct dashboard *d = pen->d;
-    if (!history_has(&d->playhead.history, d->stretch.pick)) return;
-    history_get(&d->playhead.history, d->stretch.pick, &event);
-    const int row = row_at(pen->place, event.t_us);
-    if (row < 0 || row >= pen->place->rect.rows) return;
-    cells_mark(pen->cells, pen->place->rect, row, lane_col(pen->place, d->view->place[d->selected]),
-               1, true);
-    (void)cells_text(pen->cells, pen->place->rect, row, GUTTER - 2, STYLE_KEY, "▸");
+/* An arrowhead, a cross, or the token where it is now. */
+static void draw_head(const struct canvas *c, const struct stroke *s) {
+    static const uint32_t tokens[MESSAGE_COUNT] = {
+        [MESSAGE_LEADER] = U'◉', [MESSAGE_ELECTION] = U'◇', [MESSAGE_RELEASE] = U'○'
+    };
+    const struct state_flight *sent = &s->arrow->sent;
+    const int row = row_at(c, s->until_us);
+    int col = s->to - s->step;
+    switch (s->arrow->fate) {
+    case FATE_LOST: put(c, row, col, U'✗', STYLE_BAD); break;
+    case FATE_DISCARDED: put(c, row, col, U'×', STYLE_WARN); break;
+    case FATE_ARRIVED:
+        if (sent->message == MESSAGE_HOPACK) put(c, row, col, U'·', s->style);
+        else put(c, row, col, s->step > 0 ? U'▸' : U'◂', s->style);
+        break;
+    case FATE_UNDER_WAY:
+        col = col_at(s, s->until_us);
+        if (col == s->from) col += s->step;
+        if (col == s->to) col -= s->step;
+        if (sent->word[0] != '\0') put(c, row, col, U'•', s->style);
+        else if (tokens[sent->message] != 0) put(c, row, col, tokens[sent->message], s->style);
+    }
 }
 
-/* False: there is nothing to draw. */
-static bool look(const struct dashboard *d, const struct place *place, struct journey *journey) {
-    window.rows = place->rect.rows;
-    window.row_us = place->row_us;
-    window.top_us = place->top_us;
-    window.now_us = d->now_us;
-    window.acks = d->stretch.acks;
-    window.crowded = false;
-    journey->count = 0;
-    if (place->rect.rows <= 0) return false;
-    stretch_fill(&moment, &d->playhead.history, shown_events(d), &window);
-    if (d->stretch.picked)
-        (void)journey_of(&d->playhead.history, shown_events(d), d->stretch.pick, journey);
-    return true;
-}
-
-static void draw_diagram(const struct pen *pen, const struct view *view,
-                         const struct journey *journey) {
-    draw_times(pen);
-    draw_lanes(pen, view);
-    messages_draw(pen, &window, journey);
-    draw_marks(pen, view);
-    if (pen->d->stretch.picked) draw_cursor(pen);
-}
-
-static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    static struct journey journey;
-    struct place place;
-    place_of(d, layout, &place);
-    const bool told = look(d, &place, &journey);
-    struct text text = text_local(WORD_BYTES);
-    heading(d, &place, &text);
-    (void)draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", text.at);
-    if (place.head.rows == 0) return;
-    const struct pen pen = { &place, d, cells };
-    draw_head(&pen, d->view);
-    if (told) draw_diagram(&pen, d->view, &journey);
-    picked_draw(d, journey.count > 0 ? &journey : NULL, place.detail, cells);
-}
-
-/* ---- keys: which stretch --------------------------------------------------------------------- */
-
-static void place_now(const struct dashboard *d, struct place *out) {
-    struct layout layout;
-    layout_of(d, &layout);
-    place_of(d, &layout, out);
-}
-
-static int64_t stretch_us(const struct place *place) {
-    return place->rect.rows * place->row_us;
-}
-
-/* Hold the stretch that begins at top_us; one that reaches beyond the newest may follow. */
-static void hold(struct dashboard *d, const struct place *place, int64_t top_us, bool may_follow) {
-    const int64_t last_us = d->now_us - stretch_us(place) + place->row_us;
-    d->stretch.election = false;
-    if (may_follow && top_us >= last_us) {
-        d->stretch.held = false;
+/* At the start of the line: whose token it is, or the type of a program's message. */
+static void draw_label(const struct canvas *c, const struct stroke *s) {
+    const struct state_flight *sent = &s->arrow->sent;
+    const int row = row_at(c, sent->sent_us);
+    if (sent->word[0] == '\0') {
+        if (sent->message != MESSAGE_HOPACK && c->spacing >= 5)
+            put(c, row, s->from + 2 * s->step, (uint32_t)node_letter(sent->origin), s->style);
         return;
     }
-    d->stretch.held = true;
-    d->stretch.top_us = top_us < last_us ? top_us : last_us;
+    const char *word = text_temp("%s", sent->word);
+    const int cols = cells_width(word), col = s->from + (s->step > 0 ? 2 : -1 - cols);
+    for (int i = -1; i <= cols && c->d->view->header.elect.system; i++) {
+        const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
+        if (rune >= '0' && rune <= 'z') return; /* another label */
+    }
+    if (cols <= c->spacing - 4) (void)cells_text(c->cells, c->rect, row, col, s->style, word);
 }
 
+static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool picked) {
+    const struct view *view = c->d->view;
+    if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes) return;
+    struct stroke s = stroke_of(c, arrow);
+    if (s.from == s.to) return;
+    if (picked) s.style = STYLE_SELECTED;
+    if (picked && s.rune != U'·') s.rune = U'═';
+    cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+    const int first = row_at(c, arrow->sent.sent_us), last = row_at(c, s.until_us);
+    for (int row = first > 0 ? first : 0; row <= last && row < c->rect.rows; row++)
+        draw_line_row(c, &s, row);
+    draw_head(c, &s);
+    if (!view->header.elect.system) draw_label(c, &s);
+}
+
+/* What matters more is drawn later, on top. */
+static void draw_arrows(const struct canvas *c, const struct route *route) {
+    static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_ELECTION,
+                                               MESSAGE_LEADER };
+    const struct arrow *const end = diagram.arrow + diagram.arrow_count;
+    for (size_t i = 0; i < COUNT_OF(order); i++) {
+        for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
+            if (arrow->sent.message == order[i]) draw_arrow(c, arrow, false);
+        }
+    }
+    for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
+        for (int i = 0; i < route->count; i++) {
+            if (route->hop[i].sent.number == arrow->sent.number) draw_arrow(c, arrow, true);
+        }
+    }
+    /* Many packets of a real system share a row: votes get their labels first, routine last. */
+    for (int rank = 0; rank < 3 && c->d->view->header.elect.system; rank++) {
+        for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
+            const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
+            if (rank != (arrow->sent.routine ? 2 : !vote)) continue;
+            const struct stroke s = stroke_of(c, arrow);
+            cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+            if (arrow->fate != FATE_UNDER_WAY) draw_head(c, &s);
+            draw_label(c, &s);
+        }
+    }
+}
+
+/* ---- marks ----------------------------------------------------------------------------------- */
+
+struct sign {
+    uint32_t rune;
+    enum style style;
+    int weight; /* 1..WEIGHT_MAX, the heaviest on top; 0: not drawn */
+    const char *word;
+};
+enum { WEIGHT_MAX = 9 };
+
+static struct sign sign_of(const struct diagram_mark *mark) {
+    static const struct sign of_kind[EVENT_COUNT] = {
+        [EVENT_STOP] = { U'✖', STYLE_BAD, 9, "killed" },
+        [EVENT_START] = { U'●', STYLE_GOOD, 9, "starts" },
+        [EVENT_LOST] = { U'✗', STYLE_BAD, 9, "writes gone" },
+        [EVENT_ERROR] = { U'✗', STYLE_BAD, 9, "error" },
+        [EVENT_STALL] = { U'‖', STYLE_STALLED, 8, "stalls" },
+        [EVENT_HANG] = { U'‖', STYLE_STALLED, 8, "disk" },
+        [EVENT_WAKE] = { U'●', STYLE_GOOD, 8, "wakes" },
+        [EVENT_LEASE] = { U'★', STYLE_LEADER, 7, NULL },
+        [EVENT_ROLE] = { U'●', STYLE_FOLLOWER, 5, NULL },
+        [EVENT_STAND] = { U'▲', STYLE_STANDING, 4, NULL },
+        [EVENT_SIGN] = { U'✓', STYLE_GOOD, 3, NULL },
+        [EVENT_RELEASE] = { U'○', STYLE_FOLLOWER, 3, "free" },
+        [EVENT_SKIP] = { U'»', STYLE_WARN, 2, NULL },
+    };
+    struct sign sign = of_kind[mark->kind];
+    if (mark->kind == EVENT_LEASE && mark->renews) sign.weight = 1;
+    if (mark->kind == EVENT_ROLE && mark->role == ROLE_LEADER) sign = of_kind[EVENT_LEASE];
+    if (mark->kind == EVENT_ROLE && mark->role == ROLE_ELECTED)
+        sign = (struct sign){ U'◆', STYLE_ELECTED, 6, NULL };
+    return sign;
+}
+
+/* Across all lanes: what was done to the ring, or what broke. */
+static void draw_across(const struct canvas *c, const struct diagram_mark *mark) {
+    const int row = row_at(c, mark->t_us), end = lane_col(c, c->d->view->nodes);
+    const bool bad = mark->kind != EVENT_COMMAND;
+    const enum style style = bad ? STYLE_BAD : STYLE_CUT;
+    struct text text = text_local(TEXT_BYTES);
+    struct event event;
+    history_get(&c->d->playhead.history, mark->number, &event);
+    if (mark->kind == EVENT_COMMAND) command_print(&event.command, &text);
+    else if (mark->kind != EVENT_VIOLATION) text_addf(&text, "not met: %s", event.text);
+    else
+        text_addf(&text, "%s: %s %s", property_info[event.property].breach,
+                  property_name((enum property)event.property),
+                  event.expected ? "broken, as expected" : "BROKEN");
+    for (int col = GUTTER - 1; col <= end; col++) {
+        if (!is_lane(c, col) && cells_at(c->cells, c->rect, row, col) == ' ')
+            put(c, row, col, bad ? U'═' : U'╌', style);
+    }
+    draw_text_cut(c->cells, c->rect, row, GUTTER + 1, end - GUTTER - 1, style,
+                  text_temp(" %s ", text.at));
+}
+
+/* First the words beside the lanes, over them the lines across, then the signs by weight. */
+static void draw_marks(const struct canvas *c) {
+    for (int pass = -1; pass <= WEIGHT_MAX; pass++) {
+        for (int i = 0; i < diagram.mark_count; i++) {
+            const struct diagram_mark *mark = &diagram.mark[i];
+            cells_begin(c->cells, CLICK_EVENT, (uint32_t)mark->number);
+            if (mark->node == NODE_NONE) {
+                if (pass == 0) draw_across(c, mark);
+                continue;
+            }
+            const struct sign sign = sign_of(mark);
+            const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
+            if (pass < 0 && sign.word != NULL && cells_width(sign.word) <= c->spacing - 2)
+                (void)cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style,
+                                 sign.word);
+            if (pass <= 0 || pass != sign.weight) continue;
+            put(c, row, lane_col(c, lane), sign.rune, sign.style);
+            if (lane == 0) put(c, row, lane_col(c, c->d->view->nodes), sign.rune, sign.style);
+        }
+    }
+}
+
+/* ---- the detail: a legend, or words about the picked event ----------------------------------- */
+
+struct pen {
+    struct cells *cells;
+    struct rect rect;
+    int row, col;
+};
+
+/* A piece is never broken; it follows the one before if it fits into that row. */
+static void write_piece(struct pen *w, enum style style, const char *text) {
+    const int width = cells_width(text), room = w->rect.cols - 2;
+    if (w->col > 0 && w->col + width > room) {
+        w->row++;
+        w->col = 0;
+    }
+    draw_text_cut(w->cells, w->rect, w->row, 1 + w->col, room - w->col, style, text);
+    w->col += width + 2;
+}
+
+static void write_paragraph(struct pen *w, enum style style, const char *text) {
+    w->row = draw_lines(w->cells, w->rect, w->row + (w->col > 0), style, text);
+    w->col = 0;
+}
+
+static void write_legend(const struct dashboard *d, struct pen *w) {
+    enum { RING = 1, PROGRAMS = 2, SYSTEM = 4, SYSTEM_ALL = 8, OTHERS = 2 | 4 | 8 };
+    static const struct {
+        unsigned runs;
+        enum style style;
+        const char *text;
+    } legend[] = {
+        { RING, STYLE_TOKEN_ELECTION, "╌╌▸ candidacy" },
+        { RING, STYLE_TOKEN_LEADER, "──▸ heartbeat" },
+        { PROGRAMS, STYLE_TOKEN_LEADER, "ask──▸ a message, by its type" },
+        { PROGRAMS, STYLE_DIM, "beat──▸ a routine message" },
+        { SYSTEM | SYSTEM_ALL, STYLE_TOKEN_LEADER, "vote──▸ named beside its sender" },
+        { SYSTEM, STYLE_DIM, "routine packets are hidden" },
+        { SYSTEM_ALL, STYLE_DIM, "beat──▸ routine: about one a second" },
+        { RING | OTHERS, STYLE_BAD, "✗ lost" },
+        { RING, STYLE_WARN, "× no effect" },
+        { RING, STYLE_LEADER, "█ lease" },
+        { RING, STYLE_WARN, "░ lease over" },
+        { RING, STYLE_BAR, "┊ promise" },
+        { RING, STYLE_STANDING, "▲ stands" },
+        { RING, STYLE_ELECTED, "◆ asks for votes" },
+        { RING, STYLE_LEADER, "★ leads, renews" },
+        { RING, STYLE_GOOD, "✓ votes" },
+        { RING, STYLE_WARN, "» skips" },
+        { OTHERS, STYLE_ELECTED, "◆┃ candidate" },
+        { OTHERS, STYLE_LEADER, "★█ leads" },
+        { OTHERS, STYLE_FOLLOWER, "● follows, or another term" },
+    };
+    unsigned run = d->view->header.elect.programs ? PROGRAMS : RING;
+    if (d->view->header.elect.system) run = state.acks ? SYSTEM_ALL : SYSTEM;
+    for (size_t i = 0; i < COUNT_OF(legend); i++) {
+        if ((legend[i].runs & run) != 0) write_piece(w, legend[i].style, legend[i].text);
+    }
+    write_paragraph(w, STYLE_DIM,
+                    "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
+}
+
+/* "heartbeat of A, term 1, A > B, votes of A B", "sent 1.234 s, arrived 1.274 s, after 40ms" */
+static void write_message(struct pen *w, const struct event *event, const struct arrow *arrow) {
+    const struct state_flight *m = &arrow->sent;
+    const bool lost = arrow->fate == FATE_LOST, sent = event->kind == EVENT_SEND;
+    struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
+    if (m->word[0] != '\0') {
+        text_addf(&what, "%s from %s to %s", m->word, node_name(m->from), node_name(m->to));
+        if (m->term != TERM_NONE) text_addf(&what, ", term %s", short_term(m->term).at);
+        if (sent && event->text[0] != '\0') text_addf(&what, ": %s", event->text);
+    } else {
+        text_addf(&what, "%s of %s", message_kind_words(m->message), node_name(m->origin));
+        if (m->message == MESSAGE_LEADER || m->message == MESSAGE_RELEASE)
+            text_addf(&what, ", term %u", m->term);
+        text_addf(&what, ", %s > %s", node_name(m->from), node_name(m->to));
+        if (m->message == MESSAGE_LEADER || m->message == MESSAGE_ELECTION)
+            text_addf(&what, ", %s %s", m->message == MESSAGE_LEADER ? "votes of" : "passed on by",
+                      short_set(m->signatures).at);
+        if (sent && event->need > 0) text_addf(&what, ", who refuses needs term %u", event->need);
+    }
+    text_addf(&when, "sent %s, ", short_time(m->sent_us).at);
+    if (arrow->fate == FATE_UNDER_WAY) text_add(&when, "under way");
+    else
+        text_addf(&when, "%s %s, after %s", lost ? "lost" : "arrived", short_time(arrow->end_us).at,
+                  short_duration(arrow->end_us - m->sent_us).at);
+    if (lost || arrow->fate == FATE_DISCARDED)
+        text_addf(&when, ": %s", drop_reason_words(arrow->reason));
+    write_paragraph(w, STYLE_TITLE, what.at);
+    write_paragraph(w, lost ? STYLE_BAD : STYLE_PLAIN, when.at);
+}
+
+/* "A > B 40 ms ✓" for each hop. */
+static void write_route(struct pen *w, const struct route *route) {
+    for (int i = 0; i < route->count; i++) {
+        const struct arrow *hop = &route->hop[i];
+        const bool lost = hop->fate == FATE_LOST;
+        const enum style style = lost ? STYLE_BAD : STYLE_PLAIN;
+        struct text text = text_local(TEXT_BYTES);
+        text_addf(&text, "%s%s > %s ", i == route->picked ? "▸" : "", node_name(hop->sent.from),
+                  node_name(hop->sent.to));
+        if (hop->fate == FATE_UNDER_WAY) {
+            text_add(&text, "under way");
+        } else if (hop->fate == FATE_ARRIVED) {
+            words_add_duration(&text, hop->end_us - hop->sent.sent_us);
+            if (hop->got_vote) text_add(&text, " ✓");
+            else if (hop->sent.to == hop->sent.origin) text_add(&text, " back");
+        } else {
+            text_addf(&text, "%s %s", lost ? "✗" : "×", drop_reason_name(hop->reason));
+        }
+        write_piece(w, i == route->picked ? STYLE_SELECTED : style, text.at);
+    }
+}
+
+static void write_picked(const struct dashboard *d, struct pen *w, const struct event *event,
+                         const struct route *route) {
+    struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
+    if (route->count > 0) {
+        const struct arrow *hop = &route->hop[route->picked];
+        write_message(w, event, hop);
+        if (hop->sent.word[0] == '\0' && hop->sent.message != MESSAGE_HOPACK) write_route(w, route);
+        return;
+    }
+    event_say_broken(event, d->view->header.elect.broken, &what);
+    text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).at);
+    if (event->version > 0) text_addf(&when, ", active list %u", event->version);
+    if (event->kind == EVENT_SIGN)
+        text_addf(&when, ", promised until %s", short_time(event->until_us).at);
+    if (event->kind == EVENT_LEASE && event->until_us != TIME_NEVER)
+        text_addf(&when, ", until %s", short_time(event->until_us).at);
+    write_paragraph(w, STYLE_TITLE, what.at);
+    write_paragraph(w, STYLE_PLAIN, when.at);
+}
+
+/* ---- the page -------------------------------------------------------------------------------- */
+
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    static struct moment cache;
+    static struct route route;
+    const struct history *history = &d->playhead.history;
+    const bool system = d->view->header.elect.system;
+    struct canvas c = lay_out(d);
+    struct pen pen = { cells, c.detail, 0, 0 };
+    struct text heading = text_local(TEXT_BYTES);
+    struct event event;
+    c.cells = cells;
+    diagram.top_us = c.top_us;
+    diagram.row_us = c.row_us;
+    diagram.now_us = d->now_us;
+    diagram.rows = c.rect.rows;
+    diagram.acks = state.acks;
+    diagram_fill(&diagram, history, shown_events(d), &cache);
+    diagram_route(history, shown_events(d), state.picked ? state.pick : SIZE_MAX, &route);
+
+    text_addf(&heading, "%s a row", short_duration(c.row_us).at);
+    if (state.acks) text_add(&heading, system ? ", routine" : ", hop-acks");
+    if (diagram.crowded) text_add(&heading, ", not all shown");
+    if (state.held) text_add(&heading, ", held: End follows");
+    else if (c.stays)
+        text_addf(&heading, ", %s: End follows",
+                  d->view->story.over || system ? "the last election" : "nothing since");
+    else if (d->playhead.past) text_add(&heading, ", up to the playhead");
+    (void)draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
+    if (c.rect.rows == 0) return;
+
+    draw_times(&c);
+    for (int lane = 0; lane <= d->view->nodes; lane++) draw_lane(&c, lane);
+    draw_arrows(&c, &route);
+    draw_marks(&c);
+    cells_end(cells);
+    if (!state.picked) {
+        write_legend(d, &pen);
+        return;
+    }
+    const int row = row_at(&c, history_get(history, state.pick, &event)->t_us);
+    cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
+    put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
+    write_picked(d, &pen, &event, &route);
+}
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
 static bool open_diagram(struct dashboard *d) {
-    d->stretch.election = true;
+    (void)d;
+    state.newest = false;
     return true;
 }
 
-static void key_stretch_scroll(struct dashboard *d, int code) {
-    struct place place;
-    place_now(d, &place);
-    const int leaf = place.rect.rows > 3 ? place.rect.rows - 2 : 1;
-    const int rows = code == CODE_PAGE_UP     ? -leaf
-                     : code == CODE_PAGE_DOWN ? leaf
-                                              : key_lines(d, code);
-    if (code == CODE_HOME) hold(d, &place, 0, false);
-    else hold(d, &place, place.top_us + rows * place.row_us, rows > 0);
+/* Holds the window at top_us.  With may_follow, reaching the newest event follows it again. */
+static void hold(const struct canvas *c, int64_t top_us, bool may_follow) {
+    const int64_t last_us = c->d->now_us - (c->rect.rows - 1) * c->row_us;
+    state.newest = true;
+    state.held = !may_follow || top_us < last_us;
+    state.top_us = time_min(top_us, last_us);
 }
 
-static void key_stretch_follow(struct dashboard *d, int code) {
-    (void)code;
-    d->stretch.held = d->stretch.picked = d->stretch.election = false;
+static void scroll(struct dashboard *d, int code) {
+    const struct canvas c = lay_out(d);
+    const int leaf = c.rect.rows > 3 ? c.rect.rows - 2 : 1;
+    int rows = key_lines(d, code);
+    if (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) rows = rows < 0 ? -leaf : leaf;
+    hold(&c, code == CODE_HOME ? 0 : c.top_us + rows * c.row_us, rows > 0);
 }
 
-static void key_stretch_acks(struct dashboard *d, int code) {
+static void follow(struct dashboard *d, int code) {
+    (void)d;
     (void)code;
+    state.held = state.picked = false;
+    state.newest = true;
+}
+
+static void toggle_acks(struct dashboard *d, int code) {
     const bool system = d->view->header.elect.system;
+    (void)code;
     if (d->view->header.elect.programs && !system) {
         answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
         return;
     }
-    d->stretch.acks = !d->stretch.acks;
+    state.acks = !state.acks;
     answer_with(d, "%s are %s",
                 system ? "routine packets, about one a second for each link,"
                        : "acknowledgements of hops",
-                d->stretch.acks ? "shown" : "hidden");
+                state.acks ? "shown" : "hidden");
 }
 
-/* What is picked, or else the middle, stays on the screen. */
-static void key_stretch_zoom(struct dashboard *d, int code) {
-    static struct event event;
-    struct place place;
-    const int step = code == 'X' ? -1 : 1;
-    place_now(d, &place);
-    const int wanted = zoom_limit(d->view, &place, d->stretch.zoom + step);
-    if (wanted == d->stretch.zoom) {
-        answer_refuse(d, step > 0 ? "as near as it goes" : "as far as it goes");
+/* The picked event, or else the middle, stays on the screen. */
+static void zoom(struct dashboard *d, int code) {
+    struct canvas c = lay_out(d);
+    struct event event;
+    const int wanted = limit_zoom(&c, state.zoom + (code == 'X' ? -1 : 1));
+    int64_t middle_us = c.top_us + c.rect.rows * c.row_us / 2;
+    if (wanted == state.zoom) {
+        answer_refuse(d, code == 'X' ? "as far as it goes" : "as near as it goes");
         return;
     }
-    int64_t middle_us = place.top_us + stretch_us(&place) / 2;
-    d->stretch.zoom = wanted;
-    if (!d->stretch.held) return;
-    if (d->stretch.picked && history_has(&d->playhead.history, d->stretch.pick))
-        middle_us = history_get(&d->playhead.history, d->stretch.pick, &event)->t_us;
-    place_now(d, &place);
-    hold(d, &place, middle_us - stretch_us(&place) / 2, false);
+    state.zoom = wanted;
+    if (state.picked) middle_us = history_get(&d->playhead.history, state.pick, &event)->t_us;
+    c = lay_out(d);
+    if (state.held) hold(&c, middle_us - c.rect.rows * c.row_us / 2, false);
 }
 
-/* ---- keys: what is picked -------------------------------------------------------------------- */
-
-/* It stays where the eye is: no nearer to an end than two rows.  The words about it may take
- * rows that the diagram had. */
-static void bring_into_view(struct dashboard *d, int64_t top_us, int64_t t_us) {
-    struct place place;
-    place_now(d, &place);
-    const int64_t margin_us = place.rect.rows > 6 ? 2 * place.row_us : 0;
-    if (t_us < top_us + margin_us) top_us = t_us - margin_us;
-    if (t_us >= top_us + stretch_us(&place) - margin_us)
-        top_us = t_us - stretch_us(&place) + margin_us + place.row_us;
-    d->stretch.held = true;
-    d->stretch.top_us = top_us;
+/* Picks the event and holds the window, which moves only to keep the event two rows from its ends.
+ * After a click it moves only if the detail, which grows, would cover the event. */
+static void pick(struct dashboard *d, size_t number, bool clicked) {
+    struct event event;
+    const int64_t t_us = history_get(&d->playhead.history, number, &event)->t_us;
+    state.top_us = lay_out(d).top_us;
+    state.picked = state.held = true;
+    state.pick = number;
+    const struct canvas c = lay_out(d);
+    const int64_t span_us = c.rect.rows * c.row_us, margin_us = c.rect.rows > 6 ? 2 * c.row_us : 0;
+    if (clicked && t_us < state.top_us + span_us) return;
+    state.top_us = time_min(state.top_us, t_us - margin_us);
+    if (t_us >= state.top_us + span_us - margin_us)
+        state.top_us = t_us - span_us + margin_us + c.row_us;
 }
 
-/* Where to look on from: what is picked, or the first or the last on the screen. */
-static size_t pick_from(const struct dashboard *d, const struct place *place, bool forward) {
+/* It starts from the picked event, or else from the edge of the window. */
+static void pick_next(struct dashboard *d, int code) {
     const struct history *history = &d->playhead.history;
-    const size_t end = shown_events(d);
-    if (d->stretch.picked && history_has(history, d->stretch.pick) && d->stretch.pick < end)
-        return d->stretch.pick;
-    if (forward) {
-        const size_t before = history_until(history, place->top_us - 1);
-        return before > history->first ? before - 1 : history->first;
-    }
-    const size_t last = history_until(history, place->top_us + stretch_us(place) - 1);
-    return last < end ? last : end;
-}
-
-static void key_event_pick(struct dashboard *d, int code) {
-    static struct event event;
-    struct place place;
-    const struct history *history = &d->playhead.history;
+    const struct canvas c = lay_out(d);
     const bool forward = code == CODE_DOWN;
-    place_now(d, &place);
-    size_t at = pick_from(d, &place, forward);
-    do {
-        if (!stretch_next(history, shown_events(d), at, forward, d->selected, d->stretch.acks,
-                          &at)) {
-            const char *none = "nothing later on this node's lane; End follows";
-            if (!forward)
-                none = playhead_none_before(&d->playhead, "nothing earlier on this node's lane");
-            answer_refuse(d, "%s", none);
-            return;
-        }
-        history_get(history, at, &event);
-        /* the active list concerns nobody where nobody counts by it */
-    } while (event.kind == EVENT_LIST && d->view->header.elect.policy != QUORUM_ACTIVE);
-    d->stretch.picked = true;
-    d->stretch.pick = at;
-    bring_into_view(d, place.top_us, event.t_us);
-}
-
-static void key_event_go(struct dashboard *d, int code) {
-    static struct event event;
-    if (!d->stretch.picked || !history_has(&d->playhead.history, d->stretch.pick)) {
-        key_read_on(d, code);
-        return;
-    }
-    d->page = &main_page; /* the ring is to be seen */
-    go_to(d, history_get(&d->playhead.history, d->stretch.pick, &event)->t_us);
-}
-
-static void space_time_pick(struct dashboard *d, size_t number) {
-    static struct event event;
-    struct place place;
-    if (!history_has(&d->playhead.history, number)) return;
-    history_get(&d->playhead.history, number, &event);
-    place_now(d, &place);
-    const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
-    if (node < d->view->nodes) d->selected = node;
-    d->stretch.picked = true;
-    d->stretch.pick = number;
-    d->stretch.held = true; /* nothing moves under the mouse ... */
-    d->stretch.top_us = place.top_us;
-    const int64_t top_us = place.top_us;
-    place_now(d, &place); /* ... but what the words about it would cover */
-    if (event.t_us >= top_us + stretch_us(&place)) bring_into_view(d, top_us, event.t_us);
+    const size_t end = shown_events(d);
+    size_t at = history_until(history, c.top_us - 1 + (forward ? 0 : c.rect.rows * c.row_us));
+    if (forward && at > history->first) at--;
+    if (at > end) at = end;
+    if (state.picked && state.pick < end) at = state.pick;
+    if (diagram_step(history, end, d->selected, state.acks, forward, &at)) pick(d, at, false);
+    else if (forward) answer_refuse(d, "nothing later on this node's lane; End follows");
+    else
+        answer_refuse(d, "%s",
+                      playhead_none_before(&d->playhead, "nothing earlier on this node's lane"));
 }
 
 static bool click(struct dashboard *d, struct click what) {
-    if (what.on == CLICK_EVENT) space_time_pick(d, what.number);
-    return what.on == CLICK_EVENT;
+    struct event event;
+    if (what.on != CLICK_EVENT || !history_has(&d->playhead.history, what.number)) return false;
+    history_get(&d->playhead.history, what.number, &event);
+    const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
+    if (node < d->view->nodes) d->selected = node;
+    pick(d, what.number, true);
+    return true;
 }
 
 static bool is_picked(const struct dashboard *d) {
-    return d->stretch.picked;
+    (void)lay_out(d);
+    return state.picked;
 }
 
-static bool is_system(const struct dashboard *d) {
-    return d->view->header.elect.system;
+static void go_there(struct dashboard *d, int code) {
+    struct event event;
+    if (!is_picked(d)) {
+        key_read_on(d, code);
+        return;
+    }
+    page_open(d, &main_page);
+    go_to(d, history_get(&d->playhead.history, state.pick, &event)->t_us);
 }
 
-static bool is_no_system(const struct dashboard *d) {
-    return !is_system(d);
+static void write_link(const struct dashboard *d, struct text *out) {
+    struct text top = text_local(32), event = text_local(64);
+    if (is_picked(d)) deeds_say_event(d, state.pick, &event);
+    if (state.held) deeds_say_time(time_max(state.top_us, 0), &top);
+    if (state.zoom != 0) deeds_say("zoom", text_temp("%d", state.zoom), out);
+    if (state.held || state.newest) deeds_say("top", top.at, out);
+    if (state.picked) deeds_say("pick", event.at, out);
+    if (state.acks) deeds_say("acks", "", out);
+}
+
+static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
+    int64_t steps;
+    (void)lay_out(d);
+    if (strcmp(word, "acks") == 0) {
+        state.acks = true;
+    } else if (strcmp(word, "top") == 0) {
+        state.newest = true;
+        state.held = reader_duration(in, &state.top_us);
+    } else if (strcmp(word, "pick") == 0) {
+        return state.picked = deeds_read_event(d, in, &state.pick);
+    } else if (reader_int(in, WANT_END, -ZOOM_MAX, ZOOM_MAX, &steps)) {
+        state.zoom = (int)steps;
+    } else {
+        return reader_fail_with(in, "expected steps nearer, such as 2, or farther, such as -1");
+    }
+    return true;
 }
 
 static const struct key keys[] = {
-    { "Up Down", key_event_pick, "pick",
+    { "Up Down", pick_next, "pick",
       .help = "the event before or after, on the selected node's line" },
-    { "Enter", key_event_go, "go there", "look at the ring as it was at the picked event",
+    { "Enter", go_there, "go there", "look at the ring as it was at the picked event",
       .useful = is_picked },
-    { "Z X", key_stretch_zoom, "zoom", "less time on the screen, or more", .also = "x" },
-    { "PgUp PgDn", key_stretch_scroll, "scroll", "earlier, later; Home: the beginning of the run",
+    { "Z X", zoom, "zoom", "less time on the screen, or more", .also = "x" },
+    { "PgUp PgDn", scroll, "scroll", "earlier, later; Home: the beginning of the run",
       .also = "WheelUp WheelDown Home" },
-    { "End", key_stretch_follow, "follow", .help = "follow what happens; pick nothing" },
-    { "a", key_stretch_acks, "routine", .useful = is_system },
-    { "a", key_stretch_acks, "acks",
-      "show or hide the acknowledgements of hops, or routine packets", .useful = is_no_system },
+    { "End", follow, "follow", .help = "follow what happens; pick nothing" },
+    { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
+      .useful = runs_builtin },
+    { "a", toggle_acks, "routine", .useful = runs_system },
     { "Left Right", key_select, .help = "select another node" },
     { 0 },
 };
@@ -561,4 +798,9 @@ const struct page space_time_page = {
     .draw = draw,
     .open = open_diagram,
     .click = click,
+    .write_link = write_link,
+    .read_link = read_link,
+    .link_words = (const char *const[]){ "zoom", "top", "pick", "acks", NULL },
+    .state = &state,
+    .state_bytes = sizeof state,
 };

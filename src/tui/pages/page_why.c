@@ -9,6 +9,11 @@ enum { LABEL_COLS = 9, WHY_COLS = 104, HEADING_BYTES = 96 };
 
 static struct {
     struct scroll scroll;
+    uint8_t node;
+    bool split;       /* the question is why two lead */
+    int64_t shown_us; /* when it was asked */
+    bool found;       /* there is an event to ask about, too: ... */
+    size_t number;    /* ... this one of the history */
     char question[64];
     char node_heading[HEADING_BYTES], event_heading[HEADING_BYTES];
     struct why of_node, of_event;
@@ -23,9 +28,9 @@ static void ask_standing(struct dashboard *d, uint8_t node) {
     const struct elect_config *elect = &d->view->header.elect;
     struct text question = text_in(state.question, sizeof state.question);
     struct text heading = text_in(state.node_heading, sizeof state.node_heading);
-    d->asked.node = d->selected = node;
-    d->asked.shown_us = d->now_us;
-    d->asked.found = d->asked.split = false;
+    state.node = d->selected = node;
+    state.shown_us = d->now_us;
+    state.found = state.split = false;
     state.scroll.top = state.of_event.count = 0;
     state.of_event.rule = -1;
     why_stands(d->view, node, d->now_us, &state.of_node);
@@ -48,14 +53,14 @@ static void ask_event(struct dashboard *d, size_t number) {
     history_get(&d->playhead.history, number, &event);
     why_look(&d->playhead.history, number, &state.of_event);
     state.scroll.top = 0;
-    d->asked.found = true;
-    d->asked.number = number;
+    state.found = true;
+    state.number = number;
     if (d->view->header.elect.logs) {
         text_addf(&heading, "event %" PRIu64 ", ", event.seq);
         logs_add_moment(&d->view->header.logs, event.t_us, &heading);
         return;
     }
-    const int64_t apart_us = time_minus(event.t_us, d->asked.shown_us);
+    const int64_t apart_us = time_minus(event.t_us, state.shown_us);
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq, why_clock(event.t_us));
     if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).at);
     if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).at);
@@ -77,7 +82,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     ask_standing(d, state_leader(d->view->state, d->now_us));
     struct text question = text_in(state.question, sizeof state.question);
     text_addf(&question, "why do %s lead at once?", why_names(leaders));
-    d->asked.split = true;
+    state.split = true;
     size_t at = end;
     do {
         at = why_find(&d->playhead.history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
@@ -108,10 +113,27 @@ static bool open_why(struct dashboard *d) {
     return true;
 }
 
-void why_open_about(struct dashboard *d, uint8_t node, size_t number) {
-    (void)page_open_named(d, why_page.name);
+/* The answer belongs to the moment at which it was asked for. */
+static void write_link(const struct dashboard *d, struct text *out) {
+    struct text moment = text_local(32), about = text_local(DEED_BYTES);
+    deeds_say_time(state.shown_us, &moment);
+    if (state.shown_us != d->now_us) deeds_say("back", moment.at, out);
+    if (!state.split) text_add(&about, node_name(state.node));
+    if (state.found) deeds_say_event(d, state.number, &about);
+    deeds_say("why", about.at, out);
+    if (state.shown_us != d->now_us) deeds_say_now(d, out);
+}
+
+/* "why [NODE] [MOMENT]" */
+static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
+    uint8_t node = NODE_NONE;
+    size_t number = SIZE_MAX;
+    (void)reader_node(in, &node);
+    if (reader_more(in) && !deeds_read_event(d, in, &number)) return false;
+    (void)page_open_named(d, word);
     if (node != NODE_NONE) ask_node(d, node);
     if (history_has(&d->playhead.history, number)) ask_event(d, number);
+    return true;
 }
 
 /* ---- drawing --------------------------------------------------------------------------------- */
@@ -187,7 +209,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* False: there is none, and the answer says so. */
 static bool has_event(struct dashboard *d) {
-    if (d->asked.found && history_has(&d->playhead.history, d->asked.number)) return true;
+    if (state.found && history_has(&d->playhead.history, state.number)) return true;
     answer_refuse(d, "%s", playhead_none_before(&d->playhead, none_yet));
     return false;
 }
@@ -197,8 +219,8 @@ static void other_event(struct dashboard *d, int code) {
     const bool forward = code == CODE_RIGHT || code == '.', logs = d->view->header.elect.logs;
     const enum why_steps steps = code == ',' || code == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
     if (!has_event(d)) return;
-    const size_t found = why_find(history, d->asked.number + forward, history->count,
-                                  logs ? NODE_NONE : d->asked.node, forward, steps);
+    const size_t found = why_find(history, state.number + forward, history->count,
+                                  logs ? NODE_NONE : state.node, forward, steps);
     if (found < history->count && logs) ask_logged(d, found);
     else if (found < history->count) ask_event(d, found);
     else if (logs) answer_refuse(d, forward ? "nothing later" : "nothing earlier");
@@ -209,7 +231,7 @@ static void other_event(struct dashboard *d, int code) {
 }
 
 static void other_node(struct dashboard *d, int code) {
-    uint8_t node = d->asked.node;
+    uint8_t node = d->selected;
     if (key_to_node(d, code, &node)) ask_node(d, node);
 }
 
@@ -218,7 +240,7 @@ static void go_there(struct dashboard *d, int code) {
     (void)code;
     if (!has_event(d)) return;
     page_home(d);
-    go_to(d, history_get(&d->playhead.history, d->asked.number, &event)->t_us);
+    go_to(d, history_get(&d->playhead.history, state.number, &event)->t_us);
 }
 
 static const struct key keys[] = {
@@ -238,5 +260,9 @@ const struct page why_page = {
     .keys = keys,
     .draw = draw,
     .open = open_why,
+    .write_link = write_link,
+    .read_link = read_link,
+    .link_words = (const char *const[]){ "why", NULL },
+    .event = &state.number,
     .scroll = &state.scroll,
 };

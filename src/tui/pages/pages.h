@@ -78,6 +78,12 @@ struct page {
     bool (*click)(struct dashboard *d, struct click click);
     /* What a screen reader says after a key.  NULL: all text of the page. */
     void (*speak)(const struct dashboard *d, struct text *out);
+    /* If a link has to restore more than the page's name: adds lines to it with deeds_say(), and
+     * reads the rest of a line that begins with one of link_words (which ends with NULL). */
+    void (*write_link)(const struct dashboard *d, struct text *out);
+    bool (*read_link)(struct dashboard *d, const char *word, struct reader *in);
+    const char *const *link_words;
+    size_t *event;         /* an event number in its state; corrected when log files are reread */
     struct scroll *scroll; /* if set, the usual keys scroll it */
     void *state;           /* private to its file; zeroed when a run begins */
     size_t state_bytes;
@@ -178,6 +184,9 @@ int key_lines(const struct dashboard *d, int code);
 key_function key_select;
 /* The same from any node.  False: there is no such node, and the answer says so. */
 bool key_to_node(struct dashboard *d, int code, uint8_t *node);
+/* For a key's `useful`. */
+bool runs_builtin(const struct dashboard *d);
+bool runs_system(const struct dashboard *d);
 bool in_the_past(const struct dashboard *d);
 bool in_the_present(const struct dashboard *d);
 bool past_is_playing(const struct dashboard *d);
@@ -201,8 +210,8 @@ bool main_click(struct dashboard *d, struct click click);
 /* Put the cursor on a beat of the story. */
 void beat_pick(struct dashboard *d, int at);
 
-/* Asks about this node (NODE_NONE: as the key does) and this event (SIZE_MAX: its last). */
-void why_open_about(struct dashboard *d, uint8_t node, size_t number);
+/* The node in whose column the cursor of the beliefs is. */
+uint8_t beliefs_cursor(void);
 
 /* The newest events, one a line. */
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,

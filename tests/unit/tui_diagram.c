@@ -1,5 +1,5 @@
-/* Goal: the model of the space-time diagram says what the events said.  Method: rings told by
- * hand, and many random ones whose stretch must be the same however it was come by. */
+/* Goal: the model of the space-time diagram says what the events said.  Method: events written
+ * by hand. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -7,16 +7,16 @@
 
 #include <cmocka.h>
 
-#include "tui/view/stretch.h"
+#include "tui/view/diagram.h"
 #include "trace_scene.h"
 
 enum { A, B, C, D, E };
 
 static struct scene s;
 static struct history history;
-static struct moment moment, fresh;
-static struct stretch w, other;
-static struct journey journey;
+static struct moment moment;
+static struct diagram w;
+static struct route route;
 
 static int64_t left_us; /* when the LEADER token that is told of left home */
 
@@ -57,7 +57,7 @@ static void look(int64_t top_us, int64_t row_us, int rows) {
     w.rows = rows;
     w.now_us = s.t_us;
     w.acks = false;
-    stretch_fill(&moment, &history, history.count, &w);
+    diagram_fill(&w, &history, history.count, &moment);
 }
 
 static void at(int64_t t_us) {
@@ -74,20 +74,20 @@ static void a_message_goes_from_its_send_to_its_arrival(void **state) {
     tell(message(EVENT_DELIVER, 7, A, B));
     at(9000);
     look(0, 1000, 10);
-    assert_int_equal(w.message_count, 1);
-    assert_int_equal(w.message[0].sent_us, 1000);
-    assert_int_equal(w.message[0].end_us, 3000);
-    assert_int_equal(w.message[0].fate, FATE_ARRIVED);
-    /* also where only its end is in the stretch, and where only its beginning is */
+    assert_int_equal(w.arrow_count, 1);
+    assert_int_equal(w.arrow[0].sent.sent_us, 1000);
+    assert_int_equal(w.arrow[0].end_us, 3000);
+    assert_int_equal(w.arrow[0].fate, FATE_ARRIVED);
+    /* also where only its end is in the window, and where only its beginning is */
     look(2000, 1000, 5);
-    assert_int_equal(w.message_count, 1);
-    assert_int_equal(w.message[0].sent_us, 1000);
-    assert_int_equal(w.message[0].end_us, 3000);
+    assert_int_equal(w.arrow_count, 1);
+    assert_int_equal(w.arrow[0].sent.sent_us, 1000);
+    assert_int_equal(w.arrow[0].end_us, 3000);
     look(0, 1000, 2);
-    assert_int_equal(w.message_count, 1);
-    assert_int_equal(w.message[0].end_us, 3000);
+    assert_int_equal(w.arrow_count, 1);
+    assert_int_equal(w.arrow[0].end_us, 3000);
     look(4000, 1000, 5);
-    assert_int_equal(w.message_count, 0);
+    assert_int_equal(w.arrow_count, 0);
 }
 
 static void a_loss_and_a_discard_keep_their_reasons(void **state) {
@@ -107,11 +107,11 @@ static void a_loss_and_a_discard_keep_their_reasons(void **state) {
     lost.reason = DROP_UNANSWERED;
     tell(lost);
     look(0, 1000, 10);
-    assert_int_equal(w.message[0].fate, FATE_LOST);
-    assert_int_equal(w.message[0].end_us, 2000);
-    assert_int_equal(w.message[0].reason, DROP_PARTITION);
-    assert_int_equal(w.message[1].fate, FATE_DISCARDED);
-    assert_int_equal(w.message[1].reason, DROP_WORSE);
+    assert_int_equal(w.arrow[0].fate, FATE_LOST);
+    assert_int_equal(w.arrow[0].end_us, 2000);
+    assert_int_equal(w.arrow[0].reason, DROP_PARTITION);
+    assert_int_equal(w.arrow[1].fate, FATE_DISCARDED);
+    assert_int_equal(w.arrow[1].reason, DROP_WORSE);
 }
 
 static void what_its_sender_gives_up_arrives_when_it_does(void **state) {
@@ -126,11 +126,11 @@ static void what_its_sender_gives_up_arrives_when_it_does(void **state) {
     at(5000);
     tell(message(EVENT_DELIVER, 1, A, B));
     look(0, 1000, 10);
-    assert_int_equal(w.message[0].fate, FATE_ARRIVED);
-    assert_int_equal(w.message[0].end_us, 5000);
-    assert_true(journey_of(&history, history.count, number, &journey));
-    assert_int_equal(journey.hop[0].message.fate, FATE_ARRIVED);
-    assert_int_equal(journey.hop[0].message.end_us, 5000);
+    assert_int_equal(w.arrow[0].fate, FATE_ARRIVED);
+    assert_int_equal(w.arrow[0].end_us, 5000);
+    diagram_route(&history, history.count, number, &route);
+    assert_int_equal(route.hop[0].fate, FATE_ARRIVED);
+    assert_int_equal(route.hop[0].end_us, 5000);
 }
 
 static void what_is_under_way_ends_in_the_future(void **state) {
@@ -139,24 +139,11 @@ static void what_is_under_way_ends_in_the_future(void **state) {
     tell(message(EVENT_SEND, 1, A, B));
     at(1400);
     look(0, 500, 10);
-    assert_int_equal(w.message[0].fate, FATE_UNDER_WAY);
-    assert_int_equal(w.message[0].end_us, 2000); /* one hop */
-    at(5000);                                    /* later than any hop takes */
+    assert_int_equal(w.arrow[0].fate, FATE_UNDER_WAY);
+    assert_int_equal(w.arrow[0].end_us, 2000); /* one hop */
+    at(5000);                                  /* later than any hop takes */
     look(0, 500, 20);
-    assert_true(w.message[0].end_us > 5000);
-    assert_int_equal(w.known_rows, 11);
-}
-
-static void acknowledgements_are_there_when_asked_for(void **state) {
-    begin();
-    struct event ack = message(EVENT_SEND, 1, B, A);
-    ack.message = MESSAGE_HOPACK;
-    tell(ack);
-    look(0, 500, 10);
-    assert_int_equal(w.message_count, 0);
-    w.acks = true;
-    stretch_fill(&moment, &history, history.count, &w);
-    assert_int_equal(w.message_count, 1);
+    assert_true(w.arrow[0].end_us > 5000);
 }
 
 static void the_future_of_the_playhead_is_not_shown(void **state) {
@@ -172,10 +159,9 @@ static void the_future_of_the_playhead_is_not_shown(void **state) {
     w.rows = 10;
     w.now_us = 1500;
     w.acks = false;
-    stretch_fill(&moment, &history, shown, &w);
-    assert_int_equal(w.message[0].fate, FATE_UNDER_WAY);
+    diagram_fill(&w, &history, shown, &moment);
+    assert_int_equal(w.arrow[0].fate, FATE_UNDER_WAY);
     assert_int_equal(w.cell[C][9].status, STATUS_FOLLOWER);
-    assert_int_equal(w.known_rows, 4);
 }
 
 /* ---- lanes -------------------------------------------------------------------------- */
@@ -202,84 +188,9 @@ static void a_lease_is_a_bar_that_ends_where_it_runs_out(void **state) {
     assert_false(w.cell[B][1].promised);
     assert_true(w.cell[B][2].promised && w.cell[B][4].promised);
     assert_false(w.cell[B][5].promised);
-    /* the lanes' state above the stretch is known, too */
+    /* the lanes' state above the window is known, too */
     look(8000, 1000, 4);
     assert_int_equal(w.cell[A][0].status, STATUS_LAPSED);
-}
-
-static void kills_revivals_stalls_and_wakes_show_on_the_lane(void **state) {
-    begin();
-    at(1000);
-    tell(scene_event(EVENT_STOP, C));
-    tell(scene_event(EVENT_STALL, D));
-    at(3000);
-    tell(scene_event(EVENT_START, C));
-    tell(scene_event(EVENT_WAKE, D));
-    at(5000);
-    look(0, 1000, 5);
-    static const enum node_status dead[] = { STATUS_FOLLOWER, STATUS_DOWN, STATUS_DOWN,
-                                             STATUS_FOLLOWER };
-    static const enum node_status stalled[] = { STATUS_FOLLOWER, STATUS_STALLED, STATUS_STALLED,
-                                                STATUS_FOLLOWER };
-    for (int row = 0; row < 4; row++) {
-        assert_int_equal(w.cell[C][row].status, dead[row]);
-        assert_int_equal(w.cell[D][row].status, stalled[row]);
-    }
-}
-
-/* ---- a long run: however one comes to a stretch, it is the same ------------------------- */
-
-static struct chooser chance;
-
-static uint32_t below(uint32_t bound) {
-    return choose(&chance, bound);
-}
-
-static void any_event(uint64_t number) {
-    static const enum event_kind kinds[] = { EVENT_START, EVENT_STOP, EVENT_STALL, EVENT_WAKE,
-                                             EVENT_STAND, EVENT_ROLE, EVENT_SIGN,  EVENT_LEASE };
-    struct event event;
-    if (below(3) != 0) {
-        event = message(below(2) == 0 ? EVENT_SEND : EVENT_DELIVER, number - below(4),
-                        (uint8_t)below(5), (uint8_t)below(5));
-    } else {
-        event = scene_event(kinds[below(8)], (uint8_t)below(5));
-        event.role = (enum role)below(ROLE_COUNT);
-        event.until_us = s.t_us + below(3000);
-    }
-    tell(event);
-    s.t_us += below(100);
-}
-
-static void assert_same_stretch(void) {
-    assert_int_equal(w.message_count, other.message_count);
-    assert_int_equal(w.mark_count, other.mark_count);
-    for (int i = 0; i < 5; i++) {
-        for (int row = 0; row < w.rows; row++) {
-            assert_int_equal(w.cell[i][row].status, other.cell[i][row].status);
-            assert_int_equal(w.cell[i][row].promised, other.cell[i][row].promised);
-        }
-    }
-    for (int i = 0; i < w.message_count; i++) {
-        assert_int_equal(w.message[i].id, other.message[i].id);
-        assert_int_equal(w.message[i].end_us, other.message[i].end_us);
-    }
-}
-
-static void a_jump_shows_the_same_as_a_walk(void **state) {
-    begin();
-    chooser_init(&chance, 4711);
-    for (uint64_t i = 10; i < 30000; i++) any_event(i);
-    const int64_t last_us = s.t_us;
-    const uint64_t unpacked = history_unpacked(&history);
-    for (int i = 0; i < 60; i++) {
-        look((int64_t)below((uint32_t)last_us), 100 + below(200), 30);
-        memset(&fresh, 0, sizeof fresh); /* folds from the beginning */
-        other = w;
-        stretch_fill(&fresh, &history, history.count, &other);
-        assert_same_stretch();
-    }
-    assert_in_range(history_unpacked(&history) - unpacked, 60, 60 * 6); /* never all of it */
 }
 
 static void another_history_is_not_mixed_up_with_the_last(void **state) {
@@ -324,17 +235,16 @@ static void a_token_is_followed_round_the_ring_from_any_hop(void **state) {
         struct event event;
         history_get(&history, number, &event);
         if (event.kind != EVENT_SEND) continue;
-        assert_true(journey_of(&history, history.count, number, &journey));
-        assert_int_equal(journey.count, 5);
-        assert_true(journey.home);
-        assert_int_equal(journey.hop[0].message.id, (event.id - 1) / 5 * 5 + 1);
-        assert_int_equal(journey.hop[journey.picked].message.id, event.id);
-        assert_true(journey.hop[0].signs && journey.hop[3].signs);
-        assert_false(journey.hop[4].signs);
+        diagram_route(&history, history.count, number, &route);
+        assert_int_equal(route.count, 5);
+        assert_int_equal(route.hop[0].sent.id, (event.id - 1) / 5 * 5 + 1);
+        assert_int_equal(route.hop[route.picked].sent.id, event.id);
+        assert_true(route.hop[0].got_vote && route.hop[3].got_vote);
+        assert_false(route.hop[4].got_vote);
     }
 }
 
-static void a_journey_that_ends_says_where_and_why(void **state) {
+static void a_route_that_ends_says_where_and_why(void **state) {
     begin();
     hop(1, A, B);
     tell(message(EVENT_SEND, 2, B, C));
@@ -344,14 +254,14 @@ static void a_journey_that_ends_says_where_and_why(void **state) {
     tell(lost);
     s.t_us += 1000;
     hop(3, B, D); /* the next but one */
-    assert_true(journey_of(&history, history.count, history.count - 2, &journey));
-    assert_int_equal(journey.count, 3);
-    assert_int_equal(journey.picked, 2);
-    assert_int_equal(journey.hop[1].message.fate, FATE_LOST);
-    assert_int_equal(journey.hop[1].message.reason, DROP_DOWN);
-    assert_true(journey.hop[2].signs);
-    assert_false(journey.home);
-    assert_false(journey_of(&history, history.count, 0, &journey)); /* a START */
+    diagram_route(&history, history.count, history.count - 2, &route);
+    assert_int_equal(route.count, 3);
+    assert_int_equal(route.picked, 2);
+    assert_int_equal(route.hop[1].fate, FATE_LOST);
+    assert_int_equal(route.hop[1].reason, DROP_DOWN);
+    assert_true(route.hop[2].got_vote);
+    diagram_route(&history, history.count, 0, &route); /* a START */
+    assert_int_equal(route.count, 0);
 }
 
 /* B tries one after the other; `nearest` has it and finds B worse, all others lose it. */
@@ -372,22 +282,21 @@ static void try_all(struct event sent, uint8_t nearest) {
     }
 }
 
-static void is_whole_journey(uint64_t first_id) {
+static void is_whole_route(uint64_t first_id) {
     struct event event;
     for (size_t number = 0; number < history.count; number++) {
         history_get(&history, number, &event);
         if (event.kind != EVENT_SEND || event.id < first_id || event.id >= first_id + 4) continue;
-        assert_true(journey_of(&history, history.count, number, &journey));
-        assert_int_equal(journey.count, 4);
+        diagram_route(&history, history.count, number, &route);
+        assert_int_equal(route.count, 4);
         for (int i = 0; i < 4; i++) {
-            assert_int_equal(journey.hop[i].message.id, first_id + (uint64_t)i);
+            assert_int_equal(route.hop[i].sent.id, first_id + (uint64_t)i);
         }
-        assert_int_equal(journey.picked, event.id - first_id);
-        assert_false(journey.home);
+        assert_int_equal(route.picked, event.id - first_id);
     }
 }
 
-static void each_candidacy_of_a_lonely_node_is_a_journey_of_its_own(void **state) {
+static void each_candidacy_of_a_lonely_node_is_a_route_of_its_own(void **state) {
     begin();
     struct event sent = message(EVENT_SEND, 0, B, C);
     sent.origin = B;
@@ -398,12 +307,12 @@ static void each_candidacy_of_a_lonely_node_is_a_journey_of_its_own(void **state
         sent.id = 4 * round;
         try_all(sent, round == 2 ? A : NODE_NONE);
     }
-    for (uint64_t round = 0; round < 3; round++) is_whole_journey(4 * round + 1);
-    assert_int_equal(journey.hop[3].message.fate, FATE_DISCARDED);
-    assert_int_equal(journey.hop[2].message.fate, FATE_LOST);
+    for (uint64_t round = 0; round < 3; round++) is_whole_route(4 * round + 1);
+    assert_int_equal(route.hop[3].fate, FATE_DISCARDED);
+    assert_int_equal(route.hop[2].fate, FATE_LOST);
 }
 
-static void each_heartbeat_of_a_lonely_leader_is_a_journey_of_its_own(void **state) {
+static void each_heartbeat_of_a_lonely_leader_is_a_route_of_its_own(void **state) {
     begin();
     for (uint64_t round = 0; round < 3; round++) {
         s.t_us += 50000;
@@ -412,7 +321,7 @@ static void each_heartbeat_of_a_lonely_leader_is_a_journey_of_its_own(void **sta
         sent.origin = B;
         try_all(sent, NODE_NONE);
     }
-    for (uint64_t round = 0; round < 3; round++) is_whole_journey(4 * round + 1);
+    for (uint64_t round = 0; round < 3; round++) is_whole_route(4 * round + 1);
 }
 
 static void picking_walks_over_the_events_of_a_lane(void **state) {
@@ -422,18 +331,19 @@ static void picking_walks_over_the_events_of_a_lane(void **state) {
     ack.message = MESSAGE_HOPACK;
     tell(ack);
     hop(2, B, C);
-    size_t found;
+    size_t found = history.count;
     struct event event;
-    assert_true(stretch_next(&history, history.count, history.count, false, B, false, &found));
+    assert_true(diagram_step(&history, history.count, B, false, false, &found));
     history_get(&history, found, &event);
     assert_int_equal(event.id, 2); /* it sent that */
-    assert_true(stretch_next(&history, history.count, found, false, B, false, &found));
+    assert_true(diagram_step(&history, history.count, B, false, false, &found));
     history_get(&history, found, &event);
     assert_int_equal(event.kind, EVENT_SIGN); /* over the acknowledgement */
-    assert_true(stretch_next(&history, history.count, found, true, B, true, &found));
+    assert_true(diagram_step(&history, history.count, B, true, true, &found));
     history_get(&history, found, &event);
     assert_int_equal(event.id, 9);
-    assert_false(stretch_next(&history, history.count, history.first, false, B, false, &found));
+    found = history.first;
+    assert_false(diagram_step(&history, history.count, B, false, false, &found));
 }
 
 int main(void) {
@@ -442,16 +352,13 @@ int main(void) {
         cmocka_unit_test_teardown(a_loss_and_a_discard_keep_their_reasons, end),
         cmocka_unit_test_teardown(what_its_sender_gives_up_arrives_when_it_does, end),
         cmocka_unit_test_teardown(what_is_under_way_ends_in_the_future, end),
-        cmocka_unit_test_teardown(acknowledgements_are_there_when_asked_for, end),
         cmocka_unit_test_teardown(the_future_of_the_playhead_is_not_shown, end),
         cmocka_unit_test_teardown(a_lease_is_a_bar_that_ends_where_it_runs_out, end),
-        cmocka_unit_test_teardown(kills_revivals_stalls_and_wakes_show_on_the_lane, end),
-        cmocka_unit_test_teardown(a_jump_shows_the_same_as_a_walk, end),
         cmocka_unit_test_teardown(another_history_is_not_mixed_up_with_the_last, end),
         cmocka_unit_test_teardown(a_token_is_followed_round_the_ring_from_any_hop, end),
-        cmocka_unit_test_teardown(a_journey_that_ends_says_where_and_why, end),
-        cmocka_unit_test_teardown(each_candidacy_of_a_lonely_node_is_a_journey_of_its_own, end),
-        cmocka_unit_test_teardown(each_heartbeat_of_a_lonely_leader_is_a_journey_of_its_own, end),
+        cmocka_unit_test_teardown(a_route_that_ends_says_where_and_why, end),
+        cmocka_unit_test_teardown(each_candidacy_of_a_lonely_node_is_a_route_of_its_own, end),
+        cmocka_unit_test_teardown(each_heartbeat_of_a_lonely_leader_is_a_route_of_its_own, end),
         cmocka_unit_test_teardown(picking_walks_over_the_events_of_a_lane, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

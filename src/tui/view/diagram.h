@@ -1,0 +1,72 @@
+/* tui/view/diagram.h - what the space-time diagram shows, collected from the history.
+ *
+ * Events in; lanes, messages and marks out.  It knows nothing of cells.  In all functions, `end`
+ * is the number of events that may be looked at: those up to the playhead.
+ */
+#ifndef TUI_VIEW_DIAGRAM_H
+#define TUI_VIEW_DIAGRAM_H
+
+#include "run.h"
+
+enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = 110, ROUTE_HOPS_MAX = 24 };
+
+enum fate {
+    FATE_UNDER_WAY, /* end_us is a guess */
+    FATE_ARRIVED,
+    FATE_LOST,
+    FATE_DISCARDED, /* arrived, but had no effect */
+};
+
+struct arrow {
+    struct state_flight sent;
+    int64_t end_us;
+    enum fate fate;
+    enum drop_reason reason; /* LOST, DISCARDED */
+    bool got_vote;           /* in a route: the receiver voted for it */
+};
+
+/* An event that is no message. */
+struct diagram_mark {
+    size_t number; /* in the history */
+    int64_t t_us;
+    uint8_t node; /* NODE_NONE: it concerns the whole ring */
+    enum event_kind kind;
+    enum role role; /* ROLE */
+    bool renews;    /* LEASE: not the first of a leadership */
+};
+
+/* A window of time. */
+struct diagram {
+    int64_t top_us, row_us, now_us; /* nothing is known after now_us */
+    int rows;
+    bool acks; /* include hop acknowledgements and routine packets */
+
+    int arrow_count, mark_count;
+    bool crowded; /* some did not fit */
+    struct lane_cell {
+        enum node_status status;
+        bool promised;
+    } cell[NODES_MAX][DIAGRAM_ROWS_MAX]; /* at the end of each row */
+    struct arrow arrow[DIAGRAM_ITEMS_MAX];
+    struct diagram_mark mark[DIAGRAM_ITEMS_MAX];
+};
+
+/* Fills in the second half of *self from the first.  `cache` is for history_view(). */
+void diagram_fill(struct diagram *self, const struct history *history, size_t end,
+                  struct moment *cache);
+
+/* Moves *number to the previous or next event on the node's lane.  False: there is none nearby. */
+bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
+                  size_t *number);
+
+/* The hops of one token round the ring; a single one for other messages. */
+struct route {
+    int count;
+    int picked; /* the hop that was asked about */
+    struct arrow hop[ROUTE_HOPS_MAX];
+};
+
+/* The route that event `number` belongs to; it has no hops if that is no message. */
+void diagram_route(const struct history *history, size_t end, size_t number, struct route *out);
+
+#endif
