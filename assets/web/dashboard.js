@@ -11,7 +11,7 @@ const PREFERENCES = Object.entries({
   forced: '(forced-colors: active)',
   calm: '(prefers-reduced-motion: reduce)',
 }).map(([name, query]) => [name, matchMedia(query)]);
-const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/remember.h
+const KEPT = ['.config/ringleader/config', '.local/state/ringleader/done']; // tui/config.h
 const SEEN_SHARE = 0.3; // of the ring, before it begins
 const ASKED_MS = 5000; // after a key, a file counts as asked for
 const NARROW_COLS = 80;
@@ -44,8 +44,7 @@ export function download(name, content) {
 function save(name, bytes) {
   if (KEPT.includes(name)) {
     const text = new TextDecoder().decode(bytes);
-    const isStored = withStorage(storage => !storage.setItem(name, text));
-    if (!isStored && name === KEPT[0]) notice('This browser stores nothing for this page.');
+    withStorage(storage => storage.setItem(name, text));
   } else if (!name.startsWith('.') && performance.now() - keyedMs < ASKED_MS) {
     download(name, bytes);
   }

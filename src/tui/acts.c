@@ -1,7 +1,7 @@
 #include "tui/acts.h"
 
 #include "tui/next.h"
-#include "tui/remember.h"
+#include "tui/config.h"
 #include "tui/pages/pages.h"
 
 /* ---- where we are ------------------------------------------------------------------------- */
@@ -13,7 +13,7 @@ struct acts {
 
 int acts_next_lesson(void) {
     for (int i = 0; i < course_count; i++) {
-        if (!is_done(&builtins[i])) return i;
+        if (!progress_has(&builtins[i])) return i;
     }
     return -1;
 }
@@ -104,7 +104,7 @@ void acts_follow(struct dashboard *d) {
     if (!on_last && !is_through(player)) return;
     const bool own = d->played.scenario == NULL;
     const struct builtin *builtin = own ? opened(d) : builtin_find(d->played.name);
-    if (builtin != NULL && !d->deeds.borrowed) remember_done(builtin);
+    if (builtin != NULL && !d->deeds.borrowed) progress_add(builtin);
     d->act_done |= own;
 }
 

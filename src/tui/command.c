@@ -8,7 +8,7 @@
 #include "tui/link.h"
 #include "tui/next.h"
 #include "tui/notes.h"
-#include "tui/remember.h"
+#include "tui/config.h"
 #include "tui/terminal/display.h"
 #include "tui/loop.h"
 
@@ -204,10 +204,10 @@ int tui_main(const struct options *options) {
     } else if (alone) {
         code = setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
     }
-    remembered_done(options);
+    progress_read(options);
     if (code == EXIT_HOLDS) code = next_first(&next, options);
     if (code == EXIT_HOLDS) code = notes_open(options);
-    if (code == EXIT_HOLDS && keys == NULL) remembered(&beginning.choices, beginning.wrong);
+    if (code == EXIT_HOLDS && keys == NULL) config_read(&beginning.choices, beginning.wrong);
     next.begins = code == EXIT_HOLDS;
     while (next.begins) { /* with --strict one run may violate, and the next begins all the same */
         const int shown =

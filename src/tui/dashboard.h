@@ -82,9 +82,6 @@ struct dashboard {
     int64_t opened_us, drawn_us;
     int64_t taken_us;  /* of the last look at the engine */
     int64_t played_us; /* up to which the past has been played */
-    bool pasting, pasted_blank;
-    int pasted_ignored; /* characters */
-    int64_t pasted_us;  /* of the last one */
 
     /* ---- the end, and what goes on beside the person */
     bool over;
@@ -95,8 +92,7 @@ struct dashboard {
     bool act_done;                     /* the last page of this ring's own scenario was reached */
     const struct scenario_line *noted; /* the page whose notes were written last; NULL */
     struct script *script;             /* keys from a file; NULL: none, or over */
-    bool script_failed;
-    struct cast *cast; /* NULL: nothing is recorded */
+    struct cast *cast;                 /* NULL: nothing is recorded */
     FILE *out;
 
     /* ---- from here on it stays when another run takes the place of this one */

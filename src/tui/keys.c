@@ -4,7 +4,6 @@
 #include "tui.h"
 #include "tui/acts.h"
 #include "tui/logs/logs.h"
-#include "tui/paste.h"
 #include "tui/terminal/display.h"
 
 /* ---- faults ---------------------------------------------------------------------------------- */

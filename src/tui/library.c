@@ -8,7 +8,7 @@
 #include "tui/acts.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
-#include "tui/remember.h"
+#include "tui/config.h"
 #include "tui/terminal/display.h"
 
 const char *library_name(int i) {
@@ -139,7 +139,7 @@ static void fill(struct menu *menu, const char *search) {
     const int next = acts_next_lesson();
     int at = 0;
     for (int i = 0; i < builtin_count; i++) {
-        const bool done = is_done(&builtins[i]);
+        const bool done = progress_has(&builtins[i]);
         if (display_is_page() && text_equal(builtins[i].section, "exercises")) continue; /* grade */
 
         (void)add_row(menu, search, &builtins[i], done ? "✓" : i == next ? "▸" : " ", &above);

@@ -1,6 +1,13 @@
 /* What each style looks like, and what replaces each glyph in ASCII. */
 #include "tui/draw/draw.h"
 
+const char *const theme_names[] = {
+#define X(symbol, name, help) name,
+    THEMES(X)
+#undef X
+    NULL
+};
+
 enum {
     NONE = THEME_DEFAULT,
     B = THEME_BOLD,

@@ -2,12 +2,11 @@
  * Also the question that is asked before a statement stops every node. */
 #include <string.h>
 
-#include "tui/choices.h"
 #include "tui/library.h"
 #include "tui/link.h"
 #include "tui/next.h"
 #include "tui/pages/pages.h"
-#include "tui/remember.h"
+#include "tui/config.h"
 #include "tui/save.h"
 #include "tui/terminal/display.h"
 #include "tui/time.h"
@@ -66,31 +65,21 @@ static bool run_until(struct dashboard *d, const char *rest, char why[ANSWER_BYT
     return true;
 }
 
+static const char *theme_name(int i) {
+    return theme_names[i];
+}
+
 /* `speed` and `theme`: the whole line is parsed as one of the config file. */
 static bool run_choice(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
-    struct choice choice;
+    struct choices choices = { d->theme, UINT32_MAX };
     struct statement_error error;
     (void)rest;
-    prompt.error_at = 0;
-    if (!choice_parse(prompt.line.text, (size_t)prompt.line.length, &choice, &error))
+    if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
         return refuse(&error, why);
-    if (choice.kind == CHOICE_SPEED) {
-        (void)set_speed(d, choice.speed_permille);
-    } else {
-        d->theme = choice.theme;
-        display_theme(d->theme);
-    }
+    if (choices.speed_permille != UINT32_MAX) (void)set_speed(d, choices.speed_permille);
+    d->theme = choices.theme;
+    display_theme(d->theme);
     return true;
-}
-
-static bool run_remember(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
-    if (*rest == '\0' || strcmp(rest, "nothing") == 0) return remember(d, *rest != '\0', why);
-    text_copy(why, ANSWER_BYTES, "expected nothing more, or `nothing`");
-    return false;
-}
-
-static const char *remember_name(int i) {
-    return i == 0 ? "nothing" : NULL;
 }
 
 static bool run_help(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
@@ -111,7 +100,7 @@ static void run_link(struct dashboard *d, int code) {
 
 static void run_forget(struct dashboard *d, int code) {
     (void)code;
-    forget_done(d);
+    progress_forget(d);
 }
 
 static void run_projector(struct dashboard *d, int code) {
@@ -144,9 +133,7 @@ const struct prompt_word prompt_words[] = {
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
       .for_logs = true },
     { "theme", "theme NAME", "other colours", run_choice, .name = theme_name, .for_logs = true },
-    { "remember", "remember [nothing]",
-      "start with this theme and speed from now on; or forget them", run_remember,
-      .name = remember_name, .for_logs = true },
+
     { "forget", "forget", "forget which lessons are done", .key = run_forget },
     { "projector", "projector", "large tokens, slow votes and no small print; again: as usual",
       .key = run_projector },

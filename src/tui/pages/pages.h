@@ -192,6 +192,14 @@ bool in_the_present(const struct dashboard *d);
 bool past_is_playing(const struct dashboard *d);
 bool past_is_held(const struct dashboard *d);
 
+/* ==== Pasted text (paste.c) */
+
+/* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
+bool paste_takes(struct dashboard *d, int code);
+/* Ends a paste that has fallen silent, which is due at paste_due_us() in real time. */
+void paste_time(struct dashboard *d);
+int64_t paste_due_us(void);
+
 /* ==== What single pages offer to others */
 
 /* Around every page. */

@@ -1,8 +1,9 @@
-/* Goal: what a person remembers is there the next time, for a person only.  Method: a terminal, and
- * a home of our own. */
+/* Goal: the config file counts for a person only, and a mistake in it is shown.  Method: a
+ * terminal, and a home of our own. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -27,22 +28,25 @@ static void shows(const char *text, const char *claim) {
     ok(pty_shows(&pty, text), "%s: %s", claim, text);
 }
 
+static void write_config(const char *text) {
+    FILE *file = fopen(config, "w");
+    fputs(text, file);
+    fclose(file);
+}
+
 int main(void) {
     static const char *const plain[] = { "tui", "--engine", "sim", NULL };
     static const char *const given[] = { "tui", "--engine", "sim", "--speed", "0.2", NULL };
     static const char *const played[] = { "tui", "--engine", "sim", "--keys", "/dev/null", NULL };
     if (mkdtemp(home) == NULL) return 1;
     snprintf(extra, sizeof extra, "XDG_CONFIG_HOME=%s", home);
+    snprintf(config, sizeof config, "%s/ringleader", home);
+    mkdir(config, 0700);
     snprintf(config, sizeof config, "%s/ringleader/config", home);
 
+    write_config("# mine\r\ntheme light\r\nspeed 0.5");
     starts(plain);
-    ok(access(config, F_OK) != 0, "nothing is written unasked");
-    pty_type(&pty, ":speed 0.5\r:remember\r");
-    shows("remembered in", "the answer");
-    ends();
-
-    starts(plain);
-    shows("0.5×", "the speed is back");
+    shows("0.5×", "the speed is that of the file");
     ends();
 
     starts(given);
@@ -53,17 +57,17 @@ int main(void) {
     shows(" 1×", "what a script begins is the same for everybody");
     ends();
 
-    FILE *file = fopen(config, "w");
-    fputs("speed fast\n", file);
-    fclose(file);
+    write_config("key x K # of an older version\nspeed 2\n");
     starts(plain);
-    shows("config:1:7: expected a speed", "a mistake is told");
-    pty_type(&pty, ":remember nothing\r");
-    shows("forgotten", "and forgotten");
+    shows("config:1:1: ", "a mistake is shown");
+    shows(" 2×", "and the other lines count");
     ends();
-    file = fopen(config, "r");
-    ok(file != NULL && fgetc(file) == EOF, "the file is empty");
-    fclose(file);
+
+    unlink(config);
+    mkfifo(config, 0600);
+    starts(plain);
+    shows("it is not a file", "a pipe does not block it");
+    ends();
 
     unlink(config);
     *strrchr(config, '/') = '\0';
