@@ -126,10 +126,6 @@ bool display_draw(const struct cells *cells) {
     return true;
 }
 
-int64_t display_now_us(void) {
-    return clock_now_us();
-}
-
 void display_wait(int ms, int *keys) {
     page_wait(ms);
     *keys = 1;
