@@ -1,6 +1,4 @@
 /* The keys that pages share, and how a key or a click finds its function. */
-#include <string.h>
-
 #include "tui.h"
 #include "tui/acts.h"
 #include "tui/logs/logs.h"
@@ -24,32 +22,27 @@ static void kill_or_stall(struct dashboard *d, int code) {
     else act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
 }
 
-static void kill_leader(struct dashboard *d, int code) {
-    const uint8_t leader = state_leader(d->view->state, d->now_us);
-    (void)code;
-    if (leader != NODE_NONE) act_on_node(d, COMMAND_KILL, leader);
-    else answer_refuse(d, "nobody leads at the moment, so there is no leader to kill");
-}
-
-static void hand_over(struct dashboard *d, int code) {
-    const uint8_t leader = state_leader(d->view->state, d->now_us);
-    (void)code;
-    if (d->view->header.elect.system)
-        answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
-    else if (leader == NODE_NONE)
-        answer_refuse(d, "nobody leads at the moment, so there is nothing to hand over");
-    else if (d->view->state->node[leader].frozen)
-        answer_refuse(d, "%s leads, but is stalled: it can do nothing until s wakes it",
-                      node_name(leader));
-    else act_on_node(d, COMMAND_RESIGN, leader);
-}
-
 static void revive(struct dashboard *d, int code) {
     (void)code;
     if (!selected_node(d)->live) act_on_node(d, COMMAND_REVIVE, d->selected);
     else if (selected_node(d)->frozen)
         answer_refuse(d, "%s is stalled, not down: s wakes it", node_name(d->selected));
     else answer_refuse(d, "%s is not down", node_name(d->selected));
+}
+
+/* K kills it, R makes it resign. */
+static void end_leader(struct dashboard *d, int code) {
+    const uint8_t leader = state_leader(d->view->state, d->now_us);
+    const bool kills = code == 'K';
+    if (!kills && d->view->header.elect.system)
+        answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
+    else if (leader == NODE_NONE)
+        answer_refuse(d, "nobody leads at the moment, so there is %s",
+                      kills ? "no leader to kill" : "nothing to hand over");
+    else if (!kills && d->view->state->node[leader].frozen)
+        answer_refuse(d, "%s leads, but is stalled: it can do nothing until s wakes it",
+                      node_name(leader));
+    else act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
 }
 
 static void toggle_disk(struct dashboard *d, int code) {
@@ -152,9 +145,7 @@ void key_select(struct dashboard *d, int code) {
 
 static void scroll(struct dashboard *d, int code) {
     struct scroll *self = page_on_top(d)->scroll;
-    self->top += key_lines(d, code);
-    if (self->top > self->top_max) self->top = self->top_max;
-    if (self->top < 0) self->top = 0;
+    self->top = clamp(self->top + key_lines(d, code), 0, self->top_max);
 }
 
 static void leave(struct dashboard *d, int code) {
@@ -181,140 +172,64 @@ static void redraw(struct dashboard *d, int code) {
     display_redraw();
 }
 
-/* ---- when the footer shows a key ------------------------------------------------------------- */
-
-bool in_the_past(const struct dashboard *d) {
-    return d->playhead.past;
-}
-
-bool in_the_present(const struct dashboard *d) {
-    return !d->playhead.past;
-}
-
-bool past_is_playing(const struct dashboard *d) {
-    return d->playhead.past && d->playhead.playing;
-}
-
-bool past_is_held(const struct dashboard *d) {
-    return d->playhead.past && !d->playhead.playing;
-}
-
-static bool can_pause(const struct dashboard *d) {
-    return !d->playhead.past && !d->paused && why_not_act(d) == NULL;
-}
-
-static bool can_resume(const struct dashboard *d) {
-    return !d->playhead.past && d->paused && !d->lesson.holds && why_not_act(d) == NULL;
-}
-
-static bool can_step(const struct dashboard *d) {
-    const bool asked = d->lesson.holds && player_page_has_key(&d->session->player, ".");
-    return (can_resume(d) || (asked && why_not_act(d) == NULL)) && !d->view->header.elect.system;
-}
-
-static bool can_branch(const struct dashboard *d) {
-    return why_no_branch(d) == NULL;
-}
-
-static bool has_leader(const struct dashboard *d) {
-    return state_leader(d->view->state, d->now_us) != NODE_NONE;
-}
-
-static bool can_resign(const struct dashboard *d) {
-    return has_leader(d) && !d->view->header.elect.system;
-}
-
-static bool has_cut(const struct dashboard *d) {
-    return cuts_any(&d->view->state->cuts);
-}
-
-bool runs_system(const struct dashboard *d) {
-    return d->view->header.elect.system;
-}
-
-bool runs_builtin(const struct dashboard *d) {
-    return !d->view->header.elect.programs;
-}
-
-static bool node_is_down(const struct dashboard *d) {
-    return !selected_node(d)->live;
-}
-
-static bool node_is_stalled(const struct dashboard *d) {
-    return selected_node(d)->live && selected_node(d)->frozen;
-}
-
-static bool node_runs(const struct dashboard *d) {
-    return selected_node(d)->live && !selected_node(d)->frozen;
-}
-
-static bool disk_hangs(const struct dashboard *d) {
-    return set_has(d->view->state->hung_disks, d->selected);
-}
-
-static bool disk_works(const struct dashboard *d) {
-    return !runs_builtin(d) && !disk_hangs(d);
-}
-
 /* ---- the tables ------------------------------------------------------------------------------ */
 
 /* On every full page.  A key has one row for each word that the footer may call it. */
 static const struct key full_keys[] = {
     /* what repairs the cluster or lets time go on comes even before a page's own keys */
-    { "h", heal, "heal", "restore all links", .rank = -1, KEY_ACTS, has_cut },
+    { "h", heal, "heal", "restore all links", .rank = -1, KEY_ACTS, IF_CUT },
     { "r", revive, "revive", "restart the selected node from stable storage", .rank = -1, KEY_ACTS,
-      node_is_down },
-    { "s", kill_or_stall, "wake", .rank = -1, KEY_ACTS, node_is_stalled },
-    { "d", toggle_disk, "free disk", .rank = -1, KEY_ACTS, disk_hangs },
-    { "Space", key_pause, "resume", .rank = -1, KEY_REPLAYS, can_resume },
-    { "Space", key_pause, "play", .rank = -1, .useful = past_is_held },
-    { "Space", key_pause, "hold", .rank = -1, .useful = past_is_playing },
-    { ".", key_step, "one hop", .rank = -1, KEY_REPLAYS, can_step },
-    { ",", key_back, "back", .rank = -1, KEY_REPLAYS, in_the_past },
+      IF_NODE_DOWN },
+    { "s", kill_or_stall, "wake", .rank = -1, KEY_ACTS, IF_NODE_STALLED },
+    { "d", toggle_disk, "free disk", .rank = -1, KEY_ACTS, IF_DISK_HANGS },
+    { "Space", key_pause, "resume", .rank = -1, KEY_REPLAYS, IF_CAN_RESUME },
+    { "Space", key_pause, "play", .rank = -1, .when = IF_PAST_HELD },
+    { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
+    { ".", key_step, "one hop", .rank = -1, KEY_REPLAYS, IF_CAN_STEP },
+    { ",", key_back, "back", .rank = -1, KEY_REPLAYS, IF_PAST },
     { ".", key_step, "on", "one event forward; with the clock stopped: let one hop's time pass",
-      .rank = -1, .useful = in_the_past },
+      .rank = -1, .when = IF_PAST },
     { "n", key_now, "now", "back to the present; in a recording: to its end", .rank = -1,
-      KEY_REPLAYS, in_the_past },
+      KEY_REPLAYS, IF_PAST },
 
-    { "K", kill_leader, "kill leader", "kill the leader", .rank = 1, KEY_ACTS, has_leader },
+    { "K", end_leader, "kill leader", "kill the leader", .rank = 1, KEY_ACTS, IF_LEADER },
     { "i", isolate, "isolate", "cut the selected node off from all others, or reconnect it",
       .rank = 2, KEY_ACTS },
-    { "o", key_page, "log", .rank = 2, .useful = runs_system },
-    { ",", key_back, "back", "step back in time by one event", .rank = 2,
-      .useful = in_the_present },
+    { "o", key_page, "log", .rank = 2, .when = IF_SYSTEM },
+    { ",", key_back, "back", "step back in time by one event", .rank = 2, .when = IF_PRESENT },
     { "L", key_library, "library", "lessons and failures, each on a fresh ring", "P", .rank = 3,
-      .useful = in_the_present },
+      .when = IF_PRESENT },
     { "Space", key_pause, "pause", "stop the clock, or let it run; in the past: play or hold it",
-      .rank = 4, .useful = can_pause },
+      .rank = 4, .when = IF_CAN_PAUSE },
     { "k", kill_or_stall, "kill", "kill the selected node: its thread ends", .rank = 4, KEY_ACTS,
-      node_runs },
+      IF_NODE_RUNS },
     { "s", kill_or_stall, "stall", "freeze the selected node, or wake it", .rank = 4, KEY_ACTS,
-      node_runs },
+      IF_NODE_RUNS },
     { "d", toggle_disk, "hang disk",
       "make the selected node's disk hang, or free it (programs, real systems)", .rank = 4,
-      KEY_ACTS, disk_works },
-    { "R", hand_over, "hand over",
+      KEY_ACTS, IF_DISK_WORKS },
+    { "R", end_leader, "hand over",
       "make the leader resign: another takes over at once, without a timeout", .rank = 5, KEY_ACTS,
-      can_resign },
+      IF_CAN_RESIGN },
     { "z", key_undo, "undo", "undo the last fault", .rank = 5, KEY_ACTS },
     { "Left <", key_mark_before, "last mark",
       "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
-      KEY_REPLAYS, in_the_past },
+      KEY_REPLAYS, IF_PAST },
     { "Right >", key_mark_after, "next mark", "forward to its next mark", .rank = 6, KEY_REPLAYS,
-      in_the_past },
+      IF_PAST },
     { "w", key_save, "save", "save what was done so far as a scenario (:save NAME)", .rank = 6,
-      KEY_TERMINAL, in_the_present },
+      KEY_TERMINAL, IF_PRESENT },
     { "w", key_save, "link", "copy a link to this very moment (:save NAME downloads a scenario)",
-      .rank = 6, KEY_BROWSER, in_the_present },
+      .rank = 6, KEY_BROWSER, IF_PRESENT },
     { "W", key_worlds, "two worlds",
       "a second world with the same faults (at first: no quorum), or back to one", .rank = 6,
-      KEY_REPLAYS, runs_builtin },
+      KEY_REPLAYS, IF_BUILTIN },
     { "V", key_worlds_choose,
       .help = "choose the second world: another quorum, algorithm or system", .rank = 6 },
     { "A", key_elections,
       .help = "the same ring with another algorithm: the gallery's, or the built-in one", .rank = 6,
-      .useful = in_the_present },
-    { "B", key_branches, "branches", "the branches of the run", .rank = 6, .useful = can_branch },
+      .when = IF_PRESENT },
+    { "B", key_branches, "branches", "the branches of the run", .rank = 6, .when = IF_CAN_BRANCH },
     { "+", key_faster, .help = "faster, up to 10 times", .rank = 7, KEY_REPLAYS },
     { "-", key_slower, .help = "slower, down to a hundredth", "_", .rank = 7, KEY_REPLAYS },
     { "=", key_automatic, .help = "automatic speed: slow while a leader is elected", .rank = 7,
@@ -467,10 +382,43 @@ const struct key *key_find(const struct dashboard *d, int code) {
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
+static bool holds(const struct dashboard *d, enum key_when when) {
+    const struct state *state = d->view->state;
+    const struct state_node *node = selected_node(d);
+    const bool past = d->playhead.past, has_clock = !past && why_not_act(d) == NULL;
+    switch (when) {
+    case IF_ALWAYS: return true;
+    case IF_PRESENT: return !past;
+    case IF_PAST: return past;
+    case IF_PAST_PLAYING: return past && d->playhead.playing;
+    case IF_PAST_HELD: return past && !d->playhead.playing;
+    case IF_PAST_OF_LIVE: return past && d->live;
+    case IF_RECORDING: return past && !d->live;
+    case IF_BUILTIN: return !state->elect.programs;
+    case IF_PROGRAMS: return state->elect.programs && !state->elect.system;
+    case IF_SYSTEM: return state->elect.system;
+    case IF_CAN_PAUSE: return has_clock && !d->paused;
+    case IF_CAN_RESUME: return has_clock && d->paused && !d->lesson.holds;
+    case IF_CAN_STEP:
+        return has_clock && !state->elect.system &&
+               (d->lesson.holds ? player_page_has_key(&d->session->player, ".") : d->paused);
+    case IF_CAN_BRANCH: return why_no_branch(d) == NULL;
+    case IF_CAN_RESIGN: return state_leader(state, d->now_us) != NODE_NONE && !state->elect.system;
+    case IF_LEADER: return state_leader(state, d->now_us) != NODE_NONE;
+    case IF_CUT: return cuts_any(&state->cuts);
+    case IF_NODE_RUNS: return node->live && !node->frozen;
+    case IF_NODE_DOWN: return !node->live;
+    case IF_NODE_STALLED: return node->live && node->frozen;
+    case IF_DISK_WORKS: return state->elect.programs && !set_has(state->hung_disks, d->selected);
+    case IF_DISK_HANGS: return set_has(state->hung_disks, d->selected);
+    }
+    UNREACHABLE();
+}
+
 int key_if_useful(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
-    if (key->useful != NULL && !key->useful(d)) return CODE_NONE;
+    if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d))) return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
         /* in the past, the shared faults leave the footer to the keys of time */
         if (why_not_act(d) != NULL || (d->playhead.past && key->rank != 0)) return CODE_NONE;
@@ -479,7 +427,8 @@ int key_if_useful(const struct dashboard *d, const struct key *key) {
     for (int i = 0; i < count; i++) {
         /* a page's own key hides others with its code, unless it is only one of its words */
         const struct key *own = find(d, page, false, codes[i]);
-        if (own == NULL || own == key || own->useful != NULL) return codes[i];
+        if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
+            return codes[i];
     }
     return CODE_NONE;
 }

@@ -55,7 +55,6 @@ static const struct button {
     { &prompt_page, 1, CODE_ENTER, NULL },
     { &prompt_page, 2, CODE_TAB, NULL },
     { &search_page, 1, CODE_ENTER, NULL },
-    { &confirm_page, 1, 'y', NULL },
 };
 
 struct shown {

@@ -31,7 +31,7 @@ static unsigned pick(unsigned below) {
 static void collect_codes(void) {
     for (const struct page *const *page = pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int k = keys_of(NULL, *page, keys); k-- > 0 && *page != &confirm_page;) {
+        for (int k = keys_of(NULL, *page, keys); k-- > 0;) {
             int each[KEY_CODES_MAX];
             for (int n = key_codes(keys[k], each); n-- > 0;) {
                 bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;

@@ -20,8 +20,7 @@ static const struct way {
     { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
     { &partition_page, "p", { 0 } },
     { &cut_page, "2ca", { 0 } },
-    { &prompt_page, ":heal A B\n:heal A C\n:ki ki", { CODE_UP, CODE_LEFT } },
-    { &confirm_page, ":kill all\n", { 0 } },
+    { &prompt_page, ":heal A B\n:theme dark\n:ki ki", { CODE_UP, CODE_LEFT } },
     { &help_page, "?", { CODE_RIGHT, CODE_PAGE_DOWN } },
     { &events_page,
       ":note 1\n:note 2\n:note 3\n:note 4\n:note 5\n:note 6\n:note 7\ne",
@@ -54,6 +53,18 @@ static void esc_leaves_every_page_and_f10_quits_there(void **state) {
         assert_true(page_on_top(&d) != way->page || way->page == &main_page);
         close_ring();
     }
+}
+
+static void the_key_of_a_page_is_not_taken_by_another(void **state) {
+    open_ring("");
+    for (const struct page *const *page = pages; *page != NULL; page++) {
+        int codes[KEY_CODES_MAX];
+        if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0) continue;
+        const struct key *key = key_find(&d, codes[0]);
+        if (key != &(*page)->key && (key->press != key_page || key->help != NULL))
+            fail_msg("%s: %s is taken", (*page)->title, key->label);
+    }
+    close_ring();
 }
 
 /* A misspelt name would be a key that does nothing. */
@@ -101,7 +112,6 @@ static void every_key_changes_the_screen_on_each_of_its_pages(void **state) {
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             if (codes[i] == '1' || (way->page == &cut_page && codes[i] == 'a'))
                 continue; /* is so */
-            if (way->page == &confirm_page && i % 20 != 0) continue;
             open_led_ring("");
             pass(US_PER_S);
             type(way->type);
@@ -182,6 +192,7 @@ int main(void) {
         cmocka_unit_test(who_is_reached_through_others_is_on_their_side),
         cmocka_unit_test(the_cursor_stays_on_its_moment_however_long_the_story_gets),
         cmocka_unit_test(esc_leaves_every_page_and_f10_quits_there),
+        cmocka_unit_test(the_key_of_a_page_is_not_taken_by_another),
         cmocka_unit_test(every_name_in_a_table_is_a_key),
         cmocka_unit_test(with_readonly_no_key_acts_on_the_ring),
         cmocka_unit_test(every_key_changes_the_screen_on_each_of_its_pages),

@@ -81,7 +81,7 @@ await claims({
       console.log('life', ++lives, 'knows', me.mark, stored !== null);
       me.mark = 1;`, 'Watch');
     await shows(page, 'candidate');
-    await page.keyboard.type(':kill all\ny:revive all\n');
+    await page.keyboard.type(':kill all\n:revive all\n');
     await shows(page, 'life 1 knows undefined true', SAID);
     assert.equal((await text(page, SAID)).match(/0.000 s +A: life 1/g).length, 1); // no twin's
     await press(page, 'Test');

@@ -6,33 +6,25 @@ const struct page *const logs_pages[] = {
     &prompt_page,    &help_page,       &search_page,       NULL,
 };
 
-static bool is_followed(const struct dashboard *d) {
-    return d->playhead.past && d->live;
-}
-
-static bool has_ended(const struct dashboard *d) {
-    return d->playhead.past && !d->live;
-}
-
 const struct key logs_keys[] = {
     { "Space", key_pause, "play", "play or hold; long quiet is skipped", .rank = -1,
-      .useful = past_is_held },
-    { "Space", key_pause, "hold", .rank = -1, .useful = past_is_playing },
+      .when = IF_PAST_HELD },
+    { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
     { ",", key_back, "back", "step back in time by one event", .rank = -1 },
-    { ".", key_step, "on", "one event forward", .rank = -1, .useful = in_the_past },
-    { "n", key_now, "now", .rank = -1, .useful = is_followed },
+    { ".", key_step, "on", "one event forward", .rank = -1, .when = IF_PAST },
+    { "n", key_now, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
     { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
     { "t", key_page, "time", "space-time diagram: one row an event, votes as arrows", .rank = 3 },
     { "b", key_page, "members", "what each member says, and how its clock differs", .rank = 3 },
-    { "Space", key_pause, "pause", .rank = 4, .useful = in_the_present },
+    { "Space", key_pause, "pause", .rank = 4, .when = IF_PRESENT },
     { "e", key_page, "events", "every event, one per line; those of the picked moment first",
       .rank = 5 },
     { "Left <", key_mark_before, "last mark",
       "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
-      .useful = in_the_past },
+      .when = IF_PAST },
     { "Right >", key_mark_after, "next mark", "forward to its next mark", .rank = 6,
-      .useful = in_the_past },
-    { "n", key_now, "end", "to the end of the logs", .rank = 6, .useful = has_ended },
+      .when = IF_PAST },
+    { "n", key_now, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
     { ":", key_page, .help = "theme, speed, save-screen and other words of the dashboard",
       .rank = 7 },
     { "+", key_faster, .help = "faster, up to 10 times", .rank = 7 },

@@ -1,6 +1,5 @@
 /* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
 #include <ctype.h>
-#include <string.h>
 
 #include "tui/logs/logs.h"
 
@@ -160,8 +159,8 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
         text_addf(&repeats, "  ×%u, last ", line->times);
         add_clock(&repeats, line->last_us);
     }
-    room -= cells_width(repeats.at);
-    if (room > cells_width(text.at)) room = cells_width(text.at);
+    room -= text_columns(repeats.at);
+    if (room > text_columns(text.at)) room = text_columns(text.at);
     draw_text_cut(cells, rect, row, TEXT_COL, room, sign.text_style, text.at);
     (void)cells_text(cells, rect, row, TEXT_COL + room, STYLE_DIM, repeats.at);
     return rows;
@@ -207,7 +206,7 @@ static void draw_list_of_logs(const struct dashboard *d, const struct list *list
         }
         const struct rect time = { rect.row + row, rect.col, 1, time_cols };
         const struct rect words = { time.row, rect.col + time_cols + 1, 1,
-                                    rect.cols - time_cols - 2 - cells_width(right.at) };
+                                    rect.cols - time_cols - 2 - text_columns(right.at) };
         logs_draw_time(d, &line->event, time, cells);
         logs_draw_event(d, &line->event, false, words, cells);
         draw_text_right(cells, rect, row, rect.cols - 1, STYLE_DIM, right.at);

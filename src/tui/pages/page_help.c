@@ -1,6 +1,4 @@
 /* The help: one screen with what matters most, sections with the rest, and a search. */
-#include <string.h>
-
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
 
@@ -27,10 +25,9 @@ struct help {
 /* The search also finds it by `keyword`, which may be NULL. */
 static void add(struct help *help, const char *label, enum style style, const char *text,
                 const char *keyword) {
-    struct text all = text_local(TEXT_BYTES);
-    text_addf(&all, "%s  %s  %s", label, text, keyword != NULL ? keyword : "");
+    const char *all = text_temp("%s  %s  %s", label, text, keyword != NULL ? keyword : "");
     help->entries++;
-    if (text_find(all.at, all.length, state.search.text) < 0) return;
+    if (text_find(all, strlen(all), state.search.text) < 0) return;
     if (help->heading != NULL) {
         help->sheet.row += help->found > 0;
         sheet_add(&help->sheet, STYLE_TITLE, NULL, STYLE_TITLE, help->heading);
@@ -42,9 +39,8 @@ static void add(struct help *help, const char *label, enum style style, const ch
 
 /* "SYNTAX: what it does", with the syntax only if it says more than the word. */
 static void add_syntax(struct help *help, const char *word, const char *syntax, const char *text) {
-    struct text both = text_local(TEXT_BYTES);
-    text_addf(&both, "%s: %s", syntax, text);
-    add(help, word, STYLE_KEY, strcmp(syntax, word) == 0 ? text : both.at, NULL);
+    add(help, word, STYLE_KEY, strcmp(syntax, word) == 0 ? text : text_temp("%s: %s", syntax, text),
+        NULL);
 }
 
 static void add_keys_of(const struct dashboard *d, struct help *help, const struct page *page) {
@@ -59,7 +55,7 @@ static void add_keys_of(const struct dashboard *d, struct help *help, const stru
 
 enum { RING = 1, PROGRAMS = 2, SYSTEM = 4, LOGS = 8, SIM = RING | PROGRAMS, LIVE = SIM | SYSTEM };
 
-static const struct {
+static const struct first_line {
     unsigned runs; /* the kinds of run whose first screen has this line */
     const char *label;
     enum style style;
@@ -128,12 +124,11 @@ static void add_first_screen(const struct dashboard *d, struct help *help) {
     unsigned run = elect->programs ? PROGRAMS : RING;
     if (elect->system) run = SYSTEM;
     if (elect->logs) run = LOGS;
-    for (size_t i = 0; i < sizeof first_screen / sizeof first_screen[0]; i++) {
-        struct text text = text_local(TEXT_BYTES);
-        if ((first_screen[i].runs & run) == 0) continue;
-        if (display_is_page() && strcmp(first_screen[i].label, "q") == 0) continue;
-        text_addf(&text, "%s%s", first_screen[i].text, narrow ? "" : first_screen[i].more);
-        add(help, first_screen[i].label, first_screen[i].style, text.at, NULL);
+    for (const struct first_line *line = first_screen; line < first_screen + COUNT_OF(first_screen);
+         line++) {
+        if ((line->runs & run) == 0 || (display_is_page() && line->label[0] == 'q')) continue;
+        add(help, line->label, line->style, text_temp("%s%s", line->text, narrow ? "" : line->more),
+            NULL);
     }
     if (!display_is_page()) return;
     help->sheet.row++;
@@ -232,7 +227,7 @@ static void add_section(const struct dashboard *d, struct help *help, enum secti
     } else if (section == GLOSSARY && elect->programs) {
         add_properties(d, help);
     } else if (section == GLOSSARY) {
-        for (size_t i = 0; i < sizeof glossary / sizeof glossary[0]; i++) {
+        for (size_t i = 0; i < COUNT_OF(glossary); i++) {
             if (glossary[i].text == NULL) help->heading = glossary[i].label;
             else add(help, glossary[i].label, glossary[i].style, glossary[i].text, NULL);
         }
@@ -262,26 +257,6 @@ static void fill(const struct dashboard *d, struct help *help) {
 
 /* ---- drawing --------------------------------------------------------------------------------- */
 
-/* Suggests the word of a key or of the prompt that is most like the search. */
-static void draw_nothing_found(const struct dashboard *d, struct sheet *sheet) {
-    const struct key *keys[KEYS_MAX];
-    const char *words[KEYS_MAX + COMMAND_COUNT + 64];
-    size_t count = 0;
-    for (int i = keys_in_help(d, pages_of(d)[0], keys); i-- > 0;) {
-        if (keys[i]->word != NULL) words[count++] = keys[i]->word;
-    }
-    for (int i = 0; i < COMMAND_COUNT; i++) words[count++] = command_word((enum command_kind)i);
-    for (int i = 0; prompt_words[i].word != NULL; i++) words[count++] = prompt_words[i].word;
-    const char *nearest = text_nearest(state.search.text, words, count);
-    struct text none = text_local(TEXT_BYTES), suggestion = text_local(TEXT_BYTES);
-    text_addf(&none, "nothing here contains \"%s\"", state.search.text);
-    if (nearest != NULL) text_addf(&suggestion, "did you mean %s?", nearest);
-    sheet->row = 1;
-    sheet->highlight = NULL;
-    sheet_add(sheet, STYLE_WARN, NULL, STYLE_WARN, none.at);
-    sheet_add(sheet, STYLE_PLAIN, NULL, STYLE_PLAIN, suggestion.at);
-}
-
 /* It covers everything but the footer. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const bool typing = page_on_top(d) == &search_page, searching = state.search.length > 0;
@@ -307,14 +282,14 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     sheet_frame(sheet, cells, &state.scroll, title.at, searching ? matches.at : NULL);
     if (typing) cells_mark(cells, sheet->outer, 0, cursor, 1, true);
     fill(d, &help);
-    if (help.found == 0) draw_nothing_found(d, sheet);
+    if (help.found == 0)
+        draw_text_cut(cells, sheet->inner, 1, 2, sheet->inner.cols - 3, STYLE_WARN,
+                      text_temp("nothing here contains \"%s\"", state.search.text));
 
     if (d->answer[0] == '\0') return;
-    struct text answer =
-        text_local(ANSWER_BYTES + 2); /* its row is covered: it goes on the frame */
-    text_addf(&answer, " %s ", d->answer);
+    /* the row for answers is covered, so this one goes on the frame */
     draw_text_cut(cells, sheet->outer, sheet->outer.rows - 1, 2, sheet->outer.cols - 4,
-                  d->answer_bad ? STYLE_ERROR : STYLE_KEY, answer.at);
+                  d->answer_bad ? STYLE_ERROR : STYLE_KEY, text_temp(" %s ", d->answer));
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */

@@ -60,7 +60,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
         out.outer.rows = layout->message.row - layout->status.row;
     }
     for (int i = 0; i < menu->count; i++) {
-        const int width = cells_width(menu->row[i].name);
+        const int width = text_columns(menu->row[i].name);
         if (width > out.name_cols) out.name_cols = width;
     }
     out.help_cols = cols - out.name_cols - 4;
@@ -72,7 +72,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
     /* the detail is as high as the longest help that is cut off in the list */
     for (int i = 0; i < menu->count; i++) {
         const char *help = menu->row[i].help;
-        if (menu->row[i].kind != MENU_CHOICE || cells_width(help) <= out.help_cols) continue;
+        if (menu->row[i].kind != MENU_CHOICE || text_columns(help) <= out.help_cols) continue;
         int rows = 0;
         for (; *help != '\0' && rows < DETAIL_ROWS_MAX; rows++)
             (void)draw_wrap(help, cols - 2, &help);

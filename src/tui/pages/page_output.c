@@ -1,6 +1,5 @@
 /* The end of what the selected node's program has written to stderr, or the output of `:exec`. */
 #include <stdio.h>
-#include <string.h>
 
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
@@ -161,10 +160,6 @@ bool output_exec(struct dashboard *d, const char *line, char why[ANSWER_BYTES]) 
     return true;
 }
 
-static bool has_stderr(const struct dashboard *d) {
-    return d->view->header.elect.programs && !d->view->header.elect.system;
-}
-
 static const struct key keys[] = {
     { "Tab S-Tab", key_select, .help = "another node (also 1-9)", "0-9" },
     { 0 },
@@ -174,7 +169,7 @@ const struct page output_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
     .key = { "o", key_page, "output", "what the selected node's program has written to its stderr",
-             .rank = 6, .useful = has_stderr },
+             .rank = 6, .when = IF_PROGRAMS },
     .keys = keys,
     .draw = draw,
     .open = open_output,

@@ -1,7 +1,4 @@
-/* The `:` line: statements of the scenario language, settings, and the dashboard's own words.
- * Also the question that is asked before a statement stops every node. */
-#include <string.h>
-
+/* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
 #include "tui/library.h"
 #include "tui/link.h"
 #include "tui/next.h"
@@ -17,13 +14,10 @@ enum { HISTORY_MAX = 50 };
 /* It outlasts a run, for the sake of the history. */
 static struct {
     struct line line;
-    char error[ANSWER_BYTES]; /* "": none */
-    int error_at;             /* byte of the line */
-    struct line typed;        /* the line before the first Tab */
-    int tabs;                 /* how often Tab has cycled through its completions */
+    char error[ANSWER_BYTES];                   /* "": none */
+    int error_at;                               /* byte of the line */
     char history[HISTORY_MAX + 1][TYPED_BYTES]; /* oldest first; behind them the unfinished line */
     int history_count, history_at;
-    struct command unconfirmed;
 } prompt;
 
 /* ---- the dashboard's own words --------------------------------------------------------------- */
@@ -179,8 +173,8 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
 }
 
 /* What could stand at the cursor. */
-static void find_candidates(const struct dashboard *d, const struct line *line,
-                            struct candidates *out) {
+static void find_candidates(const struct dashboard *d, struct candidates *out) {
+    const struct line *line = &prompt.line;
     const bool logs = d->view->header.elect.logs;
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
@@ -211,30 +205,25 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
 
 static void changed(struct dashboard *d) {
     (void)d;
-    prompt.tabs = 0;
     prompt.error[0] = '\0';
 }
 
-/* The first Tab goes as far as all candidates agree; further ones cycle through them. */
+/* As far as all candidates agree. */
 static void complete(struct dashboard *d, int code) {
     struct line *line = &prompt.line;
     struct candidates candidates;
     (void)code;
-    if (prompt.tabs == 0) prompt.typed = *line;
-    find_candidates(d, &prompt.typed, &candidates);
+    find_candidates(d, &candidates);
     if (candidates.count == 0) return;
-    const char *word = candidates.word[prompt.tabs % candidates.count];
-    size_t common = strlen(word);
-    for (int i = 0; i < candidates.count; i++) {
-        while (strncmp(word, candidates.word[i], common) != 0) common--;
+    size_t common = strlen(candidates.word[0]);
+    for (int i = 1; i < candidates.count; i++) {
+        while (strncmp(candidates.word[0], candidates.word[i], common) != 0) common--;
     }
-    *line = prompt.typed;
-    const bool cycles = candidates.count > 1 && common <= (size_t)line->cursor - candidates.start;
-    line_replace(line, (int)candidates.start, word, cycles ? strlen(word) : common);
+    if (candidates.start + common >= (size_t)line->cursor)
+        line_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
         line_replace(line, line->cursor, " ", 1);
-    prompt.tabs += cycles;
-    prompt.error[0] = '\0';
+    changed(d);
 }
 
 /* ---- history --------------------------------------------------------------------------------- */
@@ -310,13 +299,6 @@ static const char *run_statement(struct dashboard *d, const struct statement *st
         return leader == NODE_NONE ? "nobody leads at the moment, so `leader` names no node"
                                    : "that names no node at the moment";
 
-    const struct node_set awake = state_awake(d->view->state);
-    const bool stops = commands[0].kind == COMMAND_KILL || commands[0].kind == COMMAND_STALL;
-    if (stops && set_count(awake) > 1 && set_is_empty(set_minus(awake, commands[0].who))) {
-        prompt.unconfirmed = commands[0];
-        page_open(d, &confirm_page);
-        return NULL;
-    }
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         answer_refuse(d, "%s", warning.at);
     (void)act_on_ring(d, commands, count);
@@ -390,12 +372,11 @@ static void accept(struct dashboard *d, int code) {
 /* Over the footer: a caret with the mistake on whichever side has room, or what could follow. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect rect = layout->footer;
-    const int width = cells_width(prompt.error);
+    const int width = text_columns(prompt.error);
     const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : TYPED_BYTES,
                                 layout->message, cells);
     if (width > 0) {
-        int col = prompt.error_at > first ? 2 + prompt.error_at - first : 2;
-        if (col > rect.cols - 2) col = rect.cols - 2;
+        const int col = clamp(2 + prompt.error_at - first, 2, rect.cols - 2);
         draw_erase(cells, rect);
         cells_put(cells, rect, 0, col, '^', STYLE_ERROR);
         if (col + 2 + width < rect.cols || col < rect.cols / 2)
@@ -407,7 +388,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
     struct candidates candidates;
     struct text hints = text_local(ANSWER_BYTES);
-    find_candidates(d, prompt.tabs > 0 ? &prompt.typed : &prompt.line, &candidates);
+    find_candidates(d, &candidates);
     for (int i = 0; i < candidates.count; i++)
         text_addf(&hints, "%s%s", i > 0 ? "  " : "", candidates.word[i]);
     if (candidates.count == 0) text_add(&hints, candidates.hint);
@@ -427,40 +408,8 @@ const struct page prompt_page = {
     .title = "The : line",
     .kind = PAGE_INPUT,
     .key = { ":", key_page, "statement", "type any statement of the scenario language", .rank = 5,
-             .useful = in_the_present },
+             .when = IF_PRESENT },
     .keys = keys,
     .draw = draw,
     .open = open_prompt,
-};
-
-/* ---- the question ---------------------------------------------------------------------------- */
-
-static void draw_question(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    struct text question = text_local(ANSWER_BYTES);
-    (void)d;
-    command_print(&prompt.unconfirmed, &question);
-    text_add(&question, ": no node would be left. Really? (y/n)");
-    draw_erase(cells, layout->message);
-    (void)draw_lines(cells, layout->message, 0, STYLE_ERROR, question.at);
-}
-
-static void reply(struct dashboard *d, int code) {
-    page_close(d);
-    if (code != 'y' && code != 'Y') answer_with(d, "not done");
-    else if (may_act(d)) (void)act_on_ring(d, &prompt.unconfirmed, 1);
-}
-
-static const struct key confirm_keys[] = {
-    { "y", reply, "yes, do it", "do it", .also = "Y" },
-    { "Esc", reply, "cancel", .also = "^G", .flags = KEY_PINNED },
-    { "n", reply, "no", "do not do it; so does any other key", "!-p r-~ Space Enter Tab",
-      .flags = KEY_PINNED },
-    { 0 },
-};
-
-const struct page confirm_page = {
-    .title = "Confirming",
-    .kind = PAGE_DIALOG,
-    .keys = confirm_keys,
-    .draw = draw_question,
 };

@@ -1,6 +1,4 @@
 /* Editing a line of text, and the dialog that searches the sheet below it. */
-#include <string.h>
-
 #include "tui/pages/pages.h"
 
 /* ---- a line ---------------------------------------------------------------------------------- */

@@ -318,7 +318,7 @@ static void draw_label(const struct canvas *c, const struct stroke *s) {
         return;
     }
     const char *word = text_temp("%s", sent->word);
-    const int cols = cells_width(word), col = s->from + (s->step > 0 ? 2 : -1 - cols);
+    const int cols = text_columns(word), col = s->from + (s->step > 0 ? 2 : -1 - cols);
     for (int i = -1; i <= cols && c->d->view->header.elect.system; i++) {
         const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
         if (rune >= '0' && rune <= 'z') return; /* another label */
@@ -437,7 +437,7 @@ static void draw_marks(const struct canvas *c) {
             }
             const struct sign sign = sign_of(mark);
             const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
-            if (pass < 0 && sign.word != NULL && cells_width(sign.word) <= c->spacing - 2)
+            if (pass < 0 && sign.word != NULL && text_columns(sign.word) <= c->spacing - 2)
                 (void)cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style,
                                  sign.word);
             if (pass <= 0 || pass != sign.weight) continue;
@@ -457,7 +457,7 @@ struct pen {
 
 /* A piece is never broken; it follows the one before if it fits into that row. */
 static void write_piece(struct pen *w, enum style style, const char *text) {
-    const int width = cells_width(text), room = w->rect.cols - 2;
+    const int width = text_columns(text), room = w->rect.cols - 2;
     if (w->col > 0 && w->col + width > room) {
         w->row++;
         w->col = 0;
@@ -783,8 +783,8 @@ static const struct key keys[] = {
       .also = "WheelUp WheelDown Home" },
     { "End", follow, "follow", .help = "follow what happens; pick nothing" },
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
-      .useful = runs_builtin },
-    { "a", toggle_acks, "routine", .useful = runs_system },
+      .when = IF_BUILTIN },
+    { "a", toggle_acks, "routine", .when = IF_SYSTEM },
     { "Left Right", key_select, .help = "select another node" },
     { 0 },
 };

@@ -1,8 +1,46 @@
 /* tui/pages/pages.h - what a page of the dashboard is, and the list of all pages.
  *
- * To add a page, write pages/page_NAME.c with a `const struct page NAME_page`, and add one line to
- * PAGES below.  The footer, the help, `list keys`, the man page, --view, links and the browser's
- * buttons follow from that.  pages/page_links.c has two short dialogs, pages/page_beliefs.c a page.
+ * To add a page, write pages/page_NAME.c and add one line to PAGES below.  The footer, the help,
+ * `list keys`, the man page, --view, links and the browser's buttons follow from that.  This is a
+ * whole page; it lists every kill so far:
+ *
+ *     #include "tui/pages/pages.h"
+ *
+ *     static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+ *         const struct history *history = &d->playhead.history;
+ *         const struct rect rect =
+ *             draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "kills", "");
+ *         struct event event;
+ *         size_t at = history_find(history, HISTORY_TURNS, history->first, true, &event);
+ *         for (int row = 0; at < shown_events(d) && row < rect.rows;) {
+ *             if (event.kind == EVENT_STOP)
+ *                 (void)cells_text(cells, rect, row++, 1, STYLE_PLAIN,
+ *                     text_temp("%s at %s", node_name(event.node), short_time(event.t_us).at));
+ *             at = history_find(history, HISTORY_TURNS, at + 1, true, &event);
+ *         }
+ *     }
+ *
+ *     const struct page kills_page = {
+ *         .name = "kills",
+ *         .title = "Kills",
+ *         .key = { "v", key_page, "kills", "every kill so far", .rank = 6 },
+ *         .draw = draw,
+ *     };
+ *
+ * What a page can show (times are microseconds of cluster time, from 0):
+ * - d->now_us is the time on the screen, which may be in the past.
+ * - d->view->state is the cluster at that time: node[i].term, .role, .live for i < d->view->nodes.
+ * - The history has all events by number; those from shown_events(d) on are still to come.
+ *   history_find() skips routine messages cheaply.
+ * - history_view(history, &cache, history_until(history, t_us))->state is the cluster at any time.
+ *   The cache is a static struct moment; ask in order of time.
+ *
+ * How it draws (tui/draw/draw.h): cells_text() and cells_put() take a rectangle, to which they
+ * clip, and a row and a column within it.  Styles are meanings: STYLE_DIM, STYLE_LEADER, STYLE_BAD.
+ * The body may be as small as 30 columns and 2 rows.
+ *
+ * `ringleader list keys` shows which keys are taken.  The end of page_beliefs.c shows how a page
+ * gets keys and state of its own.
  */
 #ifndef TUI_PAGES_PAGES_H
 #define TUI_PAGES_PAGES_H
@@ -23,7 +61,6 @@
     X(partition_page)                                                                              \
     X(cut_page)                                                                                    \
     X(prompt_page)                                                                                 \
-    X(confirm_page)                                                                                \
     X(help_page)                                                                                   \
     X(search_page)
 
@@ -38,6 +75,32 @@ enum key_flags {
     KEY_LOGS = 1 << 5,     /* exists only when log files are shown */
 };
 
+/* When the footer shows a key. */
+enum key_when {
+    IF_ALWAYS,
+    IF_PRESENT,
+    IF_PAST,
+    IF_PAST_PLAYING,
+    IF_PAST_HELD,
+    IF_PAST_OF_LIVE, /* there is a present to return to */
+    IF_RECORDING,
+    IF_BUILTIN,
+    IF_PROGRAMS, /* but not a real system */
+    IF_SYSTEM,
+    IF_CAN_PAUSE,
+    IF_CAN_RESUME,
+    IF_CAN_STEP,
+    IF_CAN_BRANCH,
+    IF_CAN_RESIGN,
+    IF_LEADER,
+    IF_CUT,
+    IF_NODE_RUNS, /* the selected one */
+    IF_NODE_DOWN,
+    IF_NODE_STALLED,
+    IF_DISK_WORKS,
+    IF_DISK_HANGS,
+};
+
 /* One row of a table of keys.  A table ends with { 0 }. */
 struct key {
     const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
@@ -47,7 +110,8 @@ struct key {
     const char *also; /* more keys that do the same, but are not in the label */
     int rank;         /* order in the footer and the help: 0 first, 9 last */
     unsigned flags;   /* enum key_flags */
-    bool (*useful)(const struct dashboard *d); /* is it in the footer now?  NULL: always */
+    enum key_when when;
+    bool (*useful)(const struct dashboard *d); /* a further condition for the footer; may be NULL */
 };
 
 enum page_kind {
@@ -184,13 +248,6 @@ int key_lines(const struct dashboard *d, int code);
 key_function key_select;
 /* The same from any node.  False: there is no such node, and the answer says so. */
 bool key_to_node(struct dashboard *d, int code, uint8_t *node);
-/* For a key's `useful`. */
-bool runs_builtin(const struct dashboard *d);
-bool runs_system(const struct dashboard *d);
-bool in_the_past(const struct dashboard *d);
-bool in_the_present(const struct dashboard *d);
-bool past_is_playing(const struct dashboard *d);
-bool past_is_held(const struct dashboard *d);
 
 /* ==== Pasted text (paste.c) */
 
