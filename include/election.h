@@ -1,9 +1,12 @@
-/* election.h - the built-in leader election, as a pure state machine. */
+/* election.h - the built-in leader election, as a pure state machine.
+ *
+ *   elect.c   one node: elect_step() and its rules; the leader's work
+ *   quorum.c  when votes are enough; the active list
+ *   timers.c  all timers, derived from a few, and their inequalities
+ *   tables.c  names and texts
+ */
 #ifndef ELECTION_H
 #define ELECTION_H
-
-#include <stdbool.h>
-#include <stdint.h>
 
 #include "base.h"
 
@@ -64,10 +67,11 @@ static inline struct rule_set rule_break(struct rule_set broken, enum rule rule)
     return (struct rule_set){ broken.bits | 1u << rule };
 }
 
-const char *rule_name(enum rule rule);   /* "vote-once" */
-int rule_number(enum rule rule);         /* of the protocol, or -1 */
-const char *rule_change(enum rule rule); /* what breaking it removes, in words */
-const char *rule_caught(enum rule rule); /* "S1/S3", "L1" (too late), "livelock" or "terms race" */
+extern const struct rule_row {
+    int number;
+    const char *name, *change;
+    const char *caught; /* "S1/S3", "L1" (too late), "livelock" or "terms race" */
+} rule_table[RULE_COUNT];
 /* RULE_COUNT when there is no such rule. */
 enum rule rule_by_name(const char *name);
 
@@ -88,16 +92,14 @@ enum quorum_policy {
     QUORUM_COUNT
 };
 
-const char *quorum_name(enum quorum_policy policy);
-const char *quorum_help(enum quorum_policy policy);
+extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];
 
 /* Is `signatures` a quorum?  `members` is the active list, read only with
  * QUORUM_ACTIVE; an empty list has no quorum. */
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set signatures);
 /* Do some of `awake` make a quorum and all reach each other, both ways?  blocked[from]: whom
- * that node does not reach.  Whoever else is cut off from whom does not matter: such a ring
- * owes a leader (L1). */
+ * that node does not reach.  Other cuts do not matter: such a ring must elect a leader (L1). */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                          struct node_set awake, const struct node_set blocked[]);
 /* How many signatures a quorum takes: for "2 of 3 needed". 1 for QUORUM_NONE. */
@@ -258,18 +260,12 @@ struct roster active_roster(const struct active *self);
 struct node_set active_joining(const struct active *self);
 struct node_set active_leaving(const struct active *self);
 
-/* ==== What nodes say to each other, and its bytes on the wire.
- *
- * A frame is a message plus what the channel needs to carry it: identity, due
- * time, the link's cut generation.  FRAME_BYTES little-endian bytes, always;
- * the encoding does not depend on the machine.
- */
+/* ==== Messages between nodes. */
 
 /* Symbol, name in traces, the same for people. */
 #define MESSAGE_KINDS(X)                                                                           \
-    X(ELECTION, "ELECTION",                                                                        \
-      "candidacy")                   /* chooses a candidate (Chang and Roberts): no vote yet */    \
-    X(LEADER, "LEADER", "heartbeat") /* asks for votes; they make or renew a lease */              \
+    X(ELECTION, "ELECTION", "candidacy") /* chooses a candidate; carries no vote */                \
+    X(LEADER, "LEADER", "heartbeat")     /* asks for votes; they make or renew a lease */          \
     X(HOPACK, "HOPACK", "acknowledgement")                                                         \
     X(RELEASE, "RELEASE", "resignation") /* promises given for that term are over */
 
@@ -280,46 +276,26 @@ enum message_kind {
     MESSAGE_COUNT
 };
 
-const char *message_kind_name(enum message_kind kind);  /* "LEADER" */
-const char *message_kind_words(enum message_kind kind); /* "heartbeat" */
+extern const struct message_row { const char *name, *words; } message_table[MESSAGE_COUNT];
 
 struct message {
     enum message_kind kind;
     uint8_t from;               /* who sends this hop */
     uint8_t origin;             /* candidate or leader; of a HOPACK: the acknowledged token's */
     struct node_set signatures; /* S; empty for HOPACK */
-    bool direct;                /* not round the ring: whoever takes it answers its origin */
-    uint8_t why;   /* enum reason of this hop: told, never read by a node nor on the wire */
-    uint32_t term; /* LEADER, RELEASE; else 0 */
-    uint32_t need; /* LEADER only: the smallest term a refuser would sign, or 0 */
-    uint32_t hop;  /* from's counter, new for each attempt; HOPACK: the one it answers; direct: 0 */
+    bool direct;                /* not round the ring: the receiver answers its origin */
+    uint8_t why;                /* enum reason of this hop: for events; no node reads it */
+    uint32_t term;              /* LEADER, RELEASE; else 0 */
+    uint32_t need;              /* LEADER only: the smallest term a refuser would sign, or 0 */
+    uint32_t hop; /* from's counter, new for each attempt; HOPACK: the one it answers; direct: 0 */
     int64_t sent_us;  /* LEADER only: when it left home, on the origin's clock */
     int64_t tried_us; /* when this attempt was made, on from's clock; HOPACK: the one it answers */
 };
 
-struct body;
-struct frame {
-    struct message message;
-    uint8_t to;
-    uint64_t id;             /* unique in a run, rising in the order of sending */
-    int64_t due_us;          /* deliver not before, cluster time */
-    uint32_t generation;     /* of the link when sent: a cut since then loses the frame */
-    bool reordered;          /* may overtake and be overtaken (fault `reorder`) */
-    const struct body *body; /* what another program said; NULL: the message is all (ring/ring.c) */
-};
-
-enum { FRAME_BYTES = 80 };
-_Static_assert(FRAME_BYTES <= 512, "POSIX promises whole writes only up to 512 bytes");
-
-/* Requires: kind < MESSAGE_COUNT, from, to and origin < NODES_MAX. */
-void frame_encode(const struct frame *frame, uint8_t bytes[FRAME_BYTES]);
-/* Total: false (and *out untouched) for anything frame_encode cannot have made. */
-bool frame_decode(const uint8_t bytes[FRAME_BYTES], struct frame *out);
-
 /* ==== Why a node did what it did, and why a message came to nothing.
  *
- * The protocol names its reason where it decides; it stands in the event, and whoever
- * explains the event looks it up instead of deciding anew.
+ * The protocol names its reason where it decides; the event carries it, so that explanations can
+ * look it up instead of deciding again.
  */
 
 /* Of STAND, ROLE, SIGN, LEASE, FOLLOW, and of the SEND of a token: symbol, number of the
@@ -377,9 +353,11 @@ enum reason {
     WHY_COUNT
 };
 
-const char *reason_name(enum reason why);  /* as it stands in traces */
-const char *reason_words(enum reason why); /* for people */
-int reason_rule(enum reason why);          /* the rule's number */
+extern const struct reason_row {
+    int rule;
+    const char *name, *words;
+} reason_table[WHY_COUNT];
+
 /* Rules 6 and 9: the node gives up leading, and its promise to itself with it. */
 static inline bool reason_gives_up(enum reason why) {
     return why == WHY_LEASE_ENDED || why == WHY_NEVER_LED || why == WHY_RESIGNED;
@@ -392,7 +370,8 @@ static inline bool reason_refuses(enum reason why) {
 /* Why a message had no effect, or less than it could.  Expected on real
  * networks: counted and traced, never an error.  The first group is the
  * channel's (the message never arrived); the second the protocol's (it arrived,
- * or its attempt was given up).  Columns: symbol, name, arrived?, words. */
+ * or its attempt was given up); from NOT_FOLLOWER on it came home.  Columns: symbol, name,
+ * arrived?, words. */
 #define DROP_REASONS(X)                                                                            \
     X(PARTITION, "partition", false, "the link is cut")                                            \
     X(DOWN, "down", false, "the receiver is dead")                                                 \
@@ -419,9 +398,11 @@ enum drop_reason {
     DROP_COUNT
 };
 
-const char *drop_reason_name(enum drop_reason reason);
-const char *drop_reason_words(enum drop_reason reason);
-bool drop_reason_arrived(enum drop_reason reason);
+extern const struct drop_row {
+    const char *name;
+    bool arrived;
+    const char *words;
+} drop_table[DROP_COUNT];
 
 /* ==== One node's election, as a pure state machine.
  *
@@ -454,19 +435,8 @@ bool drop_reason_arrived(enum drop_reason reason);
  * drift bound, step-down).
  */
 
-#define ROLES(X)                                                                                   \
-    X(FOLLOWER, "follower")                                                                        \
-    X(ELECTED, "elected")                                                                          \
-    X(LEADER, "leader")
-
-enum role {
-#define X(symbol, name) ROLE_##symbol,
-    ROLES(X)
-#undef X
-    ROLE_COUNT
-};
-
-const char *role_name(enum role role);
+enum role { ROLE_FOLLOWER, ROLE_ELECTED, ROLE_LEADER, ROLE_COUNT };
+extern const char *const role_names[ROLE_COUNT];
 
 /* The same for every node of a run, constant while it runs. */
 struct elect_config {
@@ -496,8 +466,8 @@ struct waiting {
 };
 enum { WAITING_MAX = 3 * NODES_MAX }; /* one per (kind, origin) */
 /* Of two hops of one node that are both overdue, is a given up before b?  By kind and origin: which
- * was noted first, or has been overdue for longer, never matters.  A RELEASE goes ahead: whoever
- * hears of it is free to vote for the candidate behind it. */
+ * was noted first, or has been overdue for longer, never matters.  A RELEASE goes first, so that
+ * its receivers are free to vote for the candidate behind it. */
 static inline bool waiting_precedes(const struct waiting *a, const struct waiting *b) {
     const bool releases = a->message.kind == MESSAGE_RELEASE;
     if (releases != (b->message.kind == MESSAGE_RELEASE)) return releases;
@@ -522,8 +492,8 @@ struct elect {
     /* Who has signed the last token of mine, me included.  Empty when it came home round the ring,
      * and while there is none: neither candidate nor ELECTED nor LEADER. */
     struct node_set answers;
-    uint32_t hop;     /* last hop number used */
-    uint8_t patience; /* how often the wait for an acknowledgement has been doubled */
+    uint32_t hop;    /* last hop number used */
+    uint8_t backoff; /* how often the wait for an acknowledgement has been doubled */
     uint8_t waiting_count;
     struct waiting waiting[WAITING_MAX]; /* [0, waiting_count), in any order; rest zero */
 };
@@ -545,10 +515,10 @@ struct input {
 enum effect_kind {
     EFFECT_PERSIST, /* write stable, before any later SEND of this step */
     EFFECT_SEND,    /* message to node `to` */
-    EFFECT_STAND,   /* facts, to be told, from here on: term, why */
+    EFFECT_STAND,   /* facts for events, from here on: term, why */
     EFFECT_ROLE,    /* role, stable.term, why */
     EFFECT_SIGN,    /* stable.term, voted = whom it signs for, until_us = promise, why */
-    EFFECT_LEASE,   /* term, until_us, signatures, why; the list is to know: active_granted() */
+    EFFECT_LEASE,   /* term, until_us, signatures, why; call active_granted() */
     EFFECT_FOLLOW,  /* stable.term, stable.voted, why */
     EFFECT_RELEASE, /* stable.term, stable.voted = to whom its promise is over, why */
     EFFECT_SKIP,    /* node `to` did not answer in time */
@@ -729,9 +699,8 @@ enum protocol_rule {
     PROTOCOL_COUNT
 };
 
-const char *protocol_name(enum protocol_rule rule);
-const char *protocol_when(enum protocol_rule rule);
-const char *protocol_what(enum protocol_rule rule);
-const char *protocol_function(enum protocol_rule rule);
+extern const struct protocol_row {
+    const char *name, *when, *what, *function;
+} protocol_table[PROTOCOL_COUNT];
 
 #endif

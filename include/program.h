@@ -1,324 +1,205 @@
-/* program.h - any program as a node. */
+/* program.h - any program as a node.
+ *
+ *   process.c        starts programs, moves their lines, and leaves no orphans
+ *   node_protocol.c  the lines to and from a program, and what a `state` means
+ *   host.c           programs as a kind of node
+ *   live.c           drives them in real time
+ *   lockstep.c       drives them in virtual time; answer.c waits for them, pool.c reuses them
+ *   explore*.c       drives them through every behaviour
+ */
 #ifndef PROGRAM_H
 #define PROGRAM_H
 
 #include <dirent.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
 #include <sys/types.h>
 
 #include "explore.h"
 #include "sim.h"
 #include "threads.h"
 
-/* ==== Starts nodes' programs, and sees to it that none outlives us.
+/* ==== Starting programs, so that none outlives us.
  *
- * A launcher has a folder in which every program finds one of its own ($NODE_DIR) and where what
- * they write to stderr is kept.  Beside us runs a guard, a few lines of shell: when our end of its
- * pipe closes, however that comes (also by SIGKILL), it kills what was started and is still there,
- * with all that this has started in turn, and removes the folder.
- *
- * Any thread may start programs.
+ * A launcher has a folder, with a $NODE_DIR and a file of stderr for each program.  It also runs a
+ * guard, a few lines of shell.  When our end of the guard's pipe closes, even by SIGKILL, it kills
+ * all programs and their descendants and removes the folder.  Any thread may start programs.
  */
 
 enum { PROGRAM_COMMAND_BYTES = 1024 }; /* for a shell */
 
 struct launcher {
     char folder[200]; /* "": not open */
-    int guard_in;     /* its pipe */
+    int guard_in;     /* our end of the guard's pipe */
     pid_t guard;
-    unsigned long begun_ticks; /* the guard has, since the system began */
-    bool watched;              /* who begins in virtual time now does so at a screen, which waits */
-    bool (*gives_up)(void);    /* true: no answer is waited for any more; NULL: never */
-    atomic_bool timed_out;     /* in virtual time an answer was waited for in vain */
-    atomic_bool unrepeatable;  /* a program and its twin have answered differently */
+    unsigned long begun_ticks; /* when the guard started, in ticks since boot */
+    bool watched;              /* new runs in virtual time are on a screen, which must not freeze */
+    bool (*gives_up)(void);    /* true: stop waiting for answers; may be NULL */
+    atomic_bool timed_out;     /* an answer in virtual time did not come */
+    atomic_bool unrepeatable;  /* a program and its twin answered differently */
     atomic_uint started;       /* how many folders there are */
-    pthread_mutex_t lock;      /* of what follows */
-    struct parked *parked;     /* owned; see process_park() */
-    struct rehearsal *rehearsal; /* owned; see program/rehearsal.h */
+    pthread_mutex_t lock;      /* of the pools */
+    struct pool *pools;        /* owned: processes to reuse, by command */
 };
 
-/* Zeroed memory in.  place: an absolute path, where its folder is made.  Errors: ERR_NO_FD,
- * ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
+/* *self is zeroed.  place: the absolute path in which to make the folder.
+ * Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info);
-/* Everything that was started is gone when this returns, also what has left its group.  No-op when
- * it is not open. */
+/* Returns when all that was started is gone.  No-op if it is not open. */
 void launcher_close(struct launcher *self);
 
-/* ==== One program that runs, in a process group of its own, and its lines.
- *
- * Nothing here waits but process_end(): descriptors are non-blocking, what the program does not
- * read yet is kept.  One thread at a time.
- */
+/* ==== A running program, in its own process group, and its lines.  Reading and writing never
+ * block.  One thread at a time. */
 
-enum { PROCESS_BACKLOG_BYTES = 8 << 20 }; /* that a program may leave unread */
+enum { PROGRAM_LINE_BYTES = 64 * 1024, PROCESS_BACKLOG_BYTES = 8 << 20 };
 
 struct buffer {
     char *at; /* owned; [begin, end) is in use */
     size_t begin, end, room;
 };
-
-/* False: no memory for so many bytes more. */
+/* Makes room for so many more bytes.  False: no memory. */
 bool buffer_room(struct buffer *self, size_t bytes);
 
 struct process {
     struct launcher *launcher; /* borrowed; NULL: never started */
-    pid_t pid;                 /* 0: there is none */
-    unsigned folder;           /* $NODE_DIR and its stderr; 0: none yet; the same for all lives */
-    int in, out;               /* of the program, our ends; -1: closed */
-    struct buffer unread;      /* for its stdin */
-    struct buffer heard;       /* from its stdout, not taken yet */
-    size_t searched;           /* so much of it has no newline */
-    bool skips;                /* the rest of a line that was too long */
-    bool joined;               /* two messages stood on a line, once at least */
-    int64_t log_begin;         /* of this one in the file with its stderr … */
-    int64_t log_ended;         /* … and of the last that has ended */
-    uint64_t written;          /* bytes, into its stdin */
-    char *variables;           /* for process_start(): "NAME=value\0...\0", borrowed; NULL */
-    bool in_is_socket;         /* the same: not a pipe */
-    bool no_terminal;          /* the same: a session of its own, so it cannot open /dev/tty */
-    bool keeps_log;            /* see process_keep_log() */
+    pid_t pid;                 /* 0: not running */
+    unsigned folder;           /* number of its $NODE_DIR, the same in all lives; 0: none yet */
+    int in, out;               /* our ends of its stdin and stdout; -1: closed */
+    struct buffer input;       /* not yet written to its stdin */
+    struct buffer output;      /* read from its stdout, not yet taken */
+    size_t searched;           /* so much of `output` has no newline */
+    bool skips;                /* is in the rest of a line that was too long */
+    bool joined;               /* has written two messages on one line */
+    int64_t log_begin;         /* offset in its stderr of this life, or of the last one */
+    uint64_t written;          /* bytes, to its stdin */
+    char *variables;           /* for process_start(): "NAME=value\0...\0", borrowed, or NULL */
+    bool in_is_socket;         /* for process_start(): not a pipe */
+    bool no_terminal; /* for process_start(): its own session, so it cannot open /dev/tty */
+    bool keeps_log;   /* see process_keep_log() */
     bool frozen;
-    bool no_memory; /* there was none for what it says, or for what it is told */
-    int status;     /* of the last one, as waitpid() tells it */
+    bool no_memory; /* for its input or output */
+    int status;     /* from waitpid() */
 };
 
-/* Starts the command by a shell, in our current folder.  Requires: it does not run.
- * Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE. */
+/* Before its first start: appends its stderr to this absolute path, which is never trimmed and
+ * outlasts the launcher.  False: errno. */
+bool process_keep_log(struct process *self, struct launcher *launcher, const char *path);
+/* Runs the command in a shell.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process). */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info);
-/* Kills the whole group.  No-op when there is none. */
-void process_kill(struct process *self);
-/* The same for who cannot wait until it is gone: *self can start anew, and what is returned is to
- * be closed soon. */
-struct process process_strike(struct process *self);
-/* Closes its stdin and stdout. */
-void process_hang_up(struct process *self);
-/* Closes its stdin, and kills the group if it is still there after patience_ns. */
-void process_end(struct process *self, int64_t patience_ns);
-/* And releases its memory; *self is as never started. */
-void process_close(struct process *self);
-/* A program that can begin anew waits for the next run of this command, in the place of one that
- * would have to be started: that takes longer than most runs.  *self is as never started. Requires:
- * it has said nothing that was not taken. */
-void process_park(struct process *self, const char *command);
-/* False: none waits. */
-bool process_unpark(struct process *self, struct launcher *launcher, const char *command);
-void process_unpark_all(struct launcher *launcher); /* and close them */
-/* SIGSTOP and SIGCONT to the group. */
-void process_freeze(struct process *self, bool frozen);
+void process_freeze(struct process *self, bool frozen); /* SIGSTOP or SIGCONT to its group */
+/* If it has ended, sets pid to 0 and `status`, and kills the rest of its group. */
+void process_reap(struct process *self);
+void process_hang_up(struct process *self); /* closes its stdin and stdout */
+void process_kill(struct process *self);    /* its whole group; waits until it is gone */
+/* Closes its stdin, and kills it if it is still there after timeout_ns. */
+void process_end(struct process *self, int64_t timeout_ns);
+void process_close(struct process *self); /* kills it; *self is then as if never started */
 
-/* Gives it a line (without newline).  False: it has left too much unread, or there is no memory. */
-bool process_tell(struct process *self, const char *line, size_t length);
-/* Writes what it can take now of what is left.  True: all is written. */
-bool process_flush(struct process *self);
+/* The line has no newline.  False: PROCESS_BACKLOG_BYTES are unread, or no memory. */
+bool process_write_line(struct process *self, const char *line, size_t length);
 
-enum process_heard {
+enum process_read {
     PROCESS_LINE,    /* without its newline; valid until the next call */
-    PROCESS_NOTHING, /* now */
-    PROCESS_LONG,    /* a line of more than PROGRAM_LINE_BYTES, or more of it: it is passed over */
-    PROCESS_ENDED,   /* and all that it said was taken; status is known */
+    PROCESS_NOTHING, /* for now */
+    PROCESS_LONG,    /* skipped a line of more than PROGRAM_LINE_BYTES, or a further piece of it */
+    PROCESS_ENDED,   /* and all its lines were taken */
 };
-enum process_heard process_hear(struct process *self, const char **line, size_t *length);
-/* Has it ended?  Then so does now all that it has started and that still holds its stdout. */
-void process_look(struct process *self);
-/* When `length` is what it wrote last, without a newline; 0: nothing. */
-size_t process_half_line(const struct process *self);
+enum process_read process_read_line(struct process *self, const char **line, size_t *length);
+static inline size_t process_buffered_bytes(const struct process *self) {
+    return self->output.end - self->output.begin;
+}
 
-/* Of any process, where the system tells. */
+void process_log(const struct process *self, struct text *path); /* the file with its stderr */
+void process_trim_log(struct process *self); /* call it now and then: stderr may fill the disk */
+/* The last line that is not empty, of its stderr or of any text. */
+void process_last_stderr(const struct process *self, struct text *out);
+void stderr_last_line(const char *log, size_t length, struct text *out);
+/* "status 1; its last words: KeyError: 'term' (raft.py, line 12)", "signal 9 (Killed)". */
+void process_describe_exit(const struct process *self, struct text *out);
+
+/* Any process, from /proc. */
 struct process_seen {
     pid_t pid, parent, group;
     char name[16];
-    bool runs;                 /* or waits for its turn */
-    unsigned long used_ticks;  /* of the processor, with all it has waited for */
-    unsigned long begun_ticks; /* since the system began */
+    bool runs;                 /* or is ready to */
+    unsigned long used_ticks;  /* CPU time, with that of children it has waited for */
+    unsigned long begun_ticks; /* since boot */
 };
-/* proc: of opendir("/proc").  False: there is no further one. */
+/* proc: from opendir("/proc").  False: there are no more. */
 bool process_next(DIR *proc, struct process_seen *out);
 
-/* Does its group run, or wait for its turn, at this moment?  False where the system does not tell.
- *   used_ns  where it does: the processor's time that it has had */
-bool process_is_busy(const struct process *self, int64_t *used_ns);
+/* ==== The node protocol (assets/manual/nodes.md): Maelstrom's JSON lines with src, dest and body,
+ * and three more messages to `ringleader`: init_ok, state and store. */
 
-/* Is there anything in its folder? */
-bool process_has_files(const struct process *self);
-/* Does a part of what it was told still wait in its stdin?
- *   taken  bytes that do not */
-bool process_leaves_unread(const struct process *self, uint64_t *taken);
-
-/* Before its first life: its stderr is appended to this file, which is never trimmed and outlasts
- * the launcher.
- *   path  absolute
- * False: errno. */
-bool process_keep_log(struct process *self, struct launcher *launcher, const char *path);
-/* Now and then: of what floods its stderr only the end is kept. */
-void process_trim_log(struct process *self);
-/* Where its stderr is kept. */
-void process_log(const struct process *self, struct text *path);
-/* The last line there that is not empty; "" for none. */
-void process_last_words(const struct process *self, struct text *out);
-/* Of one that has ended: "status 1; its last words: KeyError: 'term' (raft.py, line 12)", "signal
- * 11 (Segmentation fault)". */
-void process_say_end(const struct process *self, struct text *out);
-
-/* ==== One line that a node's program wrote, understood.
- *
- * The protocol is Maelstrom's (JSON lines with src, dest and body) and three messages more, to
- * `ringleader`: `init_ok`, `state`, `store`.  What a line may say, for the people who write such
- * programs: assets/manual/nodes.md.  Nothing is copied: a spoken points into its line.
- *
- * With --leader-sends programs were written for Maelstrom: they are told nothing that it would not
- * tell them, and know us as its first client.
- */
-
-/* Of a line, without its newline. */
-enum { PROGRAM_LINE_BYTES = 64 * 1024, PROGRAM_LINES_MAX = 4096 };
-
-enum spoken_kind {
-    SPOKEN_MESSAGE, /* to another node, or to itself */
-    SPOKEN_READY,   /* init_ok */
-    SPOKEN_STATE,
-    SPOKEN_STORE,
-    SPOKEN_UNKNOWN, /* a message to nobody there is */
-    SPOKEN_IGNORED, /* passed over: an empty line, an `error` for ringleader, what is wrong */
+enum parsed_kind {
+    PARSED_MESSAGE, /* to a node */
+    PARSED_READY,   /* init_ok */
+    PARSED_STATE,
+    PARSED_STORE,
+    PARSED_UNKNOWN, /* a message to a receiver that does not exist */
+    PARSED_IGNORED, /* an empty line, an `error` for ringleader, or a wrong line */
 };
 
-/* Of a `state`: what it says; the rest stays as it was. */
-enum spoken_field {
-    SPOKEN_ROLE = 1 << 0,
-    SPOKEN_TERM = 1 << 1,
-    SPOKEN_LEADER = 1 << 2,
-    SPOKEN_WAKE = 1 << 3,
-    SPOKEN_LEASE = 1 << 4,
-    SPOKEN_WHY = 1 << 5,
-    SPOKEN_MEMORY = 1 << 6,
+/* The fields that a `state` has; the others keep their values. */
+enum {
+    STATE_HAS_ROLE = 1 << 0,
+    STATE_HAS_TERM = 1 << 1,
+    STATE_HAS_LEADER = 1 << 2,
+    STATE_HAS_WAKE = 1 << 3,
+    STATE_HAS_LEASE = 1 << 4,
+    STATE_HAS_WHY = 1 << 5,
+    STATE_HAS_MEMORY = 1 << 6,
 };
 
-struct spoken {
-    enum spoken_kind kind;
-    /* SPOKEN_MESSAGE, SPOKEN_UNKNOWN */
-    uint8_t to;                  /* NODE_NONE: unknown */
-    char type[EVENT_WORD_BYTES]; /* of its body; also of IGNORED */
-    uint32_t term;               /* `term` of the body, TERM_NONE if there is none */
-    int64_t msg_id;              /* it expects an answer to this; -1: none */
-    bool answers;                /* a request: it has an `in_reply_to` */
-    bool names_src;              /* it says that it is from `src`; NODE_NONE: from ringleader */
+/* A line that a program wrote.  Its JSON values point into that line. */
+struct parsed_line {
+    enum parsed_kind kind;
+    char type[EVENT_WORD_BYTES]; /* of its body */
+    const char *body;            /* STORE: the value; NULL if the line is no message at all */
+    uint32_t term;               /* TERM_NONE if it has none */
+    uint8_t leader; /* STATE: NODE_NONE for null; MESSAGE: the leader or origin that it names */
+    int64_t msg_id; /* -1: none */
+    /* MESSAGE */
+    uint8_t to;
+    bool answers;   /* it has an `in_reply_to` */
+    bool names_src; /* it says that it is from `src`; NODE_NONE: from ringleader */
     uint8_t src;
-    const char *body;            /* JSON; STORE: the value */
-    char name[EVENT_WORD_BYTES]; /* UNKNOWN: to whom */
-    /* SPOKEN_STATE */
-    unsigned fields; /* enum spoken_field; TERM is in `term` */
+    /* STATE */
+    unsigned fields; /* STATE_HAS_… */
     char role[EVENT_WORD_BYTES];
-    uint8_t leader; /* NODE_NONE for null; of a MESSAGE: whom its body names so, or as its origin */
     int64_t wake_us; /* from now; TIME_NEVER for null */
     int64_t lease_us;
-    const char *why, *memory; /* JSON */
+    const char *why, *memory;
 };
 
-/* Reads line[0..length).  False: *wrong, empty before, says in words what is wrong with it, without
- * naming the node.  Then *out is a STATE without the wrong fields, or it is IGNORED, and without a
- * body where the words go on from "line 3 on stdout". */
-bool spoken_read(const struct trace_header *header, const char *line, size_t length,
-                 struct spoken *out, struct text *wrong);
+/* False: the line is wrong, and *wrong (empty, or NULL) says how.  *out is then IGNORED, or a
+ * STATE without the wrong fields.  An UNKNOWN line may fill *wrong, too. */
+bool program_parse(const struct trace_header *header, const char *line, size_t length,
+                   struct parsed_line *out, struct text *wrong);
 
-/* Is the body the same but for its `msg_id`?  Then it has the same mark. */
-uint64_t spoken_mark(const char *body);
-
-static inline bool program_is_for_maelstrom(const struct trace_header *header) {
-    return header->programs.leader_sends[0] != '\0';
-}
-/* What programs call us. */
-const char *program_our_name(const struct trace_header *header);
-/* The `type` of a body, "" if it has none. */
-struct spoken_word {
-    char at[EVENT_WORD_BYTES];
-};
-struct spoken_word spoken_type(const char *body);
-
-/* The body of the `init` with which a node's life begins.  stored: JSON; NULL: none. */
-void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
-                      uint32_t life, struct text *out);
-/* What programs call a node: "A", or "n0" with --names. */
-static inline void program_add_name(const struct trace_header *header, uint8_t node,
-                                    struct text *out) {
-    header_add_name(header, node, out);
-}
-
-/* ==== How a program stands, as it says: what a `state` line means.
- *
- * Simulator, real time and `check` all ask here.  What a line leaves out keeps its value, but is
- * not said anew: who tells another term alone claims neither to lead there nor to follow anybody.
- */
-
-/* Zeroed whole: `check` compares it as bytes. */
-struct standing {
-    bool says_role; /* ever; else who names itself or has a lease leads */
-    uint32_t term;  /* the last it told, in an earlier life perhaps; TERM_NONE */
+/* What a program has reported by its `state` lines.  Padding is zero: `check` compares bytes. */
+struct reported {
+    bool says_role; /* ever; if not, it leads when it names itself as leader or has a lease */
+    uint32_t term;  /* the last one, perhaps from an earlier life; TERM_NONE */
     uint8_t leader; /* whom it follows; itself while it leads; NODE_NONE */
     char role[EVENT_WORD_BYTES];
 };
 
-/* What a line says that was not known: an event each. */
-enum {
-    SAYS_ROLE = 1 << 0,   /* another role or term */
-    SAYS_LEADS = 1 << 1,  /* it leads: since now, in another term, or for another while */
-    SAYS_FOLLOW = 1 << 2, /* whom it follows, or in which term */
-};
-
-/* Was never started: no role, no term. */
-struct standing standing_none(void);
-/* What is known of it while it is dead: in which term it was, and what it tells. */
-struct standing standing_dead(const struct standing *self);
-/* A new life is a follower without a leader, in the term that it told last. */
-void standing_begin(struct standing *self);
-/* Bits of SAYS_.  spoken: SPOKEN_STATE. */
-unsigned standing_say(struct standing *self, uint8_t node, const struct spoken *said);
-
-/* With --leader-sends: what a node was told by leaders lately.  Who passes that on is no leader. */
-enum { RELAYED_MAX = 32 };
-struct relay {
-    int64_t told_us; /* last */
-    unsigned next;   /* replaces the oldest */
-    struct {
-        uint64_t mark;      /* of its body; 0: none */
-        uint8_t leader;     /* whose it is */
-        struct node_set to; /* who has it, as far as this node knows */
-    } message[RELAYED_MAX];
-};
-void relay_take(struct relay *self, int64_t now_us, const char *body, uint8_t from, uint8_t leader);
-/* Who leads when this node sends a leader's message: it, or whose message it passes on.
- *   leads  it has led so far */
-uint8_t relay_send(struct relay *self, int64_t now_us, uint8_t node, bool leads,
-                   const struct spoken *spoken);
-
-static inline bool standing_leads(const struct standing *self) {
+static inline bool reported_leads(const struct reported *self) {
     return role_by_name(self->role) == ROLE_LEADER;
 }
 
-/* ==== Nodes that are other people's programs: a kind of node for ring/ring.c.
- *
- * It tells programs what happens (their `init`, messages, the wake they asked for), and understands
- * what they say.  All else is the ring's: links, faults, lives, commands.  In virtual time
- * (program/lockstep.c) sim/sim.c drives them like the built-in election; in real time
- * (program/live.c) the same queue brings them what is due.
- *
- *   - What a program says counts line by line, in its order.
- *   - All of a node that is of use to it alone (its clock, the seeds it is given) depends on the
- * seed of the run and on what happened to this node, on nothing else.
- *
- * All times are cluster time unless they are named local.
- */
+/* ==== Programs as a kind of node.  The host writes each program its `init`, its messages and its
+ * wakes, and carries out the lines that it answers, one by one.  A node's clock and the seeds that
+ * it is given depend only on the run's seed and on what happened to that node. */
 
-/* Of a line to a program: a body, or what it has stored, and what belongs to it. */
+/* A line to a program: a body or a stored value, and its envelope. */
 enum { HOST_LINE_BYTES = PROGRAM_LINE_BYTES + 1024 };
-
-/* So much may wait on a link, bodies and as much for each; what comes beyond is dropped. */
+/* So much may wait on a link, with HOST_ENVELOPE_BYTES for each message; more is dropped. */
 enum { HOST_LINK_BYTES = 4 << 20, HOST_ENVELOPE_BYTES = 1024 };
 
-/* What a program does wrong.  Each is told once in a run: all nodes run the same program. */
+/* Each is reported once in a run, since all nodes run the same program. */
 enum host_mistake {
     MISTAKE_LINE,
     MISTAKE_FIELD,
@@ -329,38 +210,59 @@ enum host_mistake {
     MISTAKE_EXTRA,
     MISTAKE_REPEAT,
     MISTAKE_FLOOD,
-    MISTAKE_COUNT
+    /* only worth a note */
+    REMARK_JOINED,
+    REMARK_SERVICE,
+    REMARK_RESIGN,
 };
 
-/* What is no mistake, but good to know. */
-enum host_remark { REMARK_JOINED, REMARK_SERVICE, REMARK_RESIGN };
+/* With --leader-sends: the leaders' messages that a node got lately.  If it passes one on, that
+ * does not make it a leader. */
+enum { RELAYED_MAX = 32 };
+struct relay {
+    int64_t last_us;
+    unsigned next; /* the oldest */
+    struct relayed {
+        uint64_t hash; /* of its body; 0: none */
+        uint8_t leader;
+        struct node_set to; /* who has it, as far as this node knows */
+    } message[RELAYED_MAX];
+};
 
 struct host_node {
     struct process process;
-    bool begun;                   /* was told the `init` of its next life */
-    bool dies_midway;             /* in the middle of its next answer */
-    bool keeps;                   /* gives `memory`: one process can live many lives */
-    bool reported;                /* has ever sent a `state` … */
-    bool names_leader, silent;    /* … with a `leader`; … and never with one */
-    uint32_t owes;                /* answers, in this life: a `state` each */
-    bool wakes;                   /* has ever asked for a wake: it lives by our clock */
-    bool unanswered;              /* was told something since its last `state` */
-    uint32_t heard;               /* lines of this life, as far as they were heard */
+    struct chooser chance;        /* of the seeds that it is given */
+    bool begun;                   /* has been given the `init` of its next life */
+    bool dies_midway;             /* in its next answer */
     unsigned mistakes;            /* bits of enum host_mistake */
-    char asked[EVENT_WORD_BYTES]; /* what it answers now: the message's type */
-    char *stored, *memory;        /* JSON, owned; NULL: none */
-    struct chooser chance;        /* of the seeds it is given */
-    int64_t disk_us;              /* so long it takes to store a value */
-    bool disk_fails;              /* no value is stored */
-    bool disk_hangs;              /* none is before the disk is freed */
-    char *writing;                /* JSON, owned: the value that is being stored; NULL: none … */
-    int64_t written_local_us; /* … and when it is, or the last one was; TIME_NEVER: it hangs */
-    int64_t wake_local_us;    /* TIME_NEVER: it waits for none */
-    int64_t answers_local_us; /* its clock when it was told what it answers now */
-    struct standing standing; /* as it says */
-    struct relay relay;       /* what it may pass on */
-    int64_t lease_local_us;   /* its end; TIME_NEVER: it leads as long as it says so */
+    uint32_t lines;               /* that it wrote in this life */
+    uint32_t owes;                /* `state` lines, one for each line that it got in this life */
+    bool unanswered;              /* has got a line since its last `state` */
+    char asked[EVENT_WORD_BYTES]; /* the type of the line that it is answering … */
+    int64_t asked_local_us;       /* … and when it got that line */
+    /* what it reports */
+    bool has_reported;         /* has ever sent a `state` … */
+    bool has_memory, wakes;    /* … with `memory`; with a time to wake it */
+    bool names_leader, silent; /* … with `leader`; its last ROLE event said that it has not */
+    struct reported standing;
     char why[64];
+    char *memory;                          /* JSON, owned, or NULL */
+    int64_t wake_local_us, lease_local_us; /* or TIME_NEVER */
+    struct relay relay;
+    /* its disk */
+    char *stored, *writing;   /* JSON, owned, or NULL: the safe value, and the next one */
+    int64_t written_local_us; /* when that will be safe, or the last one was; TIME_NEVER: hangs */
+    int64_t disk_us;          /* how long a `store` takes */
+    bool disk_fails, disk_hangs;
+};
+
+/* What stands before the body of a line to a program. */
+struct line_head {
+    uint8_t from, to; /* from NODE_NONE: ringleader */
+    int64_t now_ms;
+    uint32_t seed;
+    const char *memory; /* JSON: the program is to go on from this alone; or NULL */
+    uint64_t id;        /* programs for Maelstrom get this, and neither time nor seed */
 };
 
 struct host {
@@ -369,141 +271,151 @@ struct host {
     struct launcher *launcher; /* borrowed */
     char command[PROGRAM_COMMAND_BYTES];
     struct host_node node[NODES_MAX];
-    size_t waiting[NODES_MAX][NODES_MAX]; /* on each link: see HOST_LINK_BYTES */
+    size_t waiting[NODES_MAX][NODES_MAX]; /* bytes on each link */
     bool no_memory;                       /* the run is over */
-    bool lockstep; /* no time passes while a program answers: what it asks for counts from when it
-                      was told, else from when it says so */
-    bool stuck;    /* said that nothing can happen any more */
-    unsigned mistakes, remarks; /* of all nodes */
-    char end[EVENT_TEXT_BYTES]; /* how a program ended by itself last */
-    char line[HOST_LINE_BYTES]; /* the last one that was told, `told_bytes` long … */
-    size_t told_bytes, body_at; /* … and its body begins there */
-    uint64_t told;              /* lines, to anybody: Maelstrom numbers them */
+    bool stuck;                           /* has reported that nothing can happen any more */
+    unsigned mistakes;                    /* of all nodes */
+    char last_exit[EVENT_TEXT_BYTES];     /* how a program last ended by itself */
+    /* Set in virtual time, where no time passes during an answer: called after each line to a
+     * program. */
+    void (*lockstep)(struct host *self, uint8_t node);
+    struct line_head head; /* of the last line to any program … */
+    size_t body_at, line_bytes;
+    char line[HOST_LINE_BYTES]; /* … and all of it */
 };
 extern const struct node_kind program_nodes;
 
-static inline struct host *host_of(struct ring *ring) {
-    return (struct host *)((char *)ring - offsetof(struct host, sim.ring));
-}
-static inline const struct host *const_host_of(const struct ring *ring) {
-    return (const struct host *)((const char *)ring - offsetof(struct host, sim.ring));
-}
-static inline struct ring_node *host_ring_node(struct host *self, uint8_t node) {
-    return &self->sim.ring.node[node];
-}
-
-/* Everybody dead, time 0.  command: what the launcher, which is borrowed, is to start. */
+/* All nodes dead, at time 0. */
 void host_init(struct host *self, const struct trace_header *header, const char *command,
                struct launcher *launcher);
-/* Ends all programs, side by side: their stdin is closed, and what is there patience_ns later is
- * killed. */
-void host_close(struct host *self, int64_t patience_ns);
-
-/* Starts the node's program, if it does not wait from an earlier life, and tells it `init`.  Its
- * life begins with ring_start(), which does this, too, where nobody has.  Errors as
- * process_start(). */
-enum err host_init_node(struct host *self, uint8_t node, struct err_info *info);
-/* STOP.  What is due for it now is dropped before.  really: its process is killed, too. */
-void host_kill(struct host *self, uint8_t node, bool really);
-/* Its program has ended by itself: ERROR, STOP. */
-void host_ended(struct host *self, uint8_t node);
-/* The same of a process that is there no more: `end` is what process_say_end() said. */
-void host_ended_with(struct host *self, uint8_t node, const char *end);
-
-/* Does the command make ringleader tell the node's program something? */
-bool host_is_told(const struct ring *ring, uint8_t node, const struct command *command);
-
-/* ---- what nodes say -------------------------------------------------------------------------- */
-
-/* One line: SPOKEN_STATE ends an answer in the simulator.  Of a line that makes no sense the
- * author is told, and it is SPOKEN_IGNORED. */
-enum spoken_kind host_hear(struct host *self, uint8_t node, const char *line, size_t length);
-/* How it stands, as a SPOKEN_STATE says: events for what is new. */
-void host_state(struct host *self, uint8_t node, const struct spoken *spoken);
-/* The value that a slow disk was storing is safe. */
-void host_written(struct host *self, uint8_t node);
-/* An ERROR event.  node: NODE_NONE for all of them. */
+/* Closes the stdin of all programs, and kills those that are still there after timeout_ns. */
+void host_close(struct host *self, int64_t timeout_ns);
+/* sim_kill(); with_process: kills that, too. */
+void host_kill(struct host *self, uint8_t node, bool with_process);
+/* Its program has ended by itself: ERROR, STOP.  how: from process_describe_exit(); NULL: ask. */
+void host_ended(struct host *self, uint8_t node, const char *how);
+/* Emits events for what is new in a PARSED_STATE. */
+void host_state(struct host *self, uint8_t node, const struct parsed_line *state);
+/* An ERROR event.  node: NODE_NONE for all. */
 void host_error(struct host *self, uint8_t node, bool ended, const char *text);
-/* A note in the trace, unless a node gave reason for it before.  Only in real time: in virtual time
- * notes are commands, which a branch would give again. */
-void host_remark(struct host *self, uint8_t node, enum host_remark remark);
-/* An ERROR event, "A TEXT", unless a node has made this mistake before. */
+/* The same, with the node's name before the text, unless any node has made this mistake before. */
 void host_complain(struct host *self, uint8_t node, enum host_mistake mistake, const char *format,
                    ...) __attribute__((format(printf, 4, 5)));
 
-/* spoken_read() has refused what it said. */
-void host_complain_of(struct host *self, uint8_t node, const struct spoken *spoken,
-                      const char *wrong);
-/* In virtual time a node that is about to be told something has nothing to say: what is there would
- * be taken for its next answer. */
-void host_pass_over_extra(struct host *self, uint8_t node);
-/* It says more than one answer to what it is told. */
-void host_say_extra(struct host *self, uint8_t node);
+/* ==== Programs in real time.  They start side by side; cluster time stays at 0 until all are
+ * ready.  Borrows the launcher.  On failure nothing is left open and *out is NULL. */
 
-/* The last line that was told, for somebody who has to go on from this memory alone (NULL: none).
- */
-bool host_add_memory(const struct host *self, const char *memory, struct text *out);
+enum err live_open(const struct trace_header *header, const char *command,
+                   struct launcher *launcher, struct cluster **out, struct err_info *info);
 
-/* ==== What a program answers to one line, in virtual time: any number of messages
- * and then exactly one `state`.
- */
+/* ==== Programs in virtual time.  A program answers each line with any number of messages and then
+ * exactly one `state`; meanwhile time stands still.  So a seed gives the same events, to the byte,
+ * if programs take time and chance only from us. */
 
-/* An answer, whole: lines without their newlines, one behind another. */
+enum lockstep_kind {
+    LOCKSTEP_PLAIN,
+    LOCKSTEP_TWINS, /* each program has a twin that gets the same lines and must answer the same */
+    LOCKSTEP_PAST,  /* driven by retrace_event() first */
+};
+
+/* Starts all programs at time 0.  Borrows the launcher.
+ *   out  to be closed by (*out)->ring.kind->close(), then freed; NULL on failure */
+enum err lockstep_open(const struct trace_header *header, const char *command,
+                       struct launcher *launcher, enum lockstep_kind kind, struct event_sink *sink,
+                       struct sim **out, struct err_info *info);
+
+/* ==== For the other sources of this room. */
+
+bool buffer_add_line(struct buffer *self, const char *line, size_t length); /* and a newline */
+bool process_flush(struct process *self);           /* true: all its input is written */
+bool process_has_files(const struct process *self); /* in its $NODE_DIR */
+/* Does its group run now, or wait for a CPU?  *used_ns: its CPU time.  False without /proc. */
+bool process_is_busy(const struct process *self, int64_t *used_ns);
+/* The line of stderr that says why a program ended, and for Python where. */
+void stderr_exit_reason(const char *log, size_t length, struct text *out);
+
+/* With --leader-sends, programs were written for Maelstrom: they get nothing that it would not
+ * send them, and know us as its first client. */
+static inline bool program_is_for_maelstrom(const struct trace_header *header) {
+    return header->programs.leader_sends[0] != '\0';
+}
+/* A line to a program is this, a body, and `}`. */
+void program_begin_line(const struct trace_header *header, const struct line_head *head,
+                        struct text *out);
+/* The body of `init`.  stored: JSON or NULL; life: from 1. */
+void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
+                      uint32_t life, struct text *out);
+
+/* What is new in a `state`; each is an event. */
+enum {
+    REPORTS_ROLE = 1 << 0,   /* another role or term */
+    REPORTS_LEADS = 1 << 1,  /* it leads: from now, in another term, or for longer */
+    REPORTS_FOLLOW = 1 << 2, /* another leader, or the same one in another term */
+};
+struct reported reported_none(void);                        /* never started */
+struct reported reported_dead(const struct reported *self); /* what outlasts a life */
+void reported_restart(struct reported *self);               /* a follower without a leader */
+/* Returns REPORTS_….  A field that is left out keeps its value, but is not claimed again: a new
+ * term alone claims neither to lead nor to follow in it. */
+unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state);
+
+/* The lines that a program writes in answer to one, up to its `state`. */
+enum { PROGRAM_LINES_MAX = 4096, ANSWER_BYTES_MAX = 4 << 20 };
 struct answer {
-    struct buffer lines;
+    struct buffer lines; /* each with its newline */
     int count;
-    bool lacks;        /* a line that was too long */
-    bool is_rehearsed; /* no run depends on it: silence is not noted in the launcher */
+    bool is_probe; /* no run depends on it: silence does not set launcher.timed_out */
 };
 
 enum answer_end {
     ANSWER_WHOLE,
-    ANSWER_SILENT,   /* time is over */
-    ANSWER_DEAF,     /* … for who owes no answer, but does not even read */
-    ANSWER_BUFFERED, /* the same, and it spoke, or would have, once its stdin was closed */
-    ANSWER_ENDED,    /* the program has */
     ANSWER_LACKS,    /* whole, but for a line that was too long */
-    ANSWER_TOO_LONG, /* it does not end */
-    ANSWER_EXTRA,    /* and more behind its `state`: whoever reads has to look for that */
+    ANSWER_EXTRA,    /* there is more after its `state`; for the caller to find out */
+    ANSWER_SILENT,   /* timed out */
+    ANSWER_BUFFERED, /* timed out, but it came when stdin was closed */
+    ANSWER_DEAF,     /* none was due, but the program does not even read */
+    ANSWER_ENDED,    /* the program has ended */
+    ANSWER_TOO_LONG,
     ANSWER_NO_MEMORY,
 };
 
-/* For each answer, and for that to the first `init` of a process, which may be slow to start. */
-#define ANSWER_STEP_NS INT64_C(2000000000)
-#define ANSWER_INIT_NS INT64_C(10000000000)
-/* Most have answered `init` by then. */
-#define ANSWER_LATE_NS INT64_C(1000000000)
+/* Timeouts for an answer, and for that to `init`, when a program may be slow to start. */
+#define ANSWER_STEP_NS (2 * NS_PER_S)
+#define ANSWER_INIT_NS (10 * NS_PER_S)
 
-/* Of a program from which something is due. */
-struct silence {
-    int64_t from_ns;           /* 0: there is none */
-    int64_t first_ns, last_ns; /* the processor's time that it had had when it was looked at */
-};
-/* To be asked each second.  True: it has lasted for patience_ns, and not because the machine is
- * busy. */
-bool silence_is_too_long(struct silence *self, const struct process *process, int64_t patience_ns);
-
-/* Reads up to and with the line that is a `state`.  Who is silent until time is over has lost its
- * stdin when this returns. */
-enum answer_end answer_read(struct answer *self, struct process *process, int64_t patience_ns);
-/* The answer to the `init` that host told last; sooner than answer_read() it finds out who speaks
- * only when its stdin ends.
- *   another  for what somebody else says to the same; of no use to the caller */
-enum answer_end answer_read_first(struct answer *self, const struct host *host,
-                                  struct process *process, struct answer *another);
-/* How long another program takes to speak that is told what host told last, and that this is all:
- * its stdin ends.  TIME_NEVER: it does not until then. */
-int64_t answer_of_another(struct answer *self, const struct host *host, int64_t until_ns);
-/* One line more.  Else than WHOLE: there is no room for it. */
+/* A program that times out may lose its stdin. */
+enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns);
+/* Returns WHOLE, TOO_LONG or NO_MEMORY. */
 enum answer_end answer_add(struct answer *self, const char *line, size_t length);
-/* The line at *at, which begins at 0 and is the function's own.  False: there is none. */
+/* Iterates, from *at == 0.  False: there are no more lines. */
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length);
-/* What its line number `nth` (from 0) is, by its type: "\"vote\"", "nothing". */
-struct short_text answer_type(const struct trace_header *header, const struct answer *answer,
-                              int nth);
-/* Complains of an answer that is not whole, though its program runs on. */
-void answer_say_wrong(struct host *host, uint8_t node, enum answer_end end, int64_t patience_ns);
 void answer_free(struct answer *self);
+
+struct silence {
+    int64_t from_ns;           /* real time; 0: it is not silent */
+    int64_t first_ns, last_ns; /* its CPU time at the first and at the last check */
+};
+/* Ask about once a second.  True: timeout_ns are over, and a busy machine is not to blame. */
+bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);
+
+/* Starts the node's program unless it runs, and writes it `init`.  ring_start() does this if the
+ * caller has not.  Errors as process_start(). */
+enum err host_init_node(struct host *self, uint8_t node, struct err_info *info);
+/* Carries out a line that the program wrote, or reports what is wrong with it. */
+enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *line, size_t length);
+void host_finish_store(struct host *self, uint8_t node); /* a slow disk is done */
+/* Reports an answer that is not whole, of a program that still runs. */
+void host_report_answer(struct host *self, uint8_t node, enum answer_end end, int64_t timeout_ns);
+
+/* Processes of one command that wait for their next life (pool.c).  NULL: no memory.
+ *   records  the caller is the first, and is to call pool_record() for each line of a first life */
+struct pool *pool_open(const struct host *host, bool *records);
+void pool_record(struct pool *self, struct host *host, uint8_t node);
+/* Before a life begins: leaves the node with a process that is as good as new, or with none. */
+void pool_take(struct pool *self, struct host *host, uint8_t node);
+/* At the end of a run: keeps those of its processes that may be reused. */
+void pool_return(struct pool *self, struct host *host, bool records);
+void pool_free_all(struct launcher *launcher);
 
 /* ==== Numbers by 64-bit keys: fingerprints of what they stand for. */
 
@@ -587,7 +499,7 @@ struct local {
     uint8_t node;
     bool alive, waits;       /* for a wake */
     uint16_t memory, stored; /* words; 0: none */
-    struct standing standing;
+    struct reported standing;
 };
 
 /* What a node can be told. */
@@ -872,81 +784,5 @@ struct explorer_reader {
 };
 /* The way to the violation, as events. */
 bool explorer_tell(struct explorer *self, struct explorer_reader *reader);
-
-/* ==== What a program wrote to stderr last, in one line.
- *
- * Why a program has ended stands in different places: Python ends with it, Java and Node.js write
- * stack traces behind it, Go all that its goroutines did.  Nothing is made visible here.
- */
-
-/* The last line of log[0..length) that is not empty; nothing if there is none. */
-void last_words(const char *log, size_t length, struct text *out);
-/* The line that says why it ended, and for Python where: "KeyError: 'term' (raft.py, line 12)". */
-void last_words_of_end(const char *log, size_t length, struct text *out);
-
-/* ==== Other people's programs in real time.
- *
- * One thread hears all programs, brings them what is due and looks whether they are still there.
- * Whoever does something to the host does it as one step of the journal (threads/journal.c), whose
- * lock guards everything here but what is named the owner's.
- *
- *   - Nobody can hold up the others: of each program so many lines count at a time, the rest waits
- *     in its pipe.
- *   - A program that never asks for a wake has a clock of its own: it is stopped while the cluster
- *     is paused, and neither speed nor `drift` reach it; a note says so.
- */
-
-/* What is known of a node's program, in this life. */
-struct live_node {
-    bool ready;             /* has said init_ok … */
-    int64_t ready_ns;       /* … then, or before time began: then; real time */
-    int64_t patience_ns;    /* until when it may take its time … */
-    bool closed;            /* … which is over: does it speak when its stdin ends? */
-    bool dying;             /* its life ends as soon as what is due for it is dropped … */
-    enum answer_end end;    /* … for this reason, if its program has not ended */
-    struct silence silence; /* while something is due from it */
-    uint64_t taken;         /* bytes of its stdin when it was looked at last */
-    struct answer early;    /* said before the beginning … */
-    size_t early_at;        /* … and taken up to here */
-    int lines;              /* of its answer, where it owes one */
-    int pieces;             /* of a line that was too long, so far */
-    int credit;             /* so many lines more may it say now */
-    int breathless;         /* so many times more than not it had more to say */
-};
-
-struct live {
-    struct cluster base; /* its housekeeper serves all programs */
-    struct host host;
-    struct node_kind kind; /* program_nodes, in real time */
-    bool live;             /* all have said init_ok, or cannot any more: their lives have begun */
-    bool speed_noted;      /* that it does not reach everybody */
-    int64_t refilled_ns, looked_ns;
-    struct live_node node[NODES_MAX];
-};
-
-/* All programs start side by side; cluster time stands at 0 until all are ready, and cluster_take()
- * has nothing before that.  Borrows the launcher.  On failure nothing is left open, *out is
- * NULL and *info says why. */
-enum err live_open(const struct trace_header *header, const char *command,
-                   struct launcher *launcher, struct cluster **out, struct err_info *info);
-
-/* ==== Other people's programs in virtual time.
- *
- * A program answers every line with any number of messages and then exactly one `state`; meanwhile
- * cluster time stands still.  So a seed gives the same events, to the byte, if programs take time
- * and chance from us alone.  To see whether they do, each can have a twin that is told the same:
- * one that began with the node's life, and goes on from the node's `memory` alone where there is
- * one.
- */
-
-/* PAST: it is driven by a recording first (sim/retrace.c). */
-enum lockstep_kind { LOCKSTEP_PLAIN, LOCKSTEP_TWINS, LOCKSTEP_PAST };
-
-/* Starts all programs; they live from time 0 on, and sim/sim.c drives them until (*out)->ring.err
- * says that it cannot go on.  Borrows the launcher.
- *   out  to be closed by (*out)->ring.kind->close(), then freed; NULL on failure */
-enum err lockstep_open(const struct trace_header *header, const char *command,
-                       struct launcher *launcher, enum lockstep_kind kind, struct event_sink *sink,
-                       struct sim **out, struct err_info *info);
 
 #endif

@@ -1,136 +1,109 @@
-/* sim.h - a ring in virtual time, and random faults for it. */
+/* sim.h - a ring in virtual time, and random faults for it.
+ *
+ *   sim.c         the clock jumps from one thing that is due to the next; or a trace drives it
+ *   fault_plan.c  a plan of random faults, drawn from a seed
+ *   trial.c       one plan, run and judged; a failing one made shorter
+ *   sometimes.c   did the faults bring about the situations that matter?
+ */
 #ifndef SIM_H
 #define SIM_H
 
 #include "judge.h"
 #include "ring.h"
 
-/* ==== A ring in virtual time: the clock jumps from one thing that is due to the next.
- * Its nodes may be of any kind.  In real time it is what programs' messages wait in
- * (program/live.c).
+/* ==== A ring of any kind of node in virtual time.  Programs in real time use it as their queue.
  *
- * The same seed gives the same events, to the byte, with every compiler: there are only integers,
- * and chance comes from the one chooser.
- *
- * Things due at the same instant happen in the order of enum due_kind (then: order of sending,
- * node).  With `shuffle` it is drawn which comes first instead, so that a sweep sees other orders;
- * by a chooser of its own, so that the faults of messages are drawn as on real threads: by the seed
- * and the order of sending alone.  Frames of one link keep their channel's order either way.
+ * The same seed gives the same events, to the byte, with every compiler.  Things that are due at
+ * the same instant happen in this order: the active list, a write, frames as they were sent, the
+ * nodes' timers, their duties.  With `shuffle` the order is drawn, by a chooser of its own, so that
+ * the faults of messages still depend only on the seed and the order of sending, as on threads.
+ * The frames of one link keep their order either way.
  */
 
-enum { SIM_FRAMES_MAX = 2048 }; /* under way; beyond: dropped as `full` */
+enum { SIM_FRAMES_MAX = 2048 }; /* on their way; more are dropped as `full` */
 
-/* A message under way.  A stalled node may have a thousand waiting; only what may come next is
- * looked at: of each link the first.  The others stand behind it. */
+/* A frame on its way.  A stalled node may have a thousand waiting, so only the first of each link
+ * is in its node's list; the others are chained behind it. */
 struct sim_flight {
     struct frame frame;
-    uint64_t number;         /* in the order of sending */
-    struct sim_flight *next; /* that may come; as they are due.  Or: the next free place */
-    struct sim_flight *before, *after; /* of its link, since that was cut last; NULL: it may come */
+    uint64_t number;                   /* in the order of sending */
+    struct sim_flight *next;           /* in its node's list, or in the free list */
+    struct sim_flight *before, *after; /* on its link, since that was last cut */
 };
 
 struct sim {
-    struct ring_transport transport; /* the ring's: sim_carry() */
     struct ring ring;
     struct chooser chance, ties;
     bool shuffle;
-    /* ring_next_time_us() and ring_next_duty_us(), asked after each thing that happened to a node
-     */
-    int64_t time_us[NODES_MAX], duty_us[NODES_MAX];
+    int64_t time_us[NODES_MAX], duty_us[NODES_MAX]; /* cached by sim_schedule() */
     uint64_t sent;
-    uint32_t frame_count;                          /* under way */
-    struct sim_flight *first[NODES_MAX];           /* [to]: what may come next */
-    struct sim_flight *last[NODES_MAX][NODES_MAX]; /* [from][to], reordered ones left out */
-    struct sim_flight *free; /* an ended one keeps its frame until its place is taken again */
+    uint32_t frame_count;                          /* on their way */
+    struct sim_flight *first[NODES_MAX];           /* [to]: its list, by due time */
+    struct sim_flight *last[NODES_MAX][NODES_MAX]; /* [from][to], without reordered ones */
+    struct sim_flight *free;                       /* each keeps its frame until it is reused */
     struct sim_flight flight[SIM_FRAMES_MAX];
 };
 
-enum due_kind { DUE_LIST, DUE_WRITE, DUE_FRAME, DUE_TIME, DUE_DUTY };
-
-struct due {
-    enum due_kind kind;
-    uint8_t node;              /* TIME, DUTY */
-    struct sim_flight *flight; /* FRAME */
-};
-
-/* A ring at time 0, everybody dead.  *self must stay where it is. */
+/* At time 0, all nodes dead.  *self must not move. */
 void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed, bool shuffle);
-/* Everybody starts. */
-void sim_start(struct sim *self, struct event_sink *sink);
-/* Let the next thing happen that is due by until_us, at the time when it was due (never less than
- * now).  False: there was none, and the time is until_us.
- * Requires: until_us >= now; TIME_NEVER is legal while anybody is alive. */
+void sim_start(struct sim *self, struct event_sink *sink); /* all nodes */
+/* Does the next thing that is due by until_us.  False: there was none, and it is until_us now.
+ * Requires: until_us is not in the past, and is TIME_NEVER only if something is due. */
 bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink);
-/* No command is to come: if nothing else is, the nodes may say what is wrong with that. */
-void sim_rest(struct sim *self, struct event_sink *sink);
-/* sim_step until there is nothing left up to until_us. */
-void sim_run(struct sim *self, int64_t until_us, struct event_sink *sink);
+/* When the next thing is due, or TIME_NEVER.  In the past if a node was stalled. */
+int64_t sim_next_us(const struct sim *self);
 void sim_command(struct sim *self, const struct command *command, struct event_sink *sink);
-/* What has piled up for a node is dropped, at most so many frames (it dies).  False: there are
- * more. */
-bool sim_drop_due(struct sim *self, uint8_t node, int most);
-/* Something has happened to the node from outside: when is it due next? */
+void sim_rest(struct sim *self, struct event_sink *sink); /* see node_kind.idle */
+
+/* ---- for kinds of node ---- */
+
+/* Call it when a node's deadlines may have changed outside sim_step() and sim_command(). */
 void sim_schedule(struct sim *self, uint8_t node);
-
-/* ---- messages under way --------------------------------------------------------- */
-
-/* What the transport does.  False: no place is free. */
-bool sim_carry(struct ring_transport *transport, const struct frame *frame);
-/* NULL: it is not under way. */
-struct sim_flight *sim_find(const struct sim *self, uint64_t id);
-/* All places are free; nobody is told. */
+/* ring_kill(), after dropping the frames that are due for the node. */
+void sim_kill(struct sim *self, uint8_t node);
+/* The ring's transport. */
+bool sim_carry(struct ring *ring, const struct frame *frame);
+/* Frees all flights, without events. */
 void sim_forget_frames(struct sim *self);
 
-/* ---- driven by a recording instead (sim/retrace.c) ------------------------------ */
-
-/* This message arrives; it ends on its way.  False: it is not there, or its node is stalled. */
-bool sim_deliver(struct sim *self, uint64_t id);
-bool sim_lose(struct sim *self, uint64_t id, uint8_t node, enum drop_reason reason);
-/* What ringleader answers its programs has no events: up to until_us it arrives when it is due. */
-void sim_deliver_untold(struct sim *self, int64_t until_us);
-/* It is doubled: the copy is in nobody's way.  Returns its id; 0: the message is not there. */
-uint64_t sim_copy(struct sim *self, uint64_t id);
-/* A node's time has come. */
-void sim_time(struct sim *self, uint8_t node);
-void sim_revive(struct sim *self, uint8_t node);
-/* The ring was driven from outside, up to now_us; it goes on by itself.
- *   last  the last command that ended or began lives: what is left of it is done now */
-void sim_go_on(struct sim *self, int64_t now_us, const struct command *last,
-               struct event_sink *sink);
-
-/* ---- looking ------------------------------------------------------------------- */
-
-/* When the next thing is due; may lie in the past, for a node was stalled.  TIME_NEVER: nothing. */
-int64_t sim_next_us(const struct sim *self);
-/* All that is due now and may come first: of frames only the first of each link.  Returns how many,
- * at most max. */
-int sim_due_now(const struct sim *self, struct due *out, int max);
-
-/* ==== A run of random faults as plain data, drawn from one seed.
+/* ---- driven by a trace instead of the clock ----
  *
- * Swarm testing (Groce et al., ISSTA 2012): each kind of fault is switched on by
- * chance per seed, so that some runs are all stalls and others have everything.
- * Clock rates and delays are forced to their extremes: middling values almost
- * never find what a bound is for.  Only what the policy promises to survive is
- * drawn.  After the faults comes calm: all is healed, and a leader is due.  With
- * `half` links are cut anew then, for good, around a quorum that stays connected.
- *
- * A plan is complete: the same plan gives the same run, to the byte.  That is
- * what is shortened, replayed and reported.
+ * Events say when each message arrived, each timer fired and each command was given.  At these
+ * times the ring does the same again, whether threads or the simulator made the trace.  Chance
+ * needs no record: the faults of messages are drawn from the seed in the order of sending.
  */
 
-/* For the tables: which policies promise to survive it (or can show it). */
+/* Repeats the cause of `was`, which is the first event of that cause; the caller compares what
+ * comes out.  Not for EXPECT, VIOLATION and CLOCK.  False: it cannot happen here. */
+bool retrace_event(struct sim *self, const struct event *was, struct event_sink *sink);
+/* The trace ends at now_us, and the ring goes on by itself.
+ *   last  the last command: kills and revivals that are left of it are done now */
+void sim_go_on(struct sim *self, int64_t now_us, const struct command *last,
+               struct event_sink *sink);
+/* A frame arrives, is dropped, or is copied.  False or 0: it is not on its way, or cannot arrive
+ * because its node is stalled. */
+bool sim_deliver(struct sim *self, uint64_t id);
+bool sim_lose(struct sim *self, uint64_t id, uint8_t node, enum drop_reason reason);
+uint64_t sim_copy(struct sim *self, uint64_t id);
+void sim_time(struct sim *self, uint8_t node); /* its timer fires */
+
+/* ==== A plan of random faults: plain data that determines a run to the byte.
+ *
+ * Swarm testing (Groce et al., ISSTA 2012): each seed switches some kinds of fault on, so that one
+ * run has only stalls and another has everything.  Clock rates and delays are pushed to extremes,
+ * where bounds matter.  Only faults that the policy promises to survive are drawn.  At calm_us all
+ * is healed and a leader is due.
+ */
+
+/* Sets of quorum policies. */
 enum {
     BY_ACTIVE = 1 << QUORUM_ACTIVE,
-    BY_MAJORITY = 1 << QUORUM_MAJORITY,
-    BY_NONE = 1 << QUORUM_NONE,
-    BY_QUORUM = BY_ACTIVE | BY_MAJORITY,
-    BY_ALL = BY_QUORUM | BY_NONE,
+    BY_QUORUM = BY_ACTIVE | 1 << QUORUM_MAJORITY,
+    BY_ALL = BY_QUORUM | 1 << QUORUM_NONE,
 };
 
-/* symbol, name, policies, what is drawn.  `none` counts whatever comes home, so
- * it survives only what hides no living node: crashes for good, and faults that
- * stay below half a hop timeout. */
+/* symbol, name, policies, what is drawn.  `none` counts whatever comes home, so it survives only
+ * faults that hide no live node.  Any change here changes the plan of every seed. */
 #define FAULT_KINDS(X)                                                                             \
     X(CRASH, "crash", BY_ALL, "kill, and revive (not with `none`)")                                \
     X(STALL, "stall", BY_QUORUM, "stall and wake")                                                 \
@@ -153,11 +126,10 @@ enum fault_kind {
     FAULT_KIND_COUNT
 };
 
-/* One command of a plan. */
 struct fault {
     int64_t at_us;
-    bool at_leader; /* aimed at whoever leads then; at what it names when nobody does */
-    bool cure;      /* part of what ends the faults: never left out by shortening */
+    bool at_leader; /* hits the leader, if there is one then, in place of command.who */
+    bool cure;      /* ends the faults: shrinking keeps it */
     struct command command;
 };
 
@@ -166,65 +138,39 @@ enum { FAULTS_MAX = 190 };
 struct fault_plan {
     uint64_t seed;
     struct elect_config config;
-    uint8_t ring[NODES_MAX]; /* config's ring in words */
-    uint32_t kinds;          /* bit per enum fault_kind: what was switched on */
-    bool shuffle;            /* ties are drawn (sim/sim.c) */
-    bool as_done;            /* these commands are all: nothing is aimed, and programs do not die
-                                beside them */
-    int64_t calm_us;         /* faults end here: the cure, and cuts that stay */
-    int64_t end_us;
-    const struct programs *programs; /* borrowed; what the nodes run; NULL: the built-in election */
-    int64_t max_outage_us;           /* as in the header of a trace */
+    uint8_t ring[NODES_MAX]; /* the order of the nodes */
+    uint32_t kinds;          /* a bit for each enum fault_kind that is on */
+    bool shuffle;            /* see struct sim */
+    bool as_done; /* the commands as they were carried out: none is aimed, and none is added */
+    int64_t calm_us, end_us;
+    const struct programs *programs; /* borrowed; NULL: the built-in election */
+    int64_t max_outage_us;           /* 0: any */
     uint16_t count;
-    struct fault fault[FAULTS_MAX]; /* [0, count), in the order of time */
+    struct fault fault[FAULTS_MAX]; /* in the order of time */
 };
 
 /* What all seeds of a sweep have in common. */
 struct plan_options {
-    uint8_t nodes_min, nodes_max; /* drawn per seed */
+    uint8_t nodes_min, nodes_max;
     enum quorum_policy policy;
-    struct timers timers; /* 0: derive, for the nodes drawn; drift_ppm as it is */
+    struct timers timers; /* for timers_derive() */
     struct rule_set broken;
     int64_t faults_us;               /* how long faults go on; 0: ten recoveries */
     const struct programs *programs; /* borrowed; NULL: the built-in election */
     int64_t max_outage_us;           /* 0: any */
-    const char *const *messages;     /* borrowed: bodies that programs are told, JSON … */
-    int message_count;               /* … and how many */
+    const char *const *messages;     /* borrowed: JSON bodies to `tell` programs */
+    int message_count;
 };
 
-void plan_draw(struct fault_plan *self, const struct plan_options *wish, uint64_t seed);
-/* The same faults and timers on a ring without `gone`; those behind it move up one
- * name.  False (and nothing done) when there are no more than NODES_MIN. */
+void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
+/* The same faults and timers without one node; later nodes move up a name.  False: too few. */
 bool plan_without_node(struct fault_plan *self, uint8_t gone);
-/* How long after calm_us there is a leader at the latest (L1, with all that the
- * faults can have left behind). */
+/* How long after calm_us there must be a leader (L1). */
 int64_t plan_recovery_us(const struct fault_plan *self);
-/* As the header of a trace of this plan. */
 struct trace_header plan_header(const struct fault_plan *self, const char *program);
 
-/* ==== A run that was recorded, once more: driven by its events instead of by a clock.
- *
- * Events tell when everything happened: when a message arrived, when a node noticed that its time
- * had come, when a command was carried out.  At these times the same ring does the same again,
- * whether threads drove it or a simulator, and from any moment on it goes on by itself (sim_go_on).
- *
- * Chance needs no record: the faults of messages are drawn from the seed in the order of sending.
- * A path of the explorer cannot be retraced: its links, duties and hops are those of a model.
- */
-
-/* What `was` tells first, of all that came of one cause, happens again: its cause, and so all that
- * comes of it, which goes to `sink`.  Whether that is the same is for the caller to compare.
- *   sim  has started; nothing but this has driven it since
- *   was  of any trace; EXPECT, VIOLATION and CLOCK are not for the ring
- * False: it cannot happen here, and nothing has. */
-bool retrace_event(struct sim *sim, const struct event *was, struct event_sink *sink);
-
-/* ==== Did it ever happen?  What a good search must have seen.
- *
- * "Always" properties are worth nothing if the runs were tame.  Each row is a
- * situation that random faults must bring about now and then; a sweep in which
- * one never happened says so.  Told by events alone.
- */
+/* ==== Situations that random faults must bring about now and then.  Properties that always hold
+ * prove little if the runs were tame, so a sweep reports what it never saw. */
 
 /* symbol, name, policies that can show it, what it says */
 #define SOMETIMES(X)                                                                               \
@@ -270,77 +216,69 @@ enum sometimes_kind {
 };
 _Static_assert(SOMETIMES_COUNT <= 64, "a run's happenings fit one word");
 
-const char *sometimes_name(enum sometimes_kind kind);
-const char *sometimes_help(enum sometimes_kind kind);
-bool sometimes_applies(enum sometimes_kind kind, enum quorum_policy policy);
+extern const struct sometimes_row {
+    const char *name, *help;
+    int policies;
+} sometimes_table[SOMETIMES_COUNT];
 
 enum { SOMETIMES_COPIES_MAX = 256 };
 
+/* Zeroed at the start of a run. */
 struct sometimes {
-    uint64_t seen;              /* bit per enum sometimes_kind */
-    struct node_set fast, slow; /* clocks */
-    struct node_set kept;       /* have led since links were last cut or healed … */
-    int64_t cut_us;             /* … then */
-    uint64_t delivered_max[NODES_MAX][NODES_MAX]; /* highest id */
-    struct {
-        uint64_t id, other;       /* a message and its double */
-        bool delivered;           /* one of the two */
-    } copy[SOMETIMES_COPIES_MAX]; /* [id % …]: recent ones */
-    int64_t duty_t_us;            /* of the last duty, and whose */
-    uint8_t duty_node;
+    uint64_t seen;                                /* a bit for each enum sometimes_kind */
+    struct node_set fast, slow;                   /* clocks */
+    struct node_set kept;                         /* have led ever since … */
+    int64_t cut_us;                               /* … links were last cut or healed */
+    uint64_t delivered_max[NODES_MAX][NODES_MAX]; /* the highest id */
+    struct sometimes_copy {
+        uint64_t id, other; /* a message and its duplicate */
+        bool delivered;
+    } copy[SOMETIMES_COPIES_MAX]; /* recent ones, at id % SOMETIMES_COPIES_MAX */
+    struct node_set duty_node;    /* who did the last duty, and when */
+    int64_t duty_us;
 };
 
-void sometimes_init(struct sometimes *self);
-/* before: the state of the ring before the event. */
 void sometimes_event(struct sometimes *self, const struct state *before, const struct event *event);
 static inline bool sometimes_saw(const struct sometimes *self, enum sometimes_kind kind) {
     return (self->seen >> kind & 1u) != 0;
 }
+static inline bool sometimes_applies(enum sometimes_kind kind, enum quorum_policy policy) {
+    return (sometimes_table[kind].policies >> policy & 1) != 0;
+}
 
-/* ==== One plan, run and judged: faults first, then calm and a leader.
- *
- * Large (about half a megabyte: ring and judge), fixed-size, reusable.  A run
- * ends at its first violation.
- * L1 is judged twice: by the judge, which does not know when faults stop for good, and here, at
- * calm_us + plan_recovery_us().  Where links stay cut, a leader is due when a quorum is connected
- * both ways.
- */
+/* ==== One plan, run and judged up to its first violation.  Half a megabyte; reusable. */
 
 struct trial {
-    struct event_sink sink;    /* the monitor tells here */
-    struct event_sink *to;     /* borrowed: where its events go on to; may be NULL */
-    bool (*interrupted)(void); /* for its owner to set: asked now and then; NULL: never */
-    /* For its owner to set where the nodes run programs: runs self->plan, tells self->sink, and
-     * sets the monitor, err, broken_off, ended_us and recovered_us. */
+    struct event_sink sink;    /* of the monitor */
+    struct event_sink *to;     /* borrowed: where events go from here; may be NULL */
+    bool (*interrupted)(void); /* set by the owner, asked now and then; may be NULL */
+    /* Set by the owner if the nodes are programs: runs self->plan into self->sink, and sets the
+     * monitor, err, broken_off, ended_us and recovered_us. */
     void (*play)(struct trial *self, const struct trace_header *header);
-    enum err err; /* why it could not be played; then broken_off */
+    enum err err; /* why it could not be played; implies broken_off */
     struct err_info info;
     const struct fault_plan *plan; /* borrowed while it runs */
-    struct fault_plan done;        /* the same run, by the commands as they were carried out */
+    struct fault_plan done;        /* the same run, as its commands were carried out */
     struct sim sim;                /* of the built-in election */
-    const struct state *state;     /* the ring before the event that is told */
+    const struct state *state;     /* before the current event */
     struct monitor monitor;
     struct sometimes sometimes;
     uint64_t steps;
-    int lives;       /* of all nodes: how often one started */
-    bool broken_off; /* because interrupted() said so: nothing is known about the plan */
+    int lives;       /* START events */
+    bool broken_off; /* interrupted: nothing is known about the plan */
     bool failed;
-    struct violation violation; /* the first, when failed */
-    bool by_time;               /* no event brought it about */
-    int64_t ended_us;           /* up to which it was played */
-    int64_t recovered_us;       /* from calm to the leader due, -1: none was */
+    struct violation violation; /* the first, if failed */
+    bool by_time;               /* no event caused it */
+    int64_t ended_us;           /* how far it was played */
+    int64_t recovered_us;       /* from calm_us until there was a leader; -1: not in time */
 };
 
-/* Run the whole plan, unless it is broken off.  True when nothing was violated. */
+/* True: nothing was violated. */
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to);
-
-/* Make a plan that has just failed here shorter while it keeps failing with the same property:
- * fewer faults, fewer nodes, an earlier end.
- *   plan     is replaced by the shorter one, self->violation by what that violates
- *   scratch  a second plan's room
- *   effort   no more attempts after so many; after so many lives of nodes that run programs, as
- *            starting those is what takes time
- * Returns how much of that it took. */
+/* Shortens a plan that has just failed here, as long as it breaks the same property: fewer faults,
+ * fewer nodes, an earlier end.  Replaces *plan and self->violation.
+ *   effort  at most so many runs; for programs, so many starts of a node
+ * Returns the effort that it used. */
 int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan *scratch,
                  int effort);
 

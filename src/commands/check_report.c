@@ -93,7 +93,7 @@ static void report_json(FILE *out, const struct check_options *options,
     struct writer json = { .out = out, .json = true }, *all = &json;
     writer_begin(all, NULL, '{');
     writer_put(all, "nodes", c->elect.nodes);
-    writer_put(all, "quorum", quorum_name(c->elect.policy));
+    writer_put(all, "quorum", quorum_table[c->elect.policy].name);
     writer_put(all, "states", r->states);
     writer_put(all, "transitions", r->transitions);
     writer_put(all, "depth", r->depth);
@@ -124,7 +124,7 @@ static void text_setup(FILE *out, const struct check_options *options) {
     const struct explore_config *c = &options->config;
     const struct timers *t = &c->elect.timers;
     print(out, "%d nodes, quorum %s, from %s, clocks %s", c->elect.nodes,
-          quorum_name(c->elect.policy), c->any ? "arbitrary local states" : "the start",
+          quorum_table[c->elect.policy].name, c->any ? "arbitrary local states" : "the start",
           c->drift ? "a fifth fast or slow" : "exact");
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (c->bound[i] > 0) print(out, ", %s %d", bound_names[i], c->bound[i]);

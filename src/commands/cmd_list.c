@@ -43,13 +43,15 @@ static void list_properties(struct manual *out) {
 static void list_protocol(struct manual *out) {
     for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++)
         print(out->out, "%-2d %s\n   on:  %s\n   do:  %s\n   see: src/election/elect.c, %s()\n",
-              (int)i, protocol_name(i), protocol_when(i), protocol_what(i), protocol_function(i));
+              (int)i, protocol_table[i].name, protocol_table[i].when, protocol_table[i].what,
+              protocol_table[i].function);
     print(out->out, "\n%s\n", PROTOCOL_ORDER);
 }
 
 static void list_rules(struct manual *out) {
     for (enum rule i = 0; i < RULE_COUNT; i++)
-        print(out->out, "%-22s %-50s %s\n", rule_name(i), rule_change(i), rule_caught(i));
+        print(out->out, "%-22s %-50s %s\n", rule_table[i].name, rule_table[i].change,
+              rule_table[i].caught);
 }
 
 void list_statements(struct manual *out) {
@@ -64,7 +66,7 @@ void list_statements(struct manual *out) {
 
 void list_policies(struct manual *out) {
     for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
-        manual_row(out, quorum_name(i), quorum_help(i));
+        manual_row(out, quorum_table[i].name, quorum_table[i].help);
 }
 
 static void list_events(struct manual *out) {
@@ -79,7 +81,7 @@ static void list_events(struct manual *out) {
 
 static void list_drops(struct manual *out) {
     for (enum drop_reason i = 0; i < DROP_COUNT; i++)
-        manual_row(out, drop_reason_name(i), drop_reason_words(i));
+        manual_row(out, drop_table[i].name, drop_table[i].words);
 }
 
 static void list_timers(struct manual *out) {

@@ -241,7 +241,7 @@ static void say_message(const struct state *state, const struct event *event, st
         text_add_set(out, flight != NULL ? flight->signatures : SET_EMPTY, NULL);
         return;
     }
-    text_addf(out, "%s of %s", message_kind_words(event->message), origin);
+    text_addf(out, "%s of %s", message_table[event->message].words, origin);
 }
 
 /* Why the message that arrives now has no effect; DROP_COUNT: it has one. */
@@ -266,7 +266,7 @@ static bool add_message(struct chart *self, const struct view *view, size_t numb
                         const struct event *event) {
     const bool lost = event->kind == EVENT_DROP;
     const bool arrives = event->kind == EVENT_DELIVER;
-    if ((!lost || drop_reason_arrived(event->reason)) && !arrives) return true;
+    if ((!lost || drop_table[event->reason].arrived) && !arrives) return true;
     if (!is_news(self, view, event)) return true;
     const bool dotted = !self->header.elect.programs && event->message == MESSAGE_ELECTION;
     const enum drop_reason reason = lost ? event->reason : refused(&self->history, number, event);
@@ -277,7 +277,7 @@ static bool add_message(struct chart *self, const struct view *view, size_t numb
     add_label(&line, words.at);
     if (reason < DROP_COUNT) {
         text_add(&line, "<br/>");
-        add_label(&line, drop_reason_words(reason));
+        add_label(&line, drop_table[reason].words);
     } else if (!view->state->node[event->from].live) {
         text_add(&line, "<br/>sent before it died");
     }

@@ -230,11 +230,12 @@ static void read_message(const struct export *self, const struct event *event,
                          const struct state_flight *flight, struct sign *out) {
     struct text name = text_in(out->name, sizeof out->name);
     if (event->kind == EVENT_DROP) {
-        text_add(&name, drop_reason_arrived(event->reason) ? "no effect: " : "lost: ");
-        out->why = drop_reason_words(event->reason);
+        text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
+        out->why = drop_table[event->reason].words;
     }
     if (self->view.state->elect.programs) text_addf(&name, "%s", event->word);
-    else text_addf(&name, "%s of %s", message_kind_words(event->message), node_name(event->origin));
+    else
+        text_addf(&name, "%s of %s", message_table[event->message].words, node_name(event->origin));
     if (event->kind != EVENT_SEND) { /* an arrow that began before the window has no other end */
         const bool whole = flight != NULL && flight->sent_us >= self->window.from_us;
         out->arrow = whole ? ARROW_ARRIVES : ARROW_NONE;
@@ -242,7 +243,7 @@ static void read_message(const struct export *self, const struct event *event,
     }
     out->arrow = ARROW_LEAVES;
     if (event->message == MESSAGE_LEADER) out->votes = event->signatures;
-    if (event->why != WHY_UNTOLD) out->why = reason_words(event->why);
+    if (event->why != WHY_UNTOLD) out->why = reason_table[event->why].words;
 }
 
 /* False: it is routine, and no message that anybody waits for. */

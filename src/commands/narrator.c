@@ -28,7 +28,7 @@ void narrator_broken(FILE *out, struct rule_set broken) {
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
         if (!rule_broken(broken, rule)) continue;
-        print(out, "broken on purpose: %s (%s)\n", rule_name(rule), rule_change(rule));
+        print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name, rule_table[rule].change);
     }
 }
 
@@ -105,7 +105,8 @@ void narrator_header(struct narrator *self, const struct trace_header *header) {
     }
     print(self->out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n",
           header->scenario[0] != '\0' ? header->scenario : "no scenario", header->elect.nodes,
-          quorum_name(header->elect.policy), engine_name(header->engine), header->seed, text.at);
+          quorum_table[header->elect.policy].name, engine_name(header->engine), header->seed,
+          text.at);
     narrator_broken(self->out, header->elect.broken);
     fflush(self->out);
 }
@@ -157,7 +158,7 @@ static void talk_role(struct narrator *self, const struct event *event, bool led
              event->term);
     } else if (event->role == ROLE_FOLLOWER) { /* a leader says so with its lease */
         line(self, event, "Node %c: \"%s: %s.\"", name,
-             led ? "I am no longer the leader" : "I give up", reason_words(event->why));
+             led ? "I am no longer the leader" : "I give up", reason_table[event->why].words);
     }
 }
 

@@ -241,7 +241,7 @@ static void json_setup(struct writer *out, const struct trace_header *header) {
         writer_put(out, "system", header->logs.system);
         return;
     }
-    writer_put(out, "quorum", quorum_name(header->elect.policy));
+    writer_put(out, "quorum", quorum_table[header->elect.policy].name);
     if (header->elect.programs) writer_put(out, "program", header->programs.command);
     writer_seed(out, "seed", header->seed, NULL);
 }

@@ -146,7 +146,8 @@ static void read_counts(struct record *in, const struct sweep_options *asked,
     for (unsigned i = 0; i < SOMETIMES_COUNT; i++) {
         const enum sometimes_kind kind = (enum sometimes_kind)i;
         if (!sometimes_applies(kind, asked->wish.policy)) continue;
-        out->sometimes[i] = (uint64_t)get_number(in, sometimes_name(kind), (int64_t)out->runs);
+        out->sometimes[i] =
+            (uint64_t)get_number(in, sometimes_table[kind].name, (int64_t)out->runs);
     }
     in->object = record;
 }

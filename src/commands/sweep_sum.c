@@ -79,7 +79,7 @@ static void print_json(const struct sweep_sum *sum) {
     put_pair(out, "seeds", asked->first_seed, "..", asked->last_seed);
     put_pair(out, "shard", asked->shard, "/", asked->shards);
     put_pair(out, "nodes", asked->wish.nodes_min, "..", asked->wish.nodes_max);
-    writer_put(out, "quorum", quorum_name(asked->wish.policy));
+    writer_put(out, "quorum", quorum_table[asked->wish.policy].name);
     writer_rules(out, "broken", asked->wish.broken);
     writer_put(out, "options", asked->replay + (asked->replay[0] == ' ')); /* as in " --for 1s" */
     writer_put(out, "complete", sweep_is_complete(sum));
@@ -94,7 +94,7 @@ static void print_json(const struct sweep_sum *sum) {
     for (unsigned i = 0; i < SOMETIMES_COUNT; i++) {
         const enum sometimes_kind kind = (enum sometimes_kind)i;
         if (!sometimes_applies(kind, asked->wish.policy)) continue;
-        writer_put(out, sometimes_name(kind), counts->sometimes[i]);
+        writer_put(out, sometimes_table[kind].name, counts->sometimes[i]);
     }
     writer_end(out);
     spread_put(&sum->outage, out, "outage_us");
@@ -134,8 +134,8 @@ static void print_sometimes(const struct sweep_sum *sum) {
             const enum sometimes_kind kind = (enum sometimes_kind)i;
             const uint64_t runs = sum->counts.sometimes[i];
             if (!sometimes_applies(kind, sum->asked.wish.policy) || (runs == 0) != never) continue;
-            if (never) print(stdout, "     NEVER  %s\n", sometimes_help(kind));
-            else print(stdout, "%10" PRIu64 "  %s\n", runs, sometimes_help(kind));
+            if (never) print(stdout, "     NEVER  %s\n", sometimes_table[kind].help);
+            else print(stdout, "%10" PRIu64 "  %s\n", runs, sometimes_table[kind].help);
         }
     }
 }
@@ -186,7 +186,7 @@ static void print_verdict(const struct sweep_sum *sum) {
     if (most > least) print(stdout, "..%d", most);
     fputs(" nodes, ", stdout);
     if (programs != NULL) print(stdout, "each `%s`", programs->command);
-    else print(stdout, "quorum %s", quorum_name(asked->wish.policy));
+    else print(stdout, "quorum %s", quorum_table[asked->wish.policy].name);
     print(stdout, ", seeds %" PRIu64 "..%" PRIu64, asked->first_seed, asked->last_seed);
     if (asked->shards > 1)
         print(stdout, ", shard %" PRIu64 "/%" PRIu64, asked->shard, asked->shards);

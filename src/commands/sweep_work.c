@@ -230,7 +230,7 @@ static void watch(struct work *work, int64_t from_ns) {
 
 /* NULL: *info says why. */
 static struct sweep_job *start_job(struct work *work, struct err_info *info) {
-    struct sweep_job *self = sys_calloc(1, sizeof *self);
+    struct sweep_job *self = calloc(1, sizeof *self);
     if (self != NULL) {
         self->work = work;
         self->trial.interrupted = signals_interrupt;
@@ -238,7 +238,7 @@ static struct sweep_job *start_job(struct work *work, struct err_info *info) {
         if (sys_thread(&self->thread, run, self)) return self;
     }
     err_info_say(info, "cannot start a job: %s; take fewer (--jobs)", strerror(errno));
-    sys_free(self);
+    free(self);
     return NULL;
 }
 
@@ -265,7 +265,7 @@ enum err sweep_run(struct sweep_sum *sum, struct err_info *info) {
     watch(&work, from_ns);
     for (int i = 0; i < jobs; i++) ENSURE(pthread_join(started[i]->thread, NULL) == 0);
     if (!options->keep_going) keep_first_failure(started, jobs);
-    for (int i = 0; i < jobs; i++) sys_free(started[i]);
+    for (int i = 0; i < jobs; i++) free(started[i]);
     (void)pthread_mutex_destroy(&work.lock);
     for (size_t i = 0; i < work.late_count; i++) add_run(sum, &work.late[i]);
     free(work.late);

@@ -1,61 +1,34 @@
-/* The names of election's tables. */
+/* The names and texts of the tables in election.h. */
 #include "election.h"
 
-static const char *const role_names[] = {
-#define X(symbol, name) [ROLE_##symbol] = name,
-    ROLES(X)
+#define X(symbol, number, name, change, caught) { number, name, change, caught },
+const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
-};
 
-static const struct {
-    int rule;
-    const char *name, *words;
-} whys[] = {
-#define X(symbol, rule, name, words) [WHY_##symbol] = { rule, name, words },
-    REASONS(X)
+#define X(symbol, name, help) { name, help },
+const struct quorum_row quorum_table[QUORUM_COUNT] = { QUORUM_POLICIES(X) };
 #undef X
-};
 
-static const struct {
-    const char *name, *words;
-    bool arrived;
-} drops[] = {
-#define X(symbol, name, arrived, words) [DROP_##symbol] = { name, words, arrived },
-    DROP_REASONS(X)
+#define X(symbol, name, words) { name, words },
+const struct message_row message_table[MESSAGE_COUNT] = { MESSAGE_KINDS(X) };
 #undef X
-};
 
-const char *role_name(enum role role) {
-    REQUIRE(role < ROLE_COUNT);
-    return role_names[role];
-}
+#define X(symbol, rule, name, words) { rule, name, words },
+const struct reason_row reason_table[WHY_COUNT] = { REASONS(X) };
+#undef X
 
-const char *reason_name(enum reason why) {
-    REQUIRE(why < WHY_COUNT);
-    return whys[why].name;
-}
+#define X(symbol, name, arrived, words) { name, arrived, words },
+const struct drop_row drop_table[DROP_COUNT] = { DROP_REASONS(X) };
+#undef X
 
-const char *reason_words(enum reason why) {
-    REQUIRE(why < WHY_COUNT);
-    return whys[why].words;
-}
+#define X(symbol, name, when, what, function) { name, when, what, function },
+const struct protocol_row protocol_table[PROTOCOL_COUNT] = { PROTOCOL_RULES(X) };
+#undef X
 
-int reason_rule(enum reason why) {
-    REQUIRE(why < WHY_COUNT);
-    return whys[why].rule;
-}
+const char *const role_names[ROLE_COUNT] = { "follower", "elected", "leader" };
 
-const char *drop_reason_name(enum drop_reason reason) {
-    REQUIRE(reason < DROP_COUNT);
-    return drops[reason].name;
-}
-
-const char *drop_reason_words(enum drop_reason reason) {
-    REQUIRE(reason < DROP_COUNT);
-    return drops[reason].words;
-}
-
-bool drop_reason_arrived(enum drop_reason reason) {
-    REQUIRE(reason < DROP_COUNT);
-    return drops[reason].arrived;
+enum rule rule_by_name(const char *name) {
+    unsigned rule = 0;
+    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, name)) rule++;
+    return (enum rule)rule;
 }

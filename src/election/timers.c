@@ -1,17 +1,8 @@
 #include "election.h"
 
-static int64_t max_time(int64_t a, int64_t b) {
-    return a > b ? a : b;
-}
-
 /* value * num / den, rounded up; in two parts, so that no product overflows. */
 static int64_t scale_up(int64_t value, int64_t num, int64_t den) {
     return value / den * num + (value % den * num + den - 1) / den;
-}
-
-static int64_t unreachable_survived(uint8_t nodes, enum quorum_policy policy) {
-    if (policy == QUORUM_MAJORITY) return max_time(1, (nodes - 1) / 2);
-    return nodes - 1;
 }
 
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted) {
@@ -23,9 +14,10 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
     const int64_t rho = wanted->drift_ppm;
     struct timers t = *wanted;
     if (t.hop_us == 0) t.hop_us = US_PER_MS;
-    if (t.hop_timeout_us == 0) t.hop_timeout_us = max_time(t.hop_us * 5 / 2, 25 * US_PER_MS);
-    t.ring_us = nodes * t.hop_us + unreachable_survived(nodes, policy) * t.hop_timeout_us;
-    if (t.heartbeat_us == 0) t.heartbeat_us = max_time(2 * t.ring_us, 100 * US_PER_MS);
+    if (t.hop_timeout_us == 0) t.hop_timeout_us = time_max(t.hop_us * 5 / 2, 25 * US_PER_MS);
+    const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
+    t.ring_us = nodes * t.hop_us + skipped * t.hop_timeout_us;
+    if (t.heartbeat_us == 0) t.heartbeat_us = time_max(2 * t.ring_us, 100 * US_PER_MS);
     if (t.lease_us == 0) t.lease_us = 2 * t.heartbeat_us + t.ring_us;
     if (t.promise_us == 0)
         t.promise_us = scale_up(t.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
@@ -76,62 +68,42 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }
 
-/* "P = 265 ms", or with tick_us "P = 3 ticks". */
-static void explain_value(struct text *out, int64_t tick_us, const char *name, int64_t us) {
-    text_addf(out, "%s = ", name);
-    if (tick_us == 0) {
-        text_add_duration(out, us);
-        return;
-    }
-    const int64_t tenths = us * 10 / tick_us;
-    text_add_int(out, tenths / 10);
-    if (tenths % 10 != 0) text_addf(out, ".%d", (int)(tenths % 10));
-    text_add(out, tenths == 10 ? " tick" : " ticks");
-}
-
 void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
                     struct text *out) {
-    static const struct {
-        const char *formula, *why;
-    } rows[] = {
-#define X(symbol, formula, why) [INEQUALITY_##symbol] = { formula, why },
-        TIMER_INEQUALITIES(X)
+#define X(symbol, formula, why) { formula, why },
+    static const struct { const char *formula, *why; } rows[] = { TIMER_INEQUALITIES(X) };
 #undef X
+    const struct shown {
+        const char *name;
+        int64_t us;
+    } shown[INEQUALITY_COUNT][4] = {
+        { { "P", self->promise_us }, { "L", self->lease_us } },
+        { { "TH", self->hop_timeout_us }, { "d", self->hop_us } },
+        { { "L", self->lease_us }, { "H", self->heartbeat_us }, { "R", self->ring_us } },
+        { { "E", self->stand_us }, { "R", self->ring_us } },
+        { { "H", self->heartbeat_us }, { "R", self->ring_us } },
     };
-    text_addf(out, "%s does not hold: ", rows[inequality].formula);
-    switch (inequality) {
-    case INEQUALITY_PROMISE_COVERS_LEASE:
-        explain_value(out, tick_us, "P", self->promise_us);
-        explain_value(out, tick_us, ", L", self->lease_us);
-        text_addf(out, ", rho = %d ppm", (int)self->drift_ppm);
-        break;
-    case INEQUALITY_TIMEOUT_COVERS_HOP:
-        explain_value(out, tick_us, "TH", self->hop_timeout_us);
-        explain_value(out, tick_us, ", d", self->hop_us);
-        break;
-    case INEQUALITY_LEASE_COVERS_HEARTBEAT:
-        explain_value(out, tick_us, "L", self->lease_us);
-        explain_value(out, tick_us, ", H", self->heartbeat_us);
-        explain_value(out, tick_us, ", R", self->ring_us);
-        break;
-    case INEQUALITY_STAND_COVERS_RING:
-        explain_value(out, tick_us, "E", self->stand_us);
-        explain_value(out, tick_us, ", R", self->ring_us);
-        break;
-    case INEQUALITY_HEARTBEAT_COVERS_RING:
-        explain_value(out, tick_us, "H", self->heartbeat_us);
-        explain_value(out, tick_us, ", R", self->ring_us);
-        break;
-    case INEQUALITY_COUNT: UNREACHABLE();
+
+    text_addf(out, "%s does not hold:", rows[inequality].formula);
+    for (const struct shown *value = shown[inequality]; value->name != NULL; value++) {
+        text_addf(out, "%s %s = ", value > shown[inequality] ? "," : "", value->name);
+        if (tick_us == 0) {
+            text_add_duration(out, value->us);
+            continue;
+        }
+        const int64_t tenths = value->us * 10 / tick_us;
+        text_add_decimal(out, tenths, 10);
+        text_add(out, tenths == 10 ? " tick" : " ticks");
     }
+    if (inequality == INEQUALITY_PROMISE_COVERS_LEASE)
+        text_addf(out, ", rho = %d ppm", (int)self->drift_ppm);
     text_addf(out, " (%s)", rows[inequality].why);
 }
 
 int64_t timers_recovery_us(const struct timers *self) {
-    const int64_t stand_anew_us = self->stand_us + 4 * self->ring_us;
+    const int64_t stand_again_us = self->stand_us + 4 * self->ring_us;
     const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
-    return self->lease_us + self->promise_us +
-           (stand_anew_us > raise_term_us ? stand_anew_us : raise_term_us);
+    return self->lease_us + self->promise_us + time_max(stand_again_us, raise_term_us);
 }
 
 int64_t timers_half_connected_recovery_us(const struct timers *self) {

@@ -9,7 +9,7 @@ bool order_is_calm(const struct explore_state *self) {
     if (reduce_release_may_come(self)) return false;
     for (int i = 0; i < self->config->elect.nodes; i++) {
         if (self->node[i].life == LIFE_STALLED || !set_is_empty(self->blocked[i])) return false;
-        if (self->node[i].elect.patience > 0) return false;
+        if (self->node[i].elect.backoff > 0) return false;
         dead = dead || self->node[i].life == LIFE_DOWN;
     }
     for (int i = 0; i < self->flight_count; i++) {

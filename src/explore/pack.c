@@ -168,7 +168,7 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
     if (stood) at = put_left(at, elect_stand_deadline(elect, &p->config->elect) - now_us);
     at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
     if (node->holds_write) at = put(at, term_of(p, node->write_term));
-    at = put(at, elect->waiting_count | (unsigned)elect->patience << 4);
+    at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
     if (elect->role != ROLE_FOLLOWER) at = put_role(p, at, node);
     for (int i = 0; i < elect->waiting_count; i++) {
         at = put_waiting(p, at, &elect->waiting[i], now_us);
@@ -346,7 +346,7 @@ static void get_node(struct unpacker *u, uint8_t at) {
     if (node->holds_write) node->write_term = get(u);
     const unsigned hops = get(u);
     elect->waiting_count = hops & 15;
-    elect->patience = (uint8_t)(hops >> 4);
+    elect->backoff = (uint8_t)(hops >> 4);
     elect->hop = elect->waiting_count;
     if (elect->role != ROLE_FOLLOWER) get_role(u, node);
     for (int i = 0; i < elect->waiting_count; i++) get_waiting(u, elect, i);

@@ -86,7 +86,7 @@ void writer_seed(struct writer *self, const char *key, uint64_t seed, const char
 void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
     writer_begin(self, key, '[');
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(broken, rule)) writer_put(self, NULL, rule_name(rule));
+        if (rule_broken(broken, rule)) writer_put(self, NULL, rule_table[rule].name);
     }
     writer_end(self);
 }

@@ -111,7 +111,7 @@ void judge_channel_event(struct judge_channel *self, const struct event *event,
     } else if (event->kind == EVENT_SEND) {
         on_send(self, event, out);
     } else if (event->kind == EVENT_DELIVER ||
-               (event->kind == EVENT_DROP && !drop_reason_arrived(event->reason))) {
+               (event->kind == EVENT_DROP && !drop_table[event->reason].arrived)) {
         on_end(self, event, out);
     }
 }

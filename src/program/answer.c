@@ -1,17 +1,11 @@
+/* Waiting for a program's answer in virtual time. */
+#include <stdlib.h>
+
 #include "program.h"
 
-#include <poll.h>
-#include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
-
-#define SECOND_NS INT64_C(1000000000)
-#define LAST_NS SECOND_NS
-#define ENDING_NS INT64_C(2000000)
-#define LOOK_NS INT64_C(100000000) /* what floods stderr fills the disk */
-#define LATE_NS ANSWER_LATE_NS
-#define ANOTHER_NS (3 * SECOND_NS)
-enum { ANSWER_BYTES_MAX = 4 << 20, BUSY = 6 };
+#define LOOK_NS (100 * NS_PER_MS) /* between two looks at the size of its stderr */
+#define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
+enum { BUSY_FACTOR = 6 };
 
 bool buffer_room(struct buffer *self, size_t bytes) {
     if (self->begin == self->end) self->begin = self->end = 0;
@@ -28,118 +22,20 @@ bool buffer_room(struct buffer *self, size_t bytes) {
     return true;
 }
 
-enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
-    struct buffer *lines = &self->lines;
-    if (self->count == PROGRAM_LINES_MAX || lines->end + length > ANSWER_BYTES_MAX)
-        return ANSWER_TOO_LONG;
-    if (!buffer_room(lines, length + 1)) return ANSWER_NO_MEMORY;
-    memcpy(lines->at + lines->end, line, length);
-    lines->at[lines->end + length] = '\n';
-    lines->end += length + 1;
-    self->count++;
-    return ANSWER_WHOLE;
-}
-
-/* Looked at closely only where the word stands at all. */
-static bool is_state(const char *line, size_t length) {
-    static const struct trace_header nobody = { .elect.nodes = 0 };
-    struct spoken spoken;
-    struct text wrong = text_local(EVENT_TEXT_BYTES);
-    if (text_find(line, length, "\"state\"") < 0) return false;
-    (void)spoken_read(&nobody, line, length, &spoken, &wrong);
-    return spoken.kind == SPOKEN_STATE;
-}
-
-static bool is_given_up(const struct process *process) {
-    const struct launcher *launcher = process->launcher;
-    return launcher != NULL && launcher->gives_up != NULL && launcher->gives_up();
-}
-
-/* Until it says something, or takes what it has not read yet.  False: time is over. */
-static bool wait_for(struct process *process, int64_t until_ns) {
-    struct pollfd fds[2] = { { .fd = process->out, .events = POLLIN },
-                             { .fd = process->in, .events = POLLOUT } };
-    const bool all_told = process_flush(process);
-    const int64_t left_ns = until_ns - sys_real_ns();
-    if (left_ns <= 0 || is_given_up(process)) return false;
-    /* once it has closed its stdout it ends, and nothing tells when */
-    const int64_t look_ns = process->out < 0 ? ENDING_NS : LOOK_NS;
-    (void)sys_poll(fds, all_told ? 1 : 2, left_ns < look_ns ? left_ns : look_ns);
-    if (fds[0].revents == 0) process_trim_log(process);
+bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
+    if (!buffer_room(self, length + 1)) return false;
+    memcpy(self->at + self->end, line, length);
+    self->end += length;
+    self->at[self->end++] = '\n';
     return true;
 }
 
-static enum answer_end read_until(struct answer *self, struct process *process, int64_t until_ns) {
-    const char *line;
-    size_t length;
-    for (int too_long = 0;;) {
-        enum answer_end noted;
-        switch (process_hear(process, &line, &length)) {
-        case PROCESS_LINE:
-            noted = answer_add(self, line, length);
-            if (noted != ANSWER_WHOLE) return noted;
-            if (is_state(line, length)) return self->lacks ? ANSWER_LACKS : ANSWER_WHOLE;
-            break;
-        case PROCESS_LONG:
-            self->lacks = true;
-            if (++too_long > ANSWER_BYTES_MAX / PROGRAM_LINE_BYTES) return ANSWER_TOO_LONG;
-            break;
-        case PROCESS_ENDED: return ANSWER_ENDED;
-        case PROCESS_NOTHING:
-            if (process->no_memory) return ANSWER_NO_MEMORY;
-            if (!wait_for(process, until_ns)) return ANSWER_SILENT;
-            break;
-        }
-    }
-}
-
-/* Time is over.  So that its author learns why it was silent, its stdin ends: does it speak now? */
-static enum answer_end read_last(struct answer *self, struct process *process) {
-    const int before = self->count;
-    if (process->in < 0) return ANSWER_SILENT;
-    (void)close(process->in);
-    process->in = -1;
-    const enum answer_end end = read_until(self, process, sys_real_ns() + LAST_NS);
-    const bool whole = end == ANSWER_WHOLE || end == ANSWER_LACKS;
-    return whole || (before == 0 && self->count > 0) ? ANSWER_BUFFERED : ANSWER_SILENT;
-}
-
-static void begin_answer(struct answer *self) {
-    self->lines.end = 0;
-    self->count = 0;
-    self->lacks = false;
-}
-
-/* Silent for longer than patience_ns is only who does nothing.  On a busy machine others take their
- * time, up to BUSY times as much; but who has had the processor for so long computes for ever. */
-bool silence_is_too_long(struct silence *self, const struct process *process, int64_t patience_ns) {
-    const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
-    const bool runs = process_is_busy(process, &self->last_ns);
-    if (self->first_ns == 0) self->first_ns = self->last_ns;
-    const bool works = runs || (before_ns > 0 && self->last_ns > before_ns);
-    const bool has_time =
-        waited_ns < BUSY * patience_ns && self->last_ns - self->first_ns < patience_ns / 2;
-    return waited_ns >= patience_ns && !(works && has_time);
-}
-
-static enum answer_end read_for(struct answer *self, struct process *process, int64_t patience_ns) {
-    const int64_t look_ns = patience_ns < LATE_NS ? patience_ns : LATE_NS;
-    struct silence silence = { .from_ns = sys_real_ns() };
-    for (;;) {
-        const enum answer_end end = read_until(self, process, sys_real_ns() + look_ns);
-        if (end != ANSWER_SILENT) return end;
-        if (is_given_up(process)) return ANSWER_SILENT;
-        if (!silence_is_too_long(&silence, process, patience_ns)) continue;
-        if (process->launcher != NULL && !self->is_rehearsed) process->launcher->timed_out = true;
-        return ANSWER_SILENT;
-    }
-}
-
-enum answer_end answer_read(struct answer *self, struct process *process, int64_t patience_ns) {
-    begin_answer(self);
-    const enum answer_end end = read_for(self, process, patience_ns);
-    if (end == ANSWER_SILENT && patience_ns >= ANSWER_STEP_NS) return read_last(self, process);
-    return end;
+enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
+    if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > ANSWER_BYTES_MAX)
+        return ANSWER_TOO_LONG;
+    if (!buffer_add_line(&self->lines, line, length)) return ANSWER_NO_MEMORY;
+    self->count++;
+    return ANSWER_WHOLE;
 }
 
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length) {
@@ -155,97 +51,77 @@ void answer_free(struct answer *self) {
     *self = (struct answer){ .count = 0 };
 }
 
-int64_t answer_of_another(struct answer *self, const struct host *host, int64_t until_ns) {
-    struct process another = { .in = -1, .out = -1 };
-    struct err_info info;
-    const int64_t from_ns = sys_real_ns();
-    if (process_start(&another, host->launcher, host->command, &info) != ERR_NONE)
-        return TIME_NEVER;
-    (void)process_tell(&another, host->line, host->told_bytes);
-    (void)close(another.in);
-    another.in = -1;
-    begin_answer(self);
-    (void)read_until(self, &another, until_ns);
-    process_close(&another);
-    return self->count > 0 ? sys_real_ns() - from_ns : TIME_NEVER;
+/* A program that uses no CPU for timeout_ns is stuck.  One that runs gets up to BUSY_FACTOR times
+ * as long, for the machine may be busy, unless it has used half of timeout_ns in CPU time. */
+bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
+    const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
+    const bool runs = process_is_busy(process, &self->last_ns);
+    if (self->first_ns == 0) self->first_ns = self->last_ns;
+    const bool works = runs || (before_ns > 0 && self->last_ns > before_ns);
+    const bool has_time =
+        waited_ns < BUSY_FACTOR * timeout_ns && self->last_ns - self->first_ns < timeout_ns / 2;
+    return waited_ns >= timeout_ns && !(works && has_time);
 }
 
-/* Is it slow to start, or does it speak only when its stdin ends?  Then another that was started
- * later has spoken before it. */
-enum answer_end answer_read_first(struct answer *self, const struct host *host,
-                                  struct process *process, struct answer *another) {
-    begin_answer(self);
-    enum answer_end end = read_until(self, process, sys_real_ns() + LATE_NS);
-    if (end != ANSWER_SILENT) return end;
-    if (self->count == 0) {
-        const int64_t took_ns = answer_of_another(another, host, sys_real_ns() + ANOTHER_NS);
-        if (took_ns != TIME_NEVER) end = read_for(self, process, took_ns + LATE_NS / 2);
-        if (end != ANSWER_SILENT) return end;
-        if (took_ns != TIME_NEVER && self->count == 0) return read_last(self, process);
-    }
-    end = read_for(self, process, self->count > 0 ? ANSWER_STEP_NS : ANSWER_INIT_NS);
-    return end == ANSWER_SILENT ? read_last(self, process) : end;
+static bool gives_up(const struct process *process) {
+    const struct launcher *launcher = process->launcher;
+    return launcher != NULL && launcher->gives_up != NULL && launcher->gives_up();
 }
 
-/* ---- what is said of it ----------------------------------------------------------------- */
+/* Reads on for at most wait_ns.  skipped: counts the pieces of lines that were too long. */
+static enum answer_end read_lines(struct answer *self, struct process *process, int64_t wait_ns,
+                                  int *skipped) {
+    static const struct trace_header no_nodes = { .elect.nodes = 0 };
+    const int64_t until_ns = sys_real_ns() + wait_ns;
+    for (;;) {
+        const char *line;
+        size_t length;
+        const enum process_read got = process_read_line(process, &line, &length);
+        if (got == PROCESS_ENDED) return ANSWER_ENDED;
+        if (got == PROCESS_LONG && ++*skipped > ANSWER_BYTES_MAX / PROGRAM_LINE_BYTES)
+            return ANSWER_TOO_LONG;
+        if (got == PROCESS_LINE) {
+            struct parsed_line parsed;
+            const enum answer_end end = answer_add(self, line, length);
+            if (end != ANSWER_WHOLE) return end;
+            if (text_find(line, length, "\"state\"") < 0) continue; /* saves parsing most lines */
+            (void)program_parse(&no_nodes, line, length, &parsed, NULL);
+            if (parsed.kind == PARSED_STATE) return *skipped > 0 ? ANSWER_LACKS : ANSWER_WHOLE;
+        }
+        if (got != PROCESS_NOTHING) continue;
 
-struct short_text answer_type(const struct trace_header *header, const struct answer *answer,
-                              int nth) {
-    const char *line;
-    size_t length, at = 0;
-    struct spoken spoken;
-    struct short_text out = { "nothing" };
-    struct text wrong = text_local(EVENT_TEXT_BYTES), text = text_in(out.at, sizeof out.at);
-    for (int i = 0; answer_next(answer, &at, &line, &length); i++) {
-        if (i != nth) continue;
-        (void)spoken_read(header, line, length, &spoken, &wrong);
-        text_addf(&text, "\"%s\"", spoken.type[0] != '\0' ? spoken.type : "what is no message");
-        return out;
+        struct pollfd fds[2] = { { .fd = process->out, .events = POLLIN },
+                                 { .fd = process->in, .events = POLLOUT } };
+        const unsigned count = process_flush(process) ? 1 : 2;
+        const int64_t left_ns = until_ns - sys_real_ns();
+        if (process->no_memory) return ANSWER_NO_MEMORY;
+        if (left_ns <= 0 || gives_up(process)) return ANSWER_SILENT;
+        (void)sys_poll(fds, count, time_min(left_ns, process->out < 0 ? ENDING_NS : LOOK_NS));
+        if (fds[0].revents == 0) process_trim_log(process);
     }
-    text_add(&text, "nothing");
-    return out;
 }
 
-void answer_say_wrong(struct host *host, uint8_t node, enum answer_end end, int64_t patience_ns) {
-    const struct host_node *n = &host->node[node];
-    const int seconds = (int)(patience_ns / SECOND_NS);
-    if (end == ANSWER_NO_MEMORY) {
-        host->no_memory = true;
-    } else if (end == ANSWER_EXTRA) {
-        host_say_extra(host, node);
-    } else if (end == ANSWER_LACKS) {
-        host_complain(host, node, MISTAKE_LENGTH,
-                      " wrote a line of more than %d KB: it is left out",
-                      PROGRAM_LINE_BYTES / 1024);
-    } else if ((host->mistakes >> MISTAKE_SILENCE & 1) != 0) { /* it dies of it: a short word */
-        struct text text = text_local(EVENT_TEXT_BYTES);
-        program_add_name(&host->header, node, &text);
-        text_addf(&text, " does not answer \"%s\", either", n->asked);
-        host_error(host, node, false, text.at);
-    } else if (end == ANSWER_BUFFERED) {
-        host_complain(host, node, MISTAKE_SILENCE,
-                      " answers only when its stdin ends: flush stdout after each line (Python: "
-                      "print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0)), and do not "
-                      "read all of stdin first");
-    } else if (end == ANSWER_TOO_LONG && n->process.skips) {
-        host_complain(host, node, MISTAKE_SILENCE, " writes a line that does not end: %d MB so far",
-                      ANSWER_BYTES_MAX >> 20);
-    } else if (end == ANSWER_TOO_LONG) {
-        host_complain(host, node, MISTAKE_SILENCE,
-                      " answers \"%s\" without an end: %d lines, and no \"state\"", n->asked,
-                      PROGRAM_LINES_MAX);
-    } else if (end == ANSWER_DEAF) {
-        host_complain(host, node, MISTAKE_SILENCE, " has not read its stdin for %d s", seconds);
-    } else if (n->process.out < 0 && n->process.pid != 0) {
-        host_complain(host, node, MISTAKE_SILENCE, " has closed its stdout, but goes on running");
-    } else if (process_half_line(&n->process) > 0) {
-        host_complain(host, node, MISTAKE_SILENCE,
-                      " did not end its line with a newline within %d s", seconds);
-    } else {
-        host_complain(host, node, MISTAKE_SILENCE,
-                      " did not end its answer to \"%s\" with a \"state\" within %d s%s", n->asked,
-                      seconds,
-                      n->reported ? ": it hangs, or forgot that every answer ends with one"
-                                  : " (a program with a clock of its own needs --engine threads)");
-    }
+enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
+    struct silence silence = { .from_ns = sys_real_ns() };
+    int skipped = 0;
+    self->lines.end = 0;
+    self->count = 0;
+    do {
+        const enum answer_end end =
+            read_lines(self, process, time_min(timeout_ns, NS_PER_S), &skipped);
+        if (end != ANSWER_SILENT || gives_up(process)) return end;
+        if (self->count > 0 && timeout_ns > ANSWER_STEP_NS) { /* it has started up */
+            timeout_ns = ANSWER_STEP_NS;
+            silence = (struct silence){ .from_ns = sys_real_ns() };
+        }
+    } while (!silence_is_too_long(&silence, process, timeout_ns));
+    if (process->launcher != NULL && !self->is_probe) process->launcher->timed_out = true;
+    if (timeout_ns < ANSWER_STEP_NS || process->in < 0) return ANSWER_SILENT;
+
+    /* Did it forget to flush?  Then it answers when its stdin ends. */
+    const int before = self->count;
+    sys_close(&process->in);
+    const enum answer_end end = read_lines(self, process, NS_PER_S, &skipped);
+    const bool whole = end == ANSWER_WHOLE || end == ANSWER_LACKS;
+    return whole || (before == 0 && self->count > 0) ? ANSWER_BUFFERED : ANSWER_SILENT;
 }

@@ -43,11 +43,11 @@ static bool put(struct writer *self, const char *at, size_t length) {
 static bool put_string(struct writer *self, const char *string) {
     for (uint8_t node = 0; self->to != NULL && node < self->header->elect.nodes; node++) {
         struct text name = text_local(EVENT_WORD_BYTES + 2);
-        program_add_name(self->header, node, &name);
+        header_add_name(self->header, node, &name);
         if (!json_string_is(string, name.at)) continue;
         name = text_in(name.at, name.bytes);
         text_add_char(&name, '"');
-        program_add_name(self->header, self->to[node], &name);
+        header_add_name(self->header, self->to[node], &name);
         text_add_char(&name, '"');
         return put(self, name.at, name.length);
     }

@@ -271,7 +271,7 @@ bool world_is_quiet(const struct world *self, const uint16_t *state) {
 bool world_has_leader(const struct world *self, const uint16_t *state) {
     for (uint8_t node = 0; node < self->config->nodes; node++) {
         const struct local *local = &self->book->local[state[node]];
-        if (local->alive && standing_leads(&local->standing)) return true;
+        if (local->alive && reported_leads(&local->standing)) return true;
     }
     return false;
 }
@@ -289,7 +289,7 @@ static void resign(struct world *self, const uint16_t *state, uint8_t node,
     const struct world_move move = {
         .kind = WORLD_RESIGN, .node = node, .from = NODE_NONE, .broken = PROPERTY_COUNT
     };
-    if (local->alive && standing_leads(&local->standing)) {
+    if (local->alive && reported_leads(&local->standing)) {
         answer(self, state, move, INPUT_HAND_OVER, sink);
     }
 }

@@ -1,439 +1,92 @@
-#include "program.h"
-
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
-
-#ifndef __linux__ /* there unistd.h has it */
+#ifdef __linux__
+#include <sys/prctl.h>
+#else
 extern char **environ;
 #endif
 
+#include "program.h"
+
 enum {
     READ_BYTES = 16 * 1024,
-    WORDS_BYTES = 4096,
-    COMMAND_BYTES = 4096,
+    TAIL_BYTES = 4096, /* of stderr, to find the last words in */
     LOG_BYTES_MAX = 64 << 20,
-    SHELL_SIGNAL = 128 /* a shell says so of a program that it started, and a signal number */
+    SHELL_SIGNAL = 128, /* a shell exits with this plus the signal that killed its program */
 };
-#define LOOK_NS INT64_C(2000000)
-#define SECOND_NS INT64_C(1000000000)
 
-/* ---- starting --------------------------------------------------------------------------- */
-
-void process_log(const struct process *self, struct text *path) {
-    text_addf(path, "%s/%u.log", self->launcher->folder, self->folder);
-}
-
-bool process_has_files(const struct process *self) {
-    char path[300];
-    bool any = false;
-    snprintf(path, sizeof path, "%s/%u", self->launcher->folder, self->folder);
-    DIR *folder = opendir(path);
-    if (folder == NULL) return false;
-    for (const struct dirent *file; !any && (file = readdir(folder)) != NULL;) {
-        any = strcmp(file->d_name, ".") != 0 && strcmp(file->d_name, "..") != 0;
-    }
-    closedir(folder);
-    return any;
-}
-
-/* Our own environment, the node's folder and variables; of two the shell takes the later. */
-static char **make_environment(char *folder, char *variables) {
-    size_t count = 0, more = 0;
-    for (char *at = variables; at != NULL && *at != '\0'; at += strlen(at) + 1) more++;
-    while (environ[count] != NULL) count++;
-    char **out = malloc((count + more + 2) * sizeof *out);
-    if (out == NULL) return NULL;
-    memcpy(out, environ, count * sizeof *out);
-    for (; more > 0; more--, variables += strlen(variables) + 1) out[count++] = variables;
-    out[count] = folder;
-    out[count + 1] = NULL;
-    return out;
-}
-
-static int spawn(struct process *self, const char *command, int in, int out) {
-    char folder[300], log[300];
-    char line[COMMAND_BYTES];
-    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
+/* Runs /bin/sh in a new process group or session.  out < 0: stdout goes to the log, too.  Returns 0
+ * or an errno. */
+static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
+                       const char *log, short group) {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t how;
-    sigset_t blocked, ours;
-    struct text path = text_in(log, sizeof log);
-    text_copy(line, sizeof line, command);
-    process_log(self, &path);
-    snprintf(folder, sizeof folder, "NODE_DIR=%s/%u", self->launcher->folder, self->folder);
-    char **environment = make_environment(folder, self->variables);
-    if (environment == NULL) return ENOMEM;
-    int error = mkdir(strchr(folder, '=') + 1, 0700) == 0 || errno == EEXIST ? 0 : errno;
-    /* Before it has a group of its own, Ctrl-Z is meant for it, too.  Stopped before it is /bin/sh,
-     * it would keep us in posix_spawn() for ever. */
+    sigset_t blocked, restored;
+    /* Ctrl-Z reaches the child until it has its own group.  If that stopped it before the exec, we
+     * would wait in posix_spawn() for ever. */
     sigemptyset(&blocked);
     sigaddset(&blocked, SIGTSTP);
-    sigemptyset(&ours);
-    sigaddset(&ours, SIGPIPE);
-    sigaddset(&ours, SIGXFSZ);
-    (void)posix_spawn_file_actions_init(&files);
+    sigemptyset(&restored); /* we ignore these */
+    sigaddset(&restored, SIGPIPE);
+    sigaddset(&restored, SIGXFSZ);
     (void)posix_spawnattr_init(&how);
-    /* without any of these it would have our own */
-    if (error == 0) error = posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
-    if (error == 0) error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
-    if (error == 0)
-        error = posix_spawn_file_actions_addopen(&files, STDERR_FILENO, log,
-                                                 O_WRONLY | O_CREAT | O_APPEND, 0600);
-    const short group = self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
-    posix_spawnattr_setflags(&how, group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+    posix_spawnattr_setflags(&how, (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
     posix_spawnattr_setsigmask(&how, &blocked);
-    posix_spawnattr_setsigdefault(&how, &ours);
+    posix_spawnattr_setsigdefault(&how, &restored);
+    /* Programs expect to block. */
+    (void)fcntl(in, F_SETFL, 0);
+    if (out >= 0) (void)fcntl(out, F_SETFL, 0);
+
+    (void)posix_spawn_file_actions_init(&files);
+    int error = posix_spawn_file_actions_addopen(&files, STDERR_FILENO, log,
+                                                 O_WRONLY | O_CREAT | O_APPEND, 0600);
+    if (error == 0) error = posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
     if (error == 0)
-        error = posix_spawn(&self->pid, "/bin/sh", &files, &how, arguments, environment);
+        error =
+            posix_spawn_file_actions_adddup2(&files, out < 0 ? STDERR_FILENO : out, STDOUT_FILENO);
+    if (error == 0) error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
     (void)posix_spawn_file_actions_destroy(&files);
     (void)posix_spawnattr_destroy(&how);
-    free(environment);
     return error;
 }
 
-static int64_t log_size(const struct process *self) {
-    char path[300];
-    struct text name = text_in(path, sizeof path);
-    struct stat log;
-    process_log(self, &name);
-    return stat(path, &log) == 0 ? log.st_size : 0;
-}
-
-static void find_folder(struct process *self, struct launcher *launcher) {
-    self->launcher = launcher;
-    if (self->folder == 0) self->folder = atomic_fetch_add(&launcher->started, 1) + 1;
-}
-
-bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
-    struct text link = text_local(300);
-    REQUIRE(self->launcher == NULL);
-    *self = (struct process){ .in = -1, .out = -1, .keeps_log = true };
-    find_folder(self, launcher);
-    process_log(self, &link);
-    return symlink(path, link.at) == 0;
-}
-
-/* It appends: what comes next stands at the beginning. */
-void process_trim_log(struct process *self) {
-    char path[300];
-    struct text name = text_in(path, sizeof path);
-    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX) return;
-    process_log(self, &name);
-    if (truncate(path, 0) == 0) self->log_begin = self->log_ended = 0;
-}
-
-static void tell_guard(const struct process *self, char sign) {
-    char line[32];
-    const int length = snprintf(line, sizeof line, "%c %ld\n", sign, (long)self->pid);
-    (void)sys_write(self->launcher->guard_in, line, (size_t)length);
-}
-
-static void forget_life(struct process *self) {
-    self->pid = 0;
-    self->in = self->out = -1;
-    self->unread.begin = self->unread.end = 0;
-    self->heard.begin = self->heard.end = 0;
-    self->searched = 0;
-    self->skips = false;
-    self->frozen = false;
-}
-
-enum err process_start(struct process *self, struct launcher *launcher, const char *command,
-                       struct err_info *info) {
-    int in[2], out[2];
-    REQUIRE(self->pid == 0);
-    find_folder(self, launcher);
-    forget_life(self);
-    const bool piped = self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in);
-    if (!piped || !sys_pipe(out)) {
-        const int error = errno;
-        if (piped) sys_close_pair(in);
-        return err_say(info, ERR_NO_FD, "no file descriptor left for a node's program: %s",
-                       strerror(error));
-    }
-    /* programs expect to wait for their lines, and for whoever reads theirs */
-    (void)fcntl(in[0], F_SETFL, fcntl(in[0], F_GETFL) & ~O_NONBLOCK);
-    (void)fcntl(out[1], F_SETFL, fcntl(out[1], F_GETFL) & ~O_NONBLOCK);
-    self->log_begin = log_size(self);
-    const int error = spawn(self, command, in[0], out[1]);
-    close(in[0]);
-    close(out[1]);
-    self->in = in[1];
-    self->out = out[0];
-    if (error == 0) {
-        tell_guard(self, '+');
-        return ERR_NONE;
-    }
-    self->pid = 0;
-    process_kill(self);
-    return err_say(info, ERR_NO_THREAD, "cannot start a node's program: %s", strerror(error));
-}
-
-/* ---- ending ----------------------------------------------------------------------------- */
-
-void process_hang_up(struct process *self) {
-    if (self->launcher == NULL) return; /* of zeroed memory 0 is no pipe */
-    if (self->in >= 0) close(self->in);
-    if (self->out >= 0) close(self->out);
-    self->in = self->out = -1;
-}
-
-/* The first of the group has ended; the others do now. */
-static bool reap(struct process *self, bool wait) {
-    siginfo_t ended = { .si_pid = 0 };
-    int answer;
-    do answer = waitid(P_PID, (id_t)self->pid, &ended, WEXITED | WNOWAIT | (wait ? 0 : WNOHANG));
-    while (answer < 0 && errno == EINTR);
-    if (answer == 0 && ended.si_pid == 0) return false;
-    (void)kill(-self->pid, SIGKILL); /* before its number can be another's */
-    while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR) continue;
-    tell_guard(self, '-');
-    self->pid = 0;
-    self->log_ended = self->log_begin;
-    return true;
-}
-
-void process_kill(struct process *self) {
-    if (self->pid != 0) {
-        (void)kill(-self->pid, SIGKILL);
-        (void)reap(self, true);
-    }
-    process_hang_up(self);
-}
-
-struct process process_strike(struct process *self) {
-    const struct process struck = *self;
-    if (struck.pid != 0) (void)kill(-struck.pid, SIGKILL);
-    *self = (struct process){
-        .launcher = struck.launcher, .folder = struck.folder, .in = -1, .out = -1
-    };
-    return struck;
-}
-
-void process_end(struct process *self, int64_t patience_ns) {
-    const int64_t until_ns = sys_real_ns() + patience_ns;
-    if (self->pid == 0) return;
-    process_freeze(self, false);
-    if (self->in >= 0) close(self->in);
-    self->in = -1;
-    while (!reap(self, false) && sys_real_ns() < until_ns) (void)sys_poll(NULL, 0, LOOK_NS);
-    process_kill(self);
-}
-
-void process_close(struct process *self) {
-    if (self->launcher == NULL) return;
-    process_kill(self);
-    free(self->unread.at);
-    free(self->heard.at);
-    memset(self, 0, sizeof *self);
-    self->in = self->out = -1;
-}
-
-/* ---- waiting for the next run ----------------------------------------------------------- */
-
-struct parked {
-    struct parked *next;
-    struct process process;
-    char command[];
-};
-
-void process_park(struct process *self, const char *command) {
-    struct launcher *launcher = self->launcher;
-    const size_t bytes = strlen(command) + 1;
-    struct parked *parked = malloc(sizeof *parked + bytes);
-    REQUIRE(self->pid != 0 && process_half_line(self) == 0);
-    if (parked == NULL) {
-        process_close(self);
-        return;
-    }
-    parked->process = *self;
-    memcpy(parked->command, command, bytes);
-    ENSURE(pthread_mutex_lock(&launcher->lock) == 0);
-    parked->next = launcher->parked;
-    launcher->parked = parked;
-    ENSURE(pthread_mutex_unlock(&launcher->lock) == 0);
-    memset(self, 0, sizeof *self);
-    self->in = self->out = -1;
-}
-
-bool process_unpark(struct process *self, struct launcher *launcher, const char *command) {
-    ENSURE(pthread_mutex_lock(&launcher->lock) == 0);
-    struct parked **at = &launcher->parked, *found = NULL;
-    while (*at != NULL && strcmp((*at)->command, command) != 0) at = &(*at)->next;
-    if (*at != NULL) {
-        found = *at;
-        *at = found->next;
-    }
-    ENSURE(pthread_mutex_unlock(&launcher->lock) == 0);
-    if (found == NULL) return false;
-    process_close(self); /* of an earlier life */
-    *self = found->process;
-    free(found);
-    return true;
-}
-
-void process_unpark_all(struct launcher *launcher) {
-    while (launcher->parked != NULL) {
-        struct parked *first = launcher->parked;
-        launcher->parked = first->next;
-        process_close(&first->process);
-        free(first);
-    }
-}
-
-void process_freeze(struct process *self, bool frozen) {
-    if (self->pid == 0 || self->frozen == frozen) return;
-    self->frozen = frozen;
-    (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
-}
-
-/* ---- lines to it ------------------------------------------------------------------------ */
-
-static bool has_room(struct process *self, struct buffer *buffer, size_t bytes) {
-    const bool has = buffer_room(buffer, bytes);
-    self->no_memory |= !has;
-    return has;
-}
-
-bool process_tell(struct process *self, const char *line, size_t length) {
-    struct buffer *unread = &self->unread;
-    if (self->in < 0) return true; /* it closed its stdin: it will end, or does not care */
-    if (unread->end - unread->begin > PROCESS_BACKLOG_BYTES) return false;
-    if (!has_room(self, unread, length + 1)) return false;
-    memcpy(unread->at + unread->end, line, length);
-    unread->at[unread->end + length] = '\n';
-    unread->end += length + 1;
-    (void)process_flush(self);
-    return true;
-}
-
-bool process_flush(struct process *self) {
-    struct buffer *unread = &self->unread;
-    while (self->in >= 0 && unread->begin < unread->end) {
-        const ssize_t written =
-            write(self->in, unread->at + unread->begin, unread->end - unread->begin);
-        if (written > 0) {
-            unread->begin += (size_t)written;
-            self->written += (uint64_t)written;
-        } else if (errno == EAGAIN) {
-            return false;
-        } else if (errno != EINTR) {
-            close(self->in);
-            self->in = -1;
-        }
-    }
-    return true;
-}
-
-/* ---- lines from it ---------------------------------------------------------------------- */
-
-/* False: nothing there now, or no more will come. */
-static bool read_more(struct process *self) {
-    struct buffer *heard = &self->heard;
-    if (self->out < 0 || !has_room(self, heard, READ_BYTES)) return false;
-    ssize_t count;
-    do count = read(self->out, heard->at + heard->end, READ_BYTES);
-    while (count < 0 && errno == EINTR);
-    if (count > 0) {
-        heard->end += (size_t)count;
-        return true;
-    }
-    if (count < 0 && errno == EAGAIN) return false;
-    close(self->out);
-    self->out = -1;
-    return false;
-}
-
-void process_look(struct process *self) {
-    if (self->pid != 0) (void)reap(self, false);
-}
-
-size_t process_half_line(const struct process *self) {
-    return self->heard.end - self->heard.begin;
-}
-
-/* Two threads that print at once may put two messages on one line.  Returns where the second one
- * begins; 0: there is one. */
-static size_t second_message(const char *line, size_t length) {
-    size_t second;
-    if (text_find(line, length, "}{") < 0 || json_check(line, length, &second)) return 0;
-    return second < length && line[second] == '{' && line[second - 1] == '}' ? second : 0;
-}
-
-enum process_heard process_hear(struct process *self, const char **line, size_t *length) {
-    struct buffer *heard = &self->heard;
-    for (;;) {
-        const char *from = heard->at == NULL ? "" : heard->at + heard->begin;
-        const size_t bytes = heard->end - heard->begin;
-        const char *newline = bytes > self->searched
-                                  ? memchr(from + self->searched, '\n', bytes - self->searched)
-                                  : NULL;
-        if (newline != NULL) {
-            *line = from;
-            *length = (size_t)(newline - from);
-            heard->begin += *length + 1;
-            self->searched = 0;
-            if (*length > 0 && from[*length - 1] == '\r') --*length;
-            const bool is_long = self->skips || *length > PROGRAM_LINE_BYTES;
-            self->skips = false;
-            if (is_long) return PROCESS_LONG;
-            const size_t second = second_message(from, *length);
-            if (second == 0) return PROCESS_LINE;
-            heard->begin = (size_t)(from - heard->at) + second;
-            *length = second;
-            self->joined = true;
-            return PROCESS_LINE;
-        }
-        self->searched = bytes;
-        if (bytes > PROGRAM_LINE_BYTES + 1) { /* no end in sight */
-            heard->begin = heard->end;
-            self->searched = 0;
-            self->skips = true;
-            return PROCESS_LONG;
-        }
-        if (read_more(self)) continue;
-        /* once it is gone, whoever still holds its stdout has left its group, and is nobody */
-        if (self->out >= 0 && self->pid != 0) return PROCESS_NOTHING;
-        return self->pid == 0 || reap(self, false) ? PROCESS_ENDED : PROCESS_NOTHING;
-    }
-}
-
-/* ---- what the system knows of processes ---------------------------------------------------- */
+/* ---- /proc -------------------------------------------------------------------------- */
 
 bool process_next(DIR *proc, struct process_seen *out) {
-    enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
+    enum {
+        PARENT = 1,
+        GROUP = 2,
+        FIRST_TIME = 11,
+        LAST_TIME = 14,
+        BEGIN = 19
+    }; /* after the name */
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-        char path[300], line[400];
+        char path[64], line[400];
         const long pid = strtol(entry->d_name, NULL, 10);
         snprintf(path, sizeof path, "/proc/%ld/stat", pid);
         FILE *file = pid > 0 ? fopen(path, "re") : NULL;
         if (file == NULL) continue;
         const bool read = fgets(line, sizeof line, file) != NULL;
         fclose(file);
-        const char *at = read ? strrchr(line, ')') : NULL; /* behind its name, which may be any */
+        const char *at = read ? strrchr(line, ')') : NULL; /* the name may have one, too */
         if (at == NULL || at[1] != ' ') continue;
-        *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
+
         const char *name = line + strcspn(line, "(") + 1;
+        *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
         snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
-        at += 2;
-        for (int i = 0; i <= BEGIN; i++) {
-            const unsigned long value = strtoul(at, NULL, 10);
+        for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
+            const unsigned long value = strtoul(++at, NULL, 10);
             if (i == PARENT) out->parent = (pid_t)value;
             if (i == GROUP) out->group = (pid_t)value;
             if (i >= FIRST_TIME && i <= LAST_TIME) out->used_ticks += value;
             if (i == BEGIN) out->begun_ticks = value;
-            at += strcspn(at, " ");
-            at += strspn(at, " ");
         }
         return true;
     }
@@ -442,66 +95,422 @@ bool process_next(DIR *proc, struct process_seen *out) {
 
 bool process_is_busy(const struct process *self, int64_t *used_ns) {
     struct process_seen seen;
-    unsigned long ticks = 0;
     bool runs = false;
     DIR *proc = opendir("/proc");
     if (proc == NULL) return false;
+    *used_ns = 0;
     while (process_next(proc, &seen)) {
         if (seen.group != self->pid) continue;
         runs |= seen.runs;
-        ticks += seen.used_ticks;
+        *used_ns += (int64_t)seen.used_ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
     }
     closedir(proc);
-    *used_ns = (int64_t)ticks * (SECOND_NS / sysconf(_SC_CLK_TCK));
     return runs;
 }
 
-bool process_leaves_unread(const struct process *self, uint64_t *taken) {
-    int waiting = 0;
-    if (self->in < 0 || ioctl(self->in, FIONREAD, &waiting) != 0) waiting = 0;
-    *taken = self->written - (uint64_t)waiting;
-    return waiting > 0;
-}
+/* ---- the launcher ------------------------------------------------------------------- */
 
-/* ---- what people want to know ----------------------------------------------------------- */
+/* $1 is the folder; the lines "+ PID" and "- PID" say which groups exist.  A process that has left
+ * its group still has our folder in its environment.  The user's PATH may lack our tools. */
+static char guard[] =
+    "trap '' HUP INT QUIT TERM TSTP\n"
+    "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
+    "all=' '\n"
+    "while read -r sign pid; do\n"
+    "    if [ \"$sign\" = + ]; then all=\"$all$pid \"\n"
+    "    else all=\"${all%% $pid *} ${all#* $pid }\"; fi\n"
+    "done\n"
+    "for pid in $all; do kill -KILL \"-$pid\"; done\n"
+    "while found=$(grep -lsF \"NODE_DIR=$1/\" /proc/[0-9]*/environ); [ -n \"$found\" ]; do\n"
+    "    for file in $found; do file=${file%/environ}; kill -KILL \"${file#/proc/}\"; done\n"
+    "done\n"
+    "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
 
-/* The end of the file with its stderr.  ended: from the life on that ended last. */
-static size_t read_log(const struct process *self, bool ended, char words[WORDS_BYTES]) {
-    char path[300];
-    struct text name = text_in(path, sizeof path);
-    struct stat log;
-    size_t length = 0;
-    if (self->launcher == NULL) return 0;
-    process_log(self, &name);
-    FILE *file = fopen(path, "re");
-    if (file == NULL) return 0;
-    if (fstat(fileno(file), &log) == 0) {
-        const off_t begin = ended ? (off_t)self->log_ended : 0, last = log.st_size - WORDS_BYTES;
-        (void)fseeko(file, last > begin ? last : begin, SEEK_SET);
-        length = fread(words, 1, WORDS_BYTES, file);
+static enum err start_guard(struct launcher *self, struct err_info *info) {
+    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
+                                (char[]){ "ringleader" }, self->folder,     NULL };
+    int fds[2];
+    if (!sys_pipe(fds)) {
+        return err_say(info, ERR_NO_FD, "no file descriptor left for the nodes' programs: %s",
+                       strerror(errno));
     }
-    fclose(file);
-    return length;
+    const int error = spawn_shell(&self->guard, arguments, environ, fds[0], -1, "/dev/null",
+                                  POSIX_SPAWN_SETPGROUP);
+    close(fds[0]);
+    self->guard_in = fds[1];
+    if (error == 0) return ERR_NONE;
+    close(fds[1]);
+    return err_say(info, ERR_NO_THREAD, "cannot start a process: %s", strerror(error));
 }
 
-void process_last_words(const struct process *self, struct text *out) {
-    char words[WORDS_BYTES];
-    last_words(words, read_log(self, false, words), out);
+enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
+    const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
+    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
+    if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
+        self->folder[0] = '\0';
+        return err_say(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
+                       strerror(errno));
+    }
+    const enum err err = start_guard(self, info);
+    if (err != ERR_NONE) {
+        (void)rmdir(self->folder);
+        self->folder[0] = '\0';
+        return err;
+    }
+#ifdef __linux__ /* orphans become our children: see launcher_close() */
+    struct process_seen seen;
+    DIR *proc = prctl(PR_SET_CHILD_SUBREAPER, 1) == 0 ? opendir("/proc") : NULL;
+    while (proc != NULL && process_next(proc, &seen)) {
+        if (seen.pid == self->guard) self->begun_ticks = seen.begun_ticks;
+    }
+    if (proc != NULL) closedir(proc);
+#endif
+    return ERR_NONE;
 }
 
-void process_say_end(const struct process *self, struct text *out) {
-    char log[WORDS_BYTES];
-    struct text words = text_local(WORDS_BYTES);
+void launcher_close(struct launcher *self) {
+    if (self->folder[0] == '\0') return;
+    pool_free_all(self);
+    close(self->guard_in);
+    while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR) continue;
+    self->folder[0] = '\0';
+
+    /* The guard misses a process that has left its group and cleared its environment.  That is our
+     * child by now; children that are older than the guard are not of our making. */
+    DIR *proc;
+    for (bool any = self->begun_ticks > 0; any && (proc = opendir("/proc")) != NULL;) {
+        struct process_seen seen;
+        any = false;
+        while (process_next(proc, &seen)) {
+            if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks) continue;
+            (void)kill(seen.pid, SIGKILL);
+            (void)waitpid(seen.pid, NULL, WNOHANG); /* a sandbox's init ends after all others */
+            any = true;
+        }
+        closedir(proc);
+        if (any) (void)sys_poll(NULL, 0, NS_PER_MS);
+    }
+}
+
+static void notify_guard(const struct process *self, char sign) {
+    char line[32];
+    const int length = snprintf(line, sizeof line, "%c %ld\n", sign, (long)self->pid);
+    (void)!write(self->launcher->guard_in, line, (size_t)length);
+}
+
+/* ---- its files ---------------------------------------------------------------------- */
+
+struct path {
+    char at[300];
+};
+
+/* suffix: "" for its folder, ".log" for its stderr. */
+static struct path path_of(const struct process *self, const char *suffix) {
+    struct path path;
+    snprintf(path.at, sizeof path.at, "%s/%u%s", self->launcher->folder, self->folder, suffix);
+    return path;
+}
+
+void process_log(const struct process *self, struct text *path) {
+    text_addf(path, "%s", path_of(self, ".log").at);
+}
+
+static int64_t log_size(const struct process *self) {
+    struct stat log;
+    return stat(path_of(self, ".log").at, &log) == 0 ? log.st_size : 0;
+}
+
+bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
+    REQUIRE(self->launcher == NULL);
+    *self = (struct process){
+        .launcher = launcher, .folder = ++launcher->started, .in = -1, .out = -1, .keeps_log = true
+    };
+    return symlink(path, path_of(self, ".log").at) == 0;
+}
+
+void process_trim_log(struct process *self) {
+    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX) return;
+    if (truncate(path_of(self, ".log").at, 0) == 0) self->log_begin = 0; /* it appends */
+}
+
+bool process_has_files(const struct process *self) {
+    DIR *folder = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
+    int entries = 0;
+    if (folder == NULL) return false;
+    while (entries <= 2 && readdir(folder) != NULL) entries++;
+    closedir(folder);
+    return entries > 2; /* . and .. */
+}
+
+/* ---- start and end ------------------------------------------------------------------ */
+
+/* Returns 0 or an errno. */
+static int spawn_program(struct process *self, const char *command, int in, int out) {
+    const struct path folder = path_of(self, "");
+    char line[4096], node_dir[sizeof folder + sizeof "NODE_DIR="];
+    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
+    text_copy(line, sizeof line, command);
+    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", folder.at);
+    if (mkdir(folder.at, 0700) != 0 && errno != EEXIST) return errno;
+
+    /* Our environment, then its own variables: of two with one name the shell takes the later. */
+    size_t count = 0, more = 0;
+    while (environ[count] != NULL) count++;
+    for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1) more++;
+    char **environment = calloc(count + more + 2, sizeof *environment);
+    if (environment == NULL) return ENOMEM;
+    memcpy(environment, environ, count * sizeof *environment);
+    for (char *at = self->variables; more > 0; more--, at += strlen(at) + 1)
+        environment[count++] = at;
+    environment[count] = node_dir;
+
+    const int error =
+        spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
+                    self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
+    free(environment);
+    return error;
+}
+
+enum err process_start(struct process *self, struct launcher *launcher, const char *command,
+                       struct err_info *info) {
+    int in[2], out[2] = { -1, -1 };
+    REQUIRE(self->pid == 0);
+    self->launcher = launcher;
+    if (self->folder == 0) self->folder = ++launcher->started;
+    self->input.begin = self->input.end = self->output.begin = self->output.end = 0;
+    self->searched = 0;
+    self->skips = self->frozen = false;
+    self->log_begin = log_size(self);
+
+    const bool piped = (self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
+    const int error = piped ? spawn_program(self, command, in[0], out[1]) : errno;
+    sys_close(&in[0]);
+    sys_close(&out[1]);
+    self->in = in[1];
+    self->out = out[0];
+    if (error == 0) {
+        notify_guard(self, '+');
+        return ERR_NONE;
+    }
+    self->pid = 0;
+    process_hang_up(self);
+    if (piped)
+        return err_say(info, ERR_NO_THREAD, "cannot start a node's program: %s", strerror(error));
+    return err_say(info, ERR_NO_FD, "no file descriptor left for a node's program: %s",
+                   strerror(error));
+}
+
+void process_freeze(struct process *self, bool frozen) {
+    if (self->pid == 0 || self->frozen == frozen) return;
+    self->frozen = frozen;
+    (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
+}
+
+void process_hang_up(struct process *self) {
+    if (self->launcher == NULL) return; /* zeroed: 0 is not our pipe */
+    sys_close(&self->in);
+    sys_close(&self->out);
+}
+
+static void kill_group(struct process *self) {
+    (void)kill(-self->pid, SIGKILL); /* before the wait, while the number is still ours */
+    while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR) continue;
+    notify_guard(self, '-');
+    self->pid = 0;
+}
+
+void process_reap(struct process *self) {
+    siginfo_t ended = { .si_pid = 0 };
+    if (self->pid == 0) return;
+    const int answer = waitid(P_PID, (id_t)self->pid, &ended, WEXITED | WNOWAIT | WNOHANG);
+    if (answer != 0 || ended.si_pid != 0) kill_group(self);
+}
+
+void process_kill(struct process *self) {
+    if (self->pid != 0) kill_group(self);
+    process_hang_up(self);
+}
+
+void process_end(struct process *self, int64_t timeout_ns) {
+    const int64_t until_ns = sys_real_ns() + timeout_ns;
+    if (self->pid == 0) return;
+    process_freeze(self, false);
+    sys_close(&self->in);
+    for (process_reap(self); self->pid != 0 && sys_real_ns() < until_ns; process_reap(self))
+        (void)sys_poll(NULL, 0, 2 * NS_PER_MS);
+    process_kill(self);
+}
+
+void process_close(struct process *self) {
+    if (self->launcher == NULL) return;
+    process_kill(self);
+    free(self->input.at);
+    free(self->output.at);
+    *self = (struct process){ .in = -1, .out = -1 };
+}
+
+/* ---- lines -------------------------------------------------------------------------- */
+
+bool process_write_line(struct process *self, const char *line, size_t length) {
+    struct buffer *input = &self->input;
+    if (self->in < 0) return true; /* it closed its stdin: it will end, or does not care */
+    if (input->end - input->begin > PROCESS_BACKLOG_BYTES) return false;
+    if (!buffer_add_line(input, line, length)) {
+        self->no_memory = true;
+        return false;
+    }
+    (void)process_flush(self);
+    return true;
+}
+
+bool process_flush(struct process *self) {
+    struct buffer *input = &self->input;
+    while (self->in >= 0 && input->begin < input->end) {
+        const ssize_t written =
+            write(self->in, input->at + input->begin, input->end - input->begin);
+        if (written > 0) {
+            input->begin += (size_t)written;
+            self->written += (uint64_t)written;
+        } else if (errno == EAGAIN) {
+            return false;
+        } else if (errno != EINTR) {
+            sys_close(&self->in);
+        }
+    }
+    return true;
+}
+
+/* The buffered output begins with a line of so many bytes, and a newline. */
+static enum process_read take_line(struct process *self, size_t bytes, const char **line,
+                                   size_t *length) {
+    const char *from = self->output.at + self->output.begin;
+    const bool skipped = self->skips;
+    size_t second;
+    *line = from;
+    *length = bytes > 0 && from[bytes - 1] == '\r' ? bytes - 1 : bytes;
+    self->output.begin += bytes + 1;
+    self->searched = 0;
+    self->skips = false;
+    if (skipped || *length > PROGRAM_LINE_BYTES) return PROCESS_LONG;
+
+    /* Two threads that print at once may put two messages on one line. */
+    if (memmem(from, *length, "}{", 2) != NULL && !json_check(from, *length, &second) &&
+        second > 0 && second < *length && from[second - 1] == '}' && from[second] == '{') {
+        self->output.begin -= bytes + 1 - second;
+        *length = second;
+        self->joined = true;
+    }
+    return PROCESS_LINE;
+}
+
+enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
+    struct buffer *output = &self->output;
+    for (;;) {
+        const size_t bytes = process_buffered_bytes(self);
+        if (bytes > self->searched) {
+            const char *from = output->at + output->begin;
+            const char *newline = memchr(from + self->searched, '\n', bytes - self->searched);
+            if (newline != NULL) return take_line(self, (size_t)(newline - from), line, length);
+            self->searched = bytes;
+        }
+        if (bytes > PROGRAM_LINE_BYTES + 1) {
+            output->begin = output->end;
+            self->searched = 0;
+            self->skips = true;
+            return PROCESS_LONG;
+        }
+        if (self->out < 0) break;
+        if (!buffer_room(output, READ_BYTES)) {
+            self->no_memory = true;
+            break;
+        }
+        const ssize_t count = read(self->out, output->at + output->end, READ_BYTES);
+        if (count > 0) output->end += (size_t)count;
+        else if (count < 0 && errno == EAGAIN) break;
+        else if (count == 0 || errno != EINTR) sys_close(&self->out);
+    }
+    /* It has ended even if a process that left its group still holds its stdout. */
+    if (self->out < 0) process_reap(self);
+    return self->pid == 0 ? PROCESS_ENDED : PROCESS_NOTHING;
+}
+
+/* ---- its last words ----------------------------------------------------------------- */
+
+/* Iterates backwards over the lines of log[0, *length) that are not blank, and copies them without
+ * blanks at their ends. */
+static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES]) {
+    size_t end = *length;
+    while (end > 0 && memchr(" \t\r\n", log[end - 1], 4) != NULL) end--;
+    for (*length = end; *length > 0 && log[*length - 1] != '\n';) --*length;
+    snprintf(out, TAIL_BYTES, "%.*s", (int)(end - *length), log + *length);
+    return end > 0;
+}
+
+void stderr_last_line(const char *log, size_t length, struct text *out) {
+    char line[TAIL_BYTES];
+    if (previous_line(log, &length, line)) text_add(out, line);
+}
+
+/* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note, Go all its
+ * goroutines. */
+void stderr_exit_reason(const char *log, size_t length, struct text *out) {
+    enum { REASON_BYTES = 120 }; /* leaves room for the place */
+    char line[TAIL_BYTES];
+    size_t end = 0; /* of the line with the reason */
+    for (size_t at = length, after = length; previous_line(log, &at, line); after = at) {
+        const bool panic = text_starts(line, "panic: ") || text_starts(line, "fatal error: ");
+        const bool trailer = line[0] == ' ' || line[0] == '\t' || text_starts(line, "note: ") ||
+                             text_starts(line, "Node.js v") || text_starts(line, "exit status ");
+        if (panic || (end == 0 && !trailer)) end = after;
+        if (panic) break;
+    }
+    if (end > 0) length = end;
+    if (!previous_line(log, &length, line)) return;
+    struct text reason = text_local(REASON_BYTES);
+    text_add(&reason, line);
+    text_add(out, reason.at);
+    if (reason.cut) text_add(out, "...");
+
+    /* `  File "/home/me/raft.py", line 12, in step`: the last one that is not in a library */
+    while (previous_line(log, &length, line)) {
+        char path[300], number[12];
+        if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2) continue;
+        if (path[0] == '<' || strstr(path, "/lib/python") != NULL) continue;
+        const char *slash = strrchr(path, '/');
+        text_addf(out, " (%s, line %s)", slash != NULL ? slash + 1 : path, number);
+        return;
+    }
+}
+
+/* The end of its stderr, but nothing before from_byte. */
+static size_t read_tail(const struct process *self, int64_t from_byte, char tail[TAIL_BYTES]) {
+    const int fd =
+        self->launcher != NULL ? open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC) : -1;
+    if (fd < 0) return 0;
+    const ssize_t length =
+        pread(fd, tail, TAIL_BYTES, time_max(log_size(self) - TAIL_BYTES, from_byte));
+    close(fd);
+    return length > 0 ? (size_t)length : 0;
+}
+
+void process_last_stderr(const struct process *self, struct text *out) {
+    char tail[TAIL_BYTES];
+    stderr_last_line(tail, read_tail(self, 0, tail), out);
+}
+
+void process_describe_exit(const struct process *self, struct text *out) {
+    char tail[TAIL_BYTES];
+    struct text reason = text_local(TAIL_BYTES);
     const int status = WEXITSTATUS(self->status);
     const bool by_shell =
         WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
     const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);
-    last_words_of_end(log, read_log(self, true, log), &words);
+    stderr_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));
-        if (text_equal(words.at, strsignal(number))) return; /* its shell's */
+        if (text_equal(reason.at, strsignal(number))) return; /* the shell says the same */
     } else {
         text_addf(out, "status %d", status);
     }
-    if (words.length > 0) text_addf(out, "; its last words: %s", words.at);
+    if (reason.length > 0) text_addf(out, "; its last words: %s", reason.at);
 }

@@ -1,7 +1,5 @@
 #include "ring.h"
 
-#include <string.h>
-
 void describe(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node) {
     memset(out, 0, sizeof *out);
     out->kind = kind;
@@ -30,8 +28,6 @@ void describe_list(struct event *out, int64_t t_us, const struct active *active)
     out->joining = active_joining(active);
     out->leaving = active_leaving(active);
 }
-
-/* ---- messages ----------------------------------------------------------------------- */
 
 static void describe_message(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node,
                              const struct message *message, struct envelope envelope) {
@@ -67,8 +63,6 @@ void describe_drop(struct event *out, int64_t t_us, const struct message *messag
     out->reason = reason;
 }
 
-/* ---- a leader's work ---------------------------------------------------------------- */
-
 void describe_duty(struct event *out, int64_t t_us, const struct duty_write *write) {
     describe(out, t_us, EVENT_DUTY, write->node);
     out->term = write->term;
@@ -83,8 +77,6 @@ void describe_write(struct event *out, int64_t t_us, const struct duty_write *wr
     out->accepted = accepted;
     out->highest = highest;
 }
-
-/* ---- steps -------------------------------------------------------------------------- */
 
 bool describe_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                      const struct node_clock *clock, uint32_t version, struct envelope envelope) {
@@ -118,30 +110,4 @@ bool describe_effect(struct event *out, int64_t t_us, const struct effect *effec
         out->origin = effect->message.origin;
     }
     return true;
-}
-
-int describe_rate_change(struct event out[2], int64_t t_us, const struct elect *elect,
-                         const struct node_clock *clock, uint32_t version,
-                         struct node_set signatures) {
-    const int64_t local_us = node_clock_local(clock, t_us);
-    const struct envelope none = { 0 };
-    int count = 0;
-    if (elect->stable.voted == NODE_NONE) return 0;
-    if (!elect_free(elect, local_us)) {
-        const struct effect sign = { .kind = EFFECT_SIGN,
-                                     .why = WHY_CLOCK,
-                                     .term = elect->stable.term,
-                                     .stable = elect->stable,
-                                     .until_us = elect->promise_us };
-        (void)describe_effect(&out[count++], t_us, &sign, elect->me, clock, version, none);
-    }
-    if (elect_leads(elect, local_us)) {
-        const struct effect lease = { .kind = EFFECT_LEASE,
-                                      .why = WHY_CLOCK,
-                                      .term = elect->lease_term,
-                                      .until_us = elect->lease_us,
-                                      .signatures = signatures };
-        (void)describe_effect(&out[count++], t_us, &lease, elect->me, clock, version, none);
-    }
-    return count;
 }

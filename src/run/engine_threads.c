@@ -29,10 +29,10 @@ static enum engine_answer next(struct engine *self, int64_t until_us, bool wait,
     struct cluster *cluster = cluster_of(self);
     for (bool again = wait;; again = false) {
         switch (cluster_take(cluster, until_us, out)) {
-        case JOURNAL_EVENT: return ENGINE_EVENT;
-        case JOURNAL_TIME: return ENGINE_TIME;
-        case JOURNAL_END: return ended(self);
-        case JOURNAL_NOTHING: break;
+        case CLUSTER_EVENT: return ENGINE_EVENT;
+        case CLUSTER_TIME: return ENGINE_TIME;
+        case CLUSTER_END: return ended(self);
+        case CLUSTER_NOTHING: break;
         }
         self->own_clocks = cluster_has_own_clocks(cluster);
         if (!again || !cluster_wait(cluster, until_us)) return ENGINE_IDLE;
@@ -40,7 +40,7 @@ static enum engine_answer next(struct engine *self, int64_t until_us, bool wait,
 }
 
 static int64_t now_us(const struct engine *self) {
-    return journal_now(&cluster_of(self)->journal);
+    return cluster_now_us(cluster_of(self));
 }
 
 static void set_pause(struct engine *self, bool paused) {
@@ -65,7 +65,7 @@ static void stop(struct engine *self) {
 
 static void close_all(struct engine *self) {
     cluster_close(cluster_of(self));
-    sys_free(self);
+    free(self);
 }
 
 static const struct engine_ops ops = {
@@ -80,30 +80,19 @@ static const struct engine_ops ops = {
     .close = close_all,
 };
 
-/* For tests of the whole program: RINGLEADER_FAIL_NTH=k makes the kth thing taken
- * from the system (descriptor, thread, memory) fail. */
-static void fail_on_demand(void) {
-    const char *nth = getenv("RINGLEADER_FAIL_NTH");
-    uint64_t value;
-    if (nth != NULL && text_parse_uint(nth, strlen(nth), &value) && value <= UINT32_MAX) {
-        sys_fail(SYS_RESOURCES, (uint32_t)value);
-    }
-}
-
 enum err engine_threads_open(const struct trace_header *header, struct engine **out,
                              struct err_info *info) {
     *out = NULL;
-    fail_on_demand();
-    struct threads_engine *self = sys_calloc(1, sizeof *self);
+    struct threads_engine *self = calloc(1, sizeof *self);
     if (self == NULL) return err_say(info, ERR_NO_MEMORY, "out of memory for the engine");
     const enum err err = nodes_open_cluster(header, &self->cluster, info);
     if (err != ERR_NONE) {
-        sys_free(self);
+        free(self);
         return err;
     }
     self->base.ops = &ops;
     self->base.ring = self->cluster->ring;
-    self->base.fd = self->cluster->journal.bell.fds[0];
+    self->base.fd = self->cluster->bell[0];
     *out = &self->base;
     return ERR_NONE;
 }

@@ -180,7 +180,7 @@ enum history_find history_kind(const struct event *event) {
     case EVENT_SKIP: return HISTORY_LOSSES;
     case EVENT_DROP:
         if (event->message == MESSAGE_HOPACK || event->routine) return HISTORY_ROUTINE;
-        return drop_reason_arrived(event->reason) ? HISTORY_REFUSALS : HISTORY_LOSSES;
+        return drop_table[event->reason].arrived ? HISTORY_REFUSALS : HISTORY_LOSSES;
     default: return HISTORY_TURNS;
     }
 }

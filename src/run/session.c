@@ -360,7 +360,8 @@ void session_submit(struct session *self, const struct command *commands, int co
 
 void session_words(const struct session *self, uint8_t node, struct text *last, struct text *path) {
     struct ring *ring = self->engine->ring;
-    if (ring != NULL && ring->kind->words != NULL) ring->kind->words(ring, node, last, path);
+    if (ring != NULL && ring->kind->last_stderr != NULL)
+        ring->kind->last_stderr(ring, node, last, path);
 }
 
 void session_end(struct session *self, int signal) {

@@ -12,8 +12,8 @@ bool why_concerns(const struct event *event, uint8_t node) {
     case EVENT_SEND: return event->from == node;
     case EVENT_DELIVER: return event->to == node;
     case EVENT_DROP:
-        return drop_reason_arrived(event->reason) ? event->node == node
-                                                  : event->from == node || event->to == node;
+        return drop_table[event->reason].arrived ? event->node == node
+                                                 : event->from == node || event->to == node;
     case EVENT_LIST:
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
@@ -118,7 +118,8 @@ static bool find_answer(const struct history *history, size_t number, const stru
         case EVENT_LEASE:
         case EVENT_RELEASE: return true;
         case EVENT_ROLE:
-            if (reason_rule(answer->why) == 2 || reason_rule(answer->why) == 4) return true;
+            if (reason_table[answer->why].rule == 2 || reason_table[answer->why].rule == 4)
+                return true;
             break;
         case EVENT_SEND:
             if (same) return true;

@@ -35,13 +35,13 @@ const char *setting_help(enum setting setting) {
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
     int count = 0;
     if (setting == SETTING_QUORUM) {
-        for (; count < QUORUM_COUNT; count++) words[count] = quorum_name((enum quorum_policy)count);
+        for (; count < QUORUM_COUNT; count++) words[count] = quorum_table[count].name;
     } else if (setting == SETTING_ENGINE) {
         for (; count < ENGINE_CHOICES; count++) words[count] = engine_name((enum engine_kind)count);
     } else if (setting == SETTING_TIMEOUTS) {
         for (; count < 2; count++) words[count] = timeouts[count];
     } else if (setting == SETTING_BREAK) {
-        for (; count < RULE_COUNT; count++) words[count] = rule_name((enum rule)count);
+        for (; count < RULE_COUNT; count++) words[count] = rule_table[count].name;
         words[count++] = mend;
     }
     return count;
@@ -397,7 +397,7 @@ static void print_rules(const struct settings *self, struct text *out) {
     }
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         if (!rule_broken(self->broken, (enum rule)i)) continue;
-        text_addf(out, " %s", rule_name((enum rule)i));
+        text_addf(out, " %s", rule_table[i].name);
     }
 }
 
@@ -410,7 +410,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
     if (setting != SETTING_UNSAFE && setting != SETTING_RING) text_add_char(out, ' ');
     switch (setting) {
     case SETTING_NODES: text_add_uint(out, self->nodes); return;
-    case SETTING_QUORUM: text_add(out, quorum_name(self->quorum)); return;
+    case SETTING_QUORUM: text_add(out, quorum_table[self->quorum].name); return;
     case SETTING_SEED: text_add_uint(out, self->seed); return;
     case SETTING_HOP: text_add_duration(out, self->timers.hop_us); return;
     case SETTING_HEARTBEAT: text_add_duration(out, self->timers.heartbeat_us); return;

@@ -1,139 +1,117 @@
 #include "sim.h"
 
-#include <string.h>
+enum { ASK_EVERY_STEPS = 1024 }; /* about a millisecond */
 
-enum { ASK_EVERY = 1024 }; /* steps, which take about a millisecond */
-
-/* ---- what comes out of the monitor ----------------------------------------------------- */
-
-static void note_violation(struct trial *self, const struct event *event) {
-    if (self->failed) return;
-    self->failed = true;
-    self->by_time = event->t_us > self->state->now_us;
-    self->violation.property = (enum property)event->property;
-    self->violation.t_us = event->t_us;
-    memcpy(self->violation.detail, event->text, sizeof self->violation.detail);
-}
-
-static void note_command(struct trial *self, const struct event *event) {
-    struct fault_plan *done = &self->done;
-    if (done->count == FAULTS_MAX) return;
-    done->fault[done->count++] = (struct fault){ .at_us = event->t_us,
-                                                 .cure = event->t_us >= done->calm_us,
-                                                 .command = event->command };
-}
-
-static void hear(struct event_sink *sink, const struct event *event) {
+static void on_event(struct event_sink *sink, const struct event *event) {
     struct trial *self = (struct trial *)sink; /* its first member */
-    if (event->kind == EVENT_COMMAND) note_command(self, event);
+    struct fault_plan *done = &self->done;
+    if (event->kind == EVENT_COMMAND && done->count < FAULTS_MAX) {
+        done->fault[done->count++] = (struct fault){ .at_us = event->t_us,
+                                                     .cure = event->t_us >= done->calm_us,
+                                                     .command = event->command };
+    }
+    if (event->kind == EVENT_VIOLATION && !self->failed) {
+        self->failed = true;
+        self->by_time = event->t_us > self->state->now_us;
+        self->violation.property = (enum property)event->property;
+        self->violation.t_us = event->t_us;
+        memcpy(self->violation.detail, event->text, sizeof self->violation.detail);
+    }
     self->lives += event->kind == EVENT_START;
-    if (event->kind == EVENT_VIOLATION) note_violation(self, event);
-    else sometimes_event(&self->sometimes, self->state, event);
+    sometimes_event(&self->sometimes, self->state, event);
     if (self->to != NULL) self->to->put(self->to, event);
 }
-_Static_assert(offsetof(struct trial, sink) == 0, "hear() finds the trial from its sink");
 
-/* ---- running ------------------------------------------------------------------------------ */
-
-/* Violated or interrupted: what comes now does not matter. */
 static bool is_over(const struct trial *self) {
     return self->failed || self->broken_off;
 }
 
-/* The next thing that is due, if it is by until_us and the run is not over. */
 static bool step(struct trial *self, int64_t until_us) {
-    if (self->steps++ % ASK_EVERY == 0 && self->interrupted != NULL)
+    if (self->steps++ % ASK_EVERY_STEPS == 0 && self->interrupted != NULL)
         self->broken_off = self->interrupted();
     return !is_over(self) && sim_step(&self->sim, until_us, &self->monitor.sink);
 }
 
-/* ---- faults ------------------------------------------------------------------------------- */
-
-/* Up to and including until_us.  False: it was over before. */
+/* Up to and including until_us.  False: the trial is over. */
 static bool run_to(struct trial *self, int64_t until_us) {
     while (step(self, until_us)) continue;
     if (!is_over(self)) monitor_time(&self->monitor, until_us);
     return !is_over(self);
 }
 
-/* No verdict depends on the moment at which a run happens to end; but two may lead for as long as
- * links stay cut. */
-static void answer_open(struct trial *self) {
-    const struct monitor *monitor = &self->monitor;
-    int64_t open_us;
-    if (cuts_any(&monitor->state.cuts) && !set_is_empty(monitor->state.availability.leaders))
-        return;
-    do {
-        open_us = monitor_open_us(monitor, self->plan->end_us);
-        if (self->sim.ring.now_us > open_us) return;
-    } while (step(self, open_us + 1));
-    if (!is_over(self)) monitor_time(&self->monitor, open_us + 1);
-}
-
-static uint8_t leader_of(const struct trial *self) {
+static uint8_t awake_leader(const struct trial *self) {
     const struct state *state = &self->monitor.state;
     const uint8_t leader = state_leader(state, self->sim.ring.now_us);
     return set_has(state_awake(state), leader) ? leader : NODE_NONE;
 }
 
-static bool run_faults(struct trial *self) {
-    const struct fault_plan *plan = self->plan;
-    for (uint16_t i = 0; i < plan->count; i++) {
-        const struct fault *fault = &plan->fault[i];
-        struct command command = fault->command;
-        if (!run_to(self, fault->at_us)) return false;
-        const uint8_t leader = fault->at_leader ? leader_of(self) : NODE_NONE;
-        if (leader != NODE_NONE) command.who = set_of(leader);
-        sim_command(&self->sim, &command, &self->monitor.sink);
-        if (is_over(self)) return false;
-    }
-    return true;
-}
-
-static void fail_recovery(struct trial *self) {
-    struct violations found = { .t_us = self->sim.ring.now_us };
-    violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
-                   short_time(plan_recovery_us(self->plan)).at);
-    monitor_violation(&self->monitor, &found.v[0]);
-}
-
-/* Faults have stopped.  A leader is due whom all follow; where links stay cut, one who leads to the
- * end.  The judge of liveness does not know that no fault will come, and so waits longer: it may
- * find what is wrong, too, so the run goes on to its end. */
+/* After the faults a leader is due that all nodes follow; if links stay cut, one that leads to the
+ * end.  The judge of L1 waits longer, because it does not know that no more faults will come.  It
+ * may find other things, so the run goes on to its end. */
 static bool run_calm(struct trial *self) {
     const struct fault_plan *plan = self->plan;
     const struct state *state = &self->monitor.state;
     const struct ring *ring = &self->sim.ring;
-    const int64_t calm_us = plan->calm_us, bound_us = plan_recovery_us(plan) + 1;
-    const bool whole = !cuts_any(&ring->links.cuts);
-    const bool due = self->monitor.liveness.judged && plan->end_us > calm_us + bound_us &&
+    const int64_t deadline_us = plan->calm_us + plan_recovery_us(plan) + 1;
+    const bool whole = !cuts_any(&ring->cuts);
+    const bool due = self->monitor.liveness.judged && plan->end_us > deadline_us &&
                      (whole || state_has_connected_quorum(state));
     uint8_t leader = NODE_NONE;
-    int64_t since_us = calm_us;
+    int64_t since_us = plan->calm_us;
     do {
         const uint8_t now =
-            whole ? state_agreed(state, state_awake(state), ring->now_us) : leader_of(self);
+            whole ? state_agreed(state, state_awake(state), ring->now_us) : awake_leader(self);
         if (now != leader) since_us = ring->now_us;
         leader = now;
     } while (!(whole && leader != NODE_NONE) && step(self, plan->end_us));
-    if (leader != NODE_NONE && since_us <= calm_us + bound_us)
-        self->recovered_us = since_us - calm_us;
+    if (leader != NODE_NONE && since_us <= deadline_us)
+        self->recovered_us = since_us - plan->calm_us;
     if (!run_to(self, plan->end_us)) return false;
+
     if (whole) leader = state_agreed(state, state_awake(state), ring->now_us);
-    if (due && (leader == NODE_NONE || self->recovered_us < 0)) fail_recovery(self);
+    if (!due || (leader != NODE_NONE && self->recovered_us >= 0)) return true;
+    struct violations found = { .t_us = ring->now_us };
+    violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
+                   short_time(plan_recovery_us(plan)).at);
+    monitor_violation(&self->monitor, &found.v[0]);
     return !is_over(self);
 }
 
-/* What was sent was delivered, dropped, or is still under way. */
-static void check_balance(const struct trial *self) {
-    const struct judge_channel *channel = &self->monitor.channel;
+static void run_election(struct trial *self) {
+    const struct fault_plan *plan = self->plan;
+    struct monitor *monitor = &self->monitor;
+    sim_init(&self->sim, &plan->config, plan->seed, plan->shuffle);
+    sim_start(&self->sim, &monitor->sink);
+    for (const struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
+        struct command command = fault->command;
+        if (!run_to(self, fault->at_us)) return;
+        const uint8_t leader = fault->at_leader ? awake_leader(self) : NODE_NONE;
+        if (leader != NODE_NONE) command.who = set_of(leader);
+        sim_command(&self->sim, &command, &monitor->sink);
+    }
+    if (!run_to(self, plan->calm_us) || !run_calm(self)) return;
+
+    /* What was sent was delivered, dropped, or is still on its way. */
+    const struct judge_channel *channel = &monitor->channel;
     ENSURE(channel->sent == channel->delivered + channel->dropped + self->sim.frame_count);
+
+    /* No verdict may depend on when a run happens to end: go on until the judges have no open
+     * question.  But two may lead for as long as links stay cut. */
+    int64_t open_us;
+    if (cuts_any(&monitor->state.cuts) && !set_is_empty(monitor->state.availability.leaders))
+        return;
+    do {
+        open_us = monitor_open_us(monitor, plan->end_us);
+        if (self->sim.ring.now_us > open_us) return;
+    } while (step(self, open_us + 1));
+    if (!is_over(self)) monitor_time(monitor, open_us + 1);
 }
 
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to) {
     const struct trace_header header = plan_header(plan, "");
     memset(&self->violation, 0, sizeof self->violation);
-    self->sink.put = hear;
+    memset(&self->sometimes, 0, sizeof self->sometimes);
+    self->sink.put = on_event;
     self->to = to;
     self->plan = plan;
     self->steps = 0;
@@ -147,17 +125,77 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->done.as_done = true;
     self->state = &self->monitor.state;
     monitor_init(&self->monitor, &header, &self->sink);
-    sometimes_init(&self->sometimes);
+
     if (plan->programs != NULL) {
         self->play(self, &header);
-        return !self->failed;
+    } else {
+        run_election(self);
+        self->ended_us = self->sim.ring.now_us;
     }
-    sim_init(&self->sim, &plan->config, plan->seed, plan->shuffle);
-    sim_start(&self->sim, &self->monitor.sink);
-    if (run_faults(self) && run_to(self, plan->calm_us) && run_calm(self)) {
-        answer_open(self);
-        check_balance(self);
-    }
-    self->ended_us = self->sim.ring.now_us;
     return !self->failed;
+}
+
+/* ---- shrinking: delta debugging (Zeller & Hildebrandt, IEEE TSE 28(2), 2002) -------- */
+
+struct shrinker {
+    struct trial *trial;
+    struct fault_plan *best;    /* the shortest plan that fails so far … */
+    struct violation violation; /* … and how */
+    struct fault_plan *attempt;
+    int effort_left;
+};
+
+/* Adopts the attempt if it breaks the same property. */
+static void try_attempt(struct shrinker *self) {
+    if (self->effort_left <= 0 || self->trial->broken_off) return;
+    const bool holds = trial_run(self->trial, self->attempt, NULL);
+    self->effort_left -= self->attempt->programs != NULL ? self->trial->lives : 1;
+    if (holds || self->trial->violation.property != self->violation.property) return;
+    self->violation = self->trial->violation;
+    *self->best = *self->attempt;
+}
+
+/* Leaves out ever smaller runs of faults, the last ones first.  The cure stays: without it there
+ * would rightly be no leader. */
+static void drop_faults(struct shrinker *self) {
+    struct fault_plan *plan = self->attempt;
+    for (int size = self->best->count / 2; size > 0; size /= 2) {
+        for (int at = self->best->count - size; at >= 0 && self->effort_left > 0; at -= size) {
+            *plan = *self->best;
+            plan->count = (uint16_t)at;
+            for (int i = at; i < self->best->count; i++) {
+                const struct fault *fault = &self->best->fault[i];
+                if (i >= at + size || fault->cure) plan->fault[plan->count++] = *fault;
+            }
+            if (plan->count < self->best->count) try_attempt(self);
+        }
+    }
+}
+
+int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan *scratch,
+                 int effort) {
+    struct shrinker shrinker = { self, plan, self->violation, scratch, effort };
+    const int64_t end_us = self->violation.t_us;
+    REQUIRE(self->failed);
+
+    /* Nothing after the violation matters. */
+    *scratch = *plan;
+    while (scratch->count > 0 && scratch->fault[scratch->count - 1].at_us > end_us)
+        scratch->count--;
+    if (plan->calm_us > end_us || plan->as_done) scratch->end_us = end_us;
+    scratch->calm_us = time_min(plan->calm_us, end_us);
+    try_attempt(&shrinker);
+
+    drop_faults(&shrinker);
+    for (int node = plan->config.nodes - 1; node >= 0; node--) { /* worse candidates first */
+        *scratch = *plan;
+        if (plan_without_node(scratch, (uint8_t)node)) try_attempt(&shrinker);
+    }
+    drop_faults(&shrinker);
+
+    *scratch = *plan;
+    scratch->shuffle = false;
+    if (plan->shuffle) try_attempt(&shrinker);
+    self->violation = shrinker.violation;
+    return effort - shrinker.effort_left;
 }

@@ -57,7 +57,7 @@ static int wait_for(pid_t pid) {
 
 static void put_line(int fd, const char *word, const char *rest) {
     char line[600];
-    (void)sys_write(fd, line, (size_t)snprintf(line, sizeof line, "%s%.500s\n", word, rest));
+    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%s%.500s\n", word, rest));
 }
 
 static void say(const char *word, const char *rest) {
@@ -73,7 +73,7 @@ static _Noreturn void fail(const char *what, const char *why) {
 static bool next_line(struct process *io, struct text *out) {
     const char *line;
     size_t length;
-    if (process_hear(io, &line, &length) != PROCESS_LINE) return false;
+    if (process_read_line(io, &line, &length) != PROCESS_LINE) return false;
     *out = text_in(out->at, out->bytes);
     text_add_n(out, line, length);
     return true;
@@ -85,7 +85,7 @@ static bool next_line(struct process *io, struct text *out) {
 static _Noreturn void become(const struct job *job, bool service, int in, int out) {
     (void)setsid();
     if (service) {
-        (void)sys_send_fd(in, disk_intercept());
+        (void)sandbox_send_fd(in, disk_intercept());
         in = open("/dev/null", O_RDONLY | O_CLOEXEC);
         out = STDERR_FILENO;
     }
@@ -105,7 +105,7 @@ static void start_job(struct member *self, enum member_job which) {
     if (pid == 0) become(job, which == JOB_START, in[0], out[1]);
     close(in[0]);
     close(out[1]);
-    if (which == JOB_START) self->disk.listener = sys_receive_fd(in[1]);
+    if (which == JOB_START) self->disk.listener = sandbox_receive_fd(in[1]);
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
     *job = (struct job){ job->command, pid, .since_us = self->now_us,
@@ -132,8 +132,9 @@ static void end_job(struct member *self, enum member_job which) {
     if (which == JOB_STATE && !job->spoke) set_state(self, "unknown");
     if (which == JOB_WRITE) answer_write(self, "unknown");
     if (which == JOB_READ) say("read ", job->exited && job->status == 0 ? "whole" : "failed");
-    sys_close_pair((int[]){ job->io.in, job->io.out });
-    free(job->io.heard.at);
+    sys_close(&job->io.in);
+    sys_close(&job->io.out);
+    free(job->io.output.at);
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
@@ -170,8 +171,9 @@ static bool serve_job(struct member *self, enum member_job which) {
         on_output(self, which, line.at);
         if (count == LINES_AT_ONCE) return true;
     }
-    if (job->exited && process_half_line(&job->io) > 0) { /* the last line needs no newline */
-        text_add_n(&rest, job->io.heard.at + job->io.heard.begin, process_half_line(&job->io));
+    if (job->exited && process_buffered_bytes(&job->io) > 0) { /* the last line needs no newline */
+        text_add_n(&rest, job->io.output.at + job->io.output.begin,
+                   process_buffered_bytes(&job->io));
         on_output(self, which, rest.at);
     }
     const bool owes = which != JOB_WRITE || self->writes;
@@ -317,7 +319,7 @@ void member_main(void) {
     if (getpid() != 1) fail("", "no sandbox"); /* kill(-1) must reach nobody else */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info)) fail("", info.text);
-    (void)sys_send_fd(STDIN_FILENO, packets);
+    (void)sandbox_send_fd(STDIN_FILENO, packets);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
     serve(&self);
 }

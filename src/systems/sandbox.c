@@ -1,15 +1,17 @@
 #include "systems/sandbox.h"
 
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/socket.h>
+
 #ifdef __linux__
 #include <arpa/inet.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <sched.h>
 #include <stdio.h>
-#include <string.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
@@ -270,3 +272,42 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
     return good;
 }
 #endif
+
+/* One byte, and room for a descriptor. */
+struct fd_message {
+    struct msghdr head;
+    struct iovec data;
+    char byte;
+    _Alignas(struct cmsghdr) char control[64];
+};
+
+static struct cmsghdr *fd_message_init(struct fd_message *self) {
+    *self = (struct fd_message){ .head = { .msg_iov = &self->data,
+                                           .msg_iovlen = 1,
+                                           .msg_control = self->control,
+                                           .msg_controllen = CMSG_SPACE(sizeof(int)) },
+                                 .data = { &self->byte, 1 } };
+    return self->head.msg_control;
+}
+
+bool sandbox_send_fd(int socket, int fd) {
+    struct fd_message message;
+    struct cmsghdr *control = fd_message_init(&message);
+    *control = (struct cmsghdr){ .cmsg_len = CMSG_LEN(sizeof fd),
+                                 .cmsg_level = SOL_SOCKET,
+                                 .cmsg_type = SCM_RIGHTS };
+    memcpy(CMSG_DATA(control), &fd, sizeof fd);
+    if (fd < 0) message.head.msg_controllen = 0;
+    return sendmsg(socket, &message.head, 0) == 1;
+}
+
+int sandbox_receive_fd(int socket) {
+    struct fd_message message;
+    struct cmsghdr *control = fd_message_init(&message);
+    int fd;
+    while (poll(&(struct pollfd){ socket, POLLIN, 0 }, 1, -1) < 0) continue;
+    if (recvmsg(socket, &message.head, 0) != 1 || message.head.msg_controllen == 0) return -1;
+    memcpy(&fd, CMSG_DATA(control), sizeof fd);
+    (void)fcntl(fd, F_SETFD, FD_CLOEXEC);
+    return fd;
+}

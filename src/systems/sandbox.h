@@ -24,4 +24,9 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
 /* Joins the sandbox that this process has opened; children are processes there.  False: errno. */
 bool sandbox_enter(pid_t opener);
 
+/* Passes a descriptor over a local socket; -1 says that there is none. */
+bool sandbox_send_fd(int socket, int fd);
+/* Waits for it; closed on exec.  -1: there is none, or the other end has closed. */
+int sandbox_receive_fd(int socket);
+
 #endif

@@ -2,6 +2,7 @@
 #include <ftw.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -60,11 +61,11 @@ static uint8_t nodes_of(const struct system *self) {
 
 /* For whatever one frame, line or tick brings about. */
 static bool has_room(const struct system *self) {
-    return self->base.journal.step_events + CLIENTS_EVENTS_MAX + 8 <= JOURNAL_STEP_EVENTS;
+    return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
 static void tell(struct system *self, uint8_t id, const char *line) {
-    (void)process_tell(&self->host.node[id].process, line, strlen(line));
+    (void)process_write_line(&self->host.node[id].process, line, strlen(line));
 }
 
 static void tell_number(struct system *self, uint8_t id, const char *word, int64_t number) {
@@ -157,27 +158,27 @@ static struct node_set with_role(const struct system *self, const char *role) {
 
 static void on_state(struct system *self, uint8_t id, const char *line) {
     struct host_node *node = &self->host.node[id];
-    const bool led = standing_leads(&node->standing),
+    const bool led = reported_leads(&node->standing),
                started = !text_equal(node->standing.role, starting);
-    struct spoken spoken = { .fields = SPOKEN_ROLE };
+    struct parsed_line state = { .fields = STATE_HAS_ROLE };
     char role[64] = "", term[24] = "", leader[24] = "";
     uint64_t number;
     const int words = sscanf(line, "%63s %23s %23s", role, term, leader);
     if (words < 1 || (!started && text_equal(role, unknown))) return;
     const bool leads = strcasecmp(role, "leader") == 0 || strcasecmp(role, "master") == 0 ||
                        strcasecmp(role, "primary") == 0;
-    text_copy(spoken.role, sizeof spoken.role, leads ? "leader" : role);
+    text_copy(state.role, sizeof state.role, leads ? "leader" : role);
     if (text_parse_uint(term, strlen(term), &number) && number < TERM_NAMED) {
-        spoken.fields |= SPOKEN_TERM;
-        spoken.term = (uint32_t)number;
+        state.fields |= STATE_HAS_TERM;
+        state.term = (uint32_t)number;
     }
     /* Who cannot answer follows nobody; else a state command may leave it open for all members. */
     self->names_leaders |= words == 3;
     node->names_leader =
         self->names_leaders || text_equal(role, starting) || text_equal(role, unknown);
-    if (node->names_leader) spoken.fields |= SPOKEN_LEADER;
-    spoken.leader = node_called(self, leader);
-    host_state(&self->host, id, &spoken);
+    if (node->names_leader) state.fields |= STATE_HAS_LEADER;
+    state.leader = node_called(self, leader);
+    host_state(&self->host, id, &state);
     if (self->ready && (leads != led || started == text_equal(role, starting)))
         clients_want_read(clients_of(self));
 }
@@ -218,7 +219,7 @@ static void on_end(struct system *self, uint8_t id) {
     }
     if (!self->ready && self->host.node[id].process.status == 0)
         note(self, NOTE_WARNING "a start command must stay in the foreground");
-    host_ended(&self->host, id);
+    host_ended(&self->host, id, NULL);
 }
 
 /* True: there may be more. */
@@ -229,15 +230,12 @@ static bool hear(struct system *self, uint8_t id) {
         struct text text = text_local(300);
         const char *line;
         size_t length;
-        switch (process_hear(&host->node[id].process, &line, &length)) {
+        switch (process_read_line(&host->node[id].process, &line, &length)) {
         case PROCESS_LINE:
             text_add_n(&text, line, length);
             on_line(self, id, text.at);
             continue;
-        case PROCESS_ENDED:
-            if (!sim_drop_due(&host->sim, id, NODES_MAX)) continue;
-            on_end(self, id);
-            return false;
+        case PROCESS_ENDED: on_end(self, id); return false;
         case PROCESS_LONG:
         case PROCESS_NOTHING: return false;
         }
@@ -249,7 +247,7 @@ static bool hear(struct system *self, uint8_t id) {
 
 static void add_log(const struct system *self, uint8_t id, struct text *out) {
     struct text words = text_local(EVENT_TEXT_BYTES);
-    process_last_words(&self->host.node[id].process, &words);
+    process_last_stderr(&self->host.node[id].process, &words);
     if (words.length > 0) text_addf(out, "; %s's log ends: %s", node_name(id), words.at);
 }
 
@@ -280,11 +278,10 @@ static struct node_set readers(const struct system *self) {
     const struct node_set leaders = with_role(self, "leader"), running = with_role(self, NULL);
     const struct node_set late = with_role(self, starting);
     const int64_t waited_us = ring->now_us - self->clients.wanted_us;
-    if (set_count(leaders) != 1 || (cuts_any(&ring->links.cuts) && !self->read_asked) ||
+    if (set_count(leaders) != 1 || (cuts_any(&ring->cuts) && !self->read_asked) ||
         (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.promise_us))
         return SET_EMPTY;
-    const struct node_set near =
-        set_and(running, cuts_mutual(&ring->links.cuts, set_first(leaders)));
+    const struct node_set near = set_and(running, cuts_mutual(&ring->cuts, set_first(leaders)));
     if (2 * set_count(near) <= set_count(running)) return SET_EMPTY;
     return set_minus(near, set_or(late, with_role(self, unknown)));
 }
@@ -322,7 +319,7 @@ static void tick(struct system *self) {
 
 static void freeze(struct ring *ring) {
     struct system *self = system_of(ring);
-    const bool paused = self->base.begun && self->base.journal.pacer.paused;
+    const bool paused = self->base.begun && self->base.pacer.paused;
     if (paused && self->paused_ns == 0) self->paused_ns = sys_real_ns();
     for (uint8_t id = 0; id < nodes_of(self); id++) {
         const bool frozen = paused || ring->node[id].stalled;
@@ -334,49 +331,39 @@ static void freeze(struct ring *ring) {
 
 /* Returns how long to wait. */
 static int64_t work(struct system *self) {
-    struct journal *journal = &self->base.journal;
+    struct cluster *cluster = &self->base;
     struct sim *sim = &self->host.sim;
     bool more = false;
     freeze(&sim->ring);
-    if (journal->pacer.paused) return 1000 * WRITE_EVERY_US;
+    if (cluster->pacer.paused) return 1000 * WRITE_EVERY_US;
     if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
         note(self, "the members' clocks ran on during the pause: time-outs may have passed");
     self->paused_ns = 0;
     if (sim->ring.now_us >= self->tick_us) tick(self);
     while (sim_next_us(sim) <= sim->ring.now_us && has_room(self))
-        (void)sim_step(sim, sim->ring.now_us, &journal->sink);
+        (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
     for (uint8_t id = 0; id < nodes_of(self); id++) {
         if (!ring_runs(&sim->ring, id) || !self->node[id].more) continue;
         more |= self->node[id].more = hear(self, id);
-        journal->broken |= self->host.node[id].process.no_memory;
+        cluster->broken |= self->host.node[id].process.no_memory;
     }
-    journal->broken |= self->host.no_memory || self->clients.no_memory;
+    cluster->broken |= self->host.no_memory || self->clients.no_memory;
     int64_t next_us = sim_next_us(sim) < self->tick_us ? sim_next_us(sim) : self->tick_us;
-    if (journal->pacer.limit_us < next_us) next_us = journal->pacer.limit_us;
+    if (cluster->pacer.limit_us < next_us) next_us = cluster->pacer.limit_us;
     return more || next_us < sim->ring.now_us ? 0 : 1000 * (next_us - sim->ring.now_us);
 }
 
-static void *run(void *argument) {
-    struct system *self = argument;
-    struct pollfd fds[1 + 2 * NODES_MAX] = { { self->base.housekeeper.wake.fds[0], POLLIN, 0 } };
-    (void)sys_thread_name("system");
-    while (cluster_begin_step(&self->base)) {
-        const bool over = self->base.stopping;
-        for (int i = 0; i < 2 * nodes_of(self); i++)
-            self->node[i / 2].more |= fds[1 + i].revents != 0;
-        const int64_t wait_ns = over ? 0 : work(self);
-        for (uint8_t id = 0; id < nodes_of(self); id++) {
-            const bool heard = ring_runs(self->base.ring, id) && !self->base.journal.pacer.paused;
-            fds[1 + 2 * id] = (struct pollfd){ heard ? self->node[id].packets : -1, POLLIN, 0 };
-            fds[2 + 2 * id] =
-                (struct pollfd){ heard ? self->host.node[id].process.out : -1, POLLIN, 0 };
-        }
-        journal_end(&self->base.journal);
-        if (over) break;
-        (void)sys_poll(fds, 1 + 2u * nodes_of(self), wait_ns);
-        if (fds[0].revents != 0) wake_clear(&self->base.housekeeper.wake);
+static int64_t run(struct task *task) {
+    struct system *self = (struct system *)task->cluster;
+    for (int i = 0; i < 2 * nodes_of(self); i++)
+        self->node[i / 2].more |= task->fds[1 + i].revents != 0;
+    const int64_t wait_ns = work(self);
+    for (uint8_t id = 0; id < nodes_of(self); id++) {
+        const bool heard = ring_runs(self->base.ring, id) && !self->base.pacer.paused;
+        task_watch(task, heard ? self->node[id].packets : -1, POLLIN);
+        task_watch(task, heard ? self->host.node[id].process.out : -1, POLLIN);
     }
-    return NULL;
+    return wait_ns;
 }
 
 /* ---- lives ------------------------------------------------------------------------------ */
@@ -392,9 +379,9 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
     process->variables = NULL;
     if (err != ERR_NONE) return err;
-    self->node[id].packets = sys_receive_fd(process->in);
+    self->node[id].packets = sandbox_receive_fd(process->in);
     if (self->node[id].packets >= 0) return ERR_NONE;
-    process_last_words(process, &why);
+    process_last_stderr(process, &why);
     return ERR_NO_SANDBOX;
 }
 
@@ -402,7 +389,6 @@ static bool start(struct ring *ring, uint8_t id, struct event *event) {
     struct system *self = system_of(ring);
     self->host.node[id].begun = true; /* it gets no `init` */
     (void)program_nodes.start(ring, id, event);
-    sim_schedule(&self->host.sim, id);
     tell_number(self, id, "disk", self->node[id].disk_us);
     on_state(self, id, starting);
     return true;
@@ -430,16 +416,13 @@ static void end_members(struct system *self, struct node_set who) {
  *   all  else only those that are shutting down */
 static struct node_set switch_off(struct system *self, struct node_set who, bool all) {
     struct node_set dead = SET_EMPTY;
-    while (!set_is_empty(who) && cluster_begin_step(&self->base)) {
-        const uint8_t id = set_first(who);
-        const bool dies = all || self->node[id].stopping;
-        if (!dies || sim_drop_due(&self->host.sim, id, JOURNAL_STEP_EVENTS / 2)) {
-            if (dies) host_kill(&self->host, id, false);
-            if (!self->base.ring->node[id].alive) dead = set_with(dead, id);
-            who = set_without(who, id);
-        }
-        journal_end(&self->base.journal);
+    if (!cluster_begin_step(&self->base)) return dead;
+    for (uint8_t id = 0; id < nodes_of(self); id++) {
+        if (!set_has(who, id)) continue;
+        if (all || self->node[id].stopping) host_kill(&self->host, id, false);
+        if (!self->base.ring->node[id].alive) dead = set_with(dead, id);
     }
+    cluster_end_step(&self->base);
     end_members(self, dead);
     return dead;
 }
@@ -454,14 +437,13 @@ static void change_lives(struct ring *ring, const struct command *command) {
         ring->err = start_member(self, id, &ring->info);
         if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) return;
         ring_start(ring, id);
-        journal_end(&self->base.journal);
+        cluster_end_step(&self->base);
     }
     if (command->kind == COMMAND_NOTE || !cluster_begin_step(&self->base)) return;
     self->start_us = TIME_NEVER; /* who breaks it while it starts knows why it does not */
     self->read_asked |= command->kind == COMMAND_READ;
     clients_want_read(clients_of(self));
-    journal_end(&self->base.journal);
-    wake_ring(&self->base.housekeeper.wake);
+    cluster_end_step(&self->base);
 }
 
 static void command_node(struct ring *ring, uint8_t id, const struct command *command) {
@@ -482,7 +464,7 @@ static bool begin(struct ring *ring) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base)) return true;
     for (uint8_t id = 0; id < nodes_of(self); id++) ring_start(ring, id);
-    journal_end(&self->base.journal);
+    cluster_end_step(&self->base);
     return true;
 }
 
@@ -516,7 +498,8 @@ static void close_system(struct ring *ring) {
 
 static enum err open_all(struct system *self, struct err_info *info) {
     struct launcher *launcher = self->host.launcher;
-    if (!cluster_init(&self->base, &self->host.sim.ring)) return cluster_no_descriptor(info);
+    if (!cluster_init(&self->base, &self->host.sim.ring))
+        return cluster_no_descriptor(info, "the cluster");
     if (!traffic_init(&self->traffic, self->config.ports))
         return err_say(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...", self->config.ports);
     snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
@@ -528,14 +511,13 @@ static enum err open_all(struct system *self, struct err_info *info) {
         const enum err err = start_member(self, id, info);
         if (err != ERR_NONE) return err;
     }
-    if (task_start(&self->base.housekeeper, run, self)) return ERR_NONE;
-    return err_say(info, ERR_NO_THREAD, "cannot start a thread: %s", strerror(errno));
+    return task_start(&self->base.housekeeper, run, "system", "the system", info);
 }
 
 enum err system_open(const struct trace_header *header, const struct system_config *config,
                      struct launcher *launcher, struct cluster **out, struct err_info *info) {
     const int64_t start_us = START_FAILOVERS * header->elect.timers.promise_us;
-    struct system *self = sys_calloc(1, sizeof *self);
+    struct system *self = calloc(1, sizeof *self);
     char command[64];
     *out = NULL;
     if (self == NULL) return cluster_no_memory(info);
@@ -552,12 +534,12 @@ enum err system_open(const struct trace_header *header, const struct system_conf
         .change_lives = change_lives,
         .freeze = freeze,
         .own_clocks = own_clocks,
-        .words = program_nodes.words,
+        .last_stderr = program_nodes.last_stderr,
         .close = close_system,
     };
     self->host.sim.ring.kind = &self->kind;
     self->config = *config;
-    self->clients.sink = &self->base.journal.sink;
+    self->clients.sink = &self->base.sink;
     self->start_us = start_us > START_MIN_US ? start_us : START_MIN_US;
     for (uint8_t id = 0; id < NODES_MAX; id++) self->node[id].packets = -1;
     const enum err err = open_all(self, info);

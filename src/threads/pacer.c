@@ -1,8 +1,8 @@
 #include "threads.h"
 
-#define WAIT_US_MAX (INT64_C(3600) * US_PER_S)
-/* Readings are products of real time and speed; this far apart they stay small. */
-#define REBASE_NS (INT64_C(3600) * 1000 * 1000 * 1000)
+#define WAIT_US_MAX (3600 * US_PER_S)
+/* Readings multiply real time by speed; moving the origin this often keeps the product small. */
+#define REBASE_NS (3600 * NS_PER_S)
 
 void pacer_init(struct pacer *self, int64_t real_ns) {
     *self = (struct pacer){
@@ -15,31 +15,25 @@ void pacer_init(struct pacer *self, int64_t real_ns) {
     };
 }
 
-/* Real time until so much cluster time has passed, rounded up. */
-static int64_t real_of(int64_t us, uint32_t permille) {
-    return (us * INT64_C(1000000) + permille - 1) / permille;
+/* The real time at which it is cluster_us at the current speed, rounded up. */
+static int64_t real_at(const struct pacer *self, int64_t cluster_us) {
+    const int64_t us = cluster_us - self->cluster_us;
+    return self->real_ns + (us * NS_PER_MS + self->permille - 1) / self->permille;
 }
 
-/* On to the moment at which the speed changes; one that has passed when it is told is now. */
-static void pass_change(struct pacer *self) {
+/* The reverse, rounded down. */
+static int64_t cluster_at(const struct pacer *self, int64_t real_ns) {
+    return time_plus(self->cluster_us, (real_ns - self->real_ns) * self->permille / NS_PER_MS);
+}
+
+/* The speed changes at its moment, not when that is noticed; if it was in the past, at once. */
+static void apply_change(struct pacer *self) {
     if (self->change_us > self->cluster_us) {
-        self->real_ns += real_of(self->change_us - self->cluster_us, self->permille);
+        self->real_ns = real_at(self, self->change_us);
         self->cluster_us = self->change_us;
     }
     self->permille = self->then;
     self->change_us = TIME_NEVER;
-}
-
-/* The speed changes at its moment, not when somebody notices. */
-static void change_speed(struct pacer *self, int64_t real_ns) {
-    const int64_t elapsed_us = (real_ns - self->real_ns) * self->permille / INT64_C(1000000);
-    if (self->change_us - self->cluster_us <= elapsed_us) pass_change(self);
-}
-
-static int64_t cluster_at(const struct pacer *self, int64_t real_ns) {
-    const int64_t elapsed_us = (real_ns - self->real_ns) * self->permille / INT64_C(1000000);
-    if (self->limit_us - self->cluster_us < elapsed_us) return self->limit_us;
-    return self->cluster_us + elapsed_us;
 }
 
 int64_t pacer_read(struct pacer *self, int64_t real_ns) {
@@ -51,8 +45,9 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns) {
         self->real_ns += gap_ns;
         self->left_out_ns += gap_ns;
     }
-    change_speed(self, real_ns);
-    const int64_t now_us = cluster_at(self, real_ns);
+    if (self->change_us <= cluster_at(self, real_ns)) apply_change(self);
+
+    const int64_t now_us = time_min(cluster_at(self, real_ns), self->limit_us);
     if (now_us == self->limit_us) {
         self->paused = true;
         self->limit_us = TIME_NEVER;
@@ -75,17 +70,12 @@ void pacer_pause(struct pacer *self, bool paused, int64_t real_ns) {
     self->limit_us = TIME_NEVER;
 }
 
-static uint32_t clamped(uint32_t permille) {
-    if (permille < PACER_PERMILLE_MIN) return PACER_PERMILLE_MIN;
-    return permille > PACER_PERMILLE_MAX ? PACER_PERMILLE_MAX : permille;
-}
-
 void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
                  int64_t real_ns) {
     rebase(self, real_ns);
-    self->permille = clamped(permille);
+    self->permille = (uint32_t)time_min(time_max(permille, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
+    self->then = (uint32_t)time_min(time_max(then, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
     self->change_us = change_us;
-    self->then = clamped(then);
 }
 
 void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
@@ -93,20 +83,15 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
     if (us <= 0 || (!self->paused && self->limit_us == TIME_NEVER)) return;
     const int64_t from_us = self->paused ? self->cluster_us : self->limit_us;
     self->paused = false;
-    self->limit_us = us > TIME_NEVER - 1 - from_us ? TIME_NEVER - 1 : from_us + us;
+    self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
 }
 
 int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns) {
-    if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us) {
-        /* A limit is reached without anybody's doing; whoever reads then sees the pause. */
-        return -1;
-    }
+    if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us) return -1;
     struct pacer then = *self;
-    change_speed(&then, real_ns);
-    const int64_t most_us = cluster_at(&then, real_ns) + WAIT_US_MAX;
-    if (cluster_us > most_us) cluster_us = most_us;
-    if (cluster_us > then.change_us) pass_change(&then);
+    if (then.change_us <= cluster_at(&then, real_ns)) apply_change(&then);
+    cluster_us = time_min(cluster_us, cluster_at(&then, real_ns) + WAIT_US_MAX);
+    if (cluster_us > then.change_us) apply_change(&then);
     if (cluster_us <= then.cluster_us) return 0;
-    const int64_t at_ns = then.real_ns + real_of(cluster_us - then.cluster_us, then.permille);
-    return at_ns > real_ns ? at_ns - real_ns : 0;
+    return time_max(real_at(&then, cluster_us) - real_ns, 0);
 }

@@ -30,7 +30,7 @@ static void say_message(const struct event *event, struct text *out) {
         return;
     }
     text_addf(out, "%s > %s%s %s of %s", node_name(event->from), node_name(event->to),
-              event->direct ? " direct" : "", message_kind_words(event->message),
+              event->direct ? " direct" : "", message_table[event->message].words,
               node_name(event->origin));
     if (event->message == MESSAGE_LEADER || event->message == MESSAGE_RELEASE) {
         text_addf(out, ", term %u", event->term);
@@ -49,22 +49,23 @@ static void say_send(const struct event *event, struct text *out) {
 }
 
 static void say_drop(const struct event *event, struct text *out) {
-    if (drop_reason_arrived(event->reason)) {
+    if (drop_table[event->reason].arrived) {
         const bool own = event->origin == event->node;
         text_addf(out, "%s ignores %s%s %s", node_name(event->node),
                   own ? "its own" : node_name(event->origin), own ? "" : "'s",
-                  message_kind_words(event->message));
+                  message_table[event->message].words);
     } else {
         say_message(event, out);
         text_add(out, " dropped");
     }
-    text_addf(out, ": %s", drop_reason_words(event->reason));
+    text_addf(out, ": %s", drop_table[event->reason].words);
 }
 
 /* "; nobody counts its votes (--break home-quorum)" */
 static void add_broken(struct rule_set broken, enum rule rule, const char *words,
                        struct text *out) {
-    if (rule_broken(broken, rule)) text_addf(out, "; %s (--break %s)", words, rule_name(rule));
+    if (rule_broken(broken, rule))
+        text_addf(out, "; %s (--break %s)", words, rule_table[rule].name);
 }
 
 /* The reasons of the protocol, less what a broken rule leaves out. */
@@ -85,7 +86,7 @@ static void add_why(enum reason why, struct rule_set broken, struct text *out) {
         add_broken(broken, RULE_HOME_TERM, "any term will do", out);
         add_broken(broken, RULE_LEASE_FROM_SEND, "the lease counts from its arrival", out);
     } else {
-        text_add(out, reason_words(why));
+        text_add(out, reason_table[why].words);
     }
 }
 

@@ -2,23 +2,23 @@
 
 #include <string.h>
 
-/* ---- words: symbol, what gives them, of which type, how many ------------------------------ */
+/* ---- words: symbol, the word for `value`, how many ------------------------------ */
 
 #define WORD_TABLES(X)                                                                             \
-    X(event, event_name, enum event_kind, EVENT_COUNT)                                             \
-    X(engine, engine_name, enum engine_kind, ENGINE_COUNT)                                         \
-    X(quorum, quorum_name, enum quorum_policy, QUORUM_COUNT)                                       \
-    X(message, message_kind_name, enum message_kind, MESSAGE_COUNT)                                \
-    X(role, role_name, enum role, ROLE_COUNT)                                                      \
-    X(reason, reason_name, enum reason, WHY_COUNT)                                                 \
-    X(drop, drop_reason_name, enum drop_reason, DROP_COUNT)                                        \
-    X(happening, happening_name, enum logged_kind, LOGGED_COUNT)                                   \
-    X(stands, stands_name, enum member_status, MEMBER_COUNT)                                       \
-    X(property, property_name, enum property, PROPERTY_COUNT)
+    X(event, event_name((enum event_kind)value), EVENT_COUNT)                                      \
+    X(engine, engine_name((enum engine_kind)value), ENGINE_COUNT)                                  \
+    X(quorum, quorum_table[value].name, QUORUM_COUNT)                                              \
+    X(message, message_table[value].name, MESSAGE_COUNT)                                           \
+    X(role, role_names[value], ROLE_COUNT)                                                         \
+    X(reason, reason_table[value].name, WHY_COUNT)                                                 \
+    X(drop, drop_table[value].name, DROP_COUNT)                                                    \
+    X(happening, happening_name((enum logged_kind)value), LOGGED_COUNT)                            \
+    X(stands, stands_name((enum member_status)value), MEMBER_COUNT)                                \
+    X(property, property_name((enum property)value), PROPERTY_COUNT)
 
-#define X(symbol, function, type, count)                                                           \
+#define X(symbol, word, count)                                                                     \
     static const char *word_of_##symbol(unsigned value) {                                          \
-        return value < count ? function((type)value) : NULL;                                       \
+        return value < count ? word : NULL;                                                        \
     }
 WORD_TABLES(X)
 #undef X

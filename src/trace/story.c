@@ -176,7 +176,7 @@ static void on_drop(struct story *self, const struct state *before, const struct
     if (event->message != MESSAGE_LEADER || leader >= before->elect.nodes) return;
     if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled) return;
     const bool in_vain = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
-    if (!in_vain && drop_reason_arrived(event->reason)) return;
+    if (!in_vain && drop_table[event->reason].arrived) return;
     if (!in_vain && state_reaches_quorum(before, leader)) return;
     struct story_step *told = self->over ? self->omen.times > 0 ? &self->omen : NULL
                                          : find(self, STORY_HEARTBEAT, leader, 0);

@@ -75,7 +75,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
     case EVENT_DUTY: return event->count == 1;
     case EVENT_WRITE: return !event->accepted;
     case EVENT_LIST: return self->header.elect.policy == QUORUM_ACTIVE; /* nobody else asks it */
-    case EVENT_DROP: return event->message != MESSAGE_HOPACK && drop_reason_arrived(event->reason);
+    case EVENT_DROP: return event->message != MESSAGE_HOPACK && drop_table[event->reason].arrived;
     case EVENT_SEND: /* to everybody at once: one line */
         return event->direct && event->from == event->origin && event->copy_of == 0;
     case EVENT_DELIVER: return false;

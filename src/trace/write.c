@@ -70,7 +70,7 @@ static void write_list(const struct field *field, const void *record, struct tex
     } else {
         for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
             if (!rule_broken(header->elect.broken, (enum rule)rule)) continue;
-            add_name(out, "", rule_name((enum rule)rule));
+            add_name(out, "", rule_table[rule].name);
         }
     }
     text_add_char(out, ']');

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "program/rehearsal.h"
+#include "program.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
@@ -55,20 +55,14 @@ void programs_from_trace(const char *command) {}
 void programs_instead(const char *command) {}
 void programs_watched(bool watched) {}
 
-/* So does a new life: none is rehearsed in an old process. */
-struct rehearsal *rehearsal_new(const struct host *host) {
+/* So does a new process: none is reused. */
+struct pool *pool_open(const struct host *host, bool *records) {
     return NULL;
 }
 
-bool rehearsal_add(struct rehearsal *self, const struct host *host, uint8_t node) {
-    return true;
-}
-
-bool rehearsal_passes(struct process *process, const struct host *host, uint8_t node) {
-    return false;
-}
-
-void rehearsal_keep(struct rehearsal *self, struct launcher *launcher) {}
+void pool_record(struct pool *self, struct host *host, uint8_t node) {}
+void pool_take(struct pool *self, struct host *host, uint8_t node) {}
+void pool_return(struct pool *self, struct host *host, bool records) {}
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
@@ -81,7 +75,7 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
 void process_kill(struct process *self) {
     if (self->pid != 0) page_program_end(self->pid);
     self->pid = 0;
-    self->heard.begin = self->heard.end = 0;
+    self->output.begin = self->output.end = 0;
 }
 
 void process_end(struct process *self, int64_t patience_ns) {
@@ -90,60 +84,48 @@ void process_end(struct process *self, int64_t patience_ns) {
 
 void process_close(struct process *self) {
     process_kill(self);
-    free(self->heard.at);
+    free(self->output.at);
     memset(self, 0, sizeof *self);
-}
-
-void process_park(struct process *self, const char *command) {
-    process_close(self);
-}
-
-bool process_unpark(struct process *self, struct launcher *launcher, const char *command) {
-    return false;
 }
 
 void process_freeze(struct process *self, bool frozen) {
     self->frozen = frozen;
 }
 
-/* Of one that fails, `heard` keeps why, with a NUL. */
-bool process_tell(struct process *self, const char *line, size_t length) {
-    struct buffer *heard = &self->heard;
+/* Of one that fails, `output` keeps why, with a NUL. */
+bool process_write_line(struct process *self, const char *line, size_t length) {
+    struct buffer *output = &self->output;
     if (self->pid == 0) return true;
     const int answered = page_program_tell(self->pid, line, length);
     const size_t bytes = (size_t)abs(answered);
-    if (answered < 0 || heard->begin == heard->end) heard->begin = heard->end = 0;
-    self->no_memory |= !buffer_room(heard, bytes + 1);
+    if (answered < 0 || output->begin == output->end) output->begin = output->end = 0;
+    self->no_memory |= !buffer_room(output, bytes + 1);
     if (self->no_memory) return false;
-    page_program_hear(self->pid, heard->at + heard->end, bytes);
-    heard->end += bytes;
-    heard->at[heard->end] = '\0';
+    page_program_hear(self->pid, output->at + output->end, bytes);
+    output->end += bytes;
+    output->at[output->end] = '\0';
     if (answered < 0) process_kill(self);
     return true;
 }
 
-enum process_heard process_hear(struct process *self, const char **line, size_t *length) {
-    struct buffer *heard = &self->heard;
+enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
+    struct buffer *output = &self->output;
     if (self->pid == 0) return PROCESS_ENDED;
-    const size_t rest = heard->end - heard->begin;
-    const char *end = rest > 0 ? memchr(heard->at + heard->begin, '\n', rest) : NULL;
+    const size_t rest = output->end - output->begin;
+    const char *end = rest > 0 ? memchr(output->at + output->begin, '\n', rest) : NULL;
     if (end == NULL) return PROCESS_NOTHING;
-    *line = heard->at + heard->begin;
+    *line = output->at + output->begin;
     *length = (size_t)(end - *line);
-    heard->begin += *length + 1;
+    output->begin += *length + 1;
     return PROCESS_LINE;
 }
 
-void process_say_end(const struct process *self, struct text *out) {
-    if (self->heard.at != NULL) text_addf(out, "an error; its last words: %s", self->heard.at);
+void process_describe_exit(const struct process *self, struct text *out) {
+    if (self->output.at != NULL) text_addf(out, "an error; its last words: %s", self->output.at);
 }
 
 bool process_flush(struct process *self) {
     return true;
-}
-
-size_t process_half_line(const struct process *self) {
-    return 0;
 }
 
 bool process_is_busy(const struct process *self, int64_t *used_ns) {
@@ -156,4 +138,4 @@ bool process_has_files(const struct process *self) {
 
 void process_trim_log(struct process *self) {}
 void process_log(const struct process *self, struct text *path) {}
-void process_last_words(const struct process *self, struct text *out) {}
+void process_last_stderr(const struct process *self, struct text *out) {}

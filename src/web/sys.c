@@ -24,6 +24,10 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     return true;
 }
 
+void sys_close(int *fd) {
+    *fd = -1;
+}
+
 /* For --no-terminal, and a page is one. */
 void sys_still(void) {}
 

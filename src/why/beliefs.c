@@ -73,7 +73,7 @@ static void add_excuse(const struct state *state, struct text *out) {
     }
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         if (!rule_broken(config->broken, (enum rule)i)) continue;
-        text_addf(out, "; this run breaks the rule %s", rule_name((enum rule)i));
+        text_addf(out, "; this run breaks the rule %s", rule_table[i].name);
         return;
     }
     for (uint8_t i = 0; i < state->elect.nodes; i++) {

@@ -55,7 +55,7 @@ static void what_if_quorum(const struct about *a, struct why *out) {
         if (why_broken(a->state, rule)) return;
         why_if(out, "with %d fewer it would %s", fewer, without);
     } else if (why_broken(a->state, rule)) {
-        why_if(out, "with the rule kept (%s) it would %s", rule_name(rule), without);
+        why_if(out, "with the rule kept (%s) it would %s", rule_table[rule].name, without);
     } else {
         why_if(out, "%d more of %s would have been enough", needed - have,
                why_names(set_minus(counted, a->token.signatures)));
@@ -276,7 +276,7 @@ static struct answer find(const struct about *a, const struct event *event) {
     const enum reason why = reason_of(a, event);
     struct answer answer = answers[why];
     if (answer.guards[0].guard == NULL) return untold[kind][a->token.origin == a->node];
-    answer.rule = (enum protocol_rule)reason_rule(why);
+    answer.rule = (enum protocol_rule)reason_table[why].rule;
     /* who asks the others directly does so by a rule of its own */
     if (event->kind == EVENT_SEND && event->direct && event->origin == event->from) {
         answer.rule = PROTOCOL_DIRECT;

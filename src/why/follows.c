@@ -286,7 +286,7 @@ void why_follows(const struct about *a, const struct why_case *about, struct why
     case EVENT_RELEASE: why_so(out, "it may sign for another at once, and stand"); return;
     case EVENT_LEASE: on_lease(a, event, out); return;
     case EVENT_SEND: on_send(a, event, out); return;
-    case EVENT_DROP: why_so(out, "it ends here: %s", drop_reason_words(event->reason)); return;
+    case EVENT_DROP: why_so(out, "it ends here: %s", drop_table[event->reason].words); return;
     default: on_silence(a, about, out); return;
     }
 }

@@ -37,7 +37,7 @@ static bool is_unpromised(const struct about *a, const char *whom, struct why *o
     why_guard(out, true,
               revived ? "free to vote: %s does not wait, whatever it promised %s (--break %s)"
                       : "free to vote: %s voted for %s without a promise (--break %s)",
-              node_name(a->node), whom, rule_name(rule));
+              node_name(a->node), whom, rule_table[rule].name);
     return true;
 }
 

@@ -72,7 +72,7 @@ static void given_up(const struct state *before, const struct event *event, stru
     why_rule(before, PROTOCOL_HOP, out);
     if (event->reason == DROP_SUPERSEDED) {
         why_guard(out, true, "a newer one: another %s of %s is to be sent from here",
-                  message_kind_words(event->message), node_name(event->origin));
+                  message_table[event->message].words, node_name(event->origin));
         why_guard(out, false, "the older one was answered: %s is still silent",
                   event->to < before->elect.nodes ? node_name(event->to) : "the next node");
         why_so(out, "one attempt per kind and origin: the older one is given up");
@@ -87,7 +87,7 @@ static void given_up(const struct state *before, const struct event *event, stru
 }
 
 void why_lost(const struct state *before, const struct why_case *about, struct why *out) {
-    if (drop_reason_arrived(about->event->reason)) given_up(before, about->event, out);
+    if (drop_table[about->event->reason].arrived) given_up(before, about->event, out);
     else on_channel(before, about, out);
 }
 

@@ -37,7 +37,7 @@ void why_say(struct why *out, enum why_kind kind, const char *format, ...) {
 
 void why_breach(const struct state *state, enum rule rule, const char *what, struct why *out) {
     if (!why_broken(state, rule)) return;
-    why_say(out, WHY_IS_BROKEN, "%s: rule %s is broken", what, rule_name(rule));
+    why_say(out, WHY_IS_BROKEN, "%s: rule %s is broken", what, rule_table[rule].name);
 }
 
 void why_order(struct why *out) {
@@ -109,17 +109,18 @@ const char *why_names(struct node_set set) {
 static void note_broken(const struct state *state, enum protocol_rule protocol, struct why *out) {
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
-        if (!rule_broken(state->elect.broken, rule) || rule_number(rule) != (int)protocol) continue;
+        if (!rule_broken(state->elect.broken, rule) || rule_table[rule].number != (int)protocol)
+            continue;
         why_say(out, WHY_IS_NOTE, "this run breaks the rule on purpose (--break %s): %s",
-                rule_name(rule), rule_change(rule));
+                rule_table[rule].name, rule_table[rule].change);
     }
 }
 
 void why_rule(const struct state *state, enum protocol_rule rule, struct why *out) {
     out->rule = (int)rule;
-    why_say(out, WHY_IS_RULE, "rule %d, %s: %s", (int)rule, protocol_name(rule),
-            protocol_what(rule));
-    why_say(out, WHY_IS_WHEN, "%s", protocol_when(rule));
+    why_say(out, WHY_IS_RULE, "rule %d, %s: %s", (int)rule, protocol_table[rule].name,
+            protocol_table[rule].what);
+    why_say(out, WHY_IS_WHEN, "%s", protocol_table[rule].when);
     note_broken(state, rule, out);
 }
 
@@ -130,7 +131,7 @@ void why_no_rule(const char *name, struct why *out) {
 void why_source(struct why *out, const char *where) {
     if (out->rule >= 0) {
         why_say(out, WHY_IS_SOURCE, "ringleader list protocol, rule %d; src/election/elect.c, %s()",
-                out->rule, protocol_function((enum protocol_rule)out->rule));
+                out->rule, protocol_table[out->rule].function);
     }
     if (where[0] != '\0') why_say(out, WHY_IS_SOURCE, "%s", where);
 }

@@ -115,7 +115,7 @@ static void on_list(const struct state *before, const struct event *event, struc
               event->version, why_names(event->members));
     if (before->elect.policy != QUORUM_ACTIVE) {
         why_so(out, "nobody counts by it: the quorum of this run is %s",
-               quorum_name(before->elect.policy));
+               quorum_table[before->elect.policy].name);
     } else {
         why_so(out, "%u of %u votes are a quorum now",
                quorum_size(before->elect.policy, before->elect.nodes, event->members),
@@ -170,7 +170,7 @@ static void on_violation(const struct state *before, const struct event *event, 
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         if (!rule_broken(config->broken, (enum rule)i)) continue;
         why_say(out, WHY_IS_NOTE, "this run breaks a rule on purpose (--break %s): %s",
-                rule_name((enum rule)i), rule_change((enum rule)i));
+                rule_table[i].name, rule_table[i].change);
     }
     if (config->policy == QUORUM_NONE) {
         why_say(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
@@ -219,7 +219,7 @@ static void on_message(const struct state *before, const struct why_case *about,
     const bool gave_up = event->reason == DROP_SUPERSEDED || event->reason == DROP_UNANSWERED;
     const bool is_retry = about->cause != NULL && about->cause->kind == EVENT_SKIP;
     if (event->kind == EVENT_DROP) {
-        if (gave_up || !drop_reason_arrived(event->reason) || !is_token(event)) {
+        if (gave_up || !drop_table[event->reason].arrived || !is_token(event)) {
             why_lost(before, about, out);
         } else {
             why_decided(before, about, out);
@@ -242,8 +242,7 @@ static bool is_known(const struct state *before, const struct event *event) {
     case EVENT_SEND:
     case EVENT_DELIVER: return event->from < nodes && event->to < nodes && event->origin < nodes;
     case EVENT_DROP:
-        return !drop_reason_arrived(event->reason) ||
-               (event->node < nodes && event->origin < nodes);
+        return !drop_table[event->reason].arrived || (event->node < nodes && event->origin < nodes);
     default: return event->node < nodes;
     }
 }

@@ -18,7 +18,7 @@
 
 static void who_stands_again_asks_directly_in_turns_of_th(void **state) {
     const struct elect_config three = rig_config(3, QUORUM_MAJORITY);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "the first time round the ring, node 2 after 2 D", 'C', "F t1 vA p100 s-", rig_time(104),
           "F t1 vA p100 s104 aC wEC>A@114", "stand t1 · send A ELECTION C {C} h1" },
         { "again: not before E and 2 TH", 'C', "F t1 vA p0 s100 aC", rig_time(169),
@@ -68,7 +68,7 @@ static void only_the_living_are_asked_and_who_is_alone_elects_itself(void **stat
 
 static void a_direct_token_is_answered_to_its_origin_without_acknowledgement(void **state) {
     const struct elect_config three = rig_config(3, QUORUM_MAJORITY);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "a candidate is signed for", 'C', "F t0 v- p10 s-",
           rig_direct(rig_election(10, 'A', 'A', "A")), "F t0 v- p10 s10",
           "send A ELECTION A {AC} direct" },
@@ -193,7 +193,7 @@ static void once_all_have_answered_the_ring_is_tried_again(void **state) {
 static void answers_to_an_older_token_or_in_another_term_are_not_added(void **state) {
     const struct elect_config five = rig_config(5, QUORUM_MAJORITY);
     const char before[] = "L t3 vA p500 s0 e0 b300 l250/2 aAB"; /* sent at 200 in term 3 */
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "the third signature for the last token renews", 'A', before,
           rig_direct(rig_leader(210, 'C', 'A', 3, 200, "AC", 0)),
           "L t3 vA p500 s0 e0 b300 l400/3 aABC", "lease t3 l400 {ABC}" },
@@ -217,7 +217,7 @@ static void answers_to_an_older_token_or_in_another_term_are_not_added(void **st
 
 static void a_higher_term_is_announced_at_once_in_the_way_that_works(void **state) {
     const struct elect_config three = rig_config(3, QUORUM_MAJORITY);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "asked for round the ring: round the ring", 'A', "E t1 vA p300 s0 e0 b100 aA",
           rig_leader(10, 'C', 'A', 1, 0, "A", 4), "E t4 vA p310 s0 e0 b110 aA wLA>B@20",
           "send C HOPACK A h7 · drop LEADER A no-quorum · persist t4 vA · role elected t4 r4 · "
@@ -238,7 +238,7 @@ static void a_higher_term_is_announced_at_once_in_the_way_that_works(void **stat
 
 static void with_policy_none_nobody_asks_directly_or_gives_way(void **state) {
     const struct elect_config none = rig_config(3, QUORUM_NONE);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "standing again is as the first time", 'B', "F t0 v- p0 s0", rig_time(52),
           "F t0 v- p0 s52 aB wEB>C@62", "stand t0 · send C ELECTION B {B} h1" },
         { "a better candidate is no reason to wait", 'B', "F t0 v- p0 s5 aB",

@@ -47,7 +47,7 @@ static void rule_0_a_start_reads_the_storage_and_abstains(void **state) {
 /* ---- rule 1 ----------------------------------------------------------------------- */
 
 static void rule_1_a_free_follower_stands(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "free from the promise's end on, not before", 'A', "F t1 vC p300 s-", rig_time(299),
           "F t1 vC p300 s-", "" },
         { "stands at that instant", 'A', "F t1 vC p300 s-", rig_time(300),
@@ -73,7 +73,7 @@ static void rule_1_a_free_follower_stands(void **state) {
 /* ---- rule 2 ----------------------------------------------------------------------- */
 
 static void rule_2_an_election_token_that_is_home(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "elects its node, which votes for itself and sends its LEADER token", 'A',
           "F t4 vC p10 s9 aA", rig_election(10, 'C', 'A', "AC"),
           "E t5 vA p310 s9 e10 b110 aA wLA>B@20",
@@ -108,7 +108,7 @@ static void rule_2_an_election_token_that_is_home(void **state) {
 }
 
 static void rule_2_an_election_token_of_another(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "of a better node is signed and passed on", 'B', "F t4 vC p10 s9",
           rig_election(10, 'A', 'A', "A"), "F t4 vC p10 s10 wEA>C@20",
           "send A HOPACK A h7 · send C ELECTION A {AB} h1" },
@@ -137,7 +137,7 @@ static void rule_2_an_election_token_of_another(void **state) {
 /* ---- rule 3 ----------------------------------------------------------------------- */
 
 static void rule_3_a_leader_token_of_another(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "free and in a higher term: signed", 'B', "F t0 v- p10 s9",
           rig_leader(10, 'A', 'A', 1, 9, "A", 0), "F t1 vA p310 s- f wLA>C@20",
           "send A HOPACK A h7 · persist t1 vA · sign vA t1 p310 · follow A t1 · "
@@ -196,7 +196,7 @@ static void rule_3_a_leader_token_of_another(void **state) {
 
 static void with_policy_none_a_better_leader_makes_a_worse_one_step_down(void **state) {
     const struct elect_config config = rig_config(3, QUORUM_NONE);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "it steps down although it is bound, and does not sign", 'B',
           "L t1 vB p300 s0 e0 b100 l200/1", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
           "F t1 vB p300 s0 wLA>C@20",
@@ -215,7 +215,7 @@ static void with_policy_none_a_better_leader_makes_a_worse_one_step_down(void **
 /* ---- rule 4 ----------------------------------------------------------------------- */
 
 static void rule_4_the_own_leader_token_is_home(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "an elected node leads, from the token's sending on for L", 'A',
           "E t1 vA p300 s0 e0 b100", rig_leader(10, 'C', 'A', 1, 3, "AB", 0),
           "L t1 vA p300 s0 e0 b100 l203/1",
@@ -272,7 +272,7 @@ static void rule_4_the_own_leader_token_is_home(void **state) {
 
 static void a_spent_term_is_noticed_only_by_a_token_of_that_term(void **state) {
     const struct elect_config active = rig_config(3, QUORUM_ACTIVE);
-    struct rule_row rows[] = {
+    struct rig_rule rows[] = {
         { "an older one says nothing", 'A', "E t2 vA p300 s0 e0 b100",
           rig_leader(10, 'C', 'A', 1, 3, "ABC", 0), "E t2 vA p300 s0 e0 b100",
           "send C HOPACK A h7 · drop LEADER A other-term" },
@@ -291,7 +291,7 @@ static void a_spent_term_is_noticed_only_by_a_token_of_that_term(void **state) {
 /* ---- rules 5 and 6 ------------------------------------------------------------------- */
 
 static void rule_5_a_heartbeat_every_h(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "not before its time", 'A', "L t1 vA p300 s0 e0 b100 l200/1", rig_time(99),
           "L t1 vA p300 s0 e0 b100 l200/1", "" },
         { "at its time; the promise is renewed first", 'A', "L t1 vA p300 s0 e0 b100 l200/1",
@@ -309,7 +309,7 @@ static void rule_5_a_heartbeat_every_h(void **state) {
 }
 
 static void rule_6_a_lease_that_ended_and_an_elected_node_that_never_led(void **state) {
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "one before its end a leader leads", 'A', "L t1 vA p300 s0 e0 b250 l200/1", rig_time(199),
           "L t1 vA p300 s0 e0 b250 l200/1", "" },
         { "at its end it is a follower, and free", 'A', "L t1 vA p300 s0 e0 b250 l200/1",

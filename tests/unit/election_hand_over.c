@@ -11,7 +11,7 @@
 
 static void a_leader_gives_up_its_lease_and_tells_the_ring(void **state) {
     const struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "a leader stands no sooner than its promise to itself would have ended", 'A',
           "L t2 vA p300 s0 e0 b100 l200/1", rig_resign(50), "F t2 vA p50 s250 r wRA>B@60",
           "role follower t2 r9 · send B RELEASE A t2 h1" },
@@ -26,7 +26,7 @@ static void a_leader_gives_up_its_lease_and_tells_the_ring(void **state) {
 
 static void a_release_ends_promises_of_its_reign_only(void **state) {
     const struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "promised for that term: free, and the next best stands at once", 'B',
           "F t1 vA p300 s- f", rig_release(10, 'A', 'A', 1), "F t1 vA p8 s10 aB wRA>C@20 wEB>C@20",
           "send A HOPACK A h7 · release vA t1 · send C RELEASE A t1 h1 · stand t1 · "
@@ -56,7 +56,7 @@ static void a_release_ends_promises_of_its_reign_only(void **state) {
 
 static void who_resigned_lets_worse_candidates_pass_until_it_signs_or_stands(void **state) {
     const struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-    const struct rule_row rows[] = {
+    const struct rig_rule rows[] = {
         { "it signs the token of a worse candidate", 'A', "F t1 vA p10 s250 r",
           rig_election(10, 'C', 'B', "BC"), "F t1 vA p10 s250 r wEB>B@20",
           "send C HOPACK B h7 · send B ELECTION B {ABC} h1" },

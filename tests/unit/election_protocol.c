@@ -20,19 +20,19 @@ static void rules_come_by_their_numbers(void **state) {
                                          "directly",         "hand over" };
     assert_int_equal(sizeof names / sizeof names[0], PROTOCOL_COUNT);
     for (unsigned rule = 0; rule < PROTOCOL_COUNT; rule++) {
-        assert_string_equal(protocol_name((enum protocol_rule)rule), names[rule]);
+        assert_string_equal(protocol_table[rule].name, names[rule]);
     }
 }
 
 static void a_rule_says_when_it_fires_and_what_it_does_then(void **state) {
-    assert_string_equal(protocol_when(PROTOCOL_STEP_DOWN),
+    assert_string_equal(protocol_table[PROTOCOL_STEP_DOWN].when,
                         "the lease is over, or L has passed since it first asked for votes");
-    assert_string_equal(protocol_what(PROTOCOL_STEP_DOWN),
+    assert_string_equal(protocol_table[PROTOCOL_STEP_DOWN].what,
                         "be a follower again, free to vote for others at once; stand no sooner "
                         "than the promise to itself would have ended");
     for (unsigned rule = 0; rule < PROTOCOL_COUNT; rule++) {
-        assert_true(strlen(protocol_when((enum protocol_rule)rule)) > 0);
-        assert_true(strlen(protocol_what((enum protocol_rule)rule)) > 0);
+        assert_true(strlen(protocol_table[rule].when) > 0);
+        assert_true(strlen(protocol_table[rule].what) > 0);
     }
 }
 
@@ -53,7 +53,7 @@ static bool defines(const char *function) {
 static void every_rule_names_its_function_in_elect_c(void **state) {
     assert_false(defines("rule_9_luck"));
     for (unsigned rule = 0; rule < PROTOCOL_COUNT; rule++) {
-        const char *function = protocol_function((enum protocol_rule)rule);
+        const char *function = protocol_table[rule].function;
         assert_non_null(function);
         if (!defines(function)) fail_msg("elect.c has no %s()", function);
     }

@@ -90,8 +90,8 @@ static void two_quorums_of_lists_one_change_apart_share_a_node(void **state) {
 
 static void policies_have_names_and_help(void **state) {
     for (unsigned i = 0; i < QUORUM_COUNT; i++) {
-        assert_true(strlen(quorum_name((enum quorum_policy)i)) > 0);
-        assert_true(strlen(quorum_help((enum quorum_policy)i)) > 0);
+        assert_true(strlen(quorum_table[i].name) > 0);
+        assert_true(strlen(quorum_table[i].help) > 0);
     }
 }
 

@@ -72,7 +72,7 @@ static inline void rig_word(struct elect *out, const char *word) {
     case 'f': out->follows = true; break;
     case 'r': out->resigned = true; break;
     case 'a': out->answers = rig_set(value); break;
-    case 'x': out->patience = (uint8_t)number; break;
+    case 'x': out->backoff = (uint8_t)number; break;
     case 'l':
         out->lease_us = MS(number);
         out->lease_term = (uint32_t)strtoul(strchr(value, '/') + 1, NULL, 10);
@@ -146,11 +146,11 @@ static inline const char *rig_say_state(const struct elect *self) {
         text_add(&out, " a");
         text_add_set(&out, self->answers, NULL);
     }
-    if (self->patience > 0) rig_add_uint(&out, " x", self->patience);
+    if (self->backoff > 0) rig_add_uint(&out, " x", self->backoff);
     for (int i = 0; i < self->waiting_count; i++) {
         const struct waiting *w = &self->waiting[i];
         text_add(&out, " w");
-        text_add_char(&out, message_kind_name(w->message.kind)[0]);
+        text_add_char(&out, message_table[w->message.kind].name[0]);
         text_add_char(&out, rig_letter(w->message.origin));
         rig_add_node(&out, ">", w->to);
         rig_add_time(&out, "@", w->deadline_us);
@@ -167,7 +167,7 @@ static inline void rig_add_set(struct text *out, struct node_set set) {
 static inline void rig_add_send(struct text *out, const struct effect *e) {
     rig_add_node(out, "send ", e->to);
     text_add(out, " ");
-    text_add(out, message_kind_name(e->message.kind));
+    text_add(out, message_table[e->message.kind].name);
     rig_add_node(out, " ", e->message.origin);
     if (e->message.kind == MESSAGE_LEADER) {
         rig_add_uint(out, " t", e->message.term);
@@ -190,9 +190,9 @@ static inline void rig_add_effect(struct text *out, const struct effect *e) {
     case EFFECT_STAND: rig_add_uint(out, "stand t", e->term); return;
     case EFFECT_ROLE:
         text_add(out, "role ");
-        text_add(out, role_name(e->role));
+        text_add(out, role_names[e->role]);
         rig_add_uint(out, " t", e->term);
-        rig_add_uint(out, " r", (uint64_t)reason_rule(e->why));
+        rig_add_uint(out, " r", (uint64_t)reason_table[e->why].rule);
         return;
     case EFFECT_SIGN:
         rig_add_node(out, "sign v", e->stable.voted);
@@ -215,10 +215,10 @@ static inline void rig_add_effect(struct text *out, const struct effect *e) {
     case EFFECT_SKIP: rig_add_node(out, "skip ", e->to); return;
     case EFFECT_DROP:
         text_add(out, "drop ");
-        text_add(out, message_kind_name(e->message.kind));
+        text_add(out, message_table[e->message.kind].name);
         rig_add_node(out, " ", e->message.origin);
         text_add(out, " ");
-        text_add(out, drop_reason_name(e->reason));
+        text_add(out, drop_table[e->reason].name);
         return;
     }
 }
@@ -322,7 +322,7 @@ static inline void rig_step(struct elect *self, const struct elect_config *confi
 
 /* ---- tables ------------------------------------------------------------------------ */
 
-struct rule_row {
+struct rig_rule {
     const char *claim;
     char me;
     const char *before;
@@ -330,7 +330,7 @@ struct rule_row {
     const char *after, *effects;
 };
 
-static inline void rig_check_rows(const struct elect_config *config, const struct rule_row *rows,
+static inline void rig_check_rows(const struct elect_config *config, const struct rig_rule *rows,
                                   size_t count) {
     for (size_t i = 0; i < count; i++) {
         struct elect self = rig_state(rows[i].me, rows[i].before);

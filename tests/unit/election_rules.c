@@ -32,8 +32,8 @@ static void check_one(const struct broken_row *row, bool broken) {
     elect_step(&self, &config, &input, &effects);
     if (strcmp(rig_say_state(&self), after) != 0 || strcmp(rig_say_effects(&effects), told) != 0) {
         fail_msg("%s %s\n  state    %s\n  expected %s\n  effects  %s\n  expected %s",
-                 rule_name(row->rule), broken ? "broken" : "whole", rig_say_state(&self), after,
-                 rig_say_effects(&effects), told);
+                 rule_table[row->rule].name, broken ? "broken" : "whole", rig_say_state(&self),
+                 after, rig_say_effects(&effects), told);
     }
 }
 
@@ -287,18 +287,19 @@ static void hop_skip_gives_up_at_the_first_silent_node(void **state) {
 /* Last: it counts what the others have done. */
 static void every_rule_of_the_table_has_a_test(void **state) {
     for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
-        if ((tested >> rule & 1u) == 0) fail_msg("no test breaks `%s`", rule_name((enum rule)rule));
+        if ((tested >> rule & 1u) == 0) fail_msg("no test breaks `%s`", rule_table[rule].name);
     }
 }
 
 static void every_rule_has_a_name_and_says_what_it_changes_and_who_catches_it(void **state) {
     for (unsigned i = 0; i < RULE_COUNT; i++) {
         const enum rule rule = (enum rule)i;
-        assert_int_equal(rule_by_name(rule_name(rule)), i);
-        assert_true(strlen(rule_change(rule)) > 0);
-        assert_true(rule_caught(rule)[0] == 'S' || text_equal(rule_caught(rule), "L1") ||
-                    text_equal(rule_caught(rule), "livelock") ||
-                    text_equal(rule_caught(rule), "terms race"));
+        assert_int_equal(rule_by_name(rule_table[rule].name), i);
+        assert_true(strlen(rule_table[rule].change) > 0);
+        assert_true(rule_table[rule].caught[0] == 'S' ||
+                    text_equal(rule_table[rule].caught, "L1") ||
+                    text_equal(rule_table[rule].caught, "livelock") ||
+                    text_equal(rule_table[rule].caught, "terms race"));
         assert_true(rule_broken(rule_break((struct rule_set){ 0 }, rule), rule));
         assert_false(rule_broken(rule_break((struct rule_set){ 0 }, rule),
                                  (enum rule)((i + 1) % RULE_COUNT)));

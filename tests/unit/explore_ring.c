@@ -18,13 +18,12 @@ static struct move_log move_log;
 static struct ring ring;
 static struct frame frames[MESSAGES_MAX]; /* by id */
 
-static bool carry(struct ring_transport *self, const struct frame *frame) {
+static bool carry(struct ring *self, const struct frame *frame) {
     (void)self;
     assert_true(frame->id < MESSAGES_MAX);
     frames[frame->id] = *frame;
     return true;
 }
-static struct ring_transport transport = { .send = carry }; /* no leader does its duty here */
 
 static void command_node(enum command_kind kind, uint8_t node) {
     const struct command command = {
@@ -64,7 +63,7 @@ static void mirror_fault(struct move move, uint8_t nodes) {
 static void duplicate(uint64_t id) {
     struct frame copy = frames[id];
     copy.id = ++ring.last_id;
-    (void)carry(&transport, &copy);
+    (void)carry(&ring, &copy);
 }
 
 /* Before the state makes the move: then its message ids are still to be had. */
@@ -135,9 +134,10 @@ static void walk_both(struct kit kit, uint64_t seed) {
     start_make(&config, 0, &explored, &move_log);
     explore_normalize(&explored);
     ring_init(&ring, &config.elect);
-    ring.transport = &transport;
+    ring.transport = carry;
     /* the clocks of a ring stand apart on purpose; a state's start together */
-    for (uint8_t i = 0; i < kit.nodes; i++) node_clock_init(&ring.node[i].clock, 0);
+    for (uint8_t i = 0; i < kit.nodes; i++)
+        ring.node[i].clock = (struct node_clock){ .local_us = 0 };
     for (uint8_t i = 0; i < kit.nodes; i++) ring_start(&ring, i);
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {

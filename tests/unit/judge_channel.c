@@ -167,7 +167,7 @@ static void drops_of_what_arrived_are_no_channels_business(void **state) {
     assert_int_equal(rig_send(0, 'A', 'B'), NOTHING);
     assert_int_equal(rig_deliver(1, 1, 'A', 'B'), NOTHING);
     for (unsigned reason = 0; reason < DROP_COUNT; reason++) {
-        const bool arrived = drop_reason_arrived((enum drop_reason)reason);
+        const bool arrived = drop_table[reason].arrived;
         assert_int_equal(rig_drop(1, 2, 'A', 'B', (enum drop_reason)reason),
                          arrived ? NOTHING : BROKE(S7));
     }

@@ -11,9 +11,9 @@
 
 static void check(const char *log, const char *last, const char *reason) {
     struct text text = text_local(300), end = text_local(300);
-    last_words(log, strlen(log), &text);
+    stderr_last_line(log, strlen(log), &text);
     assert_string_equal(text.at, last);
-    last_words_of_end(log, strlen(log), &end);
+    stderr_exit_reason(log, strlen(log), &end);
     assert_string_equal(end.at, reason);
 }
 
@@ -63,7 +63,7 @@ static void a_long_reason_leaves_room_for_the_place(void **state) {
     for (int i = 0; i < 119; i++) text_add_char(&text, 'x');
     text_add(&text, "... (raft.py, line 3)");
     struct text end = text_local(300);
-    last_words_of_end(log, strlen(log), &end);
+    stderr_exit_reason(log, strlen(log), &end);
     assert_string_equal(end.at, expected);
 }
 

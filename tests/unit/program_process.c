@@ -43,10 +43,10 @@ static void start(const char *command) {
 }
 
 /* What it says next, or that it has ended. */
-static enum process_heard hear(void) {
+static enum process_read hear(void) {
     const int64_t until_ns = sys_now_ns() + PATIENCE_NS;
     while (sys_now_ns() < until_ns) {
-        const enum process_heard heard = process_hear(&process, &line, &length);
+        const enum process_read heard = process_read_line(&process, &line, &length);
         if (heard != PROCESS_NOTHING) return heard;
         struct pollfd fd = { .fd = process.out, .events = POLLIN };
         (void)sys_poll(&fd, 1, 1000000);
@@ -63,7 +63,7 @@ static void hear_line(const char *expected) {
 static void check_end(const char *expected) {
     struct text text = text_local(300);
     assert_int_equal(hear(), PROCESS_ENDED);
-    process_say_end(&process, &text);
+    process_describe_exit(&process, &text);
     assert_string_equal(text.at, expected);
 }
 
@@ -71,17 +71,17 @@ static void check_end(const char *expected) {
 
 static void lines_arrive_whole(void **state) {
     start("read -r a; printf 'one\\r\\n\\nhal'; read -r b; echo \"f $a\"; printf rest");
-    assert_true(process_tell(&process, "x", 1));
+    assert_true(process_write_line(&process, "x", 1));
     hear_line("one");
     hear_line("");
-    assert_true(process_tell(&process, "y", 1));
+    assert_true(process_write_line(&process, "y", 1));
     hear_line("half x");
     check_end("status 0");
 }
 
 static void a_line_that_is_too_long_is_passed_over(void **state) {
     start("head -c 100000 /dev/zero | tr '\\0' x; echo; echo short");
-    enum process_heard heard = hear();
+    enum process_read heard = hear();
     assert_int_equal(heard, PROCESS_LONG);
     while (heard == PROCESS_LONG) heard = hear(); /* it comes in parts */
     assert_int_equal(heard, PROCESS_LINE);
@@ -99,7 +99,7 @@ static void it_ends_with_its_status_and_its_own_last_words(void **state) {
     start("sh -c 'kill -KILL $$'; exit $?");
     assert_int_equal(hear(), PROCESS_ENDED);
     struct text text = text_local(300);
-    process_say_end(&process, &text);
+    process_describe_exit(&process, &text);
     assert_true(text_starts(text.at, "signal 9 (Killed)"));
 }
 
@@ -159,7 +159,7 @@ static void nothing_outlives_a_launcher_that_is_killed(void **state) {
         struct err_info info;
         if (launcher_open(&own, "/tmp", &info) != ERR_NONE) _exit(1);
         start_family(&own, &parent, fds[1]);
-        while (process_hear(&parent, &line, &length) != PROCESS_LINE) (void)poll(NULL, 0, 1);
+        while (process_read_line(&parent, &line, &length) != PROCESS_LINE) (void)poll(NULL, 0, 1);
         (void)!write(told[1], own.folder, sizeof own.folder);
         for (;;) (void)pause();
     }

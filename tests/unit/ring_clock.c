@@ -11,7 +11,7 @@
 
 static void an_exact_clock_adds_its_start(void **state) {
     struct node_clock clock;
-    node_clock_init(&clock, 700);
+    clock = (struct node_clock){ .local_us = 700 };
     assert_int_equal(node_clock_local(&clock, 0), 700);
     assert_int_equal(node_clock_local(&clock, 123456789), 123457489);
     assert_int_equal(node_clock_cluster(&clock, 123457489), 123456789);
@@ -19,7 +19,7 @@ static void an_exact_clock_adds_its_start(void **state) {
 
 static void a_fast_clock_gains_ten_milliseconds_a_second(void **state) {
     struct node_clock clock;
-    node_clock_init(&clock, 0);
+    clock = (struct node_clock){ .local_us = 0 };
     node_clock_set_rate(&clock, 1000, 10000);
     assert_int_equal(node_clock_local(&clock, 1000), 1000);
     assert_int_equal(node_clock_local(&clock, 1001000), 1011000);
@@ -29,7 +29,7 @@ static void a_fast_clock_gains_ten_milliseconds_a_second(void **state) {
 
 static void never_and_past_are_no_times(void **state) {
     struct node_clock clock;
-    node_clock_init(&clock, 5);
+    clock = (struct node_clock){ .local_us = 5 };
     assert_int_equal(node_clock_local(&clock, TIME_NEVER), TIME_NEVER);
     assert_int_equal(node_clock_local(&clock, TIME_PAST), TIME_PAST);
     assert_int_equal(node_clock_cluster(&clock, TIME_NEVER), TIME_NEVER);
@@ -41,7 +41,7 @@ static void cluster_is_the_earliest_time_at_which_local_is_reached(void **state)
     chooser_init(&chance, 1);
     for (int i = 0; i < 20000; i++) {
         struct node_clock clock;
-        node_clock_init(&clock, choose(&chance, 10000000));
+        clock = (struct node_clock){ .local_us = choose(&chance, 10000000) };
         const int32_t ppm = (int32_t)choose(&chance, 1800001) - 900000;
         node_clock_set_rate(&clock, choose(&chance, 5000000), ppm);
         node_clock_set_rate(&clock, 5000000, i % 3 == 0 ? 0 : ppm / 2);
@@ -60,7 +60,7 @@ static void a_change_of_rate_neither_jumps_nor_turns_back(void **state) {
     struct node_clock clock;
     int64_t now_us = 0, last_us = 0;
     chooser_init(&chance, 2);
-    node_clock_init(&clock, 0);
+    clock = (struct node_clock){ .local_us = 0 };
     for (int i = 0; i < 5000; i++) {
         now_us += choose(&chance, 100000);
         const int64_t before_us = node_clock_local(&clock, now_us);
@@ -76,21 +76,20 @@ static void a_change_of_rate_neither_jumps_nor_turns_back(void **state) {
 static void however_often_the_rate_changes_nothing_is_lost_to_rounding(void **state) {
     struct node_clock clock;
     int64_t now_us = 0, exact = 0; /* in millionths of a microsecond */
-    node_clock_init(&clock, 0);
+    clock = (struct node_clock){ .local_us = 0 };
     for (int64_t span_us = 1; now_us < 86400 * US_PER_S; span_us++) {
         const int32_t ppm = (int32_t)(span_us % 20001) - 10000;
         node_clock_set_rate(&clock, now_us, ppm);
         now_us += span_us;
         exact += span_us * (PPM_PER_ONE + ppm);
         assert_int_equal(node_clock_local(&clock, now_us), exact / PPM_PER_ONE);
-        assert_int_equal(node_clock_fraction(&clock, now_us), exact % PPM_PER_ONE);
     }
 }
 
 static void three_centuries_do_not_overflow(void **state) {
     struct node_clock clock;
     const int64_t late_us = INT64_MAX / 4;
-    node_clock_init(&clock, 0);
+    clock = (struct node_clock){ .local_us = 0 };
     node_clock_set_rate(&clock, 0, 900000);
     assert_true(node_clock_local(&clock, late_us) > late_us);
     assert_true(node_clock_cluster(&clock, node_clock_local(&clock, late_us)) <= late_us);

@@ -15,7 +15,7 @@ enum { ME = 1, OTHER = 2, NOW = 1000000 };
 static struct node_clock clock_fast;
 
 static int set_up(void **state) {
-    node_clock_init(&clock_fast, 5000000);
+    clock_fast = (struct node_clock){ .local_us = 5000000 };
     node_clock_set_rate(&clock_fast, 0, 10000);
     return 0;
 }
@@ -117,37 +117,6 @@ static void a_message_is_the_same_when_sent_delivered_and_dropped(void **state) 
     }
 }
 
-static struct elect leader_until(int64_t lease_us, int64_t promise_us) {
-    return (struct elect){ .me = ME,
-                           .role = ROLE_LEADER,
-                           .stable = { .term = 2, .voted = ME },
-                           .lease_us = lease_us,
-                           .lease_term = 2,
-                           .promise_us = promise_us };
-}
-
-static void a_change_of_rate_tells_promise_and_lease_anew(void **state) {
-    struct event events[2];
-    const int64_t local_us = node_clock_local(&clock_fast, NOW);
-    const struct elect elect = leader_until(local_us + 1010, local_us + 2020);
-    assert_int_equal(
-        describe_rate_change(events, NOW, &elect, &clock_fast, 4, (struct node_set){ 3 }), 2);
-    assert_int_equal(events[0].kind, EVENT_SIGN);
-    assert_int_equal(events[0].until_us, NOW + 2000);
-    assert_int_equal(events[1].kind, EVENT_LEASE);
-    assert_int_equal(events[1].until_us, NOW + 1000);
-    assert_int_equal(events[1].signatures.bits, 3);
-}
-
-static void what_is_over_is_not_told_anew(void **state) {
-    struct event events[2];
-    const int64_t local_us = node_clock_local(&clock_fast, NOW);
-    const struct elect over = leader_until(local_us, local_us);
-    assert_int_equal(describe_rate_change(events, NOW, &over, &clock_fast, 4, SET_EMPTY), 0);
-    const struct elect fresh = { .me = ME, .stable = { .voted = NODE_NONE } };
-    assert_int_equal(describe_rate_change(events, NOW, &fresh, &clock_fast, 4, SET_EMPTY), 0);
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(sends_and_writes_to_storage_are_told_elsewhere, set_up),
@@ -156,8 +125,6 @@ int main(void) {
         cmocka_unit_test_setup(a_lease_names_its_list_and_signers, set_up),
         cmocka_unit_test_setup(a_drop_names_the_message, set_up),
         cmocka_unit_test_setup(a_message_is_the_same_when_sent_delivered_and_dropped, set_up),
-        cmocka_unit_test_setup(a_change_of_rate_tells_promise_and_lease_anew, set_up),
-        cmocka_unit_test_setup(what_is_over_is_not_told_anew, set_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

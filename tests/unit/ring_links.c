@@ -6,132 +6,121 @@
 #include <stdint.h>
 
 #include <cmocka.h>
-#include <string.h>
 
 #include "ring.h"
 
 enum { A, B, C, HOP = 1000 };
 
-static struct links links;
+static struct ring ring;
 static struct chooser chance;
+static struct node_kind mute;
+static struct frame sent[2];
+static int copies;
+
+static bool carry(struct ring *self, const struct frame *frame) {
+    sent[copies++] = *frame;
+    return true;
+}
+
+static void ignore(struct ring *self, uint8_t node, const struct frame *frame) {}
 
 static int set_up(void **state) {
-    links_init(&links, 3);
+    ring_init(&ring, &(struct elect_config){ .nodes = 3, .timers.hop_us = HOP });
     chooser_init(&chance, 7);
+    mute.take = ignore;
+    ring.kind = &mute;
+    ring.chooser = &chance;
+    ring.transport = carry;
+    ring.node[A].alive = ring.node[B].alive = true;
     return 0;
 }
 
 static void act(const char *text) {
     struct command command;
     assert_true(command_parse(text, 3, &command));
-    assert_true(links_command(&links, &command));
+    ring_command(&ring, &command);
 }
 
-static struct link_fate send(uint8_t from, uint8_t to, int64_t now_us) {
-    return links_send(&links, &chance, from, to, now_us, HOP);
+/* Returns the first copy. */
+static struct frame send(uint8_t from, uint8_t to, int64_t now_us) {
+    copies = 0;
+    ring.now_us = now_us;
+    (void)ring_send(&ring, to, &(struct message){ .from = from }, NULL);
+    return sent[0];
 }
 
-static void a_message_is_due_one_hop_later(void **state) {
-    const struct link_fate fate = send(A, B, 500);
-    assert_false(fate.lost);
-    assert_int_equal(fate.copies, 1);
-    assert_int_equal(fate.copy[0].due_us, 500 + HOP);
-    assert_false(fate.copy[0].reordered);
-}
-
-static void without_faults_no_chance_is_drawn(void **state) {
-    const struct link_fate fate = links_send(&links, NULL, A, B, 0, HOP);
-    assert_int_equal(fate.copies, 1);
-}
-
-static void a_delay_of_one_link_leaves_the_others_alone(void **state) {
+static void a_message_is_due_a_hop_later_plus_the_delay_of_its_link(void **state) {
+    assert_int_equal(send(A, B, 0).due_us, HOP);
     act("delay 5ms A > B");
-    assert_int_equal(send(A, B, 0).copy[0].due_us, HOP + 5000);
-    assert_int_equal(send(B, A, 0).copy[0].due_us, HOP);
-    assert_int_equal(send(A, C, 0).copy[0].due_us, HOP);
+    assert_int_equal(send(A, B, 0).due_us, HOP + 5000);
+    assert_int_equal(send(B, A, 0).due_us, HOP);
+    assert_int_equal(send(A, C, 0).due_us, HOP);
     act("delay 1ms");
-    assert_int_equal(send(B, C, 0).copy[0].due_us, HOP + 1000);
+    assert_int_equal(send(B, C, 0).due_us, HOP + 1000);
 }
 
-static void a_message_does_not_overtake_when_the_delay_falls(void **state) {
+static void
+a_message_does_not_overtake_when_the_delay_falls_unless_a_cut_came_between(void **state) {
     act("delay 5ms");
-    assert_int_equal(send(A, B, 0).copy[0].due_us, 6000);
+    assert_int_equal(send(A, B, 0).due_us, 6000);
     act("delay 0");
-    assert_int_equal(send(A, B, 100).copy[0].due_us, 6000);
-    assert_int_equal(send(A, B, 4999).copy[0].due_us, 6000);
-    assert_int_equal(send(A, B, 5001).copy[0].due_us, 6001);
-}
-
-static void what_is_lost_with_a_cut_holds_nothing_back(void **state) {
-    act("delay 5ms");
-    (void)send(A, B, 0);
-    act("delay 0");
+    assert_int_equal(send(A, B, 100).due_us, 6000);
     act("cut A > B");
     act("heal");
-    assert_int_equal(send(A, B, 100).copy[0].due_us, 1100);
+    assert_int_equal(send(A, B, 100).due_us, 1100);
 }
 
 static void a_reordered_message_waits_longer_but_holds_nobody_back(void **state) {
     act("reorder 100");
     for (int i = 0; i < 50; i++) {
-        const struct link_fate fate = send(A, B, 0);
-        assert_true(fate.copy[0].reordered);
-        assert_in_range(fate.copy[0].due_us, HOP + 1, 5 * HOP);
+        const struct frame frame = send(A, B, 0);
+        assert_true(frame.reordered);
+        assert_in_range(frame.due_us, HOP + 1, 5 * HOP);
     }
     act("reorder 0");
-    assert_int_equal(send(A, B, 0).copy[0].due_us, HOP);
+    assert_int_equal(send(A, B, 0).due_us, HOP);
+}
+
+static int copies_of_a_thousand(void) {
+    int sum = 0;
+    for (int i = 0; i < 1000; i++) {
+        (void)send(A, B, 0);
+        sum += copies;
+    }
+    return sum;
 }
 
 static void loss_and_duplication_follow_their_percentage(void **state) {
-    int lost = 0, doubled = 0;
     act("loss 100");
-    assert_true(send(A, B, 0).lost);
-    assert_int_equal(send(A, B, 0).copies, 0);
+    assert_int_equal(copies_of_a_thousand(), 0);
     act("loss 30");
-    for (int i = 0; i < 1000; i++) lost += send(A, B, 0).lost;
-    assert_in_range(lost, 250, 350);
+    const int some = copies_of_a_thousand();
+    assert_in_range(some, 650, 750);
     act("loss 0");
-    act("duplicate 100 A > B");
-    const struct link_fate fate = send(A, B, 0);
-    assert_int_equal(fate.copies, 2);
-    assert_int_equal(fate.copy[0].due_us, fate.copy[1].due_us);
-    act("duplicate 10");
-    for (int i = 0; i < 1000; i++) doubled += send(A, B, 0).copies == 2;
-    assert_in_range(doubled, 60, 140);
+    act("duplicate 10 A > B");
+    const int more = copies_of_a_thousand();
+    assert_in_range(more, 1060, 1140);
 }
 
 static void a_cut_loses_what_was_sent_before_it_even_when_healed(void **state) {
-    const uint32_t before = send(A, B, 0).copy[0].generation;
-    assert_true(links_arrives(&links, A, B, before));
+    const struct frame before = send(A, B, 0), back = send(B, A, 0);
     act("cut A > B");
-    assert_false(links_arrives(&links, A, B, before));
-    assert_true(cuts_reach(&links.cuts, B, A));
-    const uint32_t across = send(A, B, 0).copy[0].generation;
-    assert_false(links_arrives(&links, A, B, across));
+    const struct frame across = send(A, B, 0);
+    assert_false(ring_receive(&ring, &across));
+    assert_true(ring_receive(&ring, &back));
     act("heal A B");
-    assert_false(links_arrives(&links, A, B, before));
-    assert_true(links_arrives(&links, A, B, across));
-}
-
-static void other_commands_are_not_the_links_business(void **state) {
-    const struct links before = links;
-    struct command command;
-    assert_true(command_parse("kill A", 3, &command));
-    assert_false(links_command(&links, &command));
-    assert_memory_equal(&before, &links, sizeof links);
+    assert_false(ring_receive(&ring, &before));
+    assert_true(ring_receive(&ring, &across));
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(a_message_is_due_one_hop_later, set_up),
-        cmocka_unit_test_setup(without_faults_no_chance_is_drawn, set_up),
-        cmocka_unit_test_setup(a_delay_of_one_link_leaves_the_others_alone, set_up),
-        cmocka_unit_test_setup(a_message_does_not_overtake_when_the_delay_falls, set_up),
-        cmocka_unit_test_setup(what_is_lost_with_a_cut_holds_nothing_back, set_up),
-        cmocka_unit_test_setup(a_reordered_message_waits_longer_but_holds_nobody_back, set_up),
-        cmocka_unit_test_setup(loss_and_duplication_follow_their_percentage, set_up),
-        cmocka_unit_test_setup(a_cut_loses_what_was_sent_before_it_even_when_healed, set_up),
-        cmocka_unit_test_setup(other_commands_are_not_the_links_business, set_up),
+#define TEST(name) cmocka_unit_test_setup(name, set_up)
+        TEST(a_message_is_due_a_hop_later_plus_the_delay_of_its_link),
+        TEST(a_message_does_not_overtake_when_the_delay_falls_unless_a_cut_came_between),
+        TEST(a_reordered_message_waits_longer_but_holds_nobody_back),
+        TEST(loss_and_duplication_follow_their_percentage),
+        TEST(a_cut_loses_what_was_sent_before_it_even_when_healed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -81,40 +81,12 @@ static void after_stop_the_rest_comes_and_then_the_end(void **state) {
     assert_int_equal(answer(TIME_NEVER), ENGINE_END);
 }
 
-static void a_revival_the_system_refuses_is_a_failure_with_a_reason(void **state) {
-    submit("kill A");
-    sys_fail(1u << SYS_THREAD, 1);
-    submit("revive A");
-    enum engine_answer next;
-    while ((next = answer(TIME_NEVER)) == ENGINE_EVENT) {
-    }
-    assert_int_equal(next, ENGINE_FAILED);
-    assert_int_equal(engine->err, ERR_NO_THREAD);
-    assert_non_null(strstr(engine->info.text, "node A"));
-}
-
-static void the_environment_can_ask_for_a_failure(void **state) {
-    struct engine *other;
-    struct err_info info = { "" };
-    for (int nth = 1; nth <= 3; nth++) {
-        const char digit[2] = { (char)('0' + nth), 0 };
-        assert_int_equal(setenv("RINGLEADER_FAIL_NTH", digit, 1), 0);
-        const enum err err = engine_threads_open(&header, &other, &info);
-        assert_true(err == ERR_NO_MEMORY || err == ERR_NO_FD);
-        assert_null(other);
-        assert_int_not_equal(info.text[0], 0);
-    }
-    assert_int_equal(unsetenv("RINGLEADER_FAIL_NTH"), 0);
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, open_engine, close_engine)
         TEST(the_descriptor_is_readable_exactly_when_there_is_something),
         TEST(time_comes_after_all_events_up_to_it),
         TEST(after_stop_the_rest_comes_and_then_the_end),
-        TEST(a_revival_the_system_refuses_is_a_failure_with_a_reason),
-        TEST(the_environment_can_ask_for_a_failure),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

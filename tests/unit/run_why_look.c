@@ -123,7 +123,7 @@ static void ask_all(void) {
             fail_about(&event, "nothing is said");
         }
         if (event.why != WHY_UNTOLD && event.why != WHY_CLOCK && event.kind != EVENT_SEND &&
-            why.rule != reason_rule(event.why)) {
+            why.rule != reason_table[event.why].rule) {
             fail_about(&event, "another rule");
         }
         compare_with_facts(&event, i);

@@ -27,7 +27,7 @@ static void draw_config(struct chooser *chance, enum quorum_policy policy,
 /* One-way cuts that leave a connected quorum, wherever it is. */
 static void cut_links(struct chooser *chance) {
     const uint8_t nodes = sim.ring.config.nodes;
-    struct node_set *blocked = sim.ring.links.cuts.blocked;
+    struct node_set *blocked = sim.ring.cuts.blocked;
     for (uint32_t left = 1 + choose(chance, 3u * nodes); left > 0; left--) {
         struct command cut = { .kind = COMMAND_CUT, .one_way = true };
         cut.x = (uint8_t)choose(chance, nodes);
@@ -95,10 +95,10 @@ static void a_connected_quorum_has_a_steady_leader(enum quorum_policy policy, bo
         if (slow_before) slow_down_for(choose(&chance, 20) * t->lease_us / 4);
         cut_links(&chance);
         const int64_t took_us = time_to_lead(bound_us);
-        if (took_us > bound_us) fail_msg("ring %d, quorum %s", ring, quorum_name(policy));
+        if (took_us > bound_us) fail_msg("ring %d, quorum %s", ring, quorum_table[policy].name);
         if (took_us * 100 / bound_us > slowest) slowest = took_us * 100 / bound_us;
     }
-    print_message("# quorum %s: the slowest took %d %% of the bound\n", quorum_name(policy),
+    print_message("# quorum %s: the slowest took %d %% of the bound\n", quorum_table[policy].name,
                   (int)slowest);
 }
 

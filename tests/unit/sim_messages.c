@@ -77,7 +77,7 @@ static void slow_links_do_not_multiply_messages(void **state) {
                 messages_a_minute((enum quorum_policy)policy, delays_ms[i] * US_PER_MS);
             if (slow <= 3 * healthy) continue;
             fail_msg("delay %d ms, quorum %s: %d messages instead of %d", delays_ms[i],
-                     quorum_name((enum quorum_policy)policy), (int)slow, (int)healthy);
+                     quorum_table[policy].name, (int)slow, (int)healthy);
         }
     }
 }

@@ -52,6 +52,10 @@ static inline void scene_open(struct scene *self, uint8_t nodes, enum quorum_pol
     sim_start(&self->sim, &self->told.sink);
 }
 
+static inline void sim_run(struct sim *sim, int64_t until_us, struct event_sink *sink) {
+    while (sim_step(sim, until_us, sink)) continue;
+}
+
 static inline void scene_run(struct scene *self, int64_t until_us) {
     sim_run(&self->sim, until_us, &self->told.sink);
 }

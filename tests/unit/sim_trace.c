@@ -91,7 +91,7 @@ static struct collector run(bool shuffle) {
     for (size_t i = 0; i < sizeof script / sizeof script[0]; i++) {
         struct command command;
         assert_true(command_parse(script[i].text, 5, &command));
-        sim_run(&sim, script[i].at_us, &out.sink);
+        while (sim_step(&sim, script[i].at_us, &out.sink)) continue;
         sim_command(&sim, &command, &out.sink);
     }
     return out;

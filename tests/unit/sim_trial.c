@@ -33,7 +33,7 @@ static void sweep_is_clean(enum quorum_policy policy) {
         if (seed > 200) wish.faults_us = 2 * US_PER_S;
         plan_draw(&plan, &wish, seed);
         if (!trial_run(&trial, &plan, NULL)) {
-            fail_msg("seed %d with quorum %s: %s", (int)seed, quorum_name(policy),
+            fail_msg("seed %d with quorum %s: %s", (int)seed, quorum_table[policy].name,
                      trial.violation.detail);
         }
         assert_int_equal(trial.monitor.verdict.violations, 0);
@@ -47,7 +47,8 @@ static void everything_was_seen_that(enum quorum_policy policy) {
         const enum sometimes_kind kind = (enum sometimes_kind)i;
         const bool was_seen = (seen >> i & 1) != 0;
         if (sometimes_applies(kind, policy) && !was_seen) {
-            fail_msg("never with quorum %s: %s", quorum_name(policy), sometimes_help(kind));
+            fail_msg("never with quorum %s: %s", quorum_table[policy].name,
+                     sometimes_table[kind].help);
         }
     }
 }
@@ -118,12 +119,12 @@ static void broken_rules_are_found(void **state) {
         if (findable[i].within > 50 && seeds() < 1000) continue;
         const uint64_t seed = find(findable[i].rule, findable[i].within, &wish);
         if (seed == 0) {
-            fail_msg("--break %s is not found in %d seeds", rule_name(findable[i].rule),
+            fail_msg("--break %s is not found in %d seeds", rule_table[findable[i].rule].name,
                      (int)findable[i].within);
         }
         const char *property = property_name(trial.violation.property);
-        printf("# %-20s %-8s seed %4d  %s\n", rule_name(findable[i].rule),
-               quorum_name(findable[i].policy), (int)seed, property);
+        printf("# %-20s %-8s seed %4d  %s\n", rule_table[findable[i].rule].name,
+               quorum_table[findable[i].policy].name, (int)seed, property);
         assert_non_null(strstr(findable[i].as, property));
     }
 }

@@ -214,7 +214,7 @@ static void lossy_links_double_and_lose_and_every_message_is_accounted_for(void 
     rig_run(&rig, 20 * rig.header.elect.timers.hop_us);
     uint64_t ended = rig.count[EVENT_DELIVER];
     for (int i = 0; i < DROP_COUNT; i++) {
-        if (!drop_reason_arrived((enum drop_reason)i)) ended += rig.dropped[i];
+        if (!drop_table[i].arrived) ended += rig.dropped[i];
     }
     assert_int_equal(rig.count[EVENT_SEND], ended);
     rig_close(&rig);

@@ -13,16 +13,16 @@
 
 #include "unit/threads_rig.h"
 
-static void pipes_and_wakes_never_take_the_place_of_a_closed_standard_stream(void **state) {
+static void pipes_and_sockets_never_take_the_place_of_a_closed_standard_stream(void **state) {
     const pid_t child = fork(); /* closing 0..2 here would silence the test itself */
     assert_true(child >= 0);
     if (child == 0) {
-        int pipes[2], wake[2];
+        int pipes[2], sockets[2];
         close(0);
         close(1);
         close(2);
-        const bool opened = sys_pipe(pipes) && sys_wake_pair(wake);
-        const bool above = pipes[0] > 2 && pipes[1] > 2 && wake[0] > 2 && wake[1] > 2;
+        const bool opened = sys_pipe(pipes) && sys_socket_pair(sockets);
+        const bool above = pipes[0] > 2 && pipes[1] > 2 && sockets[0] > 2 && sockets[1] > 2;
         const bool free_again =
             fcntl(0, F_GETFD) < 0 && fcntl(1, F_GETFD) < 0 && fcntl(2, F_GETFD) < 0;
         _exit(opened && above && free_again ? 0 : 1);
@@ -32,34 +32,14 @@ static void pipes_and_wakes_never_take_the_place_of_a_closed_standard_stream(voi
     assert_int_equal(status, 0);
 }
 
-static void pipes_and_wakes_are_closed_on_exec_and_never_block(void **state) {
+static void pipes_and_sockets_are_closed_on_exec_and_never_block(void **state) {
     int fds[4];
-    assert_true(sys_pipe(fds) && sys_wake_pair(fds + 2));
+    assert_true(sys_pipe(fds) && sys_socket_pair(fds + 2));
     for (int i = 0; i < 4; i++) {
         assert_int_equal(fcntl(fds[i], F_GETFD) & FD_CLOEXEC, FD_CLOEXEC);
         assert_int_equal(fcntl(fds[i], F_GETFL) & O_NONBLOCK, O_NONBLOCK);
     }
-    sys_close_pair(fds);
-    sys_close_pair(fds + 2);
-    assert_int_equal(fds[0], -1);
-    sys_close_pair(fds);
-}
-
-static void the_kth_call_fails_once_and_says_so(void **state) {
-    int fds[2];
-    sys_fail(1u << SYS_PIPE | 1u << SYS_MEMORY, 2);
-    assert_true(sys_pipe(fds));
-    sys_close_pair(fds);
-    assert_true(sys_wake_pair(fds)); /* not among those asked for */
-    sys_close_pair(fds);
-    assert_false(sys_failed());
-    assert_false(sys_pipe(fds));
-    assert_int_equal(errno, EMFILE);
-    assert_int_equal(fds[0], -1);
-    assert_true(sys_failed());
-    assert_false(sys_failed());
-    assert_true(sys_pipe(fds));
-    sys_close_pair(fds);
+    for (int i = 0; i < 4; i++) sys_close(&fds[i]);
 }
 
 static bool thread_is_there(const char *wanted) {
@@ -124,9 +104,8 @@ static void a_signal_is_never_handled_by_a_thread_of_the_cluster(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(pipes_and_wakes_never_take_the_place_of_a_closed_standard_stream),
-        cmocka_unit_test(pipes_and_wakes_are_closed_on_exec_and_never_block),
-        cmocka_unit_test(the_kth_call_fails_once_and_says_so),
+        cmocka_unit_test(pipes_and_sockets_never_take_the_place_of_a_closed_standard_stream),
+        cmocka_unit_test(pipes_and_sockets_are_closed_on_exec_and_never_block),
         cmocka_unit_test(threads_have_names),
         cmocka_unit_test(a_signal_is_never_handled_by_a_thread_of_the_cluster),
     };

@@ -59,7 +59,7 @@ static int64_t real_us(struct pace pace, int64_t from_us, int64_t to_us) {
 
 static void complain(const char *story, const char *what, int64_t t_us) {
     print_message("%s: %d nodes, %s, at %d ms: %s\n", story, ring.elect.nodes,
-                  quorum_name(ring.elect.policy), (int)(t_us / US_PER_MS), what);
+                  quorum_table[ring.elect.policy].name, (int)(t_us / US_PER_MS), what);
     fail();
 }
 

@@ -159,7 +159,7 @@ static void every_reason_has_its_rule_and_guards(void **state) {
         event.to = C;
         ask(&event, i == WHY_SILENCE ? &skip : NULL, NULL);
         assert_true(has(WHY_IS_HELD) || has(WHY_IS_FAILED));
-        assert_int_equal(why.rule, reason_rule(event.why));
+        assert_int_equal(why.rule, reason_table[event.why].rule);
     }
 }
 
@@ -181,7 +181,7 @@ static void a_rule_that_is_broken_on_purpose_is_named(void **state) {
                 named += has(WHY_IS_NOTE);
             }
         }
-        if (named == 0) fail_msg("no answer names %s", rule_name((enum rule)i));
+        if (named == 0) fail_msg("no answer names %s", rule_table[i].name);
     }
 }
 

@@ -145,7 +145,7 @@ static enum err read_one(struct feeds *self, struct feed *feed, struct err_info 
 /* What a command has put into the background may write on. */
 static enum err look_at_end(struct feeds *self, struct feed *feed, struct err_info *info) {
     if (feed->ended || feed->process.out >= 0) return ERR_NONE;
-    process_look(&feed->process);
+    process_reap(&feed->process);
     if (feed->process.pid != 0) return ERR_NONE;
     feed->ended = self->news = true;
     return log_input_end(feed->input, info);
@@ -187,13 +187,13 @@ static const char *remedy(const char *words) {
 void feed_say_end(const struct feed *self, struct text *out) {
     struct text words = text_local(FEED_TAIL_BYTES + 1);
     const bool failed = self->process.status != 0;
-    last_words(self->tail, self->tail_bytes, &words);
+    stderr_last_line(self->tail, self->tail_bytes, &words);
     text_addf(out, "%s: ", self->name);
     if (failed && remedy(words.at) != NULL) {
         text_addf(out, "no prompts here, so %s", remedy(words.at));
     } else if (failed) {
         text_add(out, "ended with ");
-        process_say_end(&self->process, out);
+        process_describe_exit(&self->process, out);
     } else {
         text_add(out, self->kind == FEED_COMMAND ? "its command has ended" : "its pipe is closed");
     }

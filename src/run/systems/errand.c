@@ -39,7 +39,7 @@ void errand_close(struct errand *self) {
 }
 
 int errand_status(struct errand *self) {
-    process_look(&self->process);
+    process_reap(&self->process);
     const int status = self->process.status;
     if (self->process.pid == 0)
         return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_SIGNAL_BASE + WTERMSIG(status);

@@ -123,18 +123,18 @@ static enum err ask_version(const struct system_file *file, const char *command,
 /* Closes the process.  False: something is missing, and *out has its last words. */
 static bool hear_version(struct process *process, struct text *out) {
     const int64_t until_ns = sys_real_ns() + VERSION_NS;
-    enum process_heard heard = PROCESS_NOTHING;
+    enum process_read heard = PROCESS_NOTHING;
     while (heard != PROCESS_ENDED && sys_real_ns() < until_ns) {
         const char *line;
         size_t length;
-        heard = process_hear(process, &line, &length);
+        heard = process_read_line(process, &line, &length);
         if (heard == PROCESS_LINE && out->length == 0) text_add_n(out, line, length);
         if (heard == PROCESS_NOTHING) (void)sys_poll(NULL, 0, 5000000);
     }
     const bool installed = heard == PROCESS_ENDED && process->status == 0 && out->length > 0;
     if (!installed) {
         *out = text_in(out->at, out->bytes);
-        process_last_words(process, out);
+        process_last_stderr(process, out);
     }
     process_close(process);
     return installed;

@@ -518,7 +518,7 @@ static void write_message(struct pen *w, const struct event *event, const struct
         if (m->term != TERM_NONE) text_addf(&what, ", term %s", short_term(m->term).at);
         if (sent && event->text[0] != '\0') text_addf(&what, ": %s", event->text);
     } else {
-        text_addf(&what, "%s of %s", message_kind_words(m->message), node_name(m->origin));
+        text_addf(&what, "%s of %s", message_table[m->message].words, node_name(m->origin));
         if (m->message == MESSAGE_LEADER || m->message == MESSAGE_RELEASE)
             text_addf(&what, ", term %u", m->term);
         text_addf(&what, ", %s > %s", node_name(m->from), node_name(m->to));
@@ -533,7 +533,7 @@ static void write_message(struct pen *w, const struct event *event, const struct
         text_addf(&when, "%s %s, after %s", lost ? "lost" : "arrived", short_time(arrow->end_us).at,
                   short_duration(arrow->end_us - m->sent_us).at);
     if (lost || arrow->fate == FATE_DISCARDED)
-        text_addf(&when, ": %s", drop_reason_words(arrow->reason));
+        text_addf(&when, ": %s", drop_table[arrow->reason].words);
     write_paragraph(w, STYLE_TITLE, what.at);
     write_paragraph(w, lost ? STYLE_BAD : STYLE_PLAIN, when.at);
 }
@@ -554,7 +554,7 @@ static void write_route(struct pen *w, const struct route *route) {
             if (hop->got_vote) text_add(&text, " ✓");
             else if (hop->sent.to == hop->sent.origin) text_add(&text, " back");
         } else {
-            text_addf(&text, "%s %s", lost ? "✗" : "×", drop_reason_name(hop->reason));
+            text_addf(&text, "%s %s", lost ? "✗" : "×", drop_table[hop->reason].name);
         }
         write_piece(w, i == route->picked ? STYLE_SELECTED : style, text.at);
     }

@@ -187,9 +187,9 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         struct text label = text_local(16);
         text_addf(&label, "rule %d", i);
         sheet_add(sheet, STYLE_KEY, label.at, i == state.of_event.rule ? STYLE_KEY : STYLE_TITLE,
-                  protocol_name(rule));
-        sheet_add(sheet, STYLE_DIM, "  on", STYLE_PLAIN, protocol_when(rule));
-        sheet_add(sheet, STYLE_DIM, "  do", STYLE_PLAIN, protocol_what(rule));
+                  protocol_table[rule].name);
+        sheet_add(sheet, STYLE_DIM, "  on", STYLE_PLAIN, protocol_table[rule].when);
+        sheet_add(sheet, STYLE_DIM, "  do", STYLE_PLAIN, protocol_table[rule].what);
     }
     sheet_add(sheet, STYLE_PLAIN, NULL, STYLE_PLAIN, PROTOCOL_ORDER);
 }

@@ -103,7 +103,7 @@ static void add_setup_items(const struct dashboard *d, struct strip *strip, enum
                 text_add(&words, ", ...");
                 break;
             }
-            text_addf(&words, "%s%s", said > 1 ? ", " : " ", rule_name((enum rule)i));
+            text_addf(&words, "%s%s", said > 1 ? ", " : " ", rule_table[i].name);
         }
     }
     if (!config->programs && timers_broken(&config->timers) != INEQUALITY_COUNT)

@@ -33,7 +33,7 @@ static struct arrow *end_arrow(struct arrow *arrows, int count, const struct eve
         arrow->fate = FATE_ARRIVED;
     } else if (arrow->fate != FATE_LOST) { /* a second DROP only says that its sender gave up */
         if (arrow->fate != FATE_ARRIVED) arrow->end_us = event->t_us;
-        arrow->fate = drop_reason_arrived(event->reason) ? FATE_DISCARDED : FATE_LOST;
+        arrow->fate = drop_table[event->reason].arrived ? FATE_DISCARDED : FATE_LOST;
         arrow->reason = event->reason;
     }
     return arrow;
@@ -141,7 +141,7 @@ static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
     case EVENT_SEND:
     case EVENT_DROP:
         if ((event->message == MESSAGE_HOPACK || event->routine) && !acks) return false;
-        if (event->kind == EVENT_DROP && drop_reason_arrived(event->reason)) break;
+        if (event->kind == EVENT_DROP && drop_table[event->reason].arrived) break;
         return event->from == node;
     default: break;
     }

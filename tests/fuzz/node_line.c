@@ -33,24 +33,24 @@ static void check_words(const struct text *wrong) {
 }
 
 static void try_line(const struct trace_header *header, const char *line, size_t size) {
-    struct spoken spoken, again;
+    struct parsed_line spoken, again;
     /* its node's name, and "N1 program: ", stand before it */
     struct text wrong = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
-    const bool good = spoken_read(header, line, size, &spoken, &wrong);
-    must(good == spoken_read(header, line, size, &again, &same), "once so, once so");
+    const bool good = program_parse(header, line, size, &spoken, &wrong);
+    must(good == program_parse(header, line, size, &again, &same), "once so, once so");
     must(text_equal(wrong.at, same.at), "other words");
-    must(good == (wrong.length == 0) || spoken.kind == SPOKEN_UNKNOWN, "nothing is said of it");
+    must(good == (wrong.length == 0) || spoken.kind == PARSED_UNKNOWN, "nothing is said of it");
     check_words(&wrong);
     check_value(spoken.body, line, size);
     check_value(spoken.why, line, size);
     check_value(spoken.memory, line, size);
-    if (spoken.kind == SPOKEN_MESSAGE) must(spoken.to < header->elect.nodes, "to nobody");
-    if (spoken.kind == SPOKEN_UNKNOWN) must(spoken.to == NODE_NONE, "to somebody");
-    if ((spoken.fields & SPOKEN_LEADER) != 0) {
+    if (spoken.kind == PARSED_MESSAGE) must(spoken.to < header->elect.nodes, "to nobody");
+    if (spoken.kind == PARSED_UNKNOWN) must(spoken.to == NODE_NONE, "to somebody");
+    if ((spoken.fields & STATE_HAS_LEADER) != 0) {
         must(spoken.leader == NODE_NONE || spoken.leader < header->elect.nodes, "nobody leads");
     }
-    if ((spoken.fields & SPOKEN_WAKE) != 0) must(spoken.wake_us > 0, "woken in the past");
-    if ((spoken.fields & SPOKEN_LEASE) != 0) must(spoken.lease_us > 0, "leads in the past");
+    if ((spoken.fields & STATE_HAS_WAKE) != 0) must(spoken.wake_us > 0, "woken in the past");
+    if ((spoken.fields & STATE_HAS_LEASE) != 0) must(spoken.lease_us > 0, "leads in the past");
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

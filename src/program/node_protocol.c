@@ -1,0 +1,390 @@
+/* The lines to and from a node's program: assets/manual/nodes.md. */
+#include <strings.h>
+
+#include "program.h"
+
+enum { SHOWN_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
+
+/* ---- lines to a program ------------------------------------------------------------- */
+
+static const char *our_name(const struct trace_header *header) {
+    const bool as_client =
+        program_is_for_maelstrom(header) && !text_equal(header->programs.names, "c0");
+    return as_client ? "c0" : "ringleader";
+}
+
+static struct short_text name_of(const struct trace_header *header, uint8_t node) {
+    struct short_text name;
+    struct text text = text_in(name.at, sizeof name.at);
+    if (node == NODE_NONE) text_add(&text, our_name(header));
+    else header_add_name(header, node, &text);
+    return name;
+}
+
+void program_begin_line(const struct trace_header *header, const struct line_head *head,
+                        struct text *out) {
+    const bool maelstrom = program_is_for_maelstrom(header);
+    text_add_char(out, '{');
+    if (maelstrom) text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
+    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", name_of(header, head->from).at,
+              name_of(header, head->to).at);
+    if (!maelstrom)
+        text_addf(out, ",\"now_ms\":%lld,\"seed\":%u", (long long)head->now_ms, head->seed);
+    if (head->memory != NULL) {
+        text_add(out, ",\"memory\":");
+        text_add(out, head->memory);
+    }
+    text_add(out, ",\"body\":");
+}
+
+void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
+                      uint32_t life, struct text *out) {
+    text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
+              name_of(header, node).at);
+    for (uint8_t i = 0; i < header->elect.nodes; i++)
+        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',', name_of(header, header->ring[i]).at);
+    if (program_is_for_maelstrom(header)) {
+        text_add(out, "]}");
+        return;
+    }
+    text_add(out, "],\"ringleader\":1,\"stored\":");
+    text_add(out, stored != NULL ? stored : "null"); /* as it is: %s would escape it */
+    text_addf(out, ",\"life\":%u}", life);
+}
+
+/* ---- values ------------------------------------------------------------------------- */
+
+/* NODE_NONE: the value is not the name of a node. */
+static uint8_t read_node(const struct trace_header *header, const char *value) {
+    if (json_type_of(value) != JSON_STRING) return NODE_NONE;
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+        if (json_string_is(value, name_of(header, node).at)) return node;
+    }
+    return NODE_NONE;
+}
+
+/* A long word is cut.  False: the value is no string, or is empty. */
+static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
+    if (json_type_of(value) != JSON_STRING) return false;
+    struct text text = text_in(out, EVENT_WORD_BYTES);
+    json_string(value, &text);
+    return text.length > 0;
+}
+
+static bool read_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
+    int64_t number;
+    if (json_type_of(value) != JSON_INTEGER || !json_integer(value, &number)) return false;
+    if (number < min || number > max) return false;
+    *out = number;
+    return true;
+}
+
+/* 3 or [3, "B"]; [0, null] and [0, ""] before there is a name. */
+static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
+    struct json_member first, name, more;
+    int64_t number;
+    if (read_integer(value, 0, TERM_NAMED - 1, &number)) {
+        *out = (uint32_t)number;
+        return true;
+    }
+    if (json_type_of(value) != JSON_LIST || !json_next(&value, &first) ||
+        !json_next(&value, &name) || json_next(&value, &more))
+        return false;
+    const enum json_type type = json_type_of(name.value);
+    const bool unnamed =
+        type == JSON_NULL || (type == JSON_STRING && json_string_is(name.value, ""));
+    const uint8_t node = read_node(header, name.value);
+    if ((node == NODE_NONE && !unnamed) || !read_integer(first.value, 0, TERM_NUMBER_MAX, &number))
+        return false;
+    *out = term_with_name((uint32_t)number, node);
+    return true;
+}
+
+/* The beginning of a program's text, made visible, for an error message. */
+struct excerpt {
+    char at[SHOWN_BYTES + VISIBLE_BYTES + sizeof "..."];
+};
+
+static struct excerpt excerpt(const char *from, size_t length) {
+    struct excerpt out;
+    struct text raw = text_local(SHOWN_BYTES + 8); /* one character more than is shown */
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_n(&raw, from, length);
+    const char *rest = raw.at;
+    while (*rest != '\0' && text.length < SHOWN_BYTES) rest += text_add_visible(&text, rest);
+    if (*rest != '\0') text_add(&text, "...");
+    return out;
+}
+
+static void add_all_names(const struct trace_header *header, struct text *out) {
+    for (uint8_t node = 0; node < header->elect.nodes; node++)
+        text_addf(out, "%s%s", node > 0 ? ", " : "", name_of(header, node).at);
+}
+
+/* ---- lines to ringleader ------------------------------------------------------------ */
+
+/* The first ones are in the order of STATE_HAS_…; the others are allowed and ignored. */
+static const char *const state_fields[] = {
+    "role", "term",   "leader", "wake_in_ms", "lease_ms",
+    "why",  "memory", "type",   "msg_id",     "in_reply_to"
+};
+enum { OWN_FIELDS = 7 };
+
+/* Returns NULL, or what was expected in place of the value. */
+static const char *read_field(const struct trace_header *header, unsigned field, const char *value,
+                              struct parsed_line *out) {
+    const enum json_type type = json_type_of(value);
+    int64_t ms = 0;
+    const bool is_time = read_integer(value, 1, TIME_MAX_MS, &ms);
+    switch (field) {
+    case STATE_HAS_ROLE:
+        return read_word(value, out->role) ? NULL : "\"follower\", \"candidate\" or \"leader\"";
+    case STATE_HAS_TERM:
+        if (read_term(header, value, &out->term)) return NULL;
+        return type == JSON_LIST ? "[number, name], with one of " : "an integer from 0 on";
+    case STATE_HAS_LEADER:
+        out->leader = read_node(header, value);
+        return type == JSON_NULL || out->leader != NODE_NONE ? NULL : "null or one of ";
+    case STATE_HAS_WAKE:
+        out->wake_us = is_time ? ms * US_PER_MS : TIME_NEVER;
+        return is_time || type == JSON_NULL ? NULL : "an integer from 1 on, or null";
+    case STATE_HAS_LEASE:
+        out->lease_us = ms * US_PER_MS;
+        return is_time ? NULL : "an integer from 1 on";
+    case STATE_HAS_WHY: out->why = value; return type == JSON_STRING ? NULL : "a string";
+    default: out->memory = value; return NULL;
+    }
+}
+
+static void refuse_field(const char *name, struct text *wrong) {
+    struct text word = text_local(SHOWN_BYTES);
+    json_string(name, &word);
+    const char *nearest = text_nearest(word.at, state_fields, OWN_FIELDS);
+    if (nearest == NULL && text_starts(word.at, "wake")) nearest = "wake_in_ms";
+    text_addf(wrong, "\"state\" has no field \"%s\"; ", excerpt(word.at, word.length).at);
+    if (nearest != NULL) text_addf(wrong, "did you mean \"%s\"?", nearest);
+    for (int i = 0; i < OWN_FIELDS && nearest == NULL; i++)
+        text_addf(wrong, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
+}
+
+/* Only the first mistake is reported. */
+static void parse_state(const struct trace_header *header, struct parsed_line *out,
+                        struct text *wrong) {
+    struct json_member member;
+    out->kind = PARSED_STATE;
+    out->term = TERM_NONE;
+    for (const char *at = out->body; json_next(&at, &member);) {
+        size_t i = 0; /* the usual spelling first, which is quick to compare */
+        while (i < COUNT_OF(state_fields) && !json_string_is(member.name, state_fields[i])) i++;
+        for (size_t k = 0; i == COUNT_OF(state_fields) && k < COUNT_OF(state_fields); k++) {
+            if (json_name_is(member.name, state_fields[k])) i = k;
+        }
+        if (i == COUNT_OF(state_fields) && wrong->length == 0) refuse_field(member.name, wrong);
+        if (i >= OWN_FIELDS) continue;
+
+        const char *expected = read_field(header, 1u << i, member.value, out);
+        out->fields = expected == NULL ? out->fields | 1u << i : out->fields & ~(1u << i);
+        if (expected == NULL || wrong->length > 0) continue;
+        text_addf(wrong, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
+                  excerpt(member.value, json_length(member.value)).at, expected);
+        if (strstr(expected, "one of") != NULL) add_all_names(header, wrong);
+        if (strstr(expected, "integer") != NULL && json_type_of(member.value) == JSON_STRING)
+            text_add(wrong, ", without quotes");
+    }
+}
+
+static void parse_own(const struct trace_header *header, struct parsed_line *out,
+                      struct text *wrong) {
+    static const char *const types[] = { "init_ok", "state", "store" };
+    const char *body = out->body;
+    struct json_member member;
+    if (text_equal(out->type, "init_ok")) {
+        out->kind = PARSED_READY;
+    } else if (text_equal(out->type, "state")) {
+        parse_state(header, out, wrong);
+    } else if (text_equal(out->type, "store")) {
+        out->kind = PARSED_STORE;
+        for (const char *at = body; json_next(&at, &member);) {
+            if (json_name_is(member.name, "value")) out->body = member.value;
+        }
+        if (out->body == body) text_add(wrong, "\"store\" has no field \"value\"");
+    } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
+        const char *nearest = text_nearest(out->type, types, COUNT_OF(types));
+        if (nearest == NULL && program_is_for_maelstrom(header)) return; /* a reply to a client */
+        text_addf(wrong, "\"%s\" is no message to ringleader; ",
+                  excerpt(out->type, strlen(out->type)).at);
+        if (nearest != NULL) text_addf(wrong, "did you mean \"%s\"?", nearest);
+        else text_add(wrong, "expected init_ok, state or store");
+    }
+}
+
+/* ---- any line from a program -------------------------------------------------------- */
+
+static void refuse_json(const char *line, size_t length, size_t at_byte, struct text *wrong) {
+    const struct excerpt all = excerpt(line, length),
+                         rest = excerpt(line + at_byte, length - at_byte);
+    if (line[strspn(line, " ")] != '{') {
+        text_addf(wrong,
+                  "is no message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; what is "
+                  "for people belongs on stderr",
+                  all.at);
+    } else if (at_byte >= length) {
+        text_addf(wrong, "ends in the middle: `%s`", all.at);
+    } else if (text_character(line + at_byte, length - at_byte) == 0) {
+        text_addf(wrong, "is no UTF-8 here: `%s`", rest.at);
+    } else if (line[at_byte] == '\'') {
+        text_addf(wrong,
+                  "is no JSON: `%s`; strings stand in double quotes (Python: "
+                  "print(json.dumps(...)))",
+                  all.at);
+    } else {
+        text_addf(wrong, "is no JSON from here on: `%s`", rest.at);
+    }
+}
+
+static void refuse_receiver(const struct trace_header *header, const char *dest,
+                            struct text *wrong) {
+    static const char *const services[] = { "lin-kv", "seq-kv", "lww-kv", "lin-tso" };
+    char name[EVENT_WORD_BYTES] = "";
+    (void)read_word(dest, name);
+    for (size_t i = 0; i < COUNT_OF(services) && program_is_for_maelstrom(header); i++) {
+        if (text_equal(name, services[i])) return; /* Maelstrom has it: no mistake */
+    }
+    text_addf(wrong, "sends to `%s`, which is no node; ", excerpt(name, strlen(name)).at);
+    if (text_nearest(name, (const char *const[]){ "ringleader" }, 1) != NULL)
+        text_add(wrong, "did you mean `ringleader`? ");
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
+        if (strcasecmp(name, name_of(header, node).at) == 0)
+            text_addf(wrong, "did you mean `%s`? ", name_of(header, node).at);
+    }
+    text_add(wrong, "there are ");
+    add_all_names(header, wrong);
+    text_add(wrong, " and ringleader");
+}
+
+/* False: it has no type. */
+static bool parse_body(const struct trace_header *header, struct parsed_line *out) {
+    static const char *const origins[] = { "from", "src", "source", "sender", "origin" };
+    struct json_member member;
+    int64_t id;
+    for (const char *at = out->body; json_next(&at, &member);) {
+        const char *name = member.name, *value = member.value;
+        if (json_name_is(name, "type")) (void)read_word(value, out->type);
+        if (json_name_is(name, "term")) (void)read_term(header, value, &out->term);
+        if (json_name_is(name, "msg_id")) (void)read_integer(value, 0, INT64_MAX, &out->msg_id);
+        if (json_name_is(name, "in_reply_to"))
+            out->answers = read_integer(value, 1, INT64_MAX, &id);
+
+        /* For --leader-sends: the leader that it names, or else the node that sent it first. */
+        const uint8_t node =
+            program_is_for_maelstrom(header) ? read_node(header, value) : NODE_NONE;
+        if (node == NODE_NONE) continue;
+        if (json_name_is(name, "leader") || json_name_is(name, "leader_id")) out->leader = node;
+        for (size_t i = 0; i < COUNT_OF(origins) && out->leader == NODE_NONE; i++) {
+            if (json_name_is(name, origins[i])) out->leader = node;
+        }
+    }
+    return out->type[0] != '\0';
+}
+
+bool program_parse(const struct trace_header *header, const char *line, size_t length,
+                   struct parsed_line *out, struct text *wrong) {
+    struct text ignored = text_local(2);
+    const char *dest = NULL, *body = NULL;
+    struct json_member member;
+    size_t at_byte = 0;
+    if (wrong == NULL) wrong = &ignored;
+    *out = (struct parsed_line){ .kind = PARSED_IGNORED,
+                                 .term = TERM_NONE,
+                                 .leader = NODE_NONE,
+                                 .msg_id = -1,
+                                 .to = NODE_NONE };
+    while (at_byte < length && memchr(" \t\r", line[at_byte], 3) != NULL) at_byte++;
+    if (at_byte == length) return true;
+    if (!json_check(line, length, &at_byte)) {
+        refuse_json(line, length, at_byte, wrong);
+        return false;
+    }
+
+    for (const char *at = line; json_next(&at, &member);) {
+        const enum json_type type = json_type_of(member.value);
+        if (type == JSON_STRING && json_name_is(member.name, "dest")) dest = member.value;
+        if (type == JSON_OBJECT && json_name_is(member.name, "body")) body = member.value;
+        if (type == JSON_STRING && json_name_is(member.name, "src")) {
+            out->src = read_node(header, member.value);
+            out->names_src =
+                out->src != NODE_NONE || json_string_is(member.value, our_name(header));
+        }
+    }
+    if (dest == NULL || body == NULL) {
+        text_addf(wrong, "has no %s: `%s`",
+                  dest == NULL ? "\"dest\", the name of a node or ringleader"
+                               : "\"body\", an object with a \"type\"",
+                  excerpt(line, length).at);
+        return false;
+    }
+    out->body = body;
+    if (!parse_body(header, out)) {
+        text_addf(wrong, "the body %s has no \"type\"", excerpt(body, json_length(body)).at);
+        return false;
+    }
+
+    if (json_string_is(dest, "ringleader") || json_string_is(dest, our_name(header))) {
+        parse_own(header, out, wrong);
+        return wrong->length == 0;
+    }
+    out->to = read_node(header, dest);
+    out->kind = out->to != NODE_NONE ? PARSED_MESSAGE : PARSED_UNKNOWN;
+    if (out->kind == PARSED_UNKNOWN) refuse_receiver(header, dest, wrong);
+    return true;
+}
+
+/* ---- what a `state` means ----------------------------------------------------------- */
+
+struct reported reported_none(void) {
+    struct reported self;
+    memset(&self, 0, sizeof self);
+    self.term = TERM_NONE;
+    self.leader = NODE_NONE;
+    return self;
+}
+
+struct reported reported_dead(const struct reported *self) {
+    struct reported dead = reported_none();
+    dead.says_role = self->says_role;
+    dead.term = self->term;
+    return dead;
+}
+
+void reported_restart(struct reported *self) {
+    *self = reported_dead(self);
+    text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
+}
+
+unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state) {
+    const bool has_leader = (state->fields & STATE_HAS_LEADER) != 0;
+    const bool has_lease = (state->fields & STATE_HAS_LEASE) != 0;
+    const bool led = reported_leads(self);
+    const char *role = (state->fields & STATE_HAS_ROLE) != 0 ? state->role : NULL;
+    self->says_role |= role != NULL;
+    if (!self->says_role && (has_leader || has_lease)) /* then the role is implied */
+        role = role_names[!has_leader || state->leader == node ? ROLE_LEADER : ROLE_FOLLOWER];
+
+    const bool new_term = (state->fields & STATE_HAS_TERM) != 0 && state->term != self->term;
+    const bool new_role = role != NULL && !text_equal(role, self->role);
+    unsigned news = new_term || new_role ? REPORTS_ROLE : 0;
+    if (new_term) self->term = state->term;
+    if (new_role) {
+        memset(self->role, 0, sizeof self->role);
+        text_copy(self->role, sizeof self->role, role);
+    }
+    if (reported_leads(self)) {
+        if (!led) self->leader = node;
+        if (!led || has_lease || (new_term && role != NULL)) news |= REPORTS_LEADS;
+    } else if (has_leader) {
+        if (state->leader != self->leader || (new_term && state->leader != NODE_NONE))
+            news |= REPORTS_FOLLOW;
+        self->leader = state->leader;
+    }
+    return news;
+}

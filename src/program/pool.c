@@ -1,0 +1,153 @@
+/* Reusing processes: starting one takes longer than most runs of a sweep.
+ *
+ * A crash must leave nothing but what was stored.  A program that gives its `memory` can forget
+ * everything at `init`, but we check that it does.  Before each reuse it gets a few lines recorded
+ * in the first run, and must answer them as a new process does.  If it does not, or has written a
+ * file, no process of that command is reused any more.
+ */
+#include <stdlib.h>
+
+#include "program.h"
+
+enum { PROBE_LINES = 5 };
+
+/* The `init` of a second life, then the first line of each type that the node got in its first. */
+struct probe {
+    struct answer lines, expected;
+    char type[PROBE_LINES][EVENT_WORD_BYTES];
+};
+
+/* Under the launcher's lock; but `lines` belong to the first run until `recorded` is set. */
+struct pool {
+    struct pool *next;
+    char command[PROGRAM_COMMAND_BYTES];
+    bool recorded, failed;
+    struct probe probe[NODES_MAX];
+    struct process *idle;
+    size_t idle_count;
+};
+
+struct pool *pool_open(const struct host *host, bool *records) {
+    struct launcher *launcher = host->launcher;
+    pthread_mutex_lock(&launcher->lock);
+    struct pool *self = launcher->pools;
+    while (self != NULL && !text_equal(self->command, host->command)) self = self->next;
+    *records = self == NULL && (self = calloc(1, sizeof *self)) != NULL;
+    if (*records) {
+        text_copy(self->command, sizeof self->command, host->command);
+        self->next = launcher->pools;
+        launcher->pools = self;
+    }
+    pthread_mutex_unlock(&launcher->lock);
+    return self;
+}
+
+void pool_record(struct pool *self, struct host *host, uint8_t node) {
+    struct probe *probe = &self->probe[node];
+    const char *type = host->node[node].asked, *line = host->line;
+    size_t length = host->line_bytes;
+    struct text init = text_local(1024);
+    if (probe->lines.count == PROBE_LINES) return;
+    for (int i = 0; i < probe->lines.count; i++) {
+        if (text_equal(probe->type[i], type)) return;
+    }
+    if (probe->lines.count == 0) {
+        program_begin_line(&host->header, &(struct line_head){ .from = NODE_NONE, .to = node },
+                           &init);
+        program_add_init(&host->header, node, NULL, 2, &init);
+        text_add_char(&init, '}');
+        line = init.at;
+        length = init.length;
+    }
+    text_copy(probe->type[probe->lines.count], EVENT_WORD_BYTES, type);
+    host->no_memory |= answer_add(&probe->lines, line, length) != ANSWER_WHOLE;
+}
+
+/* Collects all its answers in *out.  False: one was not whole. */
+static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
+    struct answer one = { .is_probe = true };
+    bool whole = process_write_line(process, probe->lines.lines.at, probe->lines.lines.end - 1);
+    for (int i = 0; i < probe->lines.count && whole; i++) {
+        whole = answer_read(&one, process, ANSWER_INIT_NS) == ANSWER_WHOLE &&
+                answer_add(out, one.lines.at, one.lines.end) == ANSWER_WHOLE;
+    }
+    answer_free(&one);
+    return whole && process_buffered_bytes(process) == 0;
+}
+
+static bool is_like_new(struct pool *self, struct process *process, uint8_t node) {
+    struct launcher *launcher = process->launcher;
+    struct probe *probe = NULL;
+    pthread_mutex_lock(&launcher->lock);
+    if (self->recorded && !self->failed) /* the first run may have had fewer nodes */
+        probe = &self->probe[self->probe[node].lines.count > 0 ? node : 0];
+    if (probe != NULL && probe->expected.count == 0) {
+        struct process fresh = { .in = -1, .out = -1 };
+        struct err_info info;
+        self->failed = probe->lines.count == 0 ||
+                       process_start(&fresh, launcher, self->command, &info) != ERR_NONE ||
+                       !run_probe(probe, &fresh, &probe->expected) || process_has_files(&fresh);
+        process_close(&fresh);
+        if (self->failed) probe = NULL;
+    }
+    pthread_mutex_unlock(&launcher->lock);
+    if (probe == NULL) return false;
+
+    struct answer got = { .count = 0 };
+    const struct buffer *expected = &probe->expected.lines;
+    const bool same = !process_has_files(process) && run_probe(probe, process, &got) &&
+                      got.lines.end == expected->end &&
+                      memcmp(got.lines.at, expected->at, expected->end) == 0;
+    answer_free(&got);
+    pthread_mutex_lock(&launcher->lock);
+    self->failed |= !same;
+    pthread_mutex_unlock(&launcher->lock);
+    return same;
+}
+
+void pool_take(struct pool *self, struct host *host, uint8_t node) {
+    struct process *process = &host->node[node].process, idle = { .pid = 0 };
+    if (process->pid != 0) { /* from its last life */
+        if (!is_like_new(self, process, node)) process_kill(process);
+        return;
+    }
+    if (process_has_files(process)) return; /* another process would have another folder */
+    pthread_mutex_lock(&host->launcher->lock);
+    if (self->idle_count > 0) idle = self->idle[--self->idle_count];
+    pthread_mutex_unlock(&host->launcher->lock);
+    if (idle.pid == 0) return;
+    process_close(process);
+    *process = idle;
+    if (!is_like_new(self, process, node)) process_close(process);
+}
+
+void pool_return(struct pool *self, struct host *host, bool records) {
+    pthread_mutex_lock(&host->launcher->lock);
+    self->recorded |= records;
+    for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
+        struct host_node *n = &host->node[node];
+        if (host->sim.ring.err != ERR_NONE || !n->has_memory || n->mistakes != 0 ||
+            n->process.pid == 0 || process_buffered_bytes(&n->process) > 0)
+            continue;
+        struct process *idle = realloc(self->idle, (self->idle_count + 1) * sizeof *idle);
+        if (idle == NULL) break;
+        self->idle = idle;
+        idle[self->idle_count++] = n->process;
+        n->process = (struct process){ .in = -1, .out = -1 };
+    }
+    pthread_mutex_unlock(&host->launcher->lock);
+}
+
+void pool_free_all(struct launcher *launcher) {
+    while (launcher->pools != NULL) {
+        struct pool *self = launcher->pools;
+        launcher->pools = self->next;
+        for (size_t i = 0; i < self->idle_count; i++) process_close(&self->idle[i]);
+        for (uint8_t node = 0; node < NODES_MAX; node++) {
+            answer_free(&self->probe[node].lines);
+            answer_free(&self->probe[node].expected);
+        }
+        free(self->idle);
+        free(self);
+    }
+}

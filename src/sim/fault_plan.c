@@ -1,0 +1,452 @@
+/* Plans of random faults.  Seeds are quoted in reports and tests, so the order in which numbers are
+ * drawn here must not change. */
+#include <inttypes.h>
+
+#include "sim.h"
+
+enum { CURE_MAX = 10, LASTING_CUTS_MAX = 3 * NODES_MAX, PHASES = 3 };
+
+#define X(symbol, name, policies, help) policies,
+static const int survived_by[FAULT_KIND_COUNT] = { FAULT_KINDS(X) };
+#undef X
+
+/* Copies of copies fill a channel, and `none` must lose nothing: with ten nodes 1.1^10 = 2.6 copies
+ * of a token come home, but 2^10 if every message is doubled. */
+enum { DUPLICATE_SURVIVED_PPM = 100000 };
+
+struct generator {
+    struct fault_plan *plan;
+    struct chooser chance;
+    /* what the faults so far lead to, unless they hit the leader instead */
+    struct node_set dead, stalled;
+    bool cut;
+    bool active[COMMAND_COUNT]; /* DELAY, LOSS, DUPLICATE, REORDER */
+};
+
+static uint32_t pick(struct generator *self, size_t bound) {
+    return choose(&self->chance, (uint32_t)bound);
+}
+
+static bool one_in(struct generator *self, uint32_t bound) {
+    return pick(self, bound) == 0;
+}
+
+static bool is_on(const struct fault_plan *plan, enum fault_kind kind) {
+    return (plan->kinds >> kind & 1u) != 0;
+}
+
+static uint8_t any_of(struct generator *self, struct node_set set) {
+    uint32_t nth = pick(self, set_count(set));
+    for (uint8_t node = 0;; node++) {
+        if (set_has(set, node) && nth-- == 0) return node;
+    }
+}
+
+/* Mostly one of the set; sometimes several, or all. */
+static struct node_set some_of(struct generator *self, struct node_set set) {
+    struct node_set some = set_of(any_of(self, set));
+    if (!one_in(self, 3)) return some;
+    if (one_in(self, 4)) return set;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(set, node) && one_in(self, 2)) some = set_with(some, node);
+    }
+    return some;
+}
+
+static void draw_link(struct generator *self, uint8_t *from, uint8_t *to) {
+    const uint8_t nodes = self->plan->config.nodes;
+    *from = (uint8_t)pick(self, nodes);
+    *to = (uint8_t)((*from + 1 + pick(self, nodes - 1u)) % nodes);
+}
+
+/* Inserts a command for no node and all links, after all others of that time, for the caller to
+ * fill in. */
+static struct fault *add(struct fault_plan *plan, int64_t at_us, enum command_kind kind) {
+    REQUIRE(plan->count < FAULTS_MAX);
+    struct fault *fault = &plan->fault[plan->count++];
+    for (; fault > plan->fault && fault[-1].at_us > at_us; fault--) *fault = fault[-1];
+    memset(fault, 0, sizeof *fault);
+    fault->at_us = at_us;
+    fault->command.kind = kind;
+    fault->command.x = fault->command.y = NODE_NONE;
+    return fault;
+}
+
+/* ---- one fault ---------------------------------------------------------------------- */
+
+static void draw_partition(struct generator *self, struct command *out) {
+    const uint8_t nodes = self->plan->config.nodes;
+    const uint8_t count = nodes > 3 && one_in(self, 3) ? 3 : 2;
+    struct node_set groups[3] = { 0 };
+    for (uint8_t node = 0; node < nodes; node++) {
+        struct node_set *group = &groups[pick(self, count)];
+        *group = set_with(*group, node);
+    }
+    for (uint8_t i = 0; i < count; i++) {
+        if (!set_is_empty(groups[i])) out->group[out->group_count++] = groups[i];
+    }
+}
+
+/* Switches DELAY, LOSS, DUPLICATE or REORDER on or off, for one link or for all. */
+static void draw_message_fault(struct generator *self, enum command_kind kind,
+                               struct command *out) {
+    static const uint32_t extremes_ppm[] = { 10000, 100000, 300000, 600000, 1000000 };
+    const struct timers *t = &self->plan->config.timers;
+    const int64_t extremes_us[] = {
+        t->hop_us,       t->hop_timeout_us / 2, t->hop_timeout_us,    t->ring_us,
+        t->heartbeat_us, t->lease_us,           t->lease_us * 9 / 10, t->promise_us
+    };
+    const bool off = self->active[kind] && one_in(self, 2);
+    out->kind = kind;
+    if (one_in(self, 2)) draw_link(self, &out->x, &out->y);
+    self->active[kind] = !off || out->x != NODE_NONE;
+    if (off) return;
+    if (kind == COMMAND_DELAY) out->delay_us = extremes_us[pick(self, COUNT_OF(extremes_us))];
+    else out->ppm = extremes_ppm[pick(self, COUNT_OF(extremes_ppm))];
+    if (self->plan->config.policy != QUORUM_NONE) return;
+
+    /* No live node may be skipped: there and back within a timeout, on clocks rho apart. */
+    const int64_t timeout_us =
+        t->hop_timeout_us * (PPM_PER_ONE - t->drift_ppm) / (PPM_PER_ONE + t->drift_ppm);
+    out->delay_us = time_min(out->delay_us, time_max(timeout_us / 2 - t->hop_us - 1, 0));
+    if (kind == COMMAND_DUPLICATE && out->ppm > DUPLICATE_SURVIVED_PPM)
+        out->ppm = DUPLICATE_SURVIVED_PPM;
+}
+
+/* Exact, or at one of the limits that rho allows. */
+static int32_t draw_drift_ppm(struct generator *self) {
+    const int32_t rho = (int32_t)self->plan->config.timers.drift_ppm;
+    if (one_in(self, 5)) return 0;
+    return one_in(self, 2) ? rho : -rho;
+}
+
+/* Adds a fault of this kind, or the end of one. */
+static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_us) {
+    const struct elect_config *config = &self->plan->config;
+    const struct node_set all = set_all(config->nodes), live = set_minus(all, self->dead);
+    struct fault *fault = add(self->plan, at_us, COMMAND_HEAL);
+    struct command *command = &fault->command;
+    bool may_aim = false, ends;
+    switch (kind) {
+    case FAULT_CRASH:
+        ends = config->policy != QUORUM_NONE && !set_is_empty(self->dead) &&
+               (set_is_empty(live) || one_in(self, 2));
+        command->kind = ends ? COMMAND_REVIVE : COMMAND_KILL;
+        command->who = some_of(self, ends || set_is_empty(live) ? self->dead : live);
+        self->dead = ends ? set_minus(self->dead, command->who) : set_or(self->dead, command->who);
+        may_aim = !ends && set_count(command->who) == 1;
+        break;
+    case FAULT_STALL:
+    case FAULT_MID_DUTY:
+        ends = !set_is_empty(self->stalled) && !one_in(self, 3);
+        command->kind = ends ? COMMAND_WAKE : COMMAND_STALL;
+        command->who = set_of(any_of(self, ends ? self->stalled : all));
+        command->midway = !ends && kind == FAULT_MID_DUTY;
+        self->stalled =
+            ends ? set_minus(self->stalled, command->who) : set_or(self->stalled, command->who);
+        may_aim = !ends;
+        break;
+    case FAULT_PARTITION:
+        self->cut = !self->cut || !one_in(self, 3);
+        if (!self->cut) break;
+        command->kind = COMMAND_PARTITION;
+        draw_partition(self, command);
+        break;
+    case FAULT_ISOLATE:
+        self->cut = may_aim = !self->cut || !one_in(self, 2);
+        if (!self->cut) break;
+        command->kind = COMMAND_ISOLATE;
+        command->who = set_of(any_of(self, all));
+        break;
+    case FAULT_CUT:
+        ends = self->cut && one_in(self, 3);
+        command->kind = ends ? COMMAND_HEAL : COMMAND_CUT;
+        if (!ends || one_in(self, 2)) draw_link(self, &command->x, &command->y);
+        command->one_way = !ends && one_in(self, 2);
+        self->cut = command->x != NODE_NONE;
+        break;
+    case FAULT_DELAY: draw_message_fault(self, COMMAND_DELAY, command); break;
+    case FAULT_LOSS: draw_message_fault(self, COMMAND_LOSS, command); break;
+    case FAULT_DUPLICATE: draw_message_fault(self, COMMAND_DUPLICATE, command); break;
+    case FAULT_REORDER: draw_message_fault(self, COMMAND_REORDER, command); break;
+    case FAULT_DRIFT:
+        command->kind = COMMAND_DRIFT;
+        command->who = set_of(any_of(self, all));
+        command->drift_ppm = draw_drift_ppm(self);
+        may_aim = true;
+        break;
+    case FAULT_RESIGN:
+        command->kind = COMMAND_RESIGN;
+        command->who = all;
+        break;
+    case FAULT_HALF: /* see add_lasting_cuts() */
+    case FAULT_KIND_COUNT: UNREACHABLE();
+    }
+    fault->at_leader = may_aim && one_in(self, 2); /* where it hurts most */
+}
+
+/* ---- all faults --------------------------------------------------------------------- */
+
+/* About as long as most recoveries: a scale to draw with, not a bound. */
+static int64_t recovery_scale_us(const struct timers *t) {
+    return t->lease_us + t->promise_us + t->stand_us + 4 * t->ring_us;
+}
+
+/* Faults of the kinds that are on, with pauses on every scale of the protocol between them. */
+static void draw_swarm(struct generator *self) {
+    const struct fault_plan *plan = self->plan;
+    const struct timers *t = &plan->config.timers;
+    const int64_t scales_us[] = { t->hop_us,   t->ring_us,    t->heartbeat_us,
+                                  t->lease_us, t->promise_us, recovery_scale_us(t) };
+    enum fault_kind on[FAULT_KIND_COUNT];
+    size_t count = 0;
+    for (enum fault_kind kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+        if (kind != FAULT_HALF && is_on(plan, kind)) on[count++] = kind;
+    }
+    if (count == 0) return;
+
+    int64_t at_us = one_in(self, 4) ? 0 : t->ring_us * 2; /* during the first election, or after */
+    while (plan->count < FAULTS_MAX - CURE_MAX - LASTING_CUTS_MAX) {
+        const int64_t scale_us = scales_us[pick(self, COUNT_OF(scales_us))];
+        at_us += scale_us * pick(self, 1000) / 1000;
+        if (at_us >= plan->calm_us) return;
+        draw_fault(self, on[pick(self, count)], at_us);
+    }
+}
+
+/* For programs: long phases with a few bad links each.  Elections drag on there, and several nodes
+ * stand in the same term. */
+static void draw_bad_links(struct generator *self) {
+    static const enum fault_kind cuts[] = { FAULT_CUT, FAULT_ISOLATE, FAULT_PARTITION };
+    static const enum fault_kind others[] = { FAULT_CUT, FAULT_DELAY, FAULT_LOSS, FAULT_REORDER };
+    const int64_t length_us = self->plan->calm_us / PHASES;
+    for (int64_t i = 0; i < PHASES; i++) {
+        const int64_t at_us = i * length_us;
+        if (i > 0) (void)add(self->plan, at_us, COMMAND_HEAL);
+        self->cut = false; /* so that it draws no heal */
+        draw_fault(self, cuts[pick(self, COUNT_OF(cuts))], at_us);
+        self->cut = false;
+        for (uint32_t left = pick(self, 3); left > 0; left--)
+            draw_fault(self, others[pick(self, COUNT_OF(others))], at_us);
+        if (!one_in(self, 2)) add(self->plan, at_us, COMMAND_DUPLICATE)->command.ppm = PPM_PER_ONE;
+        if (one_in(self, 2))
+            draw_fault(self, FAULT_RESIGN, at_us + length_us / 1000 * pick(self, 1000));
+    }
+}
+
+static void add_cure(struct fault_plan *plan, enum command_kind kind, struct node_set who) {
+    struct fault *fault = add(plan, plan->calm_us, kind);
+    fault->command.who = who;
+    fault->cure = true;
+}
+
+static void cure_election(struct fault_plan *plan) {
+    const struct node_set all = set_all(plan->config.nodes);
+    if (plan->config.policy == QUORUM_NONE) return; /* it must survive its faults as they are */
+    if (is_on(plan, FAULT_DELAY)) add_cure(plan, COMMAND_DELAY, SET_EMPTY);
+    if (is_on(plan, FAULT_LOSS)) add_cure(plan, COMMAND_LOSS, SET_EMPTY);
+    if (is_on(plan, FAULT_DUPLICATE)) add_cure(plan, COMMAND_DUPLICATE, SET_EMPTY);
+    if (is_on(plan, FAULT_REORDER)) add_cure(plan, COMMAND_REORDER, SET_EMPTY);
+    if (is_on(plan, FAULT_DRIFT)) add_cure(plan, COMMAND_DRIFT, all);
+    /* Cutting a whole link loses what is on it; else faults would last for the longest delay. */
+    add_cure(plan, COMMAND_HEAL, SET_EMPTY);
+    add_cure(plan, COMMAND_ISOLATE, all);
+    add_cure(plan, COMMAND_HEAL, SET_EMPTY);
+    if (is_on(plan, FAULT_STALL) || is_on(plan, FAULT_MID_DUTY)) add_cure(plan, COMMAND_WAKE, all);
+    if (is_on(plan, FAULT_CRASH)) add_cure(plan, COMMAND_REVIVE, all);
+}
+
+/* One-way cuts that stay, up to three a node.  A quorum that is drawn first keeps its links. */
+static void add_lasting_cuts(struct generator *self) {
+    const uint8_t nodes = self->plan->config.nodes;
+    struct node_set minority = set_all(nodes);
+    while (2 * set_count(minority) >= nodes)
+        minority = set_without(minority, any_of(self, minority));
+    for (uint32_t left = 1 + pick(self, (size_t)3 * nodes); left > 0; left--) {
+        uint8_t from, to;
+        draw_link(self, &from, &to);
+        if (!set_has(minority, from) && !set_has(minority, to)) continue;
+        struct command *cut = &add(self->plan, self->plan->calm_us, COMMAND_CUT)->command;
+        cut->x = from;
+        cut->y = to;
+        cut->one_way = true;
+    }
+}
+
+/* Programs get all faults, whatever they promise. */
+static void adapt_to_programs(struct generator *self) {
+    /* All cures, always: a program may need every node and link, and may have died by itself. */
+    static const enum command_kind cures[] = { COMMAND_DELAY,   COMMAND_LOSS,  COMMAND_DUPLICATE,
+                                               COMMAND_REORDER, COMMAND_HEAL,  COMMAND_DRIFT,
+                                               COMMAND_WAKE,    COMMAND_REVIVE };
+    struct fault_plan *plan = self->plan;
+    const struct node_set all = set_all(plan->config.nodes);
+    for (size_t i = 0; i < COUNT_OF(cures); i++) add_cure(plan, cures[i], all);
+    /* They have no duty to stall in, but half of the crashes come in the middle of an answer. */
+    for (struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
+        fault->command.midway = fault->command.kind == COMMAND_KILL && one_in(self, 2);
+        fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
+    }
+    plan->config.programs = true;
+    plan->config.policy = QUORUM_NONE;
+    plan->config.broken = (struct rule_set){ 0 };
+
+    /* In every fourth run disks hang, once in each phase. */
+    const int64_t length_us = plan->calm_us / PHASES;
+    uint64_t seed = ~plan->seed;
+    chooser_init(&self->chance, choose_splitmix64(&seed));
+    if (!one_in(self, 4)) return;
+    for (int64_t i = 0; i < PHASES && plan->count + 2 <= FAULTS_MAX; i++) {
+        const struct node_set who = some_of(self, all);
+        const bool at_leader = one_in(self, 2);
+        const int64_t at_us = i * length_us + length_us / 1000 * pick(self, 500);
+        struct fault *hang = add(plan, at_us, COMMAND_DISK);
+        hang->command.hangs = true;
+        hang->command.who = who;
+        hang->at_leader = at_leader;
+        add(plan, at_us + length_us / 1000 * pick(self, 500), COMMAND_DISK)->command.who = all;
+    }
+}
+
+/* With a stream of numbers of their own, so that they change no other fault of the seed. */
+static void add_messages(struct generator *self, const struct plan_options *options) {
+    enum { MESSAGES_MAX = 8 };
+    struct fault_plan *plan = self->plan;
+    chooser_init(&self->chance, ~plan->seed);
+    for (uint32_t left = 1 + pick(self, MESSAGES_MAX); left > 0 && plan->count < FAULTS_MAX;
+         left--) {
+        const char *body = options->messages[pick(self, (size_t)options->message_count)];
+        struct fault *fault = add(plan, plan->calm_us / 1000 * pick(self, 1000), COMMAND_TELL);
+        fault->at_leader = one_in(self, 2);
+        fault->command.who = set_of((uint8_t)pick(self, plan->config.nodes));
+        text_copy(fault->command.note, sizeof fault->command.note, body);
+    }
+}
+
+/* The size and order of the ring, and which kinds of fault are on. */
+static void draw_setup(struct generator *self, const struct plan_options *options) {
+    struct fault_plan *plan = self->plan;
+    const uint8_t nodes =
+        (uint8_t)(options->nodes_min + pick(self, options->nodes_max - options->nodes_min + 1u));
+    for (uint8_t i = 0; i < nodes; i++) plan->ring[i] = i;
+    for (uint8_t i = one_in(self, 2) ? (uint8_t)(nodes - 1) : 0; i > 0; i--) { /* Fisher-Yates */
+        const uint8_t j = (uint8_t)pick(self, i + 1u), swapped = plan->ring[i];
+        plan->ring[i] = plan->ring[j];
+        plan->ring[j] = swapped;
+    }
+    elect_ring(&plan->config, plan->ring, nodes);
+    plan->config.policy = options->policy;
+    plan->config.broken = options->broken;
+    plan->config.timers = timers_derive(nodes, options->policy, &options->timers);
+
+    const int only = one_in(self, 4) ? (int)pick(self, FAULT_KIND_COUNT) : -1;
+    for (int kind = 0; kind < FAULT_KIND_COUNT; kind++) {
+        const bool drawn = one_in(self, 2), on = only < 0 ? drawn : kind == only;
+        if (on && (survived_by[kind] >> options->policy & 1) != 0) plan->kinds |= 1u << kind;
+    }
+    if (options->programs != NULL) plan->kinds &= ~(1u << FAULT_HALF); /* may need every link */
+    plan->shuffle = one_in(self, 2);
+}
+
+void plan_draw(struct fault_plan *plan, const struct plan_options *options, uint64_t seed) {
+    struct generator self = { .plan = plan };
+    const struct timers *t = &plan->config.timers;
+    const bool programs = options->programs != NULL;
+    memset(plan, 0, sizeof *plan);
+    plan->seed = seed;
+    plan->programs = options->programs;
+    plan->max_outage_us = options->max_outage_us;
+    chooser_init(&self.chance, choose_splitmix64(&seed)); /* the run draws from the seed itself */
+    draw_setup(&self, options);
+
+    plan->calm_us = options->faults_us != 0 ? options->faults_us : 10 * recovery_scale_us(t);
+    if (is_on(plan, FAULT_HALF)) /* anywhere between two heartbeats */
+        plan->calm_us += t->heartbeat_us / 1000 * pick(&self, 1000);
+    plan->end_us = plan->calm_us + (programs ? US_PER_S : plan_recovery_us(plan)) +
+                   2 * t->lease_us + t->promise_us;
+
+    for (uint8_t node = 0; node < plan->config.nodes && is_on(plan, FAULT_DRIFT); node++) {
+        (void)pick(&self, plan->config.nodes); /* as draw_fault() does */
+        const int32_t ppm = draw_drift_ppm(&self);
+        if (ppm == 0) continue;
+        struct command *drift = &add(plan, 0, COMMAND_DRIFT)->command;
+        drift->who = set_of(node);
+        drift->drift_ppm = ppm;
+    }
+    if (programs && one_in(&self, 2)) draw_bad_links(&self);
+    else draw_swarm(&self);
+    if (programs) adapt_to_programs(&self);
+    else cure_election(plan);
+    if (is_on(plan, FAULT_HALF)) add_lasting_cuts(&self);
+    if (options->message_count > 0) add_messages(&self, options);
+}
+
+/* ---- a finished plan ---------------------------------------------------------------- */
+
+int64_t plan_recovery_us(const struct fault_plan *self) {
+    const struct timers *t = &self->config.timers;
+    if (self->programs != NULL) return self->programs->recover_us;
+    const int64_t bound_us =
+        is_on(self, FAULT_HALF) ? timers_half_connected_recovery_us(t) : timers_recovery_us(t);
+    if (self->config.policy != QUORUM_ACTIVE) return bound_us;
+    return bound_us + self->config.nodes * timers_hold_off_us(t) + timers_join_us(t);
+}
+
+static struct node_set close_gap(struct node_set set, uint8_t gone) {
+    const uint16_t below = (uint16_t)(set.bits & set_all(gone).bits);
+    return (struct node_set){ (uint16_t)(below | (set.bits >> (gone + 1)) << gone) };
+}
+
+/* False: nothing is left of the command. */
+static bool remove_node(struct command *command, uint8_t gone) {
+    if (set_equal(command->who, set_of(gone)) || command->x == gone || command->y == gone)
+        return false;
+    command->who = close_gap(command->who, gone);
+    if (command->x != NODE_NONE && command->x > gone) command->x--;
+    if (command->y != NODE_NONE && command->y > gone) command->y--;
+    const uint8_t groups = command->group_count;
+    command->group_count = 0;
+    for (uint8_t i = 0; i < groups; i++) {
+        const struct node_set group = close_gap(command->group[i], gone);
+        command->group[i] = SET_EMPTY;
+        if (!set_is_empty(group)) command->group[command->group_count++] = group;
+    }
+    return command->kind != COMMAND_PARTITION || command->group_count > 0;
+}
+
+bool plan_without_node(struct fault_plan *self, uint8_t gone) {
+    const uint16_t count = self->count;
+    uint8_t nodes = 0;
+    REQUIRE(gone < self->config.nodes);
+    if (self->config.nodes == NODES_MIN) return false;
+    for (uint8_t i = 0; i < self->config.nodes; i++) {
+        const uint8_t node = self->ring[i];
+        if (node != gone) self->ring[nodes++] = node > gone ? (uint8_t)(node - 1) : node;
+    }
+    self->ring[nodes] = 0;
+    memset(self->config.next, 0, sizeof self->config.next);
+    elect_ring(&self->config, self->ring, nodes);
+    /* The timers that a user can set stay, so that the faults still fall where they fell. */
+    self->config.timers = timers_derive(nodes, self->config.policy, &self->config.timers);
+
+    self->count = 0;
+    for (uint16_t i = 0; i < count; i++) {
+        struct fault fault = self->fault[i];
+        if (remove_node(&fault.command, gone)) self->fault[self->count++] = fault;
+    }
+    return true;
+}
+
+struct trace_header plan_header(const struct fault_plan *self, const char *program) {
+    struct trace_header header;
+    memset(&header, 0, sizeof header);
+    text_copy(header.program, sizeof header.program, program);
+    text_format(header.scenario, sizeof header.scenario, "sweep, seed %" PRIu64, self->seed);
+    header.engine = ENGINE_SIM;
+    header.seed = self->seed;
+    header.elect = self->config;
+    if (self->programs != NULL) header.programs = *self->programs;
+    header.max_outage_us = self->max_outage_us;
+    memcpy(header.ring, self->ring, sizeof header.ring);
+    return header;
+}
