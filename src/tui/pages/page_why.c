@@ -152,9 +152,10 @@ static enum style label_style(const struct why_line *line) {
     }
 }
 
+/* heading: may be NULL */
 static void add_answer(struct sheet *sheet, const char *heading, const struct why *why,
                        bool ascii) {
-    sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, heading);
+    if (heading != NULL) sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, heading);
     for (int i = 0; i < why->count; i++) {
         const struct why_line *line = &why->line[i];
         const char *label = why_kind_label(line->kind);
@@ -168,7 +169,8 @@ static void add_answer(struct sheet *sheet, const char *heading, const struct wh
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (d->view->header.elect.logs) { /* the event comes first: its line is what was asked for */
-        add_answer(sheet, state.event_heading, &state.of_event, d->ascii);
+        add_answer(sheet, NULL, &state.of_event, d->ascii);
+        sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, state.event_heading);
         if (state.of_node.count == 0) return;
         sheet->row++;
         add_answer(sheet, state.node_heading, &state.of_node, d->ascii);
