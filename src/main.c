@@ -57,6 +57,6 @@ int main(int argc, char **argv) {
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     const int code = subcommand_run(&options);
-    programs_close();
+    launcher_close(&programs_launcher);
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }

@@ -64,14 +64,13 @@ static enum err make_header(const struct options *line, uint8_t nodes, struct tr
     settings.seed = 0;
     const bool good = setup_header(&settings, NULL, NULL, header, &wrong);
     header->engine = ENGINE_CHECK;
-    if (!good) setup_why_not(&wrong, &why_not);
+    if (!good) text_add(&why_not, wrong.first.text);
     return good ? ERR_NONE : ERR_USAGE;
 }
 
 static enum err explore(struct program_check *self, const struct trace_header *header,
                         const struct world_config *config, struct err_info *info) {
     static char command[PROGRAM_COMMAND_BYTES];
-    struct launcher *launcher;
     const struct explorer_limits limits = {
         .jobs = options_jobs(self->line, SEARCH_JOBS_MAX),
         .states_max = options_number(self->line, "states", UINT32_MAX / 2),
@@ -79,9 +78,9 @@ static enum err explore(struct program_check *self, const struct trace_header *h
         .interrupted = signals_interrupt,
         .tick = isatty(STDERR_FILENO) != 0 ? check_show_progress : NULL,
     };
-    enum err err = programs_prepare(header, &launcher, command, info);
+    enum err err = programs_prepare(header, command, info);
     if (err != ERR_NONE) return err;
-    err = explorer_open(&self->explorer, header, config, command, launcher, info);
+    err = explorer_open(&self->explorer, header, config, command, &programs_launcher, info);
     if (err != ERR_NONE) return err;
     self->explorer.reduces = !options_has(self->line, "no-reduction");
     err = explorer_run(&self->explorer, &limits, info);

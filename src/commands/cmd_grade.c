@@ -242,7 +242,7 @@ static void mark_all(struct grading *self) {
     const int count = self->scenario->exercise.step_count;
     const struct mark *first = mark_step(self, count > 0);
     /* whatever such a program got would be luck */
-    for (int i = 0; programs_are_unrepeatable() && i < MARK_COUNT; i++) {
+    for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT; i++) {
         if (self->mark[i].result == MARK_OPEN) (void)rests_on(&self->mark[i], first);
     }
     for (int step = 2; step <= count; step++) (void)mark_step(self, step);
@@ -294,7 +294,7 @@ static int grade_main(const struct options *line) {
         self.scenario = scenario;
         signals_install();
         signals_interrupt_after(options_us(line, "timeout", TIMEOUT_US));
-        programs_give_up_when(signals_interrupt);
+        programs_launcher.gives_up = signals_interrupt;
         list_marks(&self);
         mark_all(&self);
         code = grade_report(&self);

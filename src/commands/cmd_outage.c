@@ -210,7 +210,7 @@ static enum err write_trace(struct recording *recording, const struct options *o
     FILE *file = output_open(options, path, OUTPUT_TRACE, info);
     if (file == NULL) return ERR_WRITE;
     trace_file_begin(&trace, &recording->header, file);
-    while (trace.file != NULL && recording_next(recording, &event, &err, info) == RECORDING_EVENT)
+    while (trace.file != NULL && recording_next(recording, &event, &err, info) == ENGINE_EVENT)
         trace_file_event(&trace, &event);
     trace_file_end(&trace, &recording->verdict);
     errno = trace.failure;

@@ -20,7 +20,7 @@ static int print_events(const struct options *line) {
     if (err != ERR_NONE) return setup_fail(err, &info);
     narrator_init(&narrator, stdout, NARRATE_VERBOSE);
     narrator_header(&narrator, &recording.header);
-    while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == RECORDING_EVENT) {
+    while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == ENGINE_EVENT) {
         narrator_event(&narrator, &event);
         output_note(stdout);
         violated |= event.kind == EVENT_VIOLATION && !event.expected;

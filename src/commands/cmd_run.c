@@ -185,8 +185,8 @@ static void play(const struct options *options, const struct job *job, struct na
         return;
     }
     if (options_has(options, "speed")) {
-        session.engine->ops->speed(session.engine, (uint32_t)options_number(options, "speed", 1000),
-                                   TIME_NEVER, 0);
+        engine_speed(&session.engine, (uint32_t)options_number(options, "speed", 1000), TIME_NEVER,
+                     0);
     }
     session.monitor.strict_liveness = options_has(options, "strict-liveness");
     session.to = &listener.sink;

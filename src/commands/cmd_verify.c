@@ -76,12 +76,12 @@ static void note_expected(struct verification *self, const struct event *event,
 static enum err take_all(struct verification *self, struct err_info *info) {
     static struct event event, next, violation;
     enum err err;
-    enum recording_answer answer = recording_next(&self->recording, &event, &err, info);
-    while (answer == RECORDING_EVENT) {
+    enum engine_answer answer = recording_next(&self->recording, &event, &err, info);
+    while (answer == ENGINE_EVENT) {
         violation = event;
         self->line_no = self->recording.lines.line_no;
         self->events++;
-        while ((answer = recording_next(&self->recording, &next, &err, info)) == RECORDING_EVENT &&
+        while ((answer = recording_next(&self->recording, &next, &err, info)) == ENGINE_EVENT &&
                next.kind == EVENT_VIOLATION) {
             violation = next;
             self->events++;

@@ -110,7 +110,7 @@ static enum err load(struct chart *self, const struct options *options, struct e
     self->header = recording.header;
     if (!history_open(&self->history, &recording.header)) err = ERR_NO_MEMORY;
     else self->history.bytes_max = SIZE_MAX;
-    while (err == ERR_NONE && recording_next(&recording, &event, &err, info) == RECORDING_EVENT) {
+    while (err == ERR_NONE && recording_next(&recording, &event, &err, info) == ENGINE_EVENT) {
         history_add(&self->history, &event);
         if (self->history.first > 0) err = ERR_NO_MEMORY;
         if (!self->header.elect.logs) follow(self, &search, &event); /* they are drawn whole */
@@ -118,7 +118,7 @@ static enum err load(struct chart *self, const struct options *options, struct e
     recording_close(&recording);
     if (!search.now.over) end_incident(self, &search);
     if (!self->window.given) choose_window(self, &search.best);
-    else if (self->window.from_us > 0 && self->history.room != NULL)
+    else if (self->window.from_us > 0 && self->history.store != NULL)
         self->first = history_until(&self->history, self->window.from_us - 1);
     return err;
 }

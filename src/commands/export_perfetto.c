@@ -316,7 +316,7 @@ int export_perfetto(const struct options *options) {
     state_init(&export.state, &recording.header.elect);
     view_init(&export.view, &recording.header, &export.state);
     write_head(&export);
-    while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == RECORDING_EVENT &&
+    while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == ENGINE_EVENT &&
            event.t_us <= window.to_us) {
         take(&export, &event);
         output_note(stdout);

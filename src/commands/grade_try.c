@@ -61,7 +61,7 @@ static void end(struct grading *self, const struct finding *found) {
     if (self->exit != EXIT_HOLDS) return;
     if (signals_pending() != 0) {
         self->exit = EXIT_SIGNAL_BASE + signals_pending();
-    } else if (programs_timed_out() || signals_interrupt()) {
+    } else if (programs_launcher.timed_out || signals_interrupt()) {
         self->exit = EXIT_INCONCLUSIVE;
         self->too_slow = signals_interrupt();
         if (!self->too_slow && found->broken == PROPERTY_N1) self->silent = *found;

@@ -32,7 +32,7 @@ static void submit(struct play *self, const struct command *command) {
     if (command->kind == COMMAND_KILL && command->midway)
         self->doomed = set_or(self->doomed, command->who);
     if (command->kind == COMMAND_REVIVE) self->doomed = set_minus(self->doomed, command->who);
-    session_submit(session, command, 1);
+    engine_submit(&session->engine, command, 1);
 }
 
 static void submit_to(struct play *self, enum command_kind kind, struct node_set who) {
@@ -136,7 +136,7 @@ static void run(struct play *self) {
         /* what is being shortened need not answer what is open at its end */
         const bool late = self->plan->as_done && session->now_us > self->plan->end_us;
         if (self->trial->failed || late) session_end(session, 0);
-        session->until_us = session->ending ? TIME_NEVER : next_us(self);
+        session->until_us = session->engine.stopped ? TIME_NEVER : next_us(self);
         session->for_us = end_us(self);
         answer = session_next(session, true, &event);
         self->halted = answer == ENGINE_TIME;

@@ -1,10 +1,11 @@
+/* Events in compressed blocks, each with a snapshot of the state before it. */
 #include "run.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <zstd.h>
 
-enum { LEVEL = 1, OPENED = 2 };
+enum { LEVEL = 1, CACHED = 2 };
 
 struct packed {
     void *at; /* owned */
@@ -12,37 +13,36 @@ struct packed {
 };
 
 struct block {
-    int64_t from_us;             /* of its first event */
-    unsigned found;              /* a set of enum history_find */
-    struct packed events, begun; /* begun: the moment before them */
+    int64_t from_us;                /* of its first event */
+    unsigned kinds;                 /* that it has: a set of enum history_find */
+    struct packed events, snapshot; /* a struct moment, before the events */
 };
 
-struct history_room {
-    uint64_t run;
+struct history_store {
     ZSTD_CCtx *packer;
     ZSTD_DCtx *unpacker;
     uint64_t unpacked;
-    struct state state;   /* after all events, unless somebody else keeps that */
-    struct view newest;   /* the same, and lent that state */
-    struct moment begun;  /* before the events of the block that is filled */
-    struct block filling; /* nothing is packed yet */
+    struct state state;     /* after all events, unless history_follow() names another */
+    struct view newest;     /* after all events */
+    struct block filling;   /* the newest block: not packed, but in … */
+    struct moment snapshot; /* … these two */
     struct event event[HISTORY_BLOCK];
-    struct block *full; /* from that of `first` on */
+    struct block *full; /* from the block of `first` on */
     size_t full_count, capacity;
-    struct opened {
+    struct cached {
         size_t number; /* of the block; SIZE_MAX: none */
         struct event event[HISTORY_BLOCK];
-    } opened[OPENED]; /* neighbours never push one another out */
+    } cached[CACHED]; /* by number % CACHED: neighbours never evict each other */
 };
 
 /* ---- packing ---------------------------------------------------------------------------- */
 
-/* Each event as its difference from the last of its kind, or back again: heartbeats differ by the
- * same few numbers, which then take next to nothing. */
+/* Replaces each event by its difference from the last one of its kind, or undoes that.  Heartbeats
+ * always differ by the same few numbers, and then compress to almost nothing. */
 static void subtract(struct event events[HISTORY_BLOCK], bool back) {
     enum { WORDS = sizeof *events / sizeof(uint32_t) };
     _Static_assert(sizeof *events == WORDS * sizeof(uint32_t), "whole words");
-    _Static_assert(sizeof events->kind == sizeof(uint32_t), "kind is a word: the others keep out");
+    _Static_assert(sizeof events->kind == sizeof(uint32_t), "kind shares its word with nothing");
     static uint32_t last[EVENT_COUNT + 1][WORDS];
     memset(last, 0, sizeof last);
     for (int i = 0; i < HISTORY_BLOCK; i++) {
@@ -60,108 +60,91 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
 }
 
 /* at == NULL: no memory. */
-static struct packed pack(const struct history_room *room, const void *data, size_t bytes) {
+static struct packed pack(const struct history_store *store, const void *data, size_t bytes) {
     struct packed packed = { malloc(ZSTD_compressBound(bytes)), 0 };
     if (packed.at == NULL) return packed;
     packed.bytes =
-        ZSTD_compressCCtx(room->packer, packed.at, ZSTD_compressBound(bytes), data, bytes, LEVEL);
+        ZSTD_compressCCtx(store->packer, packed.at, ZSTD_compressBound(bytes), data, bytes, LEVEL);
     void *fits = ZSTD_isError(packed.bytes) ? NULL : realloc(packed.at, packed.bytes);
     if (fits == NULL) free(packed.at);
     packed.at = fits;
     return packed;
 }
 
-static void unpack(struct history_room *room, const struct packed *packed, void *out,
+static void unpack(struct history_store *store, const struct packed *packed, void *out,
                    size_t bytes) {
-    ENSURE(ZSTD_decompressDCtx(room->unpacker, out, bytes, packed->at, packed->bytes) == bytes);
-    room->unpacked++;
+    ENSURE(ZSTD_decompressDCtx(store->unpacker, out, bytes, packed->at, packed->bytes) == bytes);
+    store->unpacked++;
 }
 
 /* ---- blocks ------------------------------------------------------------------------------- */
 
 static void forget_oldest(struct history *self) {
-    struct history_room *room = self->room;
-    REQUIRE(room->full_count > 0);
-    self->bytes -= room->full[0].events.bytes + room->full[0].begun.bytes;
-    free(room->full[0].events.at);
-    free(room->full[0].begun.at);
-    room->full_count--;
-    memmove(room->full, room->full + 1, room->full_count * sizeof *room->full);
+    struct history_store *store = self->store;
+    REQUIRE(store->full_count > 0);
+    self->bytes -= store->full[0].events.bytes + store->full[0].snapshot.bytes;
+    free(store->full[0].events.at);
+    free(store->full[0].snapshot.at);
+    store->full_count--;
+    memmove(store->full, store->full + 1, store->full_count * sizeof *store->full);
     self->first += HISTORY_BLOCK;
 }
 
-static bool grow(struct history_room *room) {
-    if (room->full_count < room->capacity) return true;
-    const size_t capacity = room->capacity == 0 ? 64 : 2 * room->capacity;
-    struct block *full = realloc(room->full, capacity * sizeof *full);
-    if (full == NULL) return false;
-    room->full = full;
-    room->capacity = capacity;
-    return true;
-}
-
-static bool keep_filled(struct history *self) {
+/* False: no memory. */
+static bool pack_block(struct history *self) {
     static struct event events[HISTORY_BLOCK];
-    struct history_room *room = self->room;
-    struct block block = room->filling;
-    if (!grow(room)) return false;
-    memcpy(events, room->event, sizeof events);
+    struct history_store *store = self->store;
+    if (store->full_count == store->capacity) {
+        struct block *full = realloc(store->full, (2 * store->capacity + 64) * sizeof *full);
+        if (full == NULL) return false;
+        store->full = full;
+        store->capacity = 2 * store->capacity + 64;
+    }
+    struct block block = store->filling;
+    memcpy(events, store->event, sizeof events);
     subtract(events, false);
-    block.events = pack(room, events, sizeof events);
-    block.begun = pack(room, &room->begun, sizeof room->begun);
-    if (block.events.at == NULL || block.begun.at == NULL) {
+    block.events = pack(store, events, sizeof events);
+    block.snapshot = pack(store, &store->snapshot, sizeof store->snapshot);
+    if (block.events.at == NULL || block.snapshot.at == NULL) {
         free(block.events.at);
-        free(block.begun.at);
+        free(block.snapshot.at);
         return false;
     }
-    room->full[room->full_count++] = block;
-    self->bytes += block.events.bytes + block.begun.bytes;
+    store->full[store->full_count++] = block;
+    self->bytes += block.events.bytes + block.snapshot.bytes;
     return true;
 }
 
-/* Nothing is in the block yet: so it begins.  What is not in use is 0, which packs well. */
-static void note_beginning(const struct history *self) {
-    struct moment *begun = &self->room->begun;
-    const struct state *state = self->room->newest.state;
-    memset(&begun->state, 0, sizeof begun->state);
-    begun->run = self->room->run;
-    begun->number = self->count;
-    memcpy(&begun->state, state,
+/* Of the newest state.  Unused slots are zeroed, which compresses well. */
+static void take_snapshot(const struct history *self) {
+    struct moment *snapshot = &self->store->snapshot;
+    const struct state *state = self->store->newest.state;
+    memset(&snapshot->state, 0, sizeof snapshot->state);
+    snapshot->run = self->run;
+    snapshot->number = self->count;
+    memcpy(&snapshot->state, state,
            offsetof(struct state, flight) + (size_t)state->flight_count * sizeof state->flight[0]);
-    begun->view = self->room->newest;
-    begun->view.state = NULL;
+    snapshot->view = self->store->newest;
+    snapshot->view.state = NULL;
 }
 
-static void end_block(struct history *self) {
-    struct history_room *room = self->room;
-    while (!keep_filled(self)) {
-        if (room->full_count == 0) { /* no memory for this one alone */
-            self->first = self->count;
-            break;
-        }
-        forget_oldest(self);
-    }
-    while (self->bytes > self->bytes_max && room->full_count > 1) forget_oldest(self);
-    room->filling = (struct block){ 0 };
-}
-
-/* The block with this event, or that is to have it. */
+/* The block that has this event, or will have it. */
 static const struct block *block_of(const struct history *self, size_t number) {
     const size_t at = (number - self->first) / HISTORY_BLOCK;
-    return at < self->room->full_count ? &self->room->full[at] : &self->room->filling;
+    return at < self->store->full_count ? &self->store->full[at] : &self->store->filling;
 }
 
 static const struct event *events_of(const struct history *self, const struct block *block) {
-    struct history_room *room = self->room;
-    if (block == &room->filling) return room->event;
-    const size_t number = self->first / HISTORY_BLOCK + (size_t)(block - room->full);
-    struct opened *opened = &room->opened[number % OPENED];
-    if (opened->number != number) {
-        unpack(room, &block->events, opened->event, sizeof opened->event);
-        subtract(opened->event, true);
-        opened->number = number;
+    struct history_store *store = self->store;
+    if (block == &store->filling) return store->event;
+    const size_t number = self->first / HISTORY_BLOCK + (size_t)(block - store->full);
+    struct cached *cached = &store->cached[number % CACHED];
+    if (cached->number != number) {
+        unpack(store, &block->events, cached->event, sizeof cached->event);
+        subtract(cached->event, true);
+        cached->number = number;
     }
-    return opened->event;
+    return cached->event;
 }
 
 /* ---- adding --------------------------------------------------------------------------------- */
@@ -187,56 +170,54 @@ enum history_find history_kind(const struct event *event) {
 
 bool history_open(struct history *self, const struct trace_header *header) {
     static uint64_t runs;
-    struct history_room *room = malloc(sizeof *room); /* most of it is used later, if ever */
-    *self = (struct history){ .bytes_max = HISTORY_BYTES_MAX, .room = room };
-    if (room == NULL) return false;
-    room->run = ++runs;
-    room->packer = ZSTD_createCCtx();
-    room->unpacker = ZSTD_createDCtx();
-    room->unpacked = 0;
-    room->full = NULL;
-    room->full_count = room->capacity = 0;
-    room->filling = (struct block){ 0 };
-    for (int i = 0; i < OPENED; i++) room->opened[i].number = SIZE_MAX;
-    state_init(&room->state, &header->elect);
-    view_init(&room->newest, header, &room->state);
-    if (room->packer != NULL && room->unpacker != NULL) return true;
+    struct history_store *store = calloc(1, sizeof *store);
+    *self = (struct history){ .run = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
+    if (store == NULL) return false;
+    store->packer = ZSTD_createCCtx();
+    store->unpacker = ZSTD_createDCtx();
+    for (int i = 0; i < CACHED; i++) store->cached[i].number = SIZE_MAX;
+    state_init(&store->state, &header->elect);
+    view_init(&store->newest, header, &store->state);
+    if (store->packer != NULL && store->unpacker != NULL) return true;
     history_close(self);
     return false;
 }
 
 void history_close(struct history *self) {
-    struct history_room *room = self->room;
-    if (room == NULL) return;
-    while (room->full_count > 0) forget_oldest(self);
-    free(room->full);
-    ZSTD_freeCCtx(room->packer);
-    ZSTD_freeDCtx(room->unpacker);
-    free(room);
-    self->room = NULL;
+    struct history_store *store = self->store;
+    if (store == NULL) return;
+    while (store->full_count > 0) forget_oldest(self);
+    free(store->full);
+    ZSTD_freeCCtx(store->packer);
+    ZSTD_freeDCtx(store->unpacker);
+    free(store);
+    self->store = NULL;
 }
 
 void history_follow(struct history *self, const struct state *state) {
-    self->room->newest.state = state;
-}
-
-uint64_t history_run(const struct history *self) {
-    return self->room->run;
+    self->store->newest.state = state;
 }
 
 void history_add(struct history *self, const struct event *event) {
-    struct history_room *room = self->room;
+    struct history_store *store = self->store;
     const size_t at = self->count % HISTORY_BLOCK;
     if (at == 0) {
-        note_beginning(self);
-        room->filling.from_us = event->t_us;
+        take_snapshot(self);
+        store->filling.from_us = event->t_us;
     }
     self->count++;
-    room->filling.found |= history_kind(event);
-    room->event[at] = *event;
-    view_event(&room->newest, event);
-    if (room->newest.state == &room->state) state_event(&room->state, event);
-    if (at == HISTORY_BLOCK - 1) end_block(self);
+    store->filling.kinds |= history_kind(event);
+    store->event[at] = *event;
+    view_event(&store->newest, event);
+    if (store->newest.state == &store->state) state_event(&store->state, event);
+    if (at < HISTORY_BLOCK - 1) return;
+
+    while (self->first < self->count && !pack_block(self)) {
+        if (store->full_count > 0) forget_oldest(self);
+        else self->first = self->count; /* no memory even for this block alone */
+    }
+    while (self->bytes > self->bytes_max && store->full_count > 1) forget_oldest(self);
+    store->filling = (struct block){ 0 };
 }
 
 /* ---- looking back ---------------------------------------------------------------------------- */
@@ -248,26 +229,17 @@ const struct event *history_get(const struct history *self, size_t number, struc
 }
 
 size_t history_until(const struct history *self, int64_t t_us) {
-    /* how many blocks begin by then, and how many events of the last of them are */
-    size_t low = 0, high = (self->count - self->first + HISTORY_BLOCK - 1) / HISTORY_BLOCK;
-    while (low < high) {
+    size_t low = self->first, high = self->count;
+    while (low < high) { /* unpacks only the block that has the answer */
         const size_t half = low + (high - low) / 2;
-        const size_t begin = self->first + half * HISTORY_BLOCK;
-        if (block_of(self, begin)->from_us <= t_us) low = half + 1;
+        const size_t begin = half - half % HISTORY_BLOCK, end = begin + HISTORY_BLOCK;
+        const struct block *block = block_of(self, half);
+        if (block->from_us > t_us) high = begin;
+        else if (end < self->count && block_of(self, end)->from_us <= t_us) low = end;
+        else if (events_of(self, block)[half - begin].t_us <= t_us) low = half + 1;
         else high = half;
     }
-    if (low == 0) return self->first;
-    const size_t begin = self->first + (low - 1) * HISTORY_BLOCK;
-    const struct event *events = events_of(self, block_of(self, begin));
-    const size_t rest = self->count - begin;
-    low = 0;
-    high = rest < HISTORY_BLOCK ? rest : HISTORY_BLOCK;
-    while (low < high) {
-        const size_t half = low + (high - low) / 2;
-        if (events[half].t_us <= t_us) low = half + 1;
-        else high = half;
-    }
-    return begin + low;
+    return low;
 }
 
 int64_t history_from_us(const struct history *self) {
@@ -275,18 +247,18 @@ int64_t history_from_us(const struct history *self) {
 }
 
 const struct view *history_newest(const struct history *self) {
-    return &self->room->newest;
+    return &self->store->newest;
 }
 
 const struct view *history_view(const struct history *self, struct moment *at, size_t number) {
-    struct history_room *room = self->room;
+    struct history_store *store = self->store;
     const size_t begin = number - number % HISTORY_BLOCK;
     REQUIRE(number >= self->first && number <= self->count);
-    if (at->run != room->run || at->number < begin || at->number > number) {
+    if (at->run != self->run || at->number < begin || at->number > number) {
         const struct block *block = block_of(self, begin);
-        if (begin == self->count) note_beginning(self);
-        if (block == &room->filling) *at = room->begun;
-        else unpack(room, &block->begun, at, sizeof *at);
+        if (begin == self->count) take_snapshot(self);
+        if (block == &store->filling) *at = store->snapshot;
+        else unpack(store, &block->snapshot, at, sizeof *at);
         at->view.state = &at->state;
     }
     if (at->number == number) return &at->view;
@@ -305,7 +277,7 @@ size_t history_find(const struct history *self, unsigned wanted, size_t number, 
     while (forward ? number < self->count : number > self->first) {
         const size_t at = forward ? number : number - 1;
         const struct block *block = block_of(self, at);
-        if ((block->found & wanted) == 0) {
+        if ((block->kinds & wanted) == 0) {
             number = at - at % HISTORY_BLOCK + (forward ? HISTORY_BLOCK : 0);
             continue;
         }
@@ -320,5 +292,5 @@ size_t history_find(const struct history *self, unsigned wanted, size_t number, 
 }
 
 uint64_t history_unpacked(const struct history *self) {
-    return self->room->unpacked;
+    return self->store->unpacked;
 }

@@ -1,3 +1,4 @@
+/* Traces as files: writing them, reading them, and telling them from logs. */
 #include "run.h"
 
 #include <errno.h>
@@ -7,7 +8,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* ---- out ------------------------------------------------------------------------------ */
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+enum { LINE_MAX_BYTES = 1 << 20 }; /* ours are shorter; a later version may write more */
+
+/* ---- writing ---------------------------------------------------------------------------- */
 
 static void write_line(struct trace_file *self, const struct text *line) {
     ENSURE(!line->cut);
@@ -44,22 +48,20 @@ void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict
     write_line(self, &line);
 }
 
-/* ---- in ------------------------------------------------------------------------------- */
+/* ---- reading a trace -------------------------------------------------------------------- */
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
-enum { FOREIGN_LINE_MAX_BYTES = 1 << 20 }; /* ours are shorter; a later program may tell more */
-
-/* The next line that is not empty, read as a record.  ERR_NONE with *ended at the end. */
-static enum err next_record(struct recording *self, struct trace_line *out, bool *ended,
-                            struct err_info *info) {
+/* Parses the next line that is not empty; ENGINE_EVENT stands for a record of any kind.  A last
+ * line that is torn counts as the end. */
+static enum engine_answer next_record(struct recording *self, struct trace_line *out, enum err *err,
+                                      struct err_info *info) {
     for (;;) {
         const char *line = NULL;
         size_t bytes = 0;
-        self->idle = self->hurried && lines_wait(&self->lines);
-        if (self->idle) return ERR_NONE;
-        enum err err = lines_next(&self->lines, &line, &bytes, info);
-        *ended = bytes == 0;
-        if (err != ERR_NONE || *ended) return err;
+        if (self->no_wait && lines_wait(&self->lines)) return ENGINE_IDLE;
+        *err = lines_next(&self->lines, &line, &bytes, info);
+        if (*err != ERR_NONE) return ENGINE_FAILED;
+        if (bytes == 0) return ENGINE_END;
+
         const bool whole = line[bytes - 1] == '\n';
         if (self->lines.line_no == 1 && bytes >= 3 && memcmp(line, BYTE_ORDER_MARK, 3) == 0) {
             line += 3;
@@ -67,115 +69,101 @@ static enum err next_record(struct recording *self, struct trace_line *out, bool
         }
         while (bytes > 0 && strchr("\r\n \t", line[bytes - 1]) != NULL) bytes--;
         if (bytes == 0) continue;
+
         int column;
-        err = read_trace_line(line, bytes, &self->header.elect, out, &column, info);
-        self->torn = err == ERR_TRACE && !whole && (size_t)column > bytes;
-        return err == ERR_TRACE ? lines_refuse(&self->lines, column, info->text, info) : err;
+        *err = read_trace_line(line, bytes, &self->header.elect, out, &column, info);
+        if (*err == ERR_NONE) return ENGINE_EVENT;
+        if (*err != ERR_TRACE) return ENGINE_FAILED;
+        (void)lines_refuse(&self->lines, column, info->text, info);
+        return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
     }
 }
 
 static enum err read_header(struct recording *self, struct err_info *info) {
     struct trace_line record;
-    bool ended = false;
-    record.kind = LINE_EVENT; /* until one is read */
+    enum err err = ERR_NONE;
+    self->of_trace = true;
     self->header.elect.nodes = NODES_MAX;
-    enum err err = next_record(self, &record, &ended, info);
-    if (err == ERR_NONE && ended) {
+    if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
+        if (err != ERR_NONE) return err;
         self->lines.line_no = 1;
-        err = lines_refuse(&self->lines, 1, "the file is empty; expected a trace's header line",
-                           info);
-    } else if (err == ERR_NONE && record.kind != LINE_HEADER) {
-        err = lines_refuse(&self->lines, 1, "expected the trace's header line first", info);
+        return lines_refuse(&self->lines, 1, "the file is empty; expected a trace's header line",
+                            info);
     }
-    if (err == ERR_NONE) self->header = record.header;
-    return err;
+    if (record.kind != LINE_HEADER)
+        return lines_refuse(&self->lines, 1, "expected the trace's header line first", info);
+    self->header = record.header;
+    return ERR_NONE;
 }
 
 enum err recording_open(struct recording *self, const char *path, struct err_info *info) {
-    memset(self, 0, sizeof *self);
-    self->of_trace = true;
-    enum err err = lines_open(&self->lines, path, FOREIGN_LINE_MAX_BYTES, info);
+    *self = (struct recording){ .of_trace = true };
+    enum err err = lines_open(&self->lines, path, LINE_MAX_BYTES, info);
     if (err == ERR_NONE) err = read_header(self, info);
     if (err != ERR_NONE) recording_close(self);
     return err;
 }
 
-static enum err check_order(struct recording *self, const struct event *event,
-                            struct err_info *info) {
-    char message[160];
-    if (self->has_verdict) return lines_refuse(&self->lines, 1, "an event after the verdict", info);
-    if (event->t_us < self->t_us) {
-        snprintf(message, sizeof message,
-                 "time falls: t_us %" PRId64 " after %" PRId64 "; events must be in time order",
-                 event->t_us, self->t_us);
-        return lines_refuse(&self->lines, 1, message, info);
-    }
-    if (event->seq <= self->seq) {
-        snprintf(message, sizeof message, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
-                 event->seq, self->seq);
-        return lines_refuse(&self->lines, 1, message, info);
-    }
-    self->t_us = event->t_us;
-    self->seq = event->seq;
-    return ERR_NONE;
+/* May this record follow those before it? */
+static bool is_in_order(const struct recording *self, const struct trace_line *record,
+                        struct err_info *why) {
+    const struct event *event = &record->event;
+    if (record->kind == LINE_HEADER) return err_say(why, false, "a second header");
+    if (record->kind == LINE_VERDICT)
+        return !self->has_verdict || err_say(why, false, "a second verdict");
+    if (self->has_verdict) return err_say(why, false, "an event after the verdict");
+    if (event->t_us < self->t_us)
+        return err_say(why, false,
+                       "time falls: t_us %" PRId64 " after %" PRId64
+                       "; events must be in time order",
+                       event->t_us, self->t_us);
+    if (event->seq <= self->seq)
+        return err_say(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise", event->seq,
+                       self->seq);
+    return true;
 }
 
-static enum err at_end(const struct recording *self, struct err_info *info) {
-    if (self->has_verdict) return ERR_NONE;
-    lines_refuse(&self->lines, 1,
-                 self->torn
-                     ? "the trace ends in the middle of this line: it was cut short, and is taken "
-                       "as far as it goes"
-                     : "the trace ends here without a verdict: it was cut short, and is taken as "
-                       "far as it goes",
-                 info);
-    return ERR_CUT_SHORT;
+static enum engine_answer next_of_trace(struct recording *self, struct event *out, enum err *err,
+                                        struct err_info *info) {
+    struct trace_line record;
+    enum engine_answer answer;
+    while ((answer = next_record(self, &record, err, info)) == ENGINE_EVENT) {
+        if (!is_in_order(self, &record, info)) {
+            *err = lines_refuse(&self->lines, 1, info->text, info);
+            return ENGINE_FAILED;
+        }
+        if (record.kind == LINE_EVENT) {
+            *out = record.event;
+            return ENGINE_EVENT;
+        }
+        self->has_verdict = true;
+        self->verdict = record.verdict;
+    }
+    if (answer == ENGINE_END && !self->has_verdict) {
+        err_info_say(info, "the trace ends %s: it was cut short, and is taken as far as it goes",
+                     *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
+        (void)lines_refuse(&self->lines, 1, info->text, info);
+        *err = ERR_CUT_SHORT;
+    }
+    return answer;
 }
 
-static enum recording_answer next_of_logs(struct recording *self, struct event *out) {
-    self->has_verdict = !log_recording_next(self->told, out);
-    if (self->has_verdict) {
+enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
+                                  struct err_info *info) {
+    *err = ERR_NONE;
+    if (self->reader == NULL) {
+        const enum engine_answer answer = next_of_trace(self, out, err, info);
+        if (answer != ENGINE_EVENT) return answer;
+    } else if (log_recording_next(self->told, out)) {
+        self->lines.line_no = out->seq + 1;
+    } else {
+        self->has_verdict = true;
         self->verdict = self->told->verdict;
-        return RECORDING_END;
+        return ENGINE_END;
     }
     self->t_us = out->t_us;
     self->seq = out->seq;
-    self->lines.line_no = out->seq + 1;
-    return RECORDING_EVENT;
-}
-
-enum recording_answer recording_next(struct recording *self, struct event *out, enum err *err,
-                                     struct err_info *info) {
-    struct trace_line record;
-    *err = ERR_NONE;
-    if (self->reader != NULL) return next_of_logs(self, out);
-    for (;;) {
-        bool ended = false;
-        *err = next_record(self, &record, &ended, info);
-        if (self->idle) return RECORDING_IDLE;
-        if (ended || (self->torn && !self->has_verdict)) {
-            *err = at_end(self, info);
-            return RECORDING_END;
-        }
-        if (*err != ERR_NONE) return RECORDING_FAILED;
-        if (record.kind == LINE_HEADER) {
-            *err = lines_refuse(&self->lines, 1, "a second header", info);
-            return RECORDING_FAILED;
-        }
-        if (record.kind == LINE_VERDICT) {
-            if (self->has_verdict) {
-                *err = lines_refuse(&self->lines, 1, "a second verdict", info);
-                return RECORDING_FAILED;
-            }
-            self->has_verdict = true;
-            self->verdict = record.verdict;
-            continue;
-        }
-        *err = check_order(self, &record.event, info);
-        if (*err != ERR_NONE) return RECORDING_FAILED;
-        *out = record.event;
-        return RECORDING_EVENT;
-    }
+    return ENGINE_EVENT;
 }
 
 void recording_close(struct recording *self) {
@@ -190,16 +178,15 @@ void recording_close(struct recording *self) {
     self->reader = NULL;
 }
 
-/* ---- a trace, or logs? ---------------------------------------------------------------- */
+/* ---- a trace, or logs? ------------------------------------------------------------------ */
 
 enum content {
     CONTENT_TRACE,
     CONTENT_OTHER,   /* a log, if anything */
-    CONTENT_NOTHING, /* empty, or not to be read */
-    CONTENT_PIPE,    /* it can be read only once, and nobody has looked yet */
+    CONTENT_NOTHING, /* empty, or unreadable */
 };
 
-/* Also one that was torn, or written anew by another program. */
+/* Is it a line of a trace?  It may be torn, or reformatted by another program. */
 static bool is_record(const char *line, size_t bytes) {
     static const char *const begins[] = { "{\"type\":\"header\"", "{\"type\":\"event\",\"t_us\"",
                                           "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
@@ -218,77 +205,43 @@ static bool is_record(const char *line, size_t bytes) {
     return signs > 1;
 }
 
-/* By its first line; by the second, too, where that is there: the first may be damaged. */
-static enum content content_of(const struct lines *file) {
+/* Opens the file and looks at two lines, for the first may be damaged.  The caller closes it. */
+static enum err peek(struct lines *file, const char *path, enum content *out,
+                     struct err_info *info) {
+    enum err err = lines_open(file, path, LINE_MAX_BYTES, info);
+    if (err == ERR_NONE) err = lines_peek(file, info);
+    *out = CONTENT_NOTHING;
+    if (err != ERR_NONE) return err;
+
     const char *at = file->buffer, *end = at + file->end;
-    int lines = 0;
     if (file->end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0) at += 3;
-    while (at < end && lines < 2) {
+    for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
-        if (is_record(at, bytes)) return CONTENT_TRACE;
-        /* a device without an end; a log file may well begin with a long hole */
-        if (bytes > file->bytes_max && file->file_bytes == 0) return CONTENT_TRACE;
+        /* The trace reader refuses an endless device; a log file may begin with a long hole. */
+        const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
         lines += bytes > 1 || (bytes == 1 && *at != '\r');
+        if (lines > 0) *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;
         at += bytes + (newline != NULL);
     }
-    return lines > 0 ? CONTENT_OTHER : CONTENT_NOTHING;
+    return ERR_NONE;
 }
 
-static enum err peek(struct lines *file, const char *path, struct err_info *info) {
-    const enum err err = lines_open(file, path, FOREIGN_LINE_MAX_BYTES, info);
-    return err == ERR_NONE ? lines_peek(file, info) : err;
-}
-
-static bool is_pipe(const char *path) {
-    struct stat about;
-    return text_equal(path, "-") ||
-           (stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode));
-}
-
-/* Fails only for want of memory: why a file cannot be read is said when it is. */
-static enum err look_at(const char *path, enum content *out) {
-    struct err_info info;
+/* Of a regular file; a pipe can be read only once, and counts as CONTENT_OTHER like a folder.
+ * False: no memory.  Other errors are reported when the file is read. */
+static bool sniff(const char *path, enum content *out) {
     struct stat about;
     struct lines file;
-    *out = is_pipe(path) ? CONTENT_PIPE : CONTENT_OTHER;
-    if (*out == CONTENT_PIPE || (stat(path, &about) == 0 && S_ISDIR(about.st_mode)))
-        return ERR_NONE;
-    const enum err err = peek(&file, path, &info);
-    *out = err == ERR_NONE ? content_of(&file) : CONTENT_NOTHING;
+    *out = CONTENT_OTHER;
+    if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode))) return true;
+    const enum err err = peek(&file, path, out, &(struct err_info){ "" });
     lines_close(&file);
-    return err == ERR_NO_MEMORY ? err : ERR_NONE;
+    return err != ERR_NO_MEMORY;
 }
 
 bool recording_is_trace(const char *path) {
     enum content content;
-    return look_at(path, &content) == ERR_NONE && content == CONTENT_TRACE;
-}
-
-static enum err refuse_both(const char *trace, const char *log, struct err_info *info) {
-    return err_say(info, ERR_USAGE,
-                   "%.150s is a trace and %.150s is not: name either a trace or logs", trace, log);
-}
-
-/* What is neither will be told what is wrong with it as a trace. */
-static enum err check_beside_trace(const struct options *line, const char *trace,
-                                   struct err_info *info) {
-    for (int i = 0; i < line->operand_count; i++) {
-        const char *path = line->operands[i];
-        struct log_reader *reader;
-        enum content content;
-        enum err err = look_at(path, &content);
-        if (err != ERR_NONE) return err;
-        if (content != CONTENT_OTHER) continue;
-        err = logs_read(&reader, NULL, &path, 1, &(struct err_info){ "" });
-        log_reader_close(reader);
-        if (err == ERR_NONE) return refuse_both(trace, path, info);
-        if (err == ERR_NO_MEMORY) return err;
-    }
-    if (line->operand_count > 1 && !text_equal(line->command, "verify"))
-        return err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
-                       line->command, trace);
-    return ERR_NONE;
+    return sniff(path, &content) && content == CONTENT_TRACE;
 }
 
 const char *recording_name_pipe(const char *path, int number, struct text *out) {
@@ -298,54 +251,36 @@ const char *recording_name_pipe(const char *path, int number, struct text *out) 
     return out->at;
 }
 
-/* Operand `at`.  If it is the first and turns out to be a trace, it is left open in self->lines. */
-static enum err read_pipe(struct recording *self, const struct options *line, int at,
-                          const char **trace, struct err_info *info) {
+/* Reads operand `at` as a log.  A pipe that turns out to be a trace is left open in self->lines. */
+static enum err read_log(struct recording *self, const struct options *line, int at,
+                         const char **trace, struct err_info *info) {
     const char *path = line->operands[at];
+    struct stat about;
+    if (!text_equal(path, "-") &&
+        (stat(path, &about) != 0 || S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)))
+        return log_reader_path(self->reader, path, info);
+
     struct lines *file = &self->lines;
-    struct text name = text_local(16);
-    enum err err = peek(file, path, info);
+    enum content content;
+    enum err err = peek(file, path, &content, info);
     if (err != ERR_NONE) return err;
-    const enum content content = content_of(file);
     const bool may_be_trace = line->operand_count == 1 && !text_equal(line->command, "outage");
     if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && may_be_trace)) {
         *trace = file->path;
-        return at > 0 ? refuse_both(*trace, line->operands[0], info) : ERR_NONE;
+        if (at == 0) return ERR_NONE;
+        return err_say(info, ERR_USAGE,
+                       "%.150s is a trace and %.150s is not: name either a trace or logs", *trace,
+                       line->operands[0]);
     }
+
     if (text_equal(line->command, "replay") && text_equal(path, "-") && file->file_bytes == 0 &&
         isatty(STDERR_FILENO))
         fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
+    struct text name = text_local(16);
     err = log_reader_descriptor(self->reader, recording_name_pipe(path, at + 1, &name), file->fd,
                                 file->buffer, file->end, info);
     lines_close(file);
     return err;
-}
-
-static enum err read_logs(struct recording *self, const struct options *line, const char **trace,
-                          struct err_info *info) {
-    enum err err = logs_read(&self->reader, options_text(line, "rules"), NULL, 0, info);
-    for (int i = 0; err == ERR_NONE && *trace == NULL && i < line->operand_count; i++) {
-        const char *path = line->operands[i];
-        err = is_pipe(path) ? read_pipe(self, line, i, trace, info)
-                            : log_reader_path(self->reader, path, info);
-    }
-    return err == ERR_NONE && *trace == NULL ? log_reader_check(self->reader, info) : err;
-}
-
-/* Leaves a reader with logs, or in *trace an operand that is a trace, or neither if all are empty.
- */
-static enum err sort_out(struct recording *self, const struct options *line, const char **trace,
-                         struct err_info *info) {
-    bool any = false;
-    memset(self, 0, sizeof *self);
-    *trace = NULL;
-    for (int i = 0; *trace == NULL && i < line->operand_count; i++) {
-        enum content content;
-        if (look_at(line->operands[i], &content) != ERR_NONE) return ERR_NO_MEMORY;
-        if (content == CONTENT_TRACE) *trace = line->operands[i];
-        any |= content != CONTENT_NOTHING;
-    }
-    return *trace == NULL && any ? read_logs(self, line, trace, info) : ERR_NONE;
 }
 
 struct account_options recording_options(const struct options *line) {
@@ -354,14 +289,35 @@ struct account_options recording_options(const struct options *line) {
                                      .timeout_us = options_us(line, "timeout", 0) };
 }
 
-static enum err open_account(struct recording *self, const struct options *line,
-                             struct err_info *info) {
-    const struct account_options options = recording_options(line);
-    const struct facts *facts = log_reader_facts(self->reader);
+/* Finds an operand that is a trace (*trace), or else reads all as logs and opens their account.
+ *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
+static enum err read_operands(struct recording *self, const struct options *line,
+                              bool empty_is_trace, const char **trace, struct err_info *info) {
+    memset(self, 0, sizeof *self);
+    *trace = empty_is_trace ? line->operands[0] : NULL;
+    for (int i = 0; i < line->operand_count; i++) {
+        enum content content;
+        if (!sniff(line->operands[i], &content)) return ERR_NO_MEMORY;
+        if (content == CONTENT_OTHER) *trace = NULL;
+        if (content != CONTENT_TRACE) continue;
+        *trace = line->operands[i];
+        break;
+    }
+    if (*trace != NULL) return ERR_NONE;
+
+    enum err err = logs_read(&self->reader, options_text(line, "rules"), NULL, 0, info);
+    for (int i = 0; err == ERR_NONE && *trace == NULL && i < line->operand_count; i++)
+        err = read_log(self, line, i, trace, info);
+    if (err == ERR_NONE && *trace == NULL) err = log_reader_check(self->reader, info);
+    if (err != ERR_NONE || *trace != NULL) return err;
+
     struct text name = text_in(self->name, sizeof self->name);
     text_addf(&name, "%.40s", text_equal(line->operands[0], "-") ? "stdin" : line->operands[0]);
     if (line->operand_count > 1) text_addf(&name, " and %d more", line->operand_count - 1);
     self->lines.path = self->name;
+
+    const struct account_options options = recording_options(line);
+    const struct facts *facts = log_reader_facts(self->reader);
     self->account = calloc(1, sizeof *self->account);
     if (facts == NULL || self->account == NULL) return ERR_NO_MEMORY;
     return account_open(self->account, facts, &options, info);
@@ -376,24 +332,20 @@ enum err recording_tell(struct recording *self) {
     return ERR_NONE;
 }
 
-static enum err open_trace(struct recording *self, const struct options *line, const char *trace,
-                           struct err_info *info) {
-    log_reader_close(self->reader);
-    self->reader = NULL;
-    self->of_trace = true;
-    const enum err err = trace != NULL ? check_beside_trace(line, trace, info) : ERR_NONE;
-    if (err != ERR_NONE) return err;
-    return self->lines.buffer != NULL ? read_header(self, info)
-                                      : recording_open(self, line->operands[0], info);
-}
-
 enum err recording_take(struct recording *self, const struct options *line, struct err_info *info) {
     const char *trace;
-    enum err err = sort_out(self, line, &trace, info);
-    if (err == ERR_NONE && (trace != NULL || self->reader == NULL))
-        err = open_trace(self, line, trace, info);
-    else if (err == ERR_NONE) err = open_account(self, line, info);
-    if (err == ERR_NONE && self->reader != NULL) err = recording_tell(self);
+    enum err err = read_operands(self, line, true, &trace, info);
+    if (err == ERR_NONE && trace == NULL) {
+        err = recording_tell(self);
+    } else if (err == ERR_NONE && line->operand_count > 1 && !text_equal(line->command, "verify")) {
+        err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
+                      line->command, trace);
+    } else if (err == ERR_NONE) {
+        log_reader_close(self->reader);
+        self->reader = NULL;
+        if (self->lines.buffer == NULL) return recording_open(self, line->operands[0], info);
+        err = read_header(self, info); /* of a pipe that is open already */
+    }
     if (err != ERR_NONE) recording_close(self);
     return err;
 }
@@ -401,15 +353,12 @@ enum err recording_take(struct recording *self, const struct options *line, stru
 enum err recording_take_logs(struct recording *self, const struct options *line,
                              struct err_info *info) {
     const char *trace;
-    enum err err = sort_out(self, line, &trace, info);
-    if (err == ERR_NONE && self->reader == NULL && trace == NULL) /* it says what is wrong */
-        err = read_logs(self, line, &trace, info);
+    enum err err = read_operands(self, line, false, &trace, info);
     if (err == ERR_NONE && trace != NULL)
         err = err_say(info, ERR_USAGE,
                       "%.150s is a trace, not a log: `ringleader verify` judges it, and "
                       "`ringleader replay` shows it",
                       trace);
-    if (err == ERR_NONE) err = open_account(self, line, info);
     if (err != ERR_NONE) recording_close(self);
     return err;
 }
@@ -423,7 +372,7 @@ enum err recording_load(const struct options *line, struct trace_header *header,
     if (!history_open(history, &recording.header)) err = ERR_NO_MEMORY;
     else history->bytes_max = SIZE_MAX;
     while (err == ERR_NONE && history->first == 0 &&
-           recording_next(&recording, &event, &err, info) == RECORDING_EVENT) {
+           recording_next(&recording, &event, &err, info) == ENGINE_EVENT) {
         history_add(history, &event);
     }
     if (history->first > 0) err = ERR_NO_MEMORY;
@@ -443,11 +392,11 @@ void recording_add_time(const struct trace_header *header, int64_t t_us, struct 
 }
 
 int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
-                        const char *command, FILE *talk) {
+                        const char *command, FILE *out) {
     if (at_us <= last_us) return at_us;
     struct text time = text_local(64);
     recording_add_time(header, last_us, &time);
-    print(talk, "ringleader: %s: the %s at %s: as of then\n", command,
+    print(out, "ringleader: %s: the %s at %s: as of then\n", command,
           header->elect.logs ? "logs end" : "trace ends", time.at);
     return last_us;
 }

@@ -1,12 +1,13 @@
+/* Finds in the history the events that explain another one. */
 #include "run.h"
 
-#include <string.h>
-
-enum { SEND_BEFORE = 65536 }; /* a message is looked for so far back */
+enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
 
 /* ---- which event ------------------------------------------------------------------- */
 
-bool why_concerns(const struct event *event, uint8_t node) {
+/* Is it the node's own event, a message that it sent, got or should have got, or about all nodes?
+ */
+static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
     switch ((int)event->kind) {
     case EVENT_SEND: return event->from == node;
@@ -27,8 +28,8 @@ bool why_concerns(const struct event *event, uint8_t node) {
     }
 }
 
-/* An expectation that was met changes nothing; the active list follows a death or a revival, which
- * is the node's own, and concerns nobody where nobody counts by it. */
+/* Is it worth stopping at?  A met expectation changes nothing.  The active list only follows a
+ * death or a revival, and matters only under its own policy. */
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows) return steps == WHY_STEPS_EACH;
@@ -50,26 +51,22 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
     for (size_t at = from;; at += forward) {
         at = history_find(history, wanted[steps], at, forward, &event);
         if (at >= end) return end;
-        if (is_step(policy, &event, steps) && (node == NODE_NONE || why_concerns(&event, node)))
+        if (is_step(policy, &event, steps) && (node == NODE_NONE || concerns(&event, node)))
             return at;
     }
 }
 
-/* ---- what it answers to ------------------------------------------------------------- */
+/* ---- cause and effect ------------------------------------------------------------------- */
 
-static bool is_token(const struct event *event) {
-    return event->message != MESSAGE_HOPACK;
-}
-
-/* What may stand between the events of one step of a node: what was found out about them, and
- * an answer to a hop, which in the explorer arrives at once. */
-static bool is_beside(const struct event *event, uint8_t node) {
+/* What may come between the events of one step of a node: verdicts about them, and the HOPACK,
+ * which in the explorer arrives at once. */
+static bool is_interlude(const struct event *event, uint8_t node) {
     if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT) return true;
     return event->message == MESSAGE_HOPACK && event->node != node;
 }
 
-/* A step is one stretch of events of one node at one instant; what it answers to stands
- * before them.  Returns the number of that event, or `number`. */
+/* A step is a run of events of one node at one instant, and its cause comes first.  Returns the
+ * number of that event, or `number` if there is none. */
 static size_t find_cause(const struct history *history, size_t number, const struct event *event,
                          struct event *cause) {
     switch ((int)event->kind) {
@@ -88,30 +85,27 @@ static size_t find_cause(const struct history *history, size_t number, const str
     for (size_t at = number; at > history->first;) {
         history_get(history, --at, cause);
         if (cause->t_us != event->t_us) break;
-        if (is_beside(cause, event->node)) continue;
+        if (is_interlude(cause, event->node)) continue;
         if (cause->node != event->node) break;
-        /* What follows rules 5 and 1 in a step answers to them. */
+        /* After rule 5 or rule 1, the rest of the step is caused by that rule. */
         if (cause->kind == EVENT_SIGN && cause->leader == cause->node) break;
-        if (cause->kind == EVENT_SKIP || cause->kind == EVENT_STAND) return at;
-        if (cause->kind == EVENT_ALARM) return at;
-        if (cause->kind == EVENT_DELIVER) {
-            if (!is_token(cause)) break;
+        if (cause->kind == EVENT_SKIP || cause->kind == EVENT_STAND || cause->kind == EVENT_ALARM)
             return at;
-        }
+        if (cause->kind == EVENT_DELIVER) return cause->message != MESSAGE_HOPACK ? at : number;
     }
     return number;
 }
 
-/* What became of the token that arrived, or of whom a node signed for that leads no more: the
- * first event after it in the same step that tells a reason. */
+/* What came of a token that arrived, or of a leader that signed for another: the first event after
+ * it in the same step that gives a reason. */
 static bool find_answer(const struct history *history, size_t number, const struct event *event,
                         struct event *answer) {
     const bool role = event->kind == EVENT_ROLE && event->why == WHY_SIGNED_ANOTHER;
-    if (!role && (event->kind != EVENT_DELIVER || !is_token(event))) return false;
+    if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_HOPACK)) return false;
     while (++number < history->count) {
         history_get(history, number, answer);
         const bool same = answer->message == event->message && answer->origin == event->origin;
-        if (is_beside(answer, event->node)) continue;
+        if (is_interlude(answer, event->node)) continue;
         if (answer->t_us != event->t_us || answer->node != event->node) return false;
         switch ((int)answer->kind) {
         case EVENT_SIGN: return answer->leader != answer->node; /* else rule 5 */
@@ -141,20 +135,20 @@ static bool find_sent(const struct history *history, size_t before, const struct
                       struct event *sent) {
     const bool skip = about->kind == EVENT_SKIP;
     const size_t first =
-        before > history->first + SEND_BEFORE ? before - SEND_BEFORE : history->first;
+        before > history->first + SEND_LOOKBACK ? before - SEND_LOOKBACK : history->first;
     for (size_t at = before; at > first;) {
         if (history_get(history, --at, sent)->kind != EVENT_SEND) continue;
         if (!skip && about->id != 0 && sent->id == about->id) return true;
-        if (skip && is_token(sent) && sent->from == about->node && sent->to == about->to)
+        if (skip && sent->message != MESSAGE_HOPACK && sent->from == about->node &&
+            sent->to == about->to)
             return true;
     }
     return false;
 }
 
-/* ---- the state before ------------------------------------------------------------------ */
-
-/* Rule 6 comes first in a step: who has stepped down reads the token as a follower.  And who stands
- * after a RELEASE is free by it. */
+/* The number of events before the state that decided.  Rule 6 comes first in a step: a leader that
+ * stepped down reads the token as a follower.  A node that stands after a RELEASE was freed by it.
+ */
 static size_t state_before(const struct history *history, size_t cause, size_t number,
                            const struct event *event) {
     static struct event first;

@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "tui/pages/pages.h"
-#include "tui/time.h"
 
 enum { FILE_BYTES_MAX = 1 << 16 };
 

@@ -57,7 +57,7 @@ const char *why_not_act(const struct dashboard *d) {
 
 bool may_act(struct dashboard *d) {
     struct layout layout;
-    if (d->deeds.again.goes_on) return true; /* it was allowed then */
+    if (d->seek.active) return true; /* it was allowed then */
     layout_of(d, &layout);
     /* acting blindly is not meant; few letters fit */
     const char *why_not = layout.too_small ? "not done: too small" : why_not_act(d);

@@ -1,7 +1,7 @@
 /* tui/dashboard.h - all that the dashboard knows: the run, what of it is shown, what is open.
  *
  * Pages read it and draw (tui/pages/pages.h), keys change it (tui/keys.h), the frame loop turns
- * between both (tui/tui.c).  How the ring stands is asked of `view`, a fold of events: nothing
+ * between both (tui/loop.c).  How the ring stands is asked of `view`, a fold of events: nothing
  * here reads a node's memory.  Several MB: there is one, and one thread uses it.
  */
 #ifndef TUI_DASHBOARD_H
@@ -9,16 +9,10 @@
 
 #include <stdio.h>
 
-#include "tui/branches.h"
-#include "tui/deeds.h"
+#include "tui/control.h"
 #include "tui/draw/draw.h"
-#include "tui/lesson.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
-#include "tui/view/pace.h"
-#include "tui/view/playhead.h"
-#include "tui/view/recorder.h"
-#include "tui/view/until.h"
 
 enum { ANSWER_BYTES = 200 };
 
@@ -30,17 +24,17 @@ struct dashboard {
     struct session *session;   /* the branch that is shown */
     struct playhead playhead;  /* all events so far, and where among them the screen is */
     struct recorder *recorder; /* what was done so far; owned */
-    struct branch_list branches;
-    struct deeds deeds;
-    struct until until;
+    struct branches branches;
+    struct actions actions;
+    struct seek seek;
+    struct breakpoint breakpoint;
     struct lesson lesson;
-    struct beside *beside; /* owned: the second world (tui/worlds.h); NULL: there is one */
-    struct beside *hidden; /* owned: a real second cluster that runs on while it is not shown */
-    int64_t present_us;    /* cluster time now, wherever the screen is looking */
-    bool up_to_date;       /* all that happened by then is in the history */
-    int64_t stopped_us;    /* cluster time at which a condition stopped the clock */
-    bool live;             /* false: a recording is shown */
-    bool reading;          /* one of which more is still to be read */
+    struct second_run *second; /* owned; NULL: there is one world */
+    struct second_run *hidden; /* owned: a real second cluster that runs on while it is not shown */
+    int64_t present_us;        /* cluster time now, wherever the screen is looking */
+    bool up_to_date;           /* all that happened by then is in the history */
+    bool live;                 /* false: a recording is shown */
+    bool reading;              /* one of which more is still to be read */
     int64_t opening_us; /* where it is to open when that is read; 0: before things go wrong; -1: it
                            is open, or a key was faster */
     bool readonly, paused, ended;
@@ -87,7 +81,7 @@ struct dashboard {
     bool over;
     bool suspending; /* ^Z: give the terminal back and stop */
     int code;
-    struct next_run *next; /* this run, and what begins in its place (tui/next.h); NULL: nothing */
+    struct next_run *next; /* this run, and what begins in its place */
     struct played played;
     bool act_done;                     /* the last page of this ring's own scenario was reached */
     const struct scenario_line *noted; /* the page whose notes were written last; NULL */
@@ -129,31 +123,14 @@ struct text answer_begin(struct dashboard *d, bool bad);
 
 /* May a key act on the ring?  If not, the answer says why. */
 bool may_act(struct dashboard *d);
-/* Carry these commands out in one instant; in the past that begins a branch.
- * False: it could not. */
-bool act_on_ring(struct dashboard *d, const struct command *commands, int count);
 /* A command of this kind that names nobody yet. */
 struct command command_of(enum command_kind kind);
 /* Why no key can act on the ring here; NULL: it can.  In the past that is why no branch begins. */
 const char *why_not_act(const struct dashboard *d);
 const char *why_no_branch(const struct dashboard *d);
 
-/* From now on the present is that of this session. */
-void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session);
-/* What happened since the last time, as far as one turn allows. */
-void take_events(struct dashboard *d);
-/* Of logs that are followed: takes in what has come.  The past is then another history. */
-void follow_logs(struct dashboard *d);
-/* Real time has passed: the playhead moves, if it plays. */
-void play_past(struct dashboard *d);
 /* The playhead has moved, or the present: what is shown is another moment. */
 void show_moment(struct dashboard *d);
-/* Read a recording for a moment (all of one that is no file, or where the clock stands still), and
- * begin to show it; the playhead paces.
- * at_us: where to start; 0: before things go wrong, or at the beginning */
-void open_recording(struct dashboard *d, int64_t at_us);
-/* Read on, as far as one turn allows. */
-void read_recording(struct dashboard *d);
 /* Cluster time of the newest event, or of the present. */
 int64_t newest_us(const struct dashboard *d);
 /* Events that are folded into what is shown. */

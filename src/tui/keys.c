@@ -1,6 +1,5 @@
 /* The keys that pages share, and how a key or a click finds its function. */
 #include "tui.h"
-#include "tui/acts.h"
 #include "tui/logs/logs.h"
 #include "tui/terminal/display.h"
 
@@ -442,7 +441,7 @@ static void call(struct dashboard *d, const struct key *key, int code) {
 /* A lesson sees the key first.  If it takes Enter, it may press another key instead. */
 static void press(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
-    if (code == CODE_ENTER && acts_enter(d)) return;
+    if (code == CODE_ENTER && playlist_enter(d)) return;
     const bool taken = lesson_key(d, &code);
     if (taken) key = key_find(d, code);
     /* A scenario is untrusted: it must not turn Enter into a key that writes a file. */
@@ -496,13 +495,13 @@ static void click_at(struct dashboard *d, int row, int col) {
 void key_press(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
-    if (code != CODE_RESIZE) d->first_start = d->deeds.borrowed = false;
-    if (code != CODE_RESIZE && d->deeds.again.goes_on) deeds_interrupt(d);
+    if (code != CODE_RESIZE) d->first_start = d->actions.borrowed = false;
+    if (code != CODE_RESIZE && d->seek.active) seek_stop(d, true);
     d->changed = true;
     if (paste_takes(d, code)) return;
 
     const bool is_clicker =
-        (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && acts_have_clicker(d);
+        (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && playlist_has_clicker(d);
     const bool is_text = (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
     const struct key *key = is_clicker ? find(d, &main_page, true, code) : key_find(d, code);
     if (key == NULL || key->press != redraw) (void)answer_begin(d, false);

@@ -1,11 +1,6 @@
-#include "tui/lesson.h"
-
+/* Keeps the screen in step with the page of a lesson. */
 #include <string.h>
 
-#include "tui/dashboard.h"
-#include "tui/draw/draw.h"
-#include "tui/time.h"
-#include "tui/worlds.h"
 #include "tui/pages/pages.h"
 
 static bool page_of(const struct dashboard *d, struct player_page *out) {
@@ -17,23 +12,23 @@ bool is_reading(const struct dashboard *d) {
     return page_of(d, &page);
 }
 
-/* ---- detours ------------------------------------------------------------------------------- */
+/* ---- detours ---------------------------------------------------------------------------- */
 
-/* The lesson goes along to the new branch, with what it plays. */
+/* The lesson moves along to the new branch. */
 static bool begin_detour(struct dashboard *d, const struct command *did) {
     struct lesson *lesson = &d->lesson;
-    const struct session *from = d->session;
-    const int at = d->branches.branches.at, count = d->branches.branches.count;
+    struct branch *from = &d->branches.branch[d->branches.at];
+    const int home = d->branches.at, count = d->branches.count;
     if (!branch_here(d, did)) return false;
     if (lesson->detour.branches == 0) {
-        lesson->detour.home = at;
+        lesson->detour.home = home;
         lesson->detour.branches = count;
         lesson->detour.first = *did;
         lesson->detour.keyed = lesson->keyed;
     }
-    d->played = d->branches.place[at].played;
-    d->branches.place[at].played.scenario = NULL;
-    session_detour(d->session, from);
+    d->played = from->played;
+    from->played.scenario = NULL;
+    session_detour(d->session, from->session);
     if (lesson->holds) set_paused(d, false);
     lesson->holds = false;
     return true;
@@ -41,68 +36,56 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
 
 static void end_detour(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
-    d->branches.place[lesson->detour.home].played = d->played;
+    d->branches.branch[lesson->detour.home].played = d->played;
     d->played.scenario = NULL;
-    const int count = lesson->detour.branches;
-    if (lesson->detour.keyed) deeds_note(d, "return", ""); /* the page has had its key */
-    else deeds_take_back(d, d->deeds.before_detour);
+    if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
+    else actions_truncate(d, d->actions.before_detour);
+    branch_show(d, lesson->detour.home);
+    branches_drop(d, lesson->detour.branches);
     lesson->detour.branches = 0;
-    branches_go_back(d, lesson->detour.home, count);
-}
-
-/* A riddle was solved there, or the lesson ended: the branches that were left play it no more. */
-static void stay_on_detour(struct dashboard *d) {
-    const struct branches *branches = &d->branches.branches;
-    session_stop_playing(branches->branch[d->lesson.detour.home].session);
-    for (int i = d->lesson.detour.branches; i < branches->at; i++)
-        session_stop_playing(branches->branch[i].session);
-    d->lesson.detour.branches = 0;
 }
 
 bool lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
     const struct player *player = &d->session->player;
+    if (d->playhead.past) return begin_detour(d, commands);
     bool allowed = true;
     for (int i = 0; i < count; i++) allowed &= player_allows(player, &commands[i]);
-    if (d->playhead.past) return begin_detour(d, &commands[0]);
-    if (allowed || player->detour || d->lesson.keyed) return true;
-    if (why_no_branch(d) != NULL || !begin_detour(d, &commands[0])) {
-        (void)answer_begin(d, false);
-        d->lesson.differs = true;
-    }
+    if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands)) return true;
+    (void)answer_begin(d, false); /* no branch is possible: act on the lesson's own ring */
+    d->lesson.differs = true;
     return true;
 }
 
-/* ---- the screen as the lesson has it --------------------------------------------------------- */
+/* ---- the screen that the lesson expects ------------------------------------------------- */
 
-static void keep_worlds(struct dashboard *d) {
-    d->lesson.look.two_worlds = d->beside != NULL;
-    struct text words = text_in(d->lesson.look.differs, sizeof d->lesson.look.differs);
-    if (d->beside == NULL) return;
-    d->lesson.look.beside = d->beside->over;
-    beside_say(d->beside, true, &words);
+static void adopt_worlds(struct lesson *lesson, const struct second_run *second) {
+    struct text label = text_in(lesson->look.label, sizeof lesson->look.label);
+    lesson->look.two_worlds = second != NULL;
+    if (second == NULL) return;
+    lesson->look.second = second->over;
+    second_label(second, true, &label);
 }
 
-/* A second real cluster could not catch up, so it is left as it is. */
+/* Never of real systems: a second cluster could not be opened again. */
 static bool has_other_worlds(const struct dashboard *d) {
+    struct text label = text_local(EVENT_TEXT_BYTES);
     if (d->session->header.elect.system) return false;
-    struct text words = text_local(EVENT_TEXT_BYTES);
-    if (d->beside != NULL) beside_say(d->beside, true, &words);
-    return (d->beside != NULL) != d->lesson.look.two_worlds ||
-           !text_equal(words.at, d->lesson.look.differs);
+    if (d->second != NULL) second_label(d->second, true, &label);
+    return (d->second != NULL) != d->lesson.look.two_worlds ||
+           !text_equal(label.at, d->lesson.look.label);
 }
 
 void lesson_lose_world(struct dashboard *d) {
-    if (has_other_worlds(d)) return;
-    d->lesson.look.two_worlds = false;
-    d->lesson.look.differs[0] = '\0';
+    if (!has_other_worlds(d)) adopt_worlds(&d->lesson, NULL);
 }
 
-static bool waits_in_vain(const struct dashboard *d, const struct player_page *page) {
-    const bool is_due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
-    return d->paused && !d->playhead.past && (page->wants == PAGE_EVENT || is_due_later);
+/* Does the page wait for something that cannot happen while the clock is paused? */
+static bool is_blocked(const struct dashboard *d, const struct player_page *page) {
+    const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
+    return d->paused && !d->playhead.past && (page->wants == PAGE_EVENT || due_later);
 }
 
-bool lesson_say_astray(const struct dashboard *d, struct text *out) {
+bool lesson_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
     if (!page_of(d, &page)) return false;
@@ -115,54 +98,53 @@ bool lesson_say_astray(const struct dashboard *d, struct text *out) {
         text_add(out, "this is the past: Enter returns to the lesson");
     } else if (d->page != lesson->look.page || has_other_worlds(d)) {
         text_add(out, "the page tells of another picture: Enter returns to it");
-    } else if (waits_in_vain(d, &page)) {
+    } else if (is_blocked(d, &page)) {
         text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
     return out->at[0] != '\0';
 }
 
-static void show_look(struct dashboard *d) {
+static void restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
-    char why[ANSWER_BYTES];
     if (d->playhead.past && !lesson->look.past) key_now(d, CODE_NONE);
     d->page = lesson->look.page;
     d->beats.picked = false;
     if (!has_other_worlds(d)) return;
     if (!lesson->look.two_worlds) worlds_close(d);
-    else if (!worlds_open(d, &lesson->look.beside, why)) keep_worlds(d);
+    else if (!worlds_open(d, &lesson->look.second)) adopt_worlds(lesson, d->second);
 }
 
-/* False: the screen is the lesson's already. */
-static bool come_back(struct dashboard *d) {
-    struct player_page page;
-    struct text astray = text_local(ANSWER_BYTES);
-    if (!lesson_say_astray(d, &astray)) return false;
-    if (d->session->player.detour) end_detour(d);
-    show_look(d);
-    if (page_of(d, &page) && waits_in_vain(d, &page)) set_paused(d, false);
-    d->lesson.asked = SET_EMPTY;
-    return true;
-}
+/* ---- keys ------------------------------------------------------------------------------- */
 
 bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
-    struct text key = text_local(16);
+    struct text line = text_local(32);
     if (!player_page(&d->session->player, d->present_us, &page) ||
         !player_key(&d->session->player, code_name(*code)))
         return false;
-    text_add(&key, code_name(*code));
+    text_addf(&line, "press %s", code_name(*code));
+    *code = CODE_NONE;
     d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
-    *code = d->lesson.keyed ? code_by_name(page.text, strlen(page.text)) : CODE_NONE;
-    if (d->lesson.keyed) text_addf(&key, " %s", node_name(d->selected));
-    if (d->lesson.keyed) deeds_note_look(d);
-    d->deeds.looked |= d->lesson.keyed;
-    deeds_note(d, "press", key.at);
+    if (d->lesson.keyed) { /* Enter stands for that key, too */
+        *code = code_by_name(page.text, strlen(page.text));
+        text_addf(&line, " %s", node_name(d->selected));
+        actions_note_look(d);
+        d->actions.looked = true;
+    }
+    actions_note(d, line.at);
     return true;
 }
 
 bool lesson_key(struct dashboard *d, int *code) {
+    struct text ignored = text_local(ANSWER_BYTES);
+    struct player_page page;
     if (d->on_top_count > 0) return false;
-    if (*code != CODE_ENTER || !come_back(d)) return lesson_takes(d, code);
+    if (*code != CODE_ENTER || !lesson_off_track(d, &ignored)) return lesson_takes(d, code);
+
+    if (d->session->player.detour) end_detour(d);
+    restore_look(d);
+    if (page_of(d, &page) && is_blocked(d, &page)) set_paused(d, false);
+    d->lesson.asked = SET_EMPTY;
     d->lesson.keyed = false;
     *code = CODE_NONE;
     return true;
@@ -174,25 +156,13 @@ void lesson_keyed(struct dashboard *d) {
         lesson->look.page = d->page;
         lesson->look.past = d->playhead.past;
         lesson->look.paused = d->paused && !lesson->holds;
-        keep_worlds(d);
+        adopt_worlds(lesson, d->second);
     }
-    take_events(d); /* so that the next key finds the scenario there */
+    take_events(d); /* the next key must find the scenario a step further */
     lesson->keyed = false;
 }
 
-/* What a key has opened for the lesson stays for the next page, too, but no longer. */
-static void turn_page(struct dashboard *d) {
-    struct lesson *lesson = &d->lesson;
-    const bool opened = lesson->look.page != &main_page || lesson->look.past;
-    if (!lesson->keyed && opened) {
-        lesson->look.page = &main_page;
-        lesson->look.past = false;
-        show_look(d);
-    }
-    if (d->paused && !lesson->look.paused && !lesson->holds) set_paused(d, false);
-}
-
-/* ---- the clock, and the selected node -------------------------------------------------------- */
+/* ---- following the pages ---------------------------------------------------------------- */
 
 static void hold_clock(struct dashboard *d, bool holds) {
     if (holds ? !d->paused : d->lesson.holds) {
@@ -202,23 +172,13 @@ static void hold_clock(struct dashboard *d, bool holds) {
     d->lesson.holds = holds;
 }
 
-void lesson_refuse_clock(struct dashboard *d) {
-    answer_refuse(d, "this page has stopped the clock; it runs again when the lesson goes on");
-}
-
-uint32_t lesson_permille(const struct dashboard *d) {
-    const struct player *player = &d->session->player;
-    const bool slows = player->here.slower > 0 && is_reading(d);
-    return slows ? 1000 / (uint32_t)player->here.slower : SPEED_MAX_PERMILLE;
-}
-
-/* So that `r` brings back the node that the page names. */
+/* Selects a node that the page asks the reader to act on, so that `r` revives the right one. */
 static void select_asked(struct dashboard *d) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set left = SET_EMPTY;
     const struct node_set who =
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
-    for (uint8_t node = d->view->nodes; node-- > 0;) {
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
         asked[0].who = set_of(node);
         if (set_has(who, node) && !state_reflects(present_view(d)->state, &asked[0]))
             left = set_with(left, node);
@@ -232,17 +192,30 @@ void lesson_follow(struct dashboard *d) {
     const struct player *player = &d->session->player;
     struct player_page page;
     if (player->detour) return;
-    if (lesson->detour.branches > 0) stay_on_detour(d);
+    if (lesson->detour.branches > 0) { /* a riddle was solved on the detour, or the lesson ended */
+        for (int i = 0; i < d->branches.at; i++) {
+            if (i == lesson->detour.home || i >= lesson->detour.branches)
+                (void)session_play(d->branches.branch[i].session, NULL, NULL);
+        }
+        lesson->detour.branches = 0;
+    }
     if (!page_of(d, &page)) {
         hold_clock(d, false);
         lesson->page = NULL;
         return;
     }
+
     if (lesson->page == NULL) {
         *lesson = (struct lesson){ .look = { .page = d->page, .paused = d->paused } };
-        keep_worlds(d);
+        adopt_worlds(lesson, d->second);
     } else if (lesson->page != &player->line[player->page]) {
-        turn_page(d);
+        /* What a key has opened for the lesson stays for one more page. */
+        if (!lesson->keyed && (lesson->look.page != &main_page || lesson->look.past)) {
+            lesson->look.page = &main_page;
+            lesson->look.past = false;
+            restore_look(d);
+        }
+        if (d->paused && !lesson->look.paused && !lesson->holds) set_paused(d, false);
     }
     lesson->page = &player->line[player->page];
     hold_clock(d, player->here.pauses && (page.wants == PAGE_KEY || page.wants == PAGE_DEED ||
@@ -250,10 +223,10 @@ void lesson_follow(struct dashboard *d) {
     select_asked(d);
 }
 
-/* ---- the words of a page --------------------------------------------------------------------- */
+/* ---- drawing a page --------------------------------------------------------------------- */
 
 struct pen {
-    struct cells *cells; /* NULL: it only counts */
+    struct cells *cells; /* NULL: only count rows */
     struct rect rect;
     int row, col;
 };
@@ -263,59 +236,51 @@ static void new_line(struct pen *pen) {
     pen->col = 0;
 }
 
-/* Words run on into the next row. */
-static void write_words(struct pen *pen, enum style style, const char *at) {
+static void write_wrapped(struct pen *pen, enum style style, const char *at) {
     for (; *at != '\0'; at += strspn(at, " ")) {
-        const size_t length = strcspn(at, " ");
         struct text word = text_local(EVENT_TEXT_BYTES);
-        text_add_n(&word, at, length);
-        at += length;
-        if (pen->col + cells_width(word.at) > pen->rect.cols) new_line(pen);
+        text_add_n(&word, at, strcspn(at, " "));
+        at += strcspn(at, " ");
+        if (pen->col + text_columns(word.at) > pen->rect.cols) new_line(pen);
         if (pen->cells != NULL)
             (void)cells_text(pen->cells, pen->rect, pen->row, pen->col, style, word.at);
-        pen->col += cells_width(word.at) + 1;
+        pen->col += text_columns(word.at) + 1;
     }
 }
 
-/* Each in a row of its own, if there are rows for that. */
-static void write_choices(struct pen *pen, enum style style, const struct player_page *page) {
-    const bool below = pen->row + page->choice_count <= pen->rect.rows;
-    for (int i = 0; i < page->choice_count; i++) {
-        if (below || pen->col + 4 + cells_width(page->choice[i]) > pen->rect.cols) new_line(pen);
-        pen->col += 2;
-        if (pen->cells != NULL) cells_begin(pen->cells, CLICK_KEY, (uint32_t)('1' + i));
-        write_words(pen, STYLE_KEY, (const char[]){ (char)('1' + i), '\0' });
-        write_words(pen, style, page->choice[i]);
-        if (pen->cells != NULL) cells_end(pen->cells);
-    }
-    new_line(pen);
-}
-
-int lesson_words(const struct dashboard *d, const struct player_page *page, struct cells *cells,
-                 struct rect rect, enum style style) {
+int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
+                enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
-    (void)d;
     bool fits = true;
-    for (int i = 0; i < page->line_count; i++) fits &= cells_width(page->line[i]) <= rect.cols;
+    for (int i = 0; i < page->line_count; i++) fits &= text_columns(page->line[i]) <= rect.cols;
     for (int i = 0; i < page->line_count; i++) {
         if (fits && cells != NULL) (void)cells_text(cells, rect, i, 0, style, page->line[i]);
         if (fits) pen.row++;
-        else write_words(&pen, style, page->line[i]);
+        else write_wrapped(&pen, style, page->line[i]);
     }
     new_line(&pen);
-    write_choices(&pen, style, page);
+
+    const bool row_each = pen.row + page->choice_count <= rect.rows;
+    for (int i = 0; i < page->choice_count; i++) {
+        if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols) new_line(&pen);
+        pen.col += 2;
+        if (cells != NULL) cells_begin(cells, CLICK_KEY, (uint32_t)('1' + i));
+        write_wrapped(&pen, STYLE_KEY, text_temp("%d", i + 1));
+        write_wrapped(&pen, style, page->choice[i]);
+        if (cells != NULL) cells_end(cells);
+    }
+    new_line(&pen);
     return pen.row;
 }
 
 int reader_rows(const struct dashboard *d) {
-    enum { LINES = 3, LINE_COLS = 76 }; /* which is how scenarios are written */
-    enum { TALL_ROWS = 34 };
+    enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
     struct player_page page;
     if (!page_of(d, &page)) return 0;
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    int needed = lesson_words(d, &page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
-    /* on a phone, which has rows to spare, what is asked and remarked takes more than one */
+    int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    /* A phone has rows to spare for the request and the remark to wrap. */
     if (cols < LINE_COLS && d->rows >= TALL_ROWS)
         needed += d->session->player.here.remark[0] != '\0' ? 2 : 1;
     return 2 + (needed > usual ? needed : usual);

@@ -1,12 +1,9 @@
-#include "tui/library.h"
-
+/* The menus of scenarios and of elections, and playing a scenario on the running ring. */
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#include "tui/acts.h"
-#include "tui/next.h"
 #include "tui/pages/pages.h"
 #include "tui/config.h"
 #include "tui/terminal/display.h"
@@ -15,134 +12,101 @@ const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
 }
 
-/* NULL: `why` has the first line of what is wrong with it. */
-static struct scenario *load(const char *name, char why[ANSWER_BYTES]) {
-    struct complaints wrong;
-    struct text text = text_in(why, ANSWER_BYTES);
-    if (!next_is_name(name, why)) return NULL;
-    struct scenario *scenario = setup_load(name, &wrong);
-    if (scenario == NULL) setup_why_not(&wrong, &text);
-    return scenario;
+bool library_check_name(struct dashboard *d, const char *name) {
+    if (*name != '\0' && !text_equal(name, "-")) return true; /* stdin is the keyboard */
+    return answer_refuse(d, "expected the name of a scenario (L lists them), or a file");
 }
 
-/* ---- playing it here ------------------------------------------------------------------- */
-
-bool library_play(struct dashboard *d, const char *name, char why[ANSWER_BYTES]) {
-    if (!may_act(d)) {
-        memcpy(why, d->answer, ANSWER_BYTES);
-        return false;
-    }
-    if (d->playhead.past) (void)playhead_now(&d->playhead);
-    struct scenario *scenario = load(name, why);
-    if (scenario == NULL) return false;
-    struct text text = text_in(why, ANSWER_BYTES);
-    if (!session_play(d->session, scenario, &text)) {
+bool library_play(struct dashboard *d, const char *name) {
+    struct complaints wrong;
+    if (!may_act(d)) return false;
+    (void)playhead_now(&d->playhead);
+    if (!library_check_name(d, name)) return false;
+    struct scenario *scenario = setup_load(name, &wrong);
+    if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
         free(scenario);
-        return false;
+        return answer_refuse(d, "%s", wrong.first.text);
     }
-    deeds_note_look(d);
-    deeds_note(d, "play", name);
+    actions_note_look(d);
+    actions_note(d, text_temp("play %s", name));
     free(d->played.scenario);
     d->played.scenario = scenario;
     text_copy(d->played.name, sizeof d->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
     d->answer_echo = true;
-    take_events(d); /* so that the next key finds its first page */
+    take_events(d); /* the next key must find its first page */
     return true;
 }
 
 void library_stop(struct dashboard *d) {
     struct player_page page;
     if (!player_page(&d->session->player, d->present_us, &page)) {
-        answer_refuse(d, "nothing is played: %s lists what could be", "L");
+        answer_refuse(d, "nothing is played: L lists what could be");
         return;
     }
-    deeds_note(d, "stop", "");
-    session_stop_playing(d->session);
-    lesson_follow(d); /* so that the next key finds no detour, and no clock that is held */
-    answer_with(d, "it is ended; what it did stays, and %s opens it again", "L");
+    actions_note(d, "stop");
+    (void)session_play(d->session, NULL, NULL);
+    lesson_follow(d); /* ends a detour and releases the clock before the next key */
+    answer_with(d, "it is ended; what it did stays, and L opens it again");
 }
 
-/* ---- reading along ----------------------------------------------------------------------- */
+/* ---- the menu of scenarios -------------------------------------------------------------- */
 
-void key_read_on(struct dashboard *d, int code) {
-    (void)code; /* a page that waited for Enter has been turned: see press() in keys.c */
-    if (acts_wait(d)) {
-        key_act_next(d, code);
-        return;
-    }
-    answer_refuse(d, is_reading(d) ? "this continues when it is done" : "nothing waits for Enter");
-    d->answer_echo = true; /* soon something may */
+static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
+
+static void open_scenario(struct dashboard *d, const struct menu *menu) {
+    (void)next_open(d, sources[menu->at]);
 }
 
-/* ---- the menu ---------------------------------------------------------------------------- */
-
-/* What each row of the menu opens. */
-static char sources[MENU_ROWS_MAX][TYPED_BYTES];
-
-static void on_choice(struct dashboard *d, const struct menu *menu) {
-    char why[ANSWER_BYTES];
-    if (!next_open(d, sources[menu->at], why)) answer_refuse(d, "%s", why);
-}
-
-static bool is_found(const char *search, const char *text) {
-    return text_find(text, strlen(text), search) >= 0;
-}
-
-/* A row, if the search finds it.  *above: the section of the row above it.  False: no room. */
+/* Adds it if it matches, under a heading unless *section is its own.  False: the menu is full. */
 static bool add_row(struct menu *menu, const char *search, const struct builtin *it,
-                    const char *mark, const char **above) {
-    const bool found = *search == '\0' || is_found(search, it->name) ||
-                       is_found(search, it->title) || is_found(search, it->section);
-    if (!found) return true;
+                    const char *mark, const char **section) {
+    const char *text = text_temp("%s\n%s\n%s", it->name, it->title, it->section);
+    if (*search != '\0' && text_find(text, strlen(text), search) < 0) return true;
     if (menu->count + 3 > MENU_ROWS_MAX) return false;
-    if (!text_equal(*above, it->section)) menu_add(menu, it->section, "")->kind = MENU_HEADING;
-    *above = it->section;
-    struct text name = text_local(TYPED_BYTES + 8);
-    text_addf(&name, "%s %s", mark, it->name);
+    if (!text_equal(*section, it->section)) menu_add(menu, it->section, "")->kind = MENU_HEADING;
+    *section = it->section;
     text_copy(sources[menu->count], TYPED_BYTES, it->name);
-    menu_add(menu, name.at, it->title);
+    menu_add(menu, text_temp("%s %s", mark, it->name), it->title);
     return true;
 }
 
-/* Its first line, if that is a comment.  False: this is no file to read. */
-static bool read_title(const char *path, struct text *out) {
-    char line[sizeof(struct menu_row)] = "";
-    struct stat status;
-    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
-    if (file == NULL) return false;
-    if (fgets(line, sizeof line, file) == NULL) line[0] = '\0';
-    fclose(file);
-    line[strcspn(line, "\r\n")] = '\0';
-    if (line[0] == '#') text_addf(out, "%s", line + strspn(line, "# "));
-    return true;
-}
-
+/* The scenarios in this folder; a comment in the first line is the title. */
 static void add_own_files(struct menu *menu, const char *search) {
-    const char *above = "";
+    const char *section = "";
     glob_t files;
     if (glob("*.ring", 0, NULL, &files) != 0) return;
     for (size_t i = 0; i < files.gl_pathc; i++) {
-        struct text title = text_local(sizeof(struct menu_row));
-        const struct builtin it = { files.gl_pathv[i], title.at, .section = "your files" };
-        if (strlen(it.name) >= TYPED_BYTES || !read_title(it.name, &title)) continue;
-        if (add_row(menu, search, &it, " ", &above)) continue;
+        const char *path = files.gl_pathv[i];
+        char line[sizeof(struct menu_row)];
+        struct stat status;
+        FILE *file = NULL;
+        if (strlen(path) < TYPED_BYTES && stat(path, &status) == 0 && S_ISREG(status.st_mode))
+            file = fopen(path, "re");
+        if (file == NULL) continue;
+        if (fgets(line, sizeof line, file) == NULL || line[0] != '#') line[0] = '\0';
+        fclose(file);
+
+        line[strcspn(line, "\r\n")] = '\0';
+        const struct builtin it = { path, text_temp("%s", line + strspn(line, "# ")),
+                                    .section = "your files" };
+        if (add_row(menu, search, &it, " ", &section)) continue;
         menu_add(menu, "  and more: / finds them", "")->kind = MENU_NOTE;
         break;
     }
     globfree(&files);
 }
 
-/* The cursor is on the next lesson: of the course, then any that is not done. */
+/* The cursor starts on the first scenario that is not done. */
 static void fill(struct menu *menu, const char *search) {
-    const char *above = "";
-    const int next = acts_next_lesson();
+    const char *section = "";
+    const int next = playlist_next_lesson();
     int at = 0;
     for (int i = 0; i < builtin_count; i++) {
         const bool done = progress_has(&builtins[i]);
+        const char *mark = done ? "✓" : " ";
         if (display_is_page() && text_equal(builtins[i].section, "exercises")) continue; /* grade */
-
-        (void)add_row(menu, search, &builtins[i], done ? "✓" : i == next ? "▸" : " ", &above);
+        (void)add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
         if (at == 0 && !done && *search == '\0') at = menu->count - 1;
     }
     add_own_files(menu, search);
@@ -152,29 +116,25 @@ static void fill(struct menu *menu, const char *search) {
 
 void key_library(struct dashboard *d, int code) {
     (void)code;
-    (void)menu_open(d, "library: ✓ done, ▸ next", on_choice, fill);
+    (void)menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
-/* ---- other elections --------------------------------------------------------------------- */
+/* ---- the menu of elections -------------------------------------------------------------- */
 
-/* The first is our own. */
 static void choose_election(struct dashboard *d, const struct menu *menu) {
-    const int row = menu->at;
     struct settings over;
     struct statement_error error;
-    char why[ANSWER_BYTES];
     settings_init(&over);
-    (void)settings_set_program(&over, row == 0 ? "none" : gallery[row - 1].name, &error);
-    if (!next_again(d, &over, why)) answer_refuse(d, "%s", why);
+    (void)settings_set_program(&over, menu->at == 0 ? "none" : gallery[menu->at - 1].name, &error);
+    (void)next_again(d, &over);
 }
 
 void key_elections(struct dashboard *d, int code) {
-    (void)code;
     struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
                                   choose_election, NULL);
+    (void)code;
     menu_add(menu, "ringleader",
              "The built-in election: a ring that chooses, and leases that protect.");
-    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++) {
+    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);
-    }
 }

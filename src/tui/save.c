@@ -5,29 +5,23 @@
 #include <unistd.h>
 
 #include "tui/draw/draw.h"
-#include "tui/link.h"
 #include "tui/pages/pages.h"
 
 /* ---- a new file ------------------------------------------------------------------------- */
 
-static bool fail(const struct err_info *info, char why[ANSWER_BYTES]) {
-    text_copy(why, ANSWER_BYTES, info->text);
-    return false;
-}
-
 /* A person may write anywhere, a script may not. */
-static FILE *open_new(const struct dashboard *d, const char *path, char why[ANSWER_BYTES]) {
+static FILE *open_new(struct dashboard *d, const char *path) {
     struct err_info info;
     FILE *file = output_new(path, d->script != NULL, &info);
-    if (file == NULL) (void)fail(&info, why);
+    if (file == NULL) answer_refuse(d, "%s", info.text);
     return file;
 }
 
-static bool close_new(FILE *file, const char *path, char why[ANSWER_BYTES]) {
+static bool close_new(struct dashboard *d, FILE *file, const char *path) {
     struct err_info info;
     if (output_close(file, path, &info) == ERR_NONE) return true;
     unlink(path); /* half of it is worth nothing */
-    return fail(&info, why);
+    return answer_refuse(d, "%s", info.text);
 }
 
 /* The path, with the ending if it has none; "ringleader-20261217-162400.ring" for "". */
@@ -60,15 +54,15 @@ static void name_scenario(const char *path, char name[NAME_BYTES]) {
     if (length == 0) memcpy(name, "recorded", sizeof "recorded");
 }
 
-bool save_scenario(struct dashboard *d, const char *path, char why[ANSWER_BYTES]) {
+bool save_scenario(struct dashboard *d, const char *path) {
     const struct trace_header *header = &d->session->header;
     char file[TYPED_BYTES + 40], name[NAME_BYTES];
     name_file(path, ".ring", file, sizeof file);
     name_scenario(file, name);
-    FILE *out = open_new(d, file, why);
+    FILE *out = open_new(d, file);
     if (out == NULL) return false;
     recorder_write(d->recorder, present_view(d)->state, header, name, out);
-    if (!close_new(out, file, why)) return false;
+    if (!close_new(d, out, file)) return false;
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_word(&words, file);
@@ -77,32 +71,29 @@ bool save_scenario(struct dashboard *d, const char *path, char why[ANSWER_BYTES]
 }
 
 void key_save(struct dashboard *d, int code) {
-    char why[ANSWER_BYTES];
     (void)code;
-    if (!link_to_page(d) && !save_scenario(d, "", why)) answer_refuse(d, "%s", why);
+    if (!link_to_page(d)) (void)save_scenario(d, "");
 }
 
 /* ---- the screen ----------------------------------------------------------------------------- */
 
-bool save_screen(struct dashboard *d, const char *path, char why[ANSWER_BYTES]) {
+bool save_screen(struct dashboard *d, const char *path) {
     char file[TYPED_BYTES + 40];
     enum picture_format format;
     name_file(path, ".svg", file, sizeof file);
     if (!picture_format(file, &format)) {
-        text_copy(why, ANSWER_BYTES, "expected a file's name that ends in .txt, .ans or .svg");
-        return false;
+        return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");
     }
     screen_draw(d); /* without the line that asked for it */
-    FILE *out = open_new(d, file, why);
+    FILE *out = open_new(d, file);
     if (out == NULL) return false;
     picture_write(&d->cells, format, d->theme, d->depth, out);
-    if (!close_new(out, file, why)) return false;
+    if (!close_new(d, out, file)) return false;
     answer_with(d, "saved the screen as %s", file);
     return true;
 }
 
 void key_picture(struct dashboard *d, int code) {
-    char why[ANSWER_BYTES];
     (void)code;
-    if (!save_screen(d, "", why)) answer_refuse(d, "%s", why);
+    (void)save_screen(d, "");
 }

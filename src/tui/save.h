@@ -7,10 +7,10 @@
 
 #include "tui/dashboard.h"
 
-/* path: "" for a new name with the date and time.  False: `why` says why; else the answer tells
- * the name. */
-bool save_scenario(struct dashboard *d, const char *path, char why[ANSWER_BYTES]);
+/* path: "" for a new name with the date and time.  False: the answer says why; else the answer
+ * tells the name. */
+bool save_scenario(struct dashboard *d, const char *path);
 /* The same for the screen; the ending says the format: .svg, .ans with colours, .txt. */
-bool save_screen(struct dashboard *d, const char *path, char why[ANSWER_BYTES]);
+bool save_screen(struct dashboard *d, const char *path);
 
 #endif

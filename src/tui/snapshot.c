@@ -1,7 +1,6 @@
 /* `snapshot`: one screen of the dashboard, drawn from a trace without a terminal. */
 #include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
-#include "tui/loop.h"
 #include "tui.h"
 
 /* Reads all of it, and goes to that moment; false: it cannot be read. */
@@ -36,11 +35,8 @@ int snapshot_main(const struct options *options, FILE *out, FILE *talk) {
     static struct dashboard dashboard;
     static struct session session;
     const struct session_options opening = { .recording = options, .interactive = true };
-    const struct tui_options look = {
-        .display.term = { .no_color = options_has(options, "no-color"),
-                          .theme = (enum theme)options_number(options, "theme", THEME_DARK) },
-        .speed_permille = 1000,
-    };
+    static struct next_run next;
+    next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
     int64_t at_us = TIME_NEVER;
     struct err_info info = { "" };
@@ -48,7 +44,7 @@ int snapshot_main(const struct options *options, FILE *out, FILE *talk) {
         (void)session_close(&session);
         return setup_fail(ERR_USAGE, &info);
     }
-    if (!dashboard_open(&dashboard, &session, &look)) return setup_fail(ERR_NO_MEMORY, NULL);
+    if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     const bool shows = read_until(&dashboard, at_us, talk);
     if (shows) draw(&dashboard, options, out);
     dashboard_close(&dashboard);

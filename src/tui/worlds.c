@@ -1,77 +1,58 @@
-/* Two worlds: the same run with other settings or other nodes, beside the one that is shown. */
-#include "tui/worlds.h"
-
-#include "tui/next.h"
+/* Two worlds side by side: choosing, opening and following the second run. */
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
 
-struct beside *worlds_second(const struct dashboard *d) {
-    return d->beside != NULL ? d->beside : d->hidden;
+struct second_run *worlds_second(const struct dashboard *d) {
+    return d->second != NULL ? d->second : d->hidden;
 }
 
-/* A real system cannot live through what has happened already. */
+void worlds_close(struct dashboard *d) {
+    second_close(worlds_second(d));
+    d->second = d->hidden = NULL;
+}
+
+/* A real system cannot repeat what has happened already. */
 static bool is_too_late(const struct dashboard *d) {
     return d->session->header.elect.system && (!d->live || d->paused || d->recorder->count > 0);
 }
 
-bool worlds_open(struct dashboard *d, const struct settings *over, char why[ANSWER_BYTES]) {
-    struct text why_not = text_in(why, ANSWER_BYTES);
-    if (is_too_late(d)) {
-        if (!d->live)
-            text_add(&why_not, "a real system cannot be simulated; see ringleader compare");
-        else text_addf(&why_not, "a second cluster cannot catch up: :restart, then %s", "W");
-        return false;
-    }
-    struct beside *beside = beside_open(&d->session->header, over, &why_not);
-    if (beside == NULL) return false;
+bool worlds_open(struct dashboard *d, const struct settings *over) {
+    struct err_info why;
+    if (is_too_late(d))
+        return answer_refuse(d, "no second world: %s",
+                             d->live ? "a second cluster cannot catch up: :restart, then W"
+                                     : "a real system cannot be simulated; see ringleader compare");
+    struct second_run *second = second_open(&d->session->header, over, &why);
+    if (second == NULL) return answer_refuse(d, "no second world: %s", why.text);
     worlds_close(d);
-    d->beside = beside;
-    struct text words = answer_begin(d, false);
-    text_add(&words, "the same run with ");
-    beside_say(beside, true, &words);
-    text_addf(&words, " beside it; %s: back to one, %s: another", "W", "V");
+    d->second = second;
+
+    struct text label = text_local(ANSWER_BYTES);
+    second_label(second, true, &label);
+    answer_with(d, "the same run with %s beside it; W: back to one, V: another", label.at);
     return true;
 }
 
-bool worlds_choose(struct dashboard *d, const struct settings *over, char why[ANSWER_BYTES]) {
-    const bool opens = worlds_open(d, over, why);
-    if (d->next != NULL && (opens || is_too_late(d))) d->next->beside = *over;
-    return opens;
-}
-
-void worlds_close(struct dashboard *d) {
-    beside_close(worlds_second(d));
-    d->beside = d->hidden = NULL;
+bool worlds_choose(struct dashboard *d, const struct settings *over) {
+    const bool opened = worlds_open(d, over);
+    if (opened || is_too_late(d)) d->next->second = *over;
+    return opened;
 }
 
 bool worlds_follow(struct dashboard *d) {
-    struct text why_not = text_local(ANSWER_BYTES);
-    if (worlds_second(d) == NULL) return true;
+    struct second_run *second = worlds_second(d);
     const int64_t to_us = d->up_to_date ? d->present_us : d->playhead.last_us;
-    const enum beside_answer answer =
-        beside_follow(worlds_second(d), &d->playhead.history, to_us, &why_not);
-    if (answer == BESIDE_FAILED) {
-        lesson_lose_world(d);
-        worlds_close(d);
-        answer_refuse(d, "no second world: %s", why_not.at);
-    }
-    return answer != BESIDE_BEHIND;
+    struct err_info why;
+    if (second == NULL) return true;
+    if (second_follow(second, &d->playhead.history, to_us, &why)) return second->caught_up;
+    lesson_lose_world(d);
+    worlds_close(d);
+    answer_refuse(d, "no second world: %s", why.text);
+    return true;
 }
 
-/* Beside a ring with a quorum one without, and the other way round; beside programs the built-in
- * election. */
-static void open_other(struct dashboard *d) {
-    char why[ANSWER_BYTES];
-    struct settings over;
-    settings_init(&over);
-    over.given = 1u << (d->session->header.elect.programs ? SETTING_PROGRAM : SETTING_QUORUM);
-    over.quorum = d->session->header.elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
-    if (!worlds_open(d, &over, why)) answer_refuse(d, "no second world: %s", why);
-}
-
-/* After `:quorum none` with that beside it, or `A` and the program beside it, both would be alike.
- */
-static bool has_become_the_first(const struct dashboard *d, const struct settings *over) {
+/* After a restart with the second world's quorum or program, both would be the same. */
+static bool equals_first(const struct dashboard *d, const struct settings *over) {
     const struct trace_header *first = &d->session->header;
     if (d->next->number == 1 || first->elect.system) return false;
     if (over->given == 1u << SETTING_PROGRAM)
@@ -80,33 +61,28 @@ static bool has_become_the_first(const struct dashboard *d, const struct setting
            over->quorum == first->elect.policy;
 }
 
-static void open_chosen(struct dashboard *d) {
-    char why[ANSWER_BYTES];
-    if (has_become_the_first(d, &d->next->beside)) open_other(d);
-    else if (!worlds_open(d, &d->next->beside, why)) answer_refuse(d, "no second world: %s", why);
-}
-
-/* A real cluster that was stopped could not come back. */
-static void hide_or_show(struct dashboard *d) {
-    struct beside *shown = d->beside;
-    d->beside = d->hidden;
-    d->hidden = shown;
-    if (shown != NULL) answer_with(d, "the second cluster runs on, unseen; :beside off stops it");
-}
-
 void key_worlds(struct dashboard *d, int code) {
-    if (worlds_second(d) != NULL && d->session->header.elect.system) hide_or_show(d);
-    else if (d->beside != NULL) worlds_close(d);
-    else if (d->next != NULL && d->next->beside.given != 0) open_chosen(d);
-    else if (d->session->header.elect.system) key_worlds_choose(d, code);
-    else open_other(d);
+    const struct elect_config *first = &d->session->header.elect;
+    struct second_run *shown = d->second;
+    if (first->system && worlds_second(d) != NULL) { /* stopped, it could not come back */
+        d->second = d->hidden;
+        d->hidden = shown;
+        if (shown != NULL)
+            answer_with(d, "the second cluster runs on, unseen; :beside off stops it");
+    } else if (shown != NULL) {
+        worlds_close(d);
+    } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
+        (void)worlds_open(d, &d->next->second);
+    } else if (first->system) {
+        key_worlds_choose(d, code);
+    } else { /* the opposite quorum; next to programs the built-in election */
+        struct settings over;
+        settings_init(&over);
+        over.given = 1u << (first->programs ? SETTING_PROGRAM : SETTING_QUORUM);
+        over.quorum = first->policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
+        (void)worlds_open(d, &over);
+    }
 }
-
-void worlds_begin(struct dashboard *d) {
-    if (d->next != NULL && d->next->two_worlds) open_chosen(d);
-}
-
-/* ---- choosing one ------------------------------------------------------------------------ */
 
 const char *worlds_name(int i) {
     const int programs = gallery_count - GALLERY_HIDDEN;
@@ -115,37 +91,30 @@ const char *worlds_name(int i) {
     return i - 1 - programs < system_count ? systems[i - 1 - programs].name : NULL;
 }
 
-/* A row's name is what could be typed; the last row lets one type. */
+/* A row's name is an argument of `:beside`; the last row opens that prompt. */
 static void on_choice(struct dashboard *d, const struct menu *menu) {
-    const int row = menu->at;
-    char why[ANSWER_BYTES];
     struct settings over;
     struct statement_error error;
-    if (row == menu->count - 1) {
-        prompt_begin(d, "beside ");
-        return;
-    }
-    (void)beside_parse(&over, menu->row[row].name, &error);
-    if (!worlds_choose(d, &over, why)) answer_refuse(d, "no second world: %s", why);
+    if (menu->at == menu->count - 1) prompt_begin(d, "beside ");
+    else if (second_parse(&over, menu->row[menu->at].name, &error)) (void)worlds_choose(d, &over);
 }
 
 void key_worlds_choose(struct dashboard *d, int code) {
-    const bool system = d->session->header.elect.system;
-    (void)code;
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
-    if (system) {
+    (void)code;
+    if (d->session->header.elect.system) {
         for (int i = 0; i < system_count; i++) menu_add(menu, systems[i].name, systems[i].title);
-    } else {
-#define X(symbol, name, help) menu_add(menu, "quorum " name, "The built-in election: " help);
-        QUORUM_POLICIES(X)
-#undef X
-        for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-            menu_add(menu, gallery[i].name, gallery[i].title);
+        menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");
+        return;
     }
+    for (int i = 0; i < QUORUM_COUNT; i++)
+        menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
+                 text_temp("The built-in election: %s", quorum_table[i].help));
+    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
+        menu_add(menu, gallery[i].name, gallery[i].title);
     menu_add(menu, "another...",
-             system ? "Type it, with its options: redis --min-replicas-to-write 1"
-             : display_is_page()
+             display_is_page()
                  ? "Type its settings: lease 4s, nodes 3"
                  : "Type a program's command, or settings: python3 node.py, lease 4s");
 }

@@ -2,7 +2,6 @@
  * tables of keys; this file only says where its button stands. */
 #include <string.h>
 
-#include "tui/acts.h"
 #include "tui/pages/pages.h"
 #include "web/frame.h"
 
@@ -124,10 +123,10 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
     struct text astray = text_local(ANSWER_BYTES);
-    if (d->on_top_count > 0 || !(is_reading(d) || acts_wait(d))) return;
+    if (d->on_top_count > 0 || !(is_reading(d) || playlist_waits(d))) return;
     shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
     if (!player_page(&d->session->player, d->present_us, &page)) return;
-    if (lesson_say_astray(d, &astray)) return;
+    if (lesson_off_track(d, &astray)) return;
     struct shown asked = { CODE_NONE, "press", true };
     if (page.wants == PAGE_DEED) asked = button_for_request(d, page.text);
     if (page.wants == PAGE_KEY) asked.code = code_by_name(page.text, strlen(page.text));

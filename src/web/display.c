@@ -4,7 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tui/next.h"
 #include "web/frame.h"
 #include "web/page.h"
 
@@ -92,8 +91,9 @@ static uint32_t news_of(const struct dashboard *d) {
     uint32_t hash = mixed((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
     hash = mixed(mixed(hash, (uint32_t)strlen(d->answer)), time_stands(d));
     hash = mixed_view(hash, d->view, d->now_us);
-    if (d->beside == NULL) return hash;
-    return mixed_view(hash, beside_view(d->beside, d->now_us), beside_us(d->beside, d->now_us));
+    if (d->second == NULL) return hash;
+    return mixed_view(hash, second_view(d->second, d->now_us),
+                      second_time_us(d->second, d->now_us));
 }
 
 /* False: there is no memory for it. */

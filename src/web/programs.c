@@ -24,16 +24,14 @@ const struct builtin gallery[] = {
 };
 const int gallery_count = 1 + GALLERY_HIDDEN;
 
-static struct launcher the_launcher;
+struct launcher programs_launcher;
 
 enum err programs_find(const char *command, struct err_info *info) {
     if (page_has_program(command, strlen(command))) return ERR_NONE;
     return err_say(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
 }
 
-enum err programs_prepare(const struct trace_header *header, struct launcher **out, char *command,
-                          struct err_info *info) {
-    *out = &the_launcher;
+enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
     return programs_find(command, info);
 }
@@ -47,13 +45,12 @@ bool programs_on_path(const char *word) {
 }
 
 /* A twin costs next to nothing here, so every run has them. */
-bool programs_first_run(uint64_t seed) {
+bool programs_have_twins(uint64_t seed) {
     return true;
 }
 
 void programs_from_trace(const char *command) {}
 void programs_instead(const char *command) {}
-void programs_watched(bool watched) {}
 
 /* So does a new process: none is reused. */
 struct pool *pool_open(const struct host *host, bool *records) {

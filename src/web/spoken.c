@@ -110,7 +110,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     writer_put(json, NULL, opened);
     write_lesson(d, json);
     write_story(&story, "", json);
-    if (d->beside != NULL)
-        write_story(&beside_view(d->beside, d->now_us)->story, "in the second world ", json);
+    if (d->second != NULL)
+        write_story(&second_view(d->second, d->now_us)->story, "in the second world ", json);
     writer_end(json);
 }

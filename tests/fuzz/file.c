@@ -7,7 +7,7 @@
 
 #include "commands.h"
 #include "fuzz/fuzz.h"
-#include "tui/loop.h"
+#include "tui.h"
 
 static FILE *nowhere;
 

@@ -51,27 +51,26 @@ static void draw(struct run *self, uint64_t seed, int64_t faults_us) {
 
 static void take_until(struct run *self, struct engine *engine, int64_t until_us) {
     for (;;) {
-        const enum engine_answer answer = engine->ops->next(engine, until_us, true, &event);
+        const enum engine_answer answer = engine_next(engine, until_us, true, &event);
         if (answer == ENGINE_EVENT) add(self, &event);
         else if (answer != ENGINE_IDLE) return;
     }
 }
 
 static void record_threads(struct run *self, uint64_t seed) {
-    struct err_info info;
-    struct engine *engine;
+    static struct engine engine[1];
     draw(self, seed, FAULTS_US);
     self->header.engine = ENGINE_THREADS;
-    assert_int_equal(engine_threads_open(&self->header, &engine, &info), ERR_NONE);
-    engine->ops->speed(engine, 10000, TIME_NEVER, 0);
+    assert_int_equal(engine_open(engine, &self->header, CLOCK_PACED), ERR_NONE);
+    engine_speed(engine, 10000, TIME_NEVER, 0);
     for (int i = 0; i < plan.count; i++) {
         take_until(self, engine, plan.fault[i].at_us);
-        engine->ops->submit(engine, &plan.fault[i].command, 1);
+        engine_submit(engine, &plan.fault[i].command, 1);
     }
     take_until(self, engine, plan.calm_us + US_PER_S);
-    engine->ops->stop(engine);
+    engine_stop(engine, false);
     take_until(self, engine, TIME_NEVER);
-    engine->ops->close(engine);
+    engine_close(engine);
 }
 
 static int record_all_threads(void **state) {
@@ -125,7 +124,7 @@ static bool is_parents(const struct history *history, size_t number) {
 /* parent: NULL, or what the branch does as long as nobody does anything. */
 static void go_on(struct session *session, const struct history *parent) {
     size_t number = session->monitor.seq;
-    session->engine->ops->let(session->engine, ON_US);
+    engine_run_for(&session->engine, ON_US);
     for (int64_t done_us = 0; done_us <= ON_US; done_us += 50 * US_PER_MS) {
         enum engine_answer answer;
         while ((answer = session_next(session, false, &event)) != ENGINE_IDLE) {
@@ -136,44 +135,34 @@ static void go_on(struct session *session, const struct history *parent) {
     }
 }
 
+static struct session parent, branch;
+
+static bool fork_at(const struct run *run, size_t count) {
+    parent.header = run->header;
+    return session_fork(&branch, &parent, &run->history, count,
+                        history_get(&run->history, count - 1, &event)->t_us);
+}
+
 /* same: it goes on as it did. */
-static void begin(struct run *run, struct session *first, struct branches *branches) {
-    const struct session_options opening = { .header = &run->header };
-    assert_int_equal(session_open(first, &opening), ERR_NONE);
-    branches_open(branches, first);
-}
-
-static void end(struct run *run, struct session *first, struct branches *branches) {
-    branches_close(branches);
-    session_close(first);
-    history_close(&run->history);
-}
-
 static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
-    static struct session first;
-    struct branches branches;
     struct chooser chance;
-    struct err_info info = { "" };
-    const struct command did = { .kind = COMMAND_NOTE };
     chooser_init(&chance, seed);
-    begin(run, &first, &branches);
     for (int i = 0; i < FORKS; i++) {
         const uint32_t all = (uint32_t)run->history.count;
         const uint32_t count = i == 0 ? all : choose(&chance, all) + 1;
         const int64_t t_us = history_get(&run->history, count - 1, &event)->t_us;
-        const int to = branches_fork(&branches, &run->history, count, t_us, &did, &info);
-        if (to < 0)
+        if (!fork_at(run, count))
             fail_msg("seed %d, %d nodes, fork at %u: %s", (int)seed, run->header.elect.nodes, count,
-                     info.text);
-        struct session *session = branches.branch[to].session;
+                     branch.info.text);
+        struct session *session = &branch;
         assert_int_equal(session->monitor.seq, count);
         const uint64_t before = broken_safety(session);
         go_on(session, same ? &run->history : NULL);
         assert_true(session->now_us > t_us);
         assert_int_equal(broken_safety(session), before);
-        branches_drop(&branches);
+        session_close(&branch);
     }
-    end(run, &first, &branches);
+    history_close(&run->history);
 }
 
 static void record_sim(struct run *run) {
@@ -216,23 +205,20 @@ static void damage(struct run *run, struct chooser *chance) {
 
 /* A trace may hold anything. */
 static void a_damaged_run_makes_no_branch_and_no_harm(void **state) {
-    static struct session first;
     static struct run run;
-    struct branches branches;
-    const struct command did = { .kind = COMMAND_NOTE };
     int refused = 0;
     for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
         struct chooser chance;
-        struct err_info info = { "" };
         draw(&run, seed, FAULTS_US);
         record_sim(&run);
         chooser_init(&chance, seed);
         damage(&run, &chance);
-        begin(&run, &first, &branches);
-        const int to = branches_fork(&branches, &run.history, run.history.count,
-                                     history_newest(&run.history)->state->now_us, &did, &info);
-        refused += to < 0;
-        end(&run, &first, &branches);
+        if (!fork_at(&run, run.history.count)) {
+            refused++;
+            assert_true(text_starts(branch.info.text, "cannot branch: event "));
+        }
+        session_close(&branch);
+        history_close(&run.history);
     }
     assert_true(refused > SIM_RUNS / 2);
 }

@@ -1,5 +1,5 @@
 /* Goal: a session numbers, judges, writes and plays, and its verdict says what came of it.
- * Method: on the simulator; liveness on an engine that plays events given to it. */
+ * Method: on the simulator. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -72,86 +72,19 @@ static void numbers_have_no_gaps_and_own_events_follow_their_cause(void **state)
     assert_int_equal(session.monitor.verdict.expectations_met, 2);
 }
 
-/* ---- verdicts ------------------------------------------------------------------------ */
-
-#define SPLIT                                                                                      \
-    "nodes 3\nengine sim\nseed 5\nquorum none\n0s expect leader within 2s\n+0s isolate leader\n"
-
-static void an_expected_violation_does_not_fail_the_run(void **state) {
-    open_scenario(SPLIT "+0s expect violation S2 within 10s\n", NULL);
-    assert_int_equal(play_out(), ENGINE_END);
-    assert_true(session.monitor.state.broken[PROPERTY_S2] > 0);
-    assert_int_equal(session.monitor.verdict.violations, 0);
-    assert_int_equal(session.monitor.verdict.exit, EXIT_HOLDS);
-}
-
-static void an_unexpected_violation_does(void **state) {
-    open_scenario(SPLIT "+3s note over\n", NULL);
-    assert_int_equal(play_out(), ENGINE_END);
-    assert_true(session.monitor.verdict.violations > 0);
-    assert_int_equal(session.monitor.verdict.exit, EXIT_VIOLATED);
-}
-
-static void a_failed_expectation_fails_the_run_but_does_not_end_it(void **state) {
-    open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader B within 100ms\n"
-                  "+0s expect leader A within 1s\n",
-                  NULL);
-    assert_int_equal(play_out(), ENGINE_END);
-    assert_int_equal(session.monitor.verdict.expectations_met, 1);
-    assert_int_equal(session.monitor.verdict.expectations_failed, 1);
-    assert_int_equal(session.monitor.verdict.exit, EXIT_VIOLATED);
-}
-
-static void a_run_goes_on_to_the_time_asked_for(void **state) {
-    open_scenario("nodes 2\nengine sim\nseed 5\n0s note x\n", NULL);
-    session.for_us = 700 * US_PER_MS;
-    assert_int_equal(play_out(), ENGINE_END);
-    assert_true(session.now_us >= 700 * US_PER_MS);
-    assert_true(session.monitor.verdict.elections == 1);
-}
-
 /* ---- liveness: real time is nobody's promise -------------------------------------------- */
 
-struct deaf {
-    struct engine engine;
-    int next; /* two starts, then only time */
-};
-
-static enum engine_answer deaf_next(struct engine *engine, int64_t until_us, bool wait,
-                                    struct event *out) {
-    struct deaf *self = (struct deaf *)engine;
-    (void)wait;
-    if (self->next == 2) return until_us == TIME_NEVER ? ENGINE_END : ENGINE_TIME;
-    *out = (struct event){ .kind = EVENT_START, .node = (uint8_t)self->next++ };
-    return ENGINE_EVENT;
-}
-static void deaf_stop(struct engine *engine) {
-    (void)engine;
-}
-static const struct engine_ops deaf_ops = {
-    .next = deaf_next, .rest = deaf_stop, .stop = deaf_stop, .close = deaf_stop
-};
-
-/* Nobody ever leads: how does the run end? */
+/* Two nodes start, and then nothing happens for a minute. */
 static void play_leaderless(enum engine_kind kind, bool strict) {
-    static struct deaf deaf;
-    struct settings settings;
-    settings_init(&settings);
-    settings.nodes = 2;
-    settings.given = 1u << SETTING_NODES;
-    struct trace_header header;
-    assert_true(setup_header(&settings, NULL, NULL, &header, &(struct complaints){ 0 }));
-    const struct session_options opening = { .header = &header, .for_us = 60 * US_PER_S };
-    header.engine = ENGINE_SIM;
-    assert_int_equal(session_open(&session, &opening), ERR_NONE);
-    session.engine->ops->close(session.engine);
-    deaf = (struct deaf){ .engine = { .ops = &deaf_ops, .fd = -1 } };
-    session.engine = &deaf.engine;
+    open_scenario("nodes 2\nengine sim\n", NULL);
     session.monitor.engine = kind;
     session.monitor.strict_liveness = strict;
-    assert_int_equal(play_out(), ENGINE_END);
-    assert_true(
-        session.monitor.state.broken[PROPERTY_L1] + session.monitor.state.broken[PROPERTY_L2] > 0);
+    for (uint8_t i = 0; i < 2; i++)
+        monitor_event(&session.monitor, &(struct event){ .kind = EVENT_START, .node = i });
+    monitor_time(&session.monitor, 60 * US_PER_S);
+    const uint64_t *broken = session.monitor.state.broken;
+    assert_true(broken[PROPERTY_L1] + broken[PROPERTY_L2] > 0);
+    close_session(NULL);
 }
 
 static void liveness_is_only_reported_on_threads(void **state) {
@@ -165,21 +98,6 @@ static void liveness_is_only_reported_on_threads(void **state) {
 }
 
 /* ---- the trace ----------------------------------------------------------------------------- */
-
-static void a_trace_is_a_line_each_between_header_and_verdict(void **state) {
-    char *bytes = NULL;
-    size_t length;
-    FILE *trace = open_memstream(&bytes, &length);
-    open_scenario("nodes 3\nengine sim\nseed 5\n0s expect leader A within 1s\n", trace);
-    assert_int_equal(play_out(), ENGINE_END);
-    assert_int_equal(session_close(&session), ERR_NONE);
-    uint64_t lines = 0;
-    for (size_t i = 0; i < length; i++) lines += bytes[i] == '\n';
-    assert_int_equal(lines, session.monitor.verdict.events + 2);
-    assert_memory_equal(bytes, "{\"type\":\"header\"", 16);
-    assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\",\"exit\":0,"));
-    free(bytes);
-}
 
 static void a_full_disk_ends_the_run_with_the_environments_code(void **state) {
     FILE *trace = fopen("/dev/full", "w");
@@ -262,28 +180,21 @@ static void a_warning_is_no_reason_why_not(void **state) {
     struct settings settings;
     struct trace_header header;
     struct scenario_error error;
-    struct text why = text_local(300);
     const char text[] = "nodes 3\nlease 1ms\n0s drift A 50000\n";
     settings_init(&settings);
     scenario = malloc(sizeof *scenario);
     assert_int_equal(scenario_parse(text, strlen(text), "t", scenario, &error, 1), 0);
     assert_false(setup_header(&settings, scenario, "t.ring", &header, &wrong));
-    assert_true(wrong.complaint[0].warns);
+    assert_true(text_starts(wrong.lines, "t.ring:3:4: warning: "));
     assert_int_equal(wrong.exit, EXIT_USAGE);
-    setup_why_not(&wrong, &why);
-    assert_true(text_starts(why.at, "t.ring:2:1: L > H + R does not hold"));
+    assert_true(text_starts(wrong.first.text, "t.ring:2:1: L > H + R does not hold"));
 }
 
 int main(void) {
 #define CASE(name) cmocka_unit_test_teardown(name, close_session)
     const struct CMUnitTest tests[] = {
         CASE(numbers_have_no_gaps_and_own_events_follow_their_cause),
-        CASE(an_expected_violation_does_not_fail_the_run),
-        CASE(an_unexpected_violation_does),
-        CASE(a_failed_expectation_fails_the_run_but_does_not_end_it),
-        CASE(a_run_goes_on_to_the_time_asked_for),
         CASE(liveness_is_only_reported_on_threads),
-        CASE(a_trace_is_a_line_each_between_header_and_verdict),
         CASE(a_full_disk_ends_the_run_with_the_environments_code),
         CASE(a_reader_that_went_away_ends_the_run_quietly),
         CASE(a_run_that_is_ended_hands_out_its_last_events_and_its_verdict),

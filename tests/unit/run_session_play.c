@@ -15,8 +15,7 @@ enum { FRAME_US = 10000, HEARD_MAX = 100 };
 
 static struct session session;
 static struct scenario *opened, *played;
-static char why_buffer[400];
-static struct text why_not;
+static struct err_info why_not;
 
 /* Commands, answers to expectations, and violations, in words. */
 static struct {
@@ -77,8 +76,7 @@ static void run_for(int64_t us) {
 static void play(const char *text) {
     free(played);
     played = scenario_of("played", text);
-    why_not = text_in(why_buffer, sizeof why_buffer);
-    if (!session_play(&session, played, &why_not)) fail_msg("%s", why_buffer);
+    if (!session_play(&session, played, &why_not)) fail_msg("%s", why_not.text);
 }
 
 static bool expect(const char *text) {
@@ -86,7 +84,6 @@ static bool expect(const char *text) {
     struct statement_error error;
     assert_true(
         statement_parse(text, strlen(text), session.header.elect.nodes, &statement, &error));
-    why_not = text_in(why_buffer, sizeof why_buffer);
     return session_expect(&session, &statement, &why_not);
 }
 
@@ -122,9 +119,8 @@ static void what_does_not_fit_the_ring_is_refused_and_nothing_changes(void **sta
     open_ring("nodes 2\nengine sim\nseed 5\n0s note one\n+1s note two\n");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct scenario *bad = scenario_of("bad", cases[i].text);
-        why_not = text_in(why_buffer, sizeof why_buffer);
         assert_false(session_play(&session, bad, &why_not));
-        assert_string_equal(why_buffer, cases[i].why);
+        assert_string_equal(why_not.text, cases[i].why);
         free(bad);
     }
     run_for(1500 * US_PER_MS);
@@ -138,13 +134,11 @@ static void what_plays_is_replaced_or_stopped(void **state) {
     play("+0s note three\n+1s note four\n");
     run_for(500 * US_PER_MS);
     assert_ptr_equal(session.player.line, played->line);
-    session_stop_playing(&session);
+    assert_true(session_play(&session, NULL, NULL));
     assert_int_equal(session.player.count, 0);
     run_for(2 * US_PER_S);
     assert_int_equal(heard_count, 2);
     assert_heard(1, "note three");
-    assert_ptr_equal(session_branches_with(&session, 0), opened);
-    assert_null(session_branches_with(&session, US_PER_S)); /* by then it had been replaced */
 }
 
 static void a_violation_that_is_played_for_does_not_count(void **state) {
@@ -175,7 +169,7 @@ static void expectations_of_the_prompt_are_judged_beside_what_plays(void **state
     for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
         assert_true(expect("expect term A >= 9 within 9s"));
     assert_false(expect("expect term A >= 9 within 9s")); /* one from before is open, too */
-    assert_string_equal(why_buffer, "too many expectations are open: wait for one of them");
+    assert_string_equal(why_not.text, "too many expectations are open: wait for one of them");
 }
 
 static void several_links_are_cut_in_the_same_instant(void **state) {
@@ -209,11 +203,10 @@ static void what_is_asked_is_done_by_a_person(void **state) {
     assert_int_equal(heard_count, 0);
     assert_true(command_parse("kill B", 3, &commands[0]));
     assert_true(command_parse("revive B", 3, &commands[1]));
-    session_submit(&session, commands, 2);
+    engine_submit(&session.engine, commands, 2);
     run_for(US_PER_S);
     assert_int_equal(heard_count, 3);
     assert_heard(2, "note well done");
-    assert_null(session_branches_with(&session, 0)); /* what was read is not read again */
 }
 
 /* Somebody who does what is asked, as soon as it is. */
@@ -230,7 +223,7 @@ static void obey(const struct player_page *page) {
     } else if (page->wants == PAGE_DEED) {
         const size_t length = strlen(page->text);
         assert_true(statement_parse(page->text, length, whom.elect->nodes, &statement, &error));
-        session_submit(&session, commands, statement_commands(&statement, &whom, commands));
+        engine_submit(&session.engine, commands, statement_commands(&statement, &whom, commands));
     }
 }
 

@@ -48,18 +48,18 @@ static enum err open_text(const char *text) {
 }
 
 /* How many events come before the answer that ends the reading. */
-static int read_all(enum recording_answer *answer) {
+static int read_all(enum engine_answer *answer) {
     int count = 0;
-    while ((*answer = recording_next(&recording, &event, &err, &info)) == RECORDING_EVENT) count++;
+    while ((*answer = recording_next(&recording, &event, &err, &info)) == ENGINE_EVENT) count++;
     return count;
 }
 
 static void expect_refusal(const char *text, int events, int line, const char *says) {
-    enum recording_answer answer;
+    enum engine_answer answer;
     char place[80];
     assert_int_equal(open_text(text), ERR_NONE);
     assert_int_equal(read_all(&answer), events);
-    assert_int_equal(answer, RECORDING_FAILED);
+    assert_int_equal(answer, ENGINE_FAILED);
     assert_int_equal(err, ERR_TRACE);
     snprintf(place, sizeof place, "%s:%d:", path, line);
     assert_memory_equal(info.text, place, strlen(place));
@@ -68,12 +68,12 @@ static void expect_refusal(const char *text, int events, int line, const char *s
 }
 
 static void a_whole_trace_is_read_to_its_verdict(void **state) {
-    enum recording_answer answer;
+    enum engine_answer answer;
     assert_int_equal(open_text(HEADER STAND(5, 1) "\r\n" STAND(5, 3) VERDICT "\n"), ERR_NONE);
     assert_int_equal(recording.header.elect.nodes, 2);
     assert_int_equal(recording.header.elect.policy, QUORUM_MAJORITY);
     assert_int_equal(read_all(&answer), 2);
-    assert_int_equal(answer, RECORDING_END);
+    assert_int_equal(answer, ENGINE_END);
     assert_true(recording.has_verdict);
     assert_int_equal(recording.verdict.elections, 7);
     assert_int_equal(recording.t_us, 5);
@@ -81,10 +81,10 @@ static void a_whole_trace_is_read_to_its_verdict(void **state) {
 }
 
 static void expect_cut_short(const char *text, int events, const char *where) {
-    enum recording_answer answer;
+    enum engine_answer answer;
     assert_int_equal(open_text(text), ERR_NONE);
     assert_int_equal(read_all(&answer), events);
-    assert_int_equal(answer, RECORDING_END);
+    assert_int_equal(answer, ENGINE_END);
     assert_int_equal(err, ERR_CUT_SHORT);
     if (strstr(info.text, where) == NULL) fail_msg("%s: not `%s`", info.text, where);
     recording_close(&recording);
@@ -118,7 +118,7 @@ static void a_line_without_end_is_refused(void **state) {
 
 /* What a later program tells of an event may be long. */
 static void a_long_line_is_read(void **state) {
-    enum recording_answer answer;
+    enum engine_answer answer;
     char *text = malloc(1 << 20);
     assert_non_null(text);
     const int length = snprintf(text, 1 << 20, "%s{\"type\":\"event\",\"more\":\"", HEADER);
@@ -128,7 +128,7 @@ static void a_long_line_is_read(void **state) {
     assert_int_equal(open_text(text), ERR_NONE);
     free(text);
     assert_int_equal(read_all(&answer), 2);
-    assert_int_equal(answer, RECORDING_END);
+    assert_int_equal(answer, ENGINE_END);
     assert_int_equal(recording.lines.taken_bytes, recording.lines.file_bytes);
     recording_close(&recording);
 }

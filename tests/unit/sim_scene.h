@@ -15,21 +15,21 @@
 
 enum { RECORD_MAX = 20000 };
 
-struct recorder {
+struct scene_events {
     struct event_sink sink;
     int count;
     struct event event[RECORD_MAX];
 };
 
 static inline void recorder_put(struct event_sink *sink, const struct event *event) {
-    struct recorder *self = (struct recorder *)sink;
+    struct scene_events *self = (struct scene_events *)sink;
     assert_true(self->count < RECORD_MAX);
     self->event[self->count++] = *event;
 }
 
 struct scene {
     struct sim sim;
-    struct recorder told;
+    struct scene_events told;
 };
 
 static inline struct elect_config scene_config(uint8_t nodes, enum quorum_policy policy) {

@@ -5,14 +5,15 @@
 #include <stdint.h>
 
 #include <cmocka.h>
+#include <stdlib.h>
 
 #include "base.h"
-#include "tui/view/folds.h"
+#include "tui/playhead.h"
 
 static void short_pauses_are_not_folded(void **state) {
     struct folds folds = { 0 };
     for (int64_t i = 1; i <= 5; i++) folds_reach(&folds, i * FOLD_QUIET_US, true);
-    assert_null(folds_before(&folds, TIME_NEVER));
+    assert_null(folds_before(&folds, TIME_NEVER, false));
     assert_int_equal(folds_shown_us(&folds, 123456789), 123456789);
 }
 
@@ -31,7 +32,7 @@ static void a_hundred_quiet_days_take_the_same_time_each(void **state) {
         assert_int_equal(folds_shown_us(&folds, folds_real_us(&folds, shown_us)), shown_us);
     }
     assert_int_equal(folds_real_us(&folds, TIME_NEVER), TIME_NEVER);
-    folds_close(&folds);
+    free(folds.fold);
 }
 
 int main(void) {

@@ -6,12 +6,7 @@
 #include <stdlib.h>
 #include <wordexp.h>
 
-#include "tui/acts.h"
 #include "commands.h"
-#include "tui/link.h"
-#include "tui/next.h"
-#include "tui/time.h"
-#include "tui/worlds.h"
 
 enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16, ROW_BYTES = COLS * CELL_BYTES + 1 };
 
@@ -28,11 +23,7 @@ static uint32_t below(uint32_t count) {
 /* ---- a dashboard, as `ringleader tui` opens it ----------------------------------------------- */
 
 static void begin_run(void) {
-    const struct tui_options look = {
-        .display = { .no_terminal = true, .rows = ROWS, .cols = COLS },
-        .next = &next,
-        .speed_permille = (uint32_t)options_number(&options, "speed", 0),
-    };
+    const struct display_options display = { .no_terminal = true, .rows = ROWS, .cols = COLS };
     const struct session_options opening = {
         .header = &next.header, .scenario = next.scenario, .clock = CLOCK_PACED, .interactive = true
     };
@@ -41,13 +32,16 @@ static void begin_run(void) {
     next.begins = false;
     assert_int_equal(next.wrong.exit, EXIT_HOLDS);
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
-    assert_int_equal(display_open(&look.display, &(struct err_info){ "" }), ERR_NONE);
-    assert_true(dashboard_open(&d, &session, &look));
+    assert_int_equal(display_open(&display, &(struct err_info){ "" }), ERR_NONE);
+    assert_true(dashboard_open(&d, &session, &next));
+    d.speed_permille = d.past_speed_permille = (uint32_t)options_number(&options, "speed", 0);
+    pace_apply(&d);
     d.rows = ROWS;
     d.cols = COLS;
-    worlds_begin(&d);
-    deeds_begin(&d);
-    while (d.deeds.again.goes_on) deeds_follow(&d);
+    if (next.two_worlds) key_worlds(&d, CODE_NONE);
+    actions_begin(&d);
+    seek_begin(&d);
+    while (d.seek.active) seek_continue(&d);
 }
 
 static void end_run(void) {
@@ -80,7 +74,7 @@ static void frames(uint32_t count) {
         d.real_us = display_now_us();
         take_events(&d);
         play_past(&d);
-        acts_follow(&d);
+        playlist_follow(&d);
     }
     while (!worlds_follow(&d)) continue;
     screen_draw(&d);
@@ -186,7 +180,7 @@ static void look(struct seen *out) {
     d.past_speed_permille = d.speed_permille;
     d.answer[0] = '\0';
     while (!worlds_follow(&d)) continue;
-    tell_pace(&d);
+    pace_apply(&d);
     screen_draw(&d);
     for (int row = 0; row < ROWS; row++)
         (void)cells_row_text(&d.cells, row, out->screen[row], ROW_BYTES);

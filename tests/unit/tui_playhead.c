@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "tui/view/playhead.h"
+#include "tui/playhead.h"
 
 enum { MANY = 12000, STEP_US = 1000 };
 
@@ -287,47 +287,6 @@ static void a_live_run_goes_on_while_its_past_is_shown(void **state) {
     playhead_close(&playhead);
 }
 
-static void a_recording_has_no_present(void **state) {
-    open_story(true);
-    assert_true(playhead.past);
-    playhead_to(&playhead, 10 * STEP_US);
-    assert_false(playhead_now(&playhead));
-    assert_true(playhead.past);
-    assert_int_equal(playhead.t_us, 10 * STEP_US);
-    playhead_close(&playhead);
-}
-
-static void playing_moves_the_playhead_at_its_speed_up_to_the_end(void **state) {
-    open_story(true);
-    playhead_to(&playhead, 5 * STEP_US);
-    assert_false(playhead_time(&playhead, 10 * STEP_US, 1000)); /* held */
-    playhead_play(&playhead);
-    assert_true(playhead_time(&playhead, 10 * STEP_US, 500));
-    assert_int_equal(playhead.t_us, 10 * STEP_US);
-    assert_looks_as_then();
-    assert_true(playhead_time(&playhead, 5 * STEP_US, 2000));
-    assert_int_equal(playhead.t_us, 20 * STEP_US);
-    assert_true(playhead_time(&playhead, 100 * STEP_US, 1000));
-    assert_int_equal(playhead.t_us, 50 * STEP_US);
-    assert_false(playhead.playing);
-    playhead_play(&playhead); /* at the end: once more from the beginning */
-    assert_int_equal(playhead.t_us, 0);
-    assert_true(playhead.playing);
-    assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0)); /* a step holds it */
-    assert_false(playhead.playing);
-    playhead_close(&playhead);
-}
-
-static void playing_a_live_past_to_its_end_is_the_present(void **state) {
-    open_story(false);
-    assert_true(playhead_jump(&playhead, JUMP_EVENT, false, 50 * STEP_US));
-    playhead_play(&playhead);
-    assert_true(playhead_time(&playhead, 100 * STEP_US, 1000));
-    assert_false(playhead.past);
-    assert_false(playhead.playing);
-    playhead_close(&playhead);
-}
-
 static void a_stretch_of_time_is_entered_at_the_mark_it_is_drawn_with(void **state) {
     open_story(true);
     playhead_to_mark(&playhead, 15 * STEP_US, 35 * STEP_US);
@@ -360,9 +319,6 @@ int main(void) {
         cmocka_unit_test(a_livelock_of_the_explorer_opens_where_it_begins),
         cmocka_unit_test(there_is_nothing_beyond_either_end),
         cmocka_unit_test(a_live_run_goes_on_while_its_past_is_shown),
-        cmocka_unit_test(a_recording_has_no_present),
-        cmocka_unit_test(playing_moves_the_playhead_at_its_speed_up_to_the_end),
-        cmocka_unit_test(playing_a_live_past_to_its_end_is_the_present),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,10 +1,9 @@
 /* Goal: the beginning of an election is not missed, however late a frame comes. */
 #include "tui_rig.h"
-#include "tui/time.h"
 
 static void a_late_frame_finds_the_election_at_its_beginning(void **state) {
     open_led_ring("");
-    assert_true(set_speed(&d, 0));
+    set_speed(&d, 0);
     type("K");
     while (d.pace.change_us == TIME_NEVER || d.present_us < d.pace.change_us - 50000) pass(0);
     const int64_t change_us = d.pace.change_us;

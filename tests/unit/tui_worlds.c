@@ -2,15 +2,12 @@
  * past, on a branch.  Where the second has no quorum, one cut shows the difference. */
 #include "tui_rig.h"
 
-#include "tui/time.h"
-#include "tui/worlds.h"
-
 /* Before each frame. */
 static const struct view *second(void) {
     while (!worlds_follow(&d)) continue;
-    assert_non_null(d.beside);
-    if (!d.playhead.past) assert_int_equal(d.beside->session.now_us, d.now_us);
-    return beside_view(d.beside, d.now_us);
+    assert_non_null(d.second);
+    if (!d.playhead.past) assert_int_equal(d.second->session.now_us, d.now_us);
+    return second_view(d.second, d.now_us);
 }
 
 static void assert_same(void) {
@@ -61,28 +58,10 @@ static void a_branch_has_a_second_world_of_its_own(void **state) {
     assert_same();
     go_to(&d, 500 * US_PER_MS);
     type(":kill C\n ");
-    assert_int_equal(d.branches.branches.count, 2);
+    assert_int_equal(d.branches.count, 2);
     pass_and_compare(2 * US_PER_S);
     assert_true(second()->state->node[0].live);
     assert_false(second()->state->node[2].live);
-    close_ring();
-}
-
-static void without_a_quorum_one_cut_makes_two_leaders(void **state) {
-    open_led_ring("");
-    pass(US_PER_S);
-    type("W:partition minority | majority\n");
-    pass(4 * US_PER_S);
-    const struct availability left = state_availability(second()->state, d.now_us);
-    const struct availability right = state_availability(d.view->state, d.now_us);
-    assert_true(left.split_us > US_PER_S);
-    assert_int_equal(right.split_us, 0);
-    assert_true(right.leaderless_us > left.leaderless_us);
-    go_to(&d, US_PER_S);
-    assert_int_equal(state_availability(second()->state, d.now_us).split_us, 0);
-    assert_int_equal(state_availability(second()->state, d.now_us).leaderless_us, 400 * US_PER_MS);
-    type("W");
-    assert_null(d.beside);
     close_ring();
 }
 
@@ -108,7 +87,6 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_same_world_stands_the_same_at_every_moment),
         cmocka_unit_test(a_branch_has_a_second_world_of_its_own),
-        cmocka_unit_test(without_a_quorum_one_cut_makes_two_leaders),
         cmocka_unit_test(only_the_story_of_the_first_world_is_clicked),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

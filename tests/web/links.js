@@ -86,7 +86,7 @@ await claims({
       [`--seed 5 --do '1s kill A; 2s ki`, /cut off/, '#notice', /A ✖ down[^]*line 2 of --do/],
       [`--seed 6 --scenario '1s teleport A'`, /--scenario:1:4: /, '#notice', /seed 6/],
       ['no-such --seed 9 --at 2s -- bogus', /no-such.*bogus/, '#notice', /seed 9.*2\.000 s/],
-      ['--mark 2-0000 --seed 7 --at 1s', /newer ringleader/, '#screen', /seed 7.*1\.000 s/],
+      ['--mark 2-0000 --seed 7 --at 1s', /another version/, '#screen', /seed 7.*1\.000 s/],
       ['--seed 8 --at 999999m %E2%8', /--at: `999999m`/, '#notice', /seed 8/],
     ]) {
       await follow(page, hash);

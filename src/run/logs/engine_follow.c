@@ -14,7 +14,6 @@ enum {
 
 /* Times are those of the logs, since 1970, unless they are called real. */
 struct follow {
-    struct engine engine;
     struct log_reader *reader;
     struct account_options options;
     struct feeds feeds;
@@ -37,12 +36,7 @@ struct follow {
     bool has_event, over;
     uint64_t added; /* events, so far */
     uint64_t seq;
-    bool stopped;
 };
-
-static struct follow *of(struct engine *engine) {
-    return (struct follow *)engine; /* the first member */
-}
 
 /* ---- the clock -------------------------------------------------------------------------- */
 
@@ -61,8 +55,7 @@ static void set_clock(struct follow *self, bool afresh) {
     self->newest_us = newest_us;
 }
 
-static int64_t follow_now(const struct engine *engine) {
-    const struct follow *self = (const struct follow *)engine;
+int64_t follow_now_us(const struct follow *self) {
     const int64_t t_us = now_us(self) - self->recording.header.logs.began_us;
     return t_us < 0 ? 0 : t_us < TRACE_TIME_MAX_US ? t_us : TRACE_TIME_MAX_US;
 }
@@ -189,9 +182,9 @@ static enum err make_recording(struct follow *self) {
     return ERR_NONE;
 }
 
-static bool follow_renew(struct engine *engine, struct trace_header *header) {
-    struct follow *self = of(engine);
-    if (engine->err != ERR_NONE || self->stopped) return false;
+bool follow_renew(struct engine *engine, struct trace_header *header) {
+    struct follow *self = engine->follow;
+    if (engine->err != ERR_NONE || engine->stopped) return false;
     engine->err = feeds_read(&self->feeds, &engine->info);
     engine->behind = self->feeds.behind;
     if (engine->err != ERR_NONE || !self->feeds.news || clock_now_us() < self->due_real_us)
@@ -255,12 +248,10 @@ static void rest(struct follow *self) {
     self->over = true;
 }
 
-static enum engine_answer follow_next(struct engine *engine, int64_t until_us, bool wait,
-                                      struct event *out) {
-    struct follow *self = of(engine);
-    (void)until_us, (void)wait;
+enum engine_answer follow_next(struct engine *engine, struct event *out) {
+    struct follow *self = engine->follow;
     if (engine->err != ERR_NONE) return ENGINE_FAILED;
-    if (self->stopped) return ENGINE_END;
+    if (engine->stopped) return ENGINE_END;
     if (!self->has_event && !self->over) {
         self->has_event = log_recording_next(&self->recording, &self->event);
         if (!self->has_event) rest(self);
@@ -297,8 +288,7 @@ static void say_waiting(const struct follow *self, struct text *out) {
 }
 
 /* The selected member's end first. */
-static bool follow_say(const struct engine *engine, uint8_t selected, struct text *out) {
-    const struct follow *self = (const struct follow *)engine;
+bool follow_say(const struct follow *self, uint8_t selected, struct text *out) {
     const struct feed *said = NULL;
     int ended = 0;
     for (const struct feed *feed = self->feeds.feed; feed < self->feeds.feed + self->feeds.count;
@@ -314,45 +304,25 @@ static bool follow_say(const struct engine *engine, uint8_t selected, struct tex
 
 /* ---- opening and closing ---------------------------------------------------------------- */
 
-static void follow_stop(struct engine *engine) {
-    of(engine)->stopped = true;
+void follow_close(struct follow *self) {
+    feeds_close(&self->feeds);
+    log_recording_close(&self->recording);
+    account_close(&self->account);
+    log_reader_close(self->reader);
+    free(self);
 }
 
-static void follow_close(struct engine *engine) {
-    feeds_close(&of(engine)->feeds);
-    log_recording_close(&of(engine)->recording);
-    account_close(&of(engine)->account);
-    log_reader_close(of(engine)->reader);
-    free(engine);
-}
-
-static const struct engine_ops follow_ops = {
-    .next = follow_next,
-    .now_us = follow_now,
-    .stop = follow_stop,
-    .close = follow_close,
-    .renew = follow_renew,
-    .say = follow_say,
-};
-
-enum err engine_follow_open(const struct options *line, struct trace_header *header,
-                            struct engine **out, struct err_info *info) {
-    struct follow *self = calloc(1, sizeof *self);
-    *out = NULL;
+enum err follow_open(struct engine *engine, const struct options *line,
+                     struct trace_header *header) {
+    struct follow *self = engine->follow = calloc(1, sizeof *self);
+    struct err_info *info = &engine->info;
     if (self == NULL) return ERR_NO_MEMORY;
-    self->engine.ops = &follow_ops;
-    self->engine.fd = -1;
     self->options = recording_options(line);
     self->waits = true;
     enum err err = logs_read(&self->reader, options_text(line, "rules"), NULL, 0, info);
     if (err == ERR_NONE)
         err = feeds_open(&self->feeds, self->reader, line->operands, line->operand_count, info);
     if (err == ERR_NONE) err = make_recording(self);
-    if (err != ERR_NONE) {
-        follow_close(&self->engine);
-        return err;
-    }
     *header = self->recording.header;
-    *out = &self->engine;
-    return ERR_NONE;
+    return err;
 }

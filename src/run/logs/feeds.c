@@ -65,14 +65,13 @@ static enum err add_folder(struct feeds *self, const char *folder, struct err_in
 
 static enum err start_command(struct feed *self, struct err_info *info) {
     struct text line = text_local(4 * PROGRAM_COMMAND_BYTES);
-    struct launcher *launcher;
     text_add(&line, "exec </dev/null 2>&1 ");
     text_add(&line, self->kind == FEED_FILE ? "tail -n +1 -F -- " : "/bin/sh -c ");
     text_add_argument(&line, self->path);
     if (line.cut) return err_say(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
     self->process.no_terminal = true;
-    const enum err err = programs_launcher(&launcher, info);
-    return err == ERR_NONE ? process_start(&self->process, launcher, line.at, info) : err;
+    const enum err err = programs_open(info);
+    return err == ERR_NONE ? process_start(&self->process, &programs_launcher, line.at, info) : err;
 }
 
 /* Stdin may be the shell's, too, and stays as it is: nothing is read before poll() has seen it. */

@@ -109,13 +109,12 @@ static enum err ask_version(const struct system_file *file, const char *command,
                             struct process *out, struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
     struct text path = text_in(variables, sizeof variables - 1);
-    struct launcher *launcher;
     text_add(&path, "PATH=");
     add_path(file, &path);
     *out = (struct process){ .in = -1, .out = -1, .variables = variables };
-    enum err err = programs_launcher(&launcher, info);
+    enum err err = programs_open(info);
     if (err == ERR_NONE) err = write_call(file, command, "version", call, info);
-    if (err == ERR_NONE) err = process_start(out, launcher, call, info);
+    if (err == ERR_NONE) err = process_start(out, &programs_launcher, call, info);
     out->variables = NULL;
     return err;
 }
@@ -185,7 +184,7 @@ static enum err read_default(const struct system_file *file, enum setting settin
 
 static enum err check_commands(const struct system_file *file, const struct programs *programs,
                                struct err_info *info) {
-    enum err err = programs_refuse_stranger(programs->command, info);
+    enum err err = programs_refuse_untrusted(programs->command, info);
     if (err == ERR_NONE && file->builtin == NULL) err = programs_find(programs->command, info);
     if (err == ERR_NONE) err = programs_find(programs->state, info);
     if (err == ERR_NONE && !text_equal(programs->client, "none"))
@@ -230,13 +229,12 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     struct system_config config = { .ports = "" };
     struct text path = text_in(config.path, sizeof config.path);
     struct system_file file;
-    struct launcher *launcher = NULL;
     const char *given[JOB_COUNT] = { find_file(programs->command, &file) ? "" : programs->command,
                                      programs->state, programs->client, programs->client };
     add_path(&file, &path);
     text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").at);
-    enum err err = programs_refuse_stranger(programs->command, info);
-    if (err == ERR_NONE) err = programs_launcher(&launcher, info);
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE) err = programs_open(info);
     for (int i = 0; err == ERR_NONE && i < (header->elect.clients ? JOB_COUNT : JOB_WRITE); i++) {
         if (given[i][0] == '\0')
             err = write_call(&file, programs->command, verbs[i], config.command[i], info);
@@ -244,5 +242,5 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
             snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", given[i],
                      i >= JOB_WRITE ? verbs[i] : "");
     }
-    return err == ERR_NONE ? system_open(header, &config, launcher, out, info) : err;
+    return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;
 }

@@ -66,7 +66,7 @@ static void look_as_before(struct dashboard *d, const struct old *old) {
 
 /* The past reaches up to the present, however long ago its last event was. */
 static void reach_present(struct dashboard *d) {
-    const int64_t now_us = d->session->engine->ops->now_us(d->session->engine);
+    const int64_t now_us = engine_now_us(&d->session->engine);
     if (now_us <= d->playhead.last_us) return;
     d->playhead.last_us = now_us;
     folds_reach(&d->playhead.folds, now_us, false);

@@ -2,7 +2,6 @@
  * far apart they are: a row of its own says how long nothing happened. */
 #include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
-#include "tui/time.h"
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 

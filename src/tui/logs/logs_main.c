@@ -164,9 +164,9 @@ struct story logs_story(const struct dashboard *d) {
     const struct story *begun = &d->view->story;
     const size_t shown = shown_events(d);
     if (begun->count == 0) return *begun;
-    if (run == history_run(history) && whole.step[0].first == begun->step[0].first && shown <= end)
+    if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
         return whole;
-    run = history_run(history);
+    run = history->run;
     whole = *begun;
     for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
         const struct story *later = &history_view(history, &moment, end + 1)->story;

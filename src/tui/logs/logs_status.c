@@ -1,7 +1,6 @@
 /* Logs: title, status line and sentence; and what all their pages draw with. */
 #include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
-#include "tui/time.h"
 
 enum { WORDS_BYTES = 400 };
 
@@ -91,7 +90,7 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     }
     if (speed_now(d) != 1000) {
         strip_begin(strip, 6, style, &words);
-        add_speed_words(d, &words);
+        speed_say(d, &words);
         strip_right(strip);
     }
     strip_begin(strip, 19, style, &words);
@@ -169,7 +168,7 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
 /* The answer to a key; else what is wrong with logs that are followed; else what happened last. */
 static void draw_message(const struct dashboard *d, struct rect rect, struct cells *cells) {
     static struct event event;
-    const struct engine *engine = d->session->engine;
+    const struct engine *engine = &d->session->engine;
     const struct names names = logs_names(d);
     struct text words = text_local(WORDS_BYTES), span = text_local(WORDS_BYTES / 4);
     if (d->answer[0] != '\0') {
@@ -177,7 +176,7 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
                       d->answer);
         return;
     }
-    if (d->live && !d->playhead.past && engine->ops->say(engine, d->selected, &words)) {
+    if (d->live && !d->playhead.past && follow_say(engine->follow, d->selected, &words)) {
         draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
         return;
     }

@@ -24,7 +24,7 @@ static void add_outcome(const struct playhead *playhead, struct text *out) {
 }
 
 static void add_branch(struct dashboard *d, struct menu *menu, int i) {
-    const struct branches *branches = &d->branches.branches;
+    const struct branches *branches = &d->branches;
     const struct branch *branch = &branches->branch[i];
     const bool shown = i == branches->at;
     char name_text[64], help_text[ANSWER_BYTES];
@@ -40,15 +40,15 @@ static void add_branch(struct dashboard *d, struct menu *menu, int i) {
         command_print(&branch->did, &help);
         text_add(&help, "; ");
     }
-    add_outcome(shown ? &d->playhead : &d->branches.place[i].playhead, &help);
+    add_outcome(shown ? &d->playhead : &d->branches.branch[i].playhead, &help);
     (void)menu_add(menu, name_text, help_text);
 }
 
 void branch_choose(struct dashboard *d, int to) {
     struct text number = text_local(8);
-    if (to == d->branches.branches.at) return;
+    if (to == d->branches.at) return;
     text_add_int(&number, to + 1);
-    deeds_note(d, "branch", number.at);
+    actions_note(d, text_temp("branch %s", number.at));
     branch_show(d, to);
 }
 
@@ -57,7 +57,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
 }
 
 void key_branches(struct dashboard *d, int code) {
-    const struct branches *branches = &d->branches.branches;
+    const struct branches *branches = &d->branches;
     (void)code;
     if (d->session->player.detour) {
         answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");

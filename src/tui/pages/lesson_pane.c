@@ -1,9 +1,7 @@
 /* Above every page, while a scenario plays: what there is to read, and what it waits for. */
 #include <string.h>
 
-#include "tui/acts.h"
 #include "tui/draw/draw.h"
-#include "tui/notes.h"
 #include "tui/pages/pages.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
@@ -36,8 +34,8 @@ static void add_wants(const struct player_page *page, struct text *out) {
 }
 
 bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out) {
-    if (lesson_say_astray(d, out)) return true;
-    if (!acts_say_last_page(d, out)) add_wants(page, out);
+    if (lesson_off_track(d, out)) return true;
+    if (!playlist_say_last_page(d, out)) add_wants(page, out);
     return false;
 }
 
@@ -80,7 +78,7 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
         text = text_in(buffer, sizeof buffer);
         text_addf(&text, "%d of %d, Esc ends it", page.step, page.steps);
         struct text title = text_local(TEXT_BYTES);
-        if (d->played.scenario == NULL && rect.cols >= 60) acts_say_place(d, &title);
+        if (d->played.scenario == NULL && rect.cols >= 60) playlist_say_place(d, &title);
         text_addf(&title, "%s%s", title.length > 0 ? ": " : "", plays->header.name);
         rect = draw_frame(cells, rect, false, STYLE_FRAME, title.at, buffer);
     }
@@ -88,10 +86,9 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
     const enum style style = aside ? STYLE_DIM : STYLE_PLAIN;
     struct rect shown = words;
-    const bool fits =
-        lesson_words(d, &page, NULL, words, style) <= words.rows || page.line_count == 0;
+    const bool fits = lesson_draw(&page, NULL, words, style) <= words.rows || page.line_count == 0;
     if (!fits && shown.rows > 0) shown.rows--;
-    const int used = lesson_words(d, &page, cells, shown, style);
+    const int used = lesson_draw(&page, cells, shown, style);
     draw_wants(d, &page, cells, rect, shown.rows - used);
     if (fits) return;
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";

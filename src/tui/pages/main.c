@@ -1,11 +1,8 @@
 /* The main page: the ring and its story; selecting nodes and beats. */
 #include "tui/draw/draw.h"
-#include "tui/acts.h"
-#include "tui/library.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "tui/terminal/display.h"
-#include "tui/time.h"
 
 /* ---- the page -------------------------------------------------------------------------------- */
 
@@ -53,7 +50,7 @@ static void scene_draw(const struct scene *scene, struct cells *cells) {
 /* One of two worlds: its status in the first row, and below it what it has cost. */
 static void world_draw(struct dashboard *d, bool second, struct rect rect, struct cells *cells) {
     static struct scene scene;
-    const struct view *view = second ? beside_view(d->beside, d->now_us) : d->view;
+    const struct view *view = second ? second_view(d->second, d->now_us) : d->view;
     world_status_draw(d, view, second, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 },
                       cells);
     struct rect costs = rect;
@@ -61,7 +58,7 @@ static void world_draw(struct dashboard *d, bool second, struct rect rect, struc
     costs.row += rect.rows - costs.rows;
     rect.row++;
     rect.rows -= 1 + costs.rows;
-    scene_compute(d, view, second ? beside_us(d->beside, d->now_us) : d->now_us, rect, &scene);
+    scene_compute(d, view, second ? second_time_us(d->second, d->now_us) : d->now_us, rect, &scene);
     scene_draw(&scene, cells);
     costs_draw(&scene, costs, cells);
 }
@@ -80,7 +77,7 @@ static void worlds_draw(struct dashboard *d, const struct layout *layout, struct
         place[1] = (struct rect){ top + upper + 1, 1, upper, cols - 2 };
         line = (struct rect){ top + upper, 0, 1, cols };
     }
-    const bool swapped = beside_is_left(d->beside);
+    const bool swapped = d->second->left;
     draw_erase(cells, layout->status);
     world_draw(d, false, place[swapped], cells);
     world_draw(d, true, place[!swapped], cells);
@@ -106,7 +103,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     static struct scene scene;
     struct rect rect = layout->body;
     follow_story(d);
-    if (d->beside != NULL) {
+    if (d->second != NULL) {
         worlds_draw(d, layout, cells);
         return;
     }
@@ -158,7 +155,7 @@ static bool beat_is_picked(const struct dashboard *d) {
 
 const struct key main_keys[] = {
     { "Enter", key_beat_go, "go there", .useful = beat_is_picked },
-    { "Enter", key_read_on, "begins the next", .useful = acts_wait },
+    { "Enter", key_read_on, "begins the next", .useful = playlist_waits },
     { "Up Down", key_beat, "story",
       "pick a moment of the story; Enter goes there, e lists its events", .rank = 7 },
     { "Esc", main_leave, .also = "^G" },

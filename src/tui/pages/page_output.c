@@ -3,7 +3,6 @@
 
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
-#include "tui/worlds.h"
 
 enum {
     TAIL_BYTES = 32768,
@@ -16,8 +15,8 @@ enum {
 static struct {
     struct scroll scroll;
     bool drawn;
-    struct errand *exec; /* owned; NULL: the page shows stderr */
-    int exec_status;     /* negative while it runs */
+    struct exec_job *exec; /* owned; NULL: the page shows stderr */
+    int exec_status;       /* negative while it runs */
     char exec_line[TYPED_BYTES];
     struct {
         char text[EVENT_TEXT_BYTES];
@@ -51,7 +50,7 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
     if (runs && (read_us == 0 || d->real_us - read_us >= REREAD_US)) {
         struct text last = text_in(state.last[node].text, sizeof state.last[node].text);
         struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
-        session_words(d->session, node, &line, &path);
+        engine_stderr(&d->session->engine, node, &line, &path);
         if (d->view->header.elect.system) add_message_of(line.at, &last);
         else text_add(&last, line.at);
         state.last[node].read_us = d->real_us;
@@ -93,13 +92,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     struct text title = text_local(48), path = text_local(PATH_BYTES);
     struct text status = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
     if (state.exec != NULL) {
-        if (state.exec_status < 0) state.exec_status = errand_status(state.exec);
-        errand_output(state.exec, &path);
+        if (state.exec_status < 0) state.exec_status = exec_job_status(state.exec);
+        exec_job_output(state.exec, &path);
         text_addf(&title, "exec %s", state.exec_line);
         text_addf(&status, state.exec_status < 0 ? "running; Esc stops it" : "exit status %d",
                   state.exec_status);
     } else {
-        if (d->live) session_words(d->session, d->selected, &last, &path);
+        if (d->live) engine_stderr(&d->session->engine, d->selected, &last, &path);
         text_addf(&title, "%s of %s", d->view->header.elect.system ? "log" : "stderr",
                   node_name(d->selected));
         text_add(&status, path.length > 0 ? path.at : "it is kept only while the programs run");
@@ -126,12 +125,12 @@ static bool open_output(struct dashboard *d) {
 
 /* A command lasts no longer than its sheet. */
 static void close_output(void) {
-    errand_close(state.exec);
+    exec_job_close(state.exec);
     state.exec = NULL;
     state.drawn = false;
 }
 
-bool output_exec(struct dashboard *d, const char *line, char why[ANSWER_BYTES]) {
+bool output_exec(struct dashboard *d, const char *line) {
     const uint8_t node = (uint8_t)((line[0] & ~32) - 'A');
     const char *command = line + strcspn(line, " "), *why_not = why_not_act(d);
     const bool named = command == line + 1 && node < d->view->nodes;
@@ -148,12 +147,11 @@ bool output_exec(struct dashboard *d, const char *line, char why[ANSWER_BYTES]) 
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);
     } else if (!named || *command == '\0') {
-        text_copy(why, ANSWER_BYTES, "expected a node and a command: exec B redis-cli role");
-        return false;
+        return answer_refuse(d, "expected a node and a command: exec B redis-cli role");
     } else {
         text_copy(state.exec_line, sizeof state.exec_line, line);
         state.exec_status = -1;
-        state.exec = errand_open(node, command, &info);
+        state.exec = exec_job_open(node, command, &info);
         if (state.exec != NULL) page_open(d, &output_page);
         else answer_refuse(d, "%s", info.text);
     }

@@ -1,13 +1,8 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
-#include "tui/library.h"
-#include "tui/link.h"
-#include "tui/next.h"
 #include "tui/pages/pages.h"
 #include "tui/config.h"
 #include "tui/save.h"
 #include "tui/terminal/display.h"
-#include "tui/time.h"
-#include "tui/worlds.h"
 
 enum { HISTORY_MAX = 50 };
 
@@ -23,40 +18,30 @@ static struct {
 /* ---- the dashboard's own words --------------------------------------------------------------- */
 
 /* Moves the caret from the start of the parsed text to the mistake.  Returns false. */
-static bool refuse(const struct statement_error *error, char why[ANSWER_BYTES]) {
+static bool refuse(struct dashboard *d, const struct statement_error *error) {
     prompt.error_at += (int)error->column - 1;
-    text_copy(why, ANSWER_BYTES, error->message);
-    return false;
+    return answer_refuse(d, "%s", error->message);
 }
 
-static bool run_restart(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+static bool run_restart(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
-    return settings_parse(&over, rest, &error) ? next_again(d, &over, why) : refuse(&error, why);
+    return settings_parse(&over, rest, &error) ? next_again(d, &over) : refuse(d, &error);
 }
 
-static bool run_beside(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+static bool run_beside(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
     if (strcmp(rest, "off") == 0) worlds_close(d);
     else if (*rest == '\0') key_worlds_choose(d, CODE_NONE);
-    else if (beside_parse(&over, rest, &error)) return worlds_choose(d, &over, why);
-    else return refuse(&error, why);
+    else if (second_parse(&over, rest, &error)) return worlds_choose(d, &over);
+    else return refuse(d, &error);
     return true;
 }
 
-static bool run_until(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+static bool run_until(struct dashboard *d, const char *rest) {
     struct statement_error error;
-    struct condition wanted;
-    if (strcmp(rest, "off") == 0) {
-        d->until.active = false;
-    } else if (*rest != '\0') {
-        if (!condition_parse(rest, d->view->nodes, &wanted, &error)) return refuse(&error, why);
-        until_set(&d->until, &wanted, d->view->state, d->now_us);
-    }
-    struct text answer = answer_begin(d, false);
-    until_say(&d->until, &answer);
-    return true;
+    return breakpoint_command(d, rest, &error) || refuse(d, &error);
 }
 
 static const char *theme_name(int i) {
@@ -64,20 +49,19 @@ static const char *theme_name(int i) {
 }
 
 /* `speed` and `theme`: the whole line is parsed as one of the config file. */
-static bool run_choice(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
+static bool run_choice(struct dashboard *d, const char *rest) {
     struct choices choices = { d->theme, UINT32_MAX };
     struct statement_error error;
     (void)rest;
     if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
-        return refuse(&error, why);
-    if (choices.speed_permille != UINT32_MAX) (void)set_speed(d, choices.speed_permille);
+        return refuse(d, &error);
+    if (choices.speed_permille != UINT32_MAX) set_speed(d, choices.speed_permille);
     d->theme = choices.theme;
     display_theme(d->theme);
     return true;
 }
 
-static bool run_help(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]) {
-    *why = '\0';
+static bool run_help(struct dashboard *d, const char *rest) {
     help_open(d, rest);
     return true;
 }
@@ -85,11 +69,6 @@ static bool run_help(struct dashboard *d, const char *rest, char why[ANSWER_BYTE
 static void run_stop(struct dashboard *d, int code) {
     (void)code;
     library_stop(d);
-}
-
-static void run_link(struct dashboard *d, int code) {
-    (void)code;
-    if (!link_to_page(d)) link_to_terminal(d);
 }
 
 static void run_forget(struct dashboard *d, int code) {
@@ -100,7 +79,7 @@ static void run_forget(struct dashboard *d, int code) {
 static void run_projector(struct dashboard *d, int code) {
     (void)code;
     d->projector = !d->projector;
-    tell_pace(d);
+    pace_apply(d);
 }
 
 const struct prompt_word prompt_words[] = {
@@ -121,7 +100,7 @@ const struct prompt_word prompt_words[] = {
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
-    { "link", "link", "the command line that shows this very moment", .key = run_link },
+    { "link", "link", "the command line that shows this very moment", .key = key_link },
     { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
       save_screen, .for_logs = true },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
@@ -267,13 +246,15 @@ const char *prompt_error(void) {
 
 /* The verdict comes later, as an event. */
 bool prompt_expect(struct dashboard *d, const struct statement *statement) {
-    struct text why = answer_begin(d, true), printed = text_local(DEED_BYTES);
-    if (d->playhead.recorded) text_add(&why, "expect is about what comes: act here first");
-    else if (d->playhead.past) text_add(&why, "expect is about what comes: n returns to now");
-    else if (session_expect(d->session, statement, &why)) answer_with(d, "watching...");
-    if (d->answer_bad) return false;
+    struct text printed = text_local(ACTION_BYTES);
+    struct err_info why;
+    if (d->playhead.past)
+        return answer_refuse(d, "expect is about what comes: %s",
+                             d->playhead.recorded ? "act here first" : "n returns to now");
+    if (!session_expect(d->session, statement, &why)) return answer_refuse(d, "%s", why.text);
+    answer_with(d, "watching...");
     statement_print(statement, &printed);
-    deeds_note(d, printed.at, "");
+    actions_note(d, printed.at);
     take_events(d); /* before the next key */
     return true;
 }
@@ -318,8 +299,8 @@ static bool is_settings(const char *text) {
     return false;
 }
 
-/* False: `why` says what is wrong at prompt.error_at. */
-static bool run_line(struct dashboard *d, char why[ANSWER_BYTES]) {
+/* False: the answer says what is wrong at prompt.error_at. */
+static bool run_line(struct dashboard *d) {
     char line[TYPED_BYTES];
     struct statement statement;
     struct statement_error error;
@@ -337,7 +318,7 @@ static bool run_line(struct dashboard *d, char why[ANSWER_BYTES]) {
         const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");
         add_to_history();
         prompt.error_at = (int)(rest - line);
-        if (own->run != NULL) return own->run(d, rest, why);
+        if (own->run != NULL) return own->run(d, rest);
         if (*rest == '\0') own->key(d, CODE_NONE);
         wrong = *rest == '\0' ? NULL : "expected nothing more";
     } else if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes,
@@ -346,25 +327,23 @@ static bool run_line(struct dashboard *d, char why[ANSWER_BYTES]) {
         wrong = suits ? run_statement(d, &statement) : error.message;
     } else if (is_settings(text)) {
         prompt.error_at = (int)(text - line);
-        return run_restart(d, text, why);
+        return run_restart(d, text);
     } else if (text_parse_duration(text + (*text == '+'), strcspn(text + (*text == '+'), " "),
                                    &us)) {
         prompt.error_at = (int)(text - line);
         wrong = "no time here: a statement is carried out at once";
     } else {
-        return refuse(&error, why);
+        return refuse(d, &error);
     }
-    if (wrong != NULL) text_copy(why, ANSWER_BYTES, wrong);
-    return wrong == NULL;
+    return wrong == NULL || answer_refuse(d, "%s", text_temp("%s", wrong));
 }
 
 /* A line with a mistake comes back to be corrected. */
 static void accept(struct dashboard *d, int code) {
-    char why[ANSWER_BYTES];
     (void)code;
     page_close(d);
-    if (run_line(d, why)) return;
-    memcpy(prompt.error, why, sizeof prompt.error);
+    if (run_line(d)) return;
+    memcpy(prompt.error, d->answer, sizeof prompt.error);
     (void)answer_begin(d, false);
     page_open(d, &prompt_page);
 }

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 
 #include "tui/pages/pages.h"
-#include "tui/time.h"
 #include "tui/view/diagram.h"
 
 enum {
@@ -98,9 +97,9 @@ static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead.history;
     struct canvas c = { .d = d };
     struct layout layout;
-    if (state.run != history_run(history)) state.held = state.picked = false;
+    if (state.run != history->run) state.held = state.picked = false;
     if (!history_has(history, state.pick)) state.picked = false;
-    state.run = history_run(history);
+    state.run = history->run;
 
     layout_of(d, &layout);
     const int box = layout.boxed && layout.body.rows > 2;
@@ -746,13 +745,14 @@ static void go_there(struct dashboard *d, int code) {
 }
 
 static void write_link(const struct dashboard *d, struct text *out) {
-    struct text top = text_local(32), event = text_local(64);
-    if (is_picked(d)) deeds_say_event(d, state.pick, &event);
-    if (state.held) deeds_say_time(time_max(state.top_us, 0), &top);
-    if (state.zoom != 0) deeds_say("zoom", text_temp("%d", state.zoom), out);
-    if (state.held || state.newest) deeds_say("top", top.at, out);
-    if (state.picked) deeds_say("pick", event.at, out);
-    if (state.acks) deeds_say("acks", "", out);
+    if (state.zoom != 0) actions_add(out, text_temp("zoom %d", state.zoom));
+    if (state.held || state.newest) actions_add(out, "top");
+    if (state.held) text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).at);
+    if (is_picked(d)) {
+        actions_add(out, "pick");
+        actions_add_event(d, state.pick, out);
+    }
+    if (state.acks) actions_add(out, "acks");
 }
 
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
@@ -764,7 +764,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
         state.newest = true;
         state.held = reader_duration(in, &state.top_us);
     } else if (strcmp(word, "pick") == 0) {
-        return state.picked = deeds_read_event(d, in, &state.pick);
+        return state.picked = actions_read_event(d, in, &state.pick);
     } else if (reader_int(in, WANT_END, -ZOOM_MAX, ZOOM_MAX, &steps)) {
         state.zoom = (int)steps;
     } else {

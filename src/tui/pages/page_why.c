@@ -3,7 +3,6 @@
 #include <inttypes.h>
 
 #include "tui/logs/logs.h"
-#include "tui/time.h"
 
 enum { LABEL_COLS = 9, WHY_COLS = 104, HEADING_BYTES = 96 };
 
@@ -115,13 +114,11 @@ static bool open_why(struct dashboard *d) {
 
 /* The answer belongs to the moment at which it was asked for. */
 static void write_link(const struct dashboard *d, struct text *out) {
-    struct text moment = text_local(32), about = text_local(DEED_BYTES);
-    deeds_say_time(state.shown_us, &moment);
-    if (state.shown_us != d->now_us) deeds_say("back", moment.at, out);
-    if (!state.split) text_add(&about, node_name(state.node));
-    if (state.found) deeds_say_event(d, state.number, &about);
-    deeds_say("why", about.at, out);
-    if (state.shown_us != d->now_us) deeds_say_now(d, out);
+    const bool earlier = state.shown_us != d->now_us;
+    if (earlier) actions_add(out, text_temp("back %s", actions_time(state.shown_us).at));
+    actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
+    if (state.found) actions_add_event(d, state.number, out);
+    if (earlier) actions_add_now(d, out);
 }
 
 /* "why [NODE] [MOMENT]" */
@@ -129,7 +126,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     uint8_t node = NODE_NONE;
     size_t number = SIZE_MAX;
     (void)reader_node(in, &node);
-    if (reader_more(in) && !deeds_read_event(d, in, &number)) return false;
+    if (reader_more(in) && !actions_read_event(d, in, &number)) return false;
     (void)page_open_named(d, word);
     if (node != NODE_NONE) ask_node(d, node);
     if (history_has(&d->playhead.history, number)) ask_event(d, number);

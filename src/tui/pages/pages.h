@@ -142,7 +142,7 @@ struct page {
     bool (*click)(struct dashboard *d, struct click click);
     /* What a screen reader says after a key.  NULL: all text of the page. */
     void (*speak)(const struct dashboard *d, struct text *out);
-    /* If a link has to restore more than the page's name: adds lines to it with deeds_say(), and
+    /* If a link has to restore more than the page's name: adds lines to it with actions_add(), and
      * reads the rest of a line that begins with one of link_words (which ends with NULL). */
     void (*write_link)(const struct dashboard *d, struct text *out);
     bool (*read_link)(struct dashboard *d, const char *word, struct reader *in);
@@ -264,7 +264,7 @@ page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw;
 /* What distinguishes a world of two, and whether it is safe; in one row. */
 void world_status_draw(struct dashboard *d, const struct view *view, bool second, struct rect rect,
                        struct cells *cells);
-/* What the reader of a lesson should do.  True: return to it first (lesson_say_astray()). */
+/* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
 bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out);
 /* Goes to the mark in this column of the timeline, or to its time. */
 void timeline_go(struct dashboard *d, uint32_t column);
@@ -286,8 +286,8 @@ size_t events_picked(const struct dashboard *d);
 
 /* The last line that the node's program wrote to stderr; "" if there is none. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
-/* `:exec NODE COMMAND`.  False: `why` says what is wrong with the line. */
-bool output_exec(struct dashboard *d, const char *line, char why[ANSWER_BYTES]);
+/* `:exec NODE COMMAND`.  False: the answer says what is wrong with the line. */
+bool output_exec(struct dashboard *d, const char *line);
 
 enum { MENU_ROWS_MAX = 96 };
 struct menu {
@@ -315,8 +315,8 @@ void links_toggle(struct dashboard *d, uint8_t x, uint8_t y);
 /* A word of the `:` line that is no statement of the scenario language. */
 struct prompt_word {
     const char *word, *syntax, *help; /* help NULL: not listed */
-    /* rest: what follows the word.  False: `why` says what is wrong with it. */
-    bool (*run)(struct dashboard *d, const char *rest, char why[ANSWER_BYTES]);
+    /* rest: what follows the word.  False: the answer says what is wrong with it. */
+    bool (*run)(struct dashboard *d, const char *rest);
     key_function *key;          /* instead of `run`, for a word that stands alone */
     const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
     bool for_logs;              /* it works on log files, too */

@@ -3,7 +3,6 @@
 
 #include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
-#include "tui/time.h"
 
 enum { LEGEND_ROWS = 22 };   /* with fewer the story needs the row of the bars' legend */
 enum { GLANCE_US = 600000 }; /* of real time */
@@ -45,7 +44,7 @@ enum style scene_side_style(int side) {
 static struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;
     story_time(&story, view->state, now_us);
-    if (d->beside == NULL) return story;
+    if (d->second == NULL) return story;
     const int count = story.count;
     story.count = 0;
     for (int i = 0; i < count; i++) {
@@ -79,8 +78,8 @@ static void place_keys(struct scene *self) {
     struct partners partners;
     struct command does[LINK_COMMANDS_MAX];
     for (uint8_t i = 0; i < NODES_MAX; i++) partners.of[i] = i;
-    if (d->beside != NULL && self->view != d->view)
-        partners = beside_partners(d->beside, d->view->state, self->view->state, d->now_us);
+    if (d->second != NULL && self->view != d->view)
+        partners = second_partners(d->second, d->view->state, self->view->state, d->now_us);
     for (uint8_t i = 0; i < NODES_MAX; i++) self->in_first[partners.of[i]] = i;
     self->cuts = self->view->state->cuts;
     const int count = links_commands(d, does);

@@ -1,11 +1,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "tui/acts.h"
 #include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
-#include "tui/time.h"
 
 /* ---- title -------------------------------------------------------------------------- */
 
@@ -53,7 +51,7 @@ static void add_past_items(const struct dashboard *d, bool marked, struct strip 
     }
     strip_right(strip);
     strip_begin(strip, 5, style, &words);
-    add_speed_words(d, &words);
+    speed_say(d, &words);
     strip_right(strip);
     if (why_not_act(d) == NULL) {
         strip_say(strip, 1, style, "a fault here makes a branch");
@@ -77,7 +75,7 @@ static void add_clock_items(const struct dashboard *d, bool marked, struct strip
         strip_right(strip);
     }
     strip_begin(strip, 5, style, &words);
-    add_speed_words(d, &words);
+    speed_say(d, &words);
     strip_right(strip);
     strip_begin(strip, 6, style, &words);
     if (d->paused && !d->ended) { /* `.` goes on by a hop, which may be less than 0.1 s */
@@ -108,10 +106,10 @@ static void add_setup_items(const struct dashboard *d, struct strip *strip, enum
     }
     if (!config->programs && timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_say(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
-    if (!d->until.active) return;
+    if (!d->breakpoint.active) return;
     strip_begin(strip, 7, style, &words);
     text_add(&words, "stops at: ");
-    condition_print(&d->until.condition, &words);
+    condition_print(&d->breakpoint.condition, &words);
 }
 
 /* What the nodes run, without folders: "python3 raft.py". */
@@ -168,7 +166,7 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     if (!system && !d->projector) strip_say(&strip, 1, style, engine_name(d->view->header.engine));
     strip_say(&strip, 2, style, d->view->header.scenario);
     struct text place = text_local(48);
-    acts_say_place(d, &place);
+    playlist_say_place(d, &place);
     strip_say(&strip, 7, style, place.at);
     if (d->readonly) {
         strip_say(&strip, 7, style, "read-only");
@@ -335,8 +333,8 @@ void world_status_draw(struct dashboard *d, const struct view *view, bool second
     const struct strip_item *name = &strip.item[0], *verdict;
     struct text words;
     strip_begin(&strip, rect.cols < NARROW ? 20 : 12, STYLE_TITLE, &words);
-    beside_say(d->beside, second, &words);
-    add_safety_item(view, second ? beside_monitor(d->beside) : &d->session->monitor, d->now_us,
+    second_label(d->second, second, &words);
+    add_safety_item(view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
                     &strip);
     verdict = &strip.item[strip.count - 1];
     strip_fit(&strip, rect.cols);
@@ -407,15 +405,15 @@ static void add_remedy(const struct dashboard *d, enum remedy way, struct text *
 /* Of two worlds the one that is worse off, or has no leader yet. */
 static void summarize(const struct dashboard *d, struct summary *brief, struct text *out) {
     beliefs_summary(d->view->state, d->now_us, brief);
-    if (d->beside == NULL || d->page != &main_page) return;
+    if (d->second == NULL || d->page != &main_page) return;
     struct summary other;
-    const struct state *beside = beside_view(d->beside, d->now_us)->state;
-    beliefs_summary(beside, beside_us(d->beside, d->now_us), &other);
+    const struct state *beside = second_view(d->second, d->now_us)->state;
+    beliefs_summary(beside, second_time_us(d->second, d->now_us), &other);
     const bool elects = state_leader(beside, d->now_us) == NODE_NONE &&
                         state_leader(d->view->state, d->now_us) != NODE_NONE;
     const bool second = other.tone > brief->tone || (other.tone == brief->tone && elects);
     if (second) *brief = other;
-    beside_say(d->beside, second, out);
+    second_label(d->second, second, out);
     text_add(out, ": ");
 }
 

@@ -1,7 +1,6 @@
 /* The whole run as one line: marks, the playhead, and what lies ahead.
  * Times on the line are folded ones: in logs, long quiet periods are shortened. */
 #include "tui/pages/pages.h"
-#include "tui/time.h"
 
 enum { LABEL_COLS = 9 };
 
@@ -29,7 +28,7 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
 
 /* A fold that overlaps these columns; NULL: none. */
 static const struct fold *fold_in(const struct folds *folds, int from, int to) {
-    const struct fold *fold = folds_before(folds, folds_real_us(folds, column_us(to)) - 1);
+    const struct fold *fold = folds_before(folds, folds_real_us(folds, column_us(to)) - 1, false);
     return fold != NULL && fold->shown_us + FOLD_SHOWN_US > column_us(from) ? fold : NULL;
 }
 
@@ -86,7 +85,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
 
-    const uint32_t read_permille = d->session->engine->read_permille;
+    const uint32_t read_permille = d->session->engine.read_permille;
     struct text label = text_local(24);
     if (!d->reading) words_add_duration(&label, folds_real_us(folds, line.span_us));
     else text_addf(&label, read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);

@@ -16,7 +16,7 @@
 enum { KILLS = 200, NODES = 5, PATIENCE = 10, SPEED_PERMILLE = 4000 };
 
 static struct trace_header header;
-static struct engine *engine;
+static struct engine engine[1];
 static struct state state; /* a fold of events: who leads, who follows whom */
 
 static void set_up(void) {
@@ -26,12 +26,11 @@ static void set_up(void) {
     elect_ring(&header.elect, header.ring, NODES);
     header.elect.timers = timers_derive(NODES, header.elect.policy, &wanted);
     header.seed = 1;
-    struct err_info info;
-    if (engine_threads_open(&header, &engine, &info) != ERR_NONE) {
-        fprintf(stderr, "%s\n", info.text);
+    if (engine_open(engine, &header, CLOCK_PACED) != ERR_NONE) {
+        fprintf(stderr, "%s\n", engine->info.text);
         exit(4);
     }
-    engine->ops->speed(engine, SPEED_PERMILLE, TIME_NEVER, 0);
+    engine_speed(engine, SPEED_PERMILLE, TIME_NEVER, 0);
     state_init(&state, &header.elect);
 }
 
@@ -39,7 +38,7 @@ static void set_up(void) {
 static int64_t step(int64_t until_us, const char *awaited) {
     static struct event event;
     for (;;) {
-        switch (engine->ops->next(engine, until_us, true, &event)) {
+        switch (engine_next(engine, until_us, true, &event)) {
         case ENGINE_EVENT: state_event(&state, &event); return event.t_us;
         case ENGINE_TIME:
             printf("failover, 5 nodes, majority | not measured | gave up waiting for %s\n",
@@ -54,8 +53,7 @@ static int64_t step(int64_t until_us, const char *awaited) {
 
 static int64_t patience_us(void) {
     const struct timers *timers = &header.elect.timers;
-    return engine->ops->now_us(engine) +
-           PATIENCE * (timers_recovery_us(timers) + timers_join_us(timers));
+    return engine_now_us(engine) + PATIENCE * (timers_recovery_us(timers) + timers_join_us(timers));
 }
 
 static int64_t run_to_agreement(uint8_t alive, uint8_t *leader) {
@@ -72,7 +70,7 @@ static void submit(enum command_kind kind, uint8_t node) {
     const struct command command = {
         .kind = kind, .who = set_of(node), .x = NODE_NONE, .y = NODE_NONE
     };
-    engine->ops->submit(engine, &command, 1);
+    engine_submit(engine, &command, 1);
 }
 
 static int rising(const void *a, const void *b) {
@@ -95,8 +93,8 @@ int main(void) {
         times[i] = (double)(run_to_agreement(NODES - 1, &next) - now_us) / promise_us;
         submit(COMMAND_REVIVE, leader);
     }
-    engine->ops->stop(engine);
-    engine->ops->close(engine);
+    engine_stop(engine, false);
+    engine_close(engine);
     qsort(times, KILLS, sizeof times[0], rising);
     const double bound = (double)timers_crash_recovery_us(&header.elect.timers) / promise_us;
     printf("failover, 5 nodes, majority, in promises P | "

@@ -6,12 +6,12 @@
 #include <string.h>
 #include <time.h>
 
-#include "tui/view/playhead.h"
+#include "tui/playhead.h"
 
 enum { NODES = 10, LOOKS = 1000, HOURS = 24, KILL_EVERY_S = 600 };
 
 static struct trace_header header;
-static struct engine *engine;
+static struct engine engine[1];
 static struct playhead playhead;
 
 /* Of this thread: other programs do not count. */
@@ -23,12 +23,12 @@ static double now_ms(void) {
 
 static void submit(struct command command) {
     command.x = command.y = NODE_NONE;
-    engine->ops->submit(engine, &command, 1);
+    engine_submit(engine, &command, 1);
 }
 
 static void run_to(int64_t t_us) {
     static struct event event;
-    while (engine->ops->next(engine, t_us, false, &event) == ENGINE_EVENT) {
+    while (engine_next(engine, t_us, false, &event) == ENGINE_EVENT) {
         event.seq++;
         playhead_add(&playhead, &event);
     }
@@ -36,7 +36,6 @@ static void run_to(int64_t t_us) {
 
 static void live_through_a_day(void) {
     const struct timers wanted = { .drift_ppm = DRIFT_PPM_DEFAULT };
-    struct err_info info = { "" };
     header.engine = ENGINE_SIM;
     header.seed = 1;
     header.elect.nodes = NODES;
@@ -44,7 +43,7 @@ static void live_through_a_day(void) {
     header.elect.timers = timers_derive(NODES, QUORUM_MAJORITY, &wanted);
     for (uint8_t i = 0; i < NODES; i++) header.ring[i] = i;
     elect_ring(&header.elect, header.ring, NODES);
-    if (engine_sim_open(&header, false, &engine, &info) != ERR_NONE ||
+    if (engine_open(engine, &header, CLOCK_ASKED) != ERR_NONE ||
         !playhead_open(&playhead, &header, false)) {
         exit(1);
     }
@@ -97,6 +96,6 @@ int main(void) {
         "why? %.1f ms | without drawing\n",
         LOOKS, moment_ms, jump_ms, why_ms);
     playhead_close(&playhead);
-    engine->ops->close(engine);
+    engine_close(engine);
     return 0;
 }

@@ -1,6 +1,5 @@
 /* Goal: the clock stops at the moment a condition becomes true.  Method: `:until` in the dashboard
  * of a simulated ring. */
-#include "tui/time.h"
 #include "tui_rig.h"
 
 /* When it was true; -1: not within so long. */
@@ -12,7 +11,7 @@ static int64_t until(const char *condition, int64_t most_us) {
     for (int64_t end_us = d.now_us + most_us; d.now_us < end_us && !d.paused;) pass(0);
     if (!d.paused) return -1;
     press(' ');
-    return d.stopped_us;
+    return d.breakpoint.true_us;
 }
 
 static void it_stops_at_the_moment_somebody_leads(void **state) {
@@ -24,7 +23,7 @@ static void it_stops_at_the_moment_somebody_leads(void **state) {
     /* being true already, it waits for the next time */
     type("K");
     assert_true(until("leader", 60 * US_PER_S) > t_us + US_PER_S);
-    assert_int_not_equal(state_leader(present_view(&d)->state, d.stopped_us), last->node);
+    assert_int_not_equal(state_leader(present_view(&d)->state, d.now_us), last->node);
     close_ring();
     open_ring("nodes 3\n");
     assert_int_equal(until("A leads", 10 * US_PER_S), t_us); /* the same in other words */
@@ -64,8 +63,8 @@ static int64_t until_again(const char *condition, int64_t from_us) {
     type(":until ");
     type(condition);
     type("\n ");
-    for (int i = 0; i < 3000 && d.until.active; i++) pass(0);
-    assert_false(d.until.active);
+    for (int i = 0; i < 3000 && d.breakpoint.active; i++) pass(0);
+    assert_false(d.breakpoint.active);
     return d.now_us;
 }
 
@@ -91,14 +90,14 @@ static void expect_wait_and_a_breakpoint_come_true_at_the_same_moment(void **sta
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         static struct scenario scenario;
         struct scenario_error error;
-        char file[100], expects[100], why[200];
+        char file[100], expects[100];
         const bool lasts = strstr(rows[i].condition, " for ") != NULL;
         open_led_ring(rows[i].settings);
         const int64_t from_us = d.now_us;
         pass(100 * US_PER_MS);
         snprintf(file, sizeof file, "0s wait %s\n", rows[i].condition);
         assert_int_equal(scenario_parse(file, strlen(file), "", &scenario, &error, 1), 0);
-        struct text out = text_in(why, sizeof why);
+        struct err_info out;
         assert_true(session_play(&session, &scenario, &out));
         snprintf(expects, sizeof expects, "expect %s within 60s", rows[i].condition);
         if (!lasts) {
@@ -111,12 +110,12 @@ static void expect_wait_and_a_breakpoint_come_true_at_the_same_moment(void **sta
         type("\n");
         type(rows[i].keys);
         for (int k = 0; k < 6000 && !d.paused; k++) pass(0);
-        const int64_t true_us = d.until.true_us;
+        const int64_t true_us = d.breakpoint.true_us;
         press(' ');
         pass(5 * US_PER_S);
         const int64_t expected_us = lasts ? true_us : met_us(expects);
         const int64_t awaited_us = session.player.index == 1 ? session.player.done_us : -1;
-        if (d.until.active || expected_us != true_us || awaited_us != true_us)
+        if (d.breakpoint.active || expected_us != true_us || awaited_us != true_us)
             fail_msg("%s: until %lld, expect %lld, wait %lld", rows[i].condition,
                      (long long)true_us, (long long)expected_us, (long long)awaited_us);
         /* looked at in steps of a millisecond */

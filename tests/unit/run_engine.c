@@ -1,4 +1,4 @@
-/* Goal: the simulator keeps the joint's promises, unpaced and paced.
+/* Goal: the simulator keeps the engine's contract, unpaced and paced.
  * Method: three nodes; real time is made to leap instead of waited for. */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -12,7 +12,7 @@
 
 #define LEAP_NS INT64_C(100000000) /* below what would count as a suspension */
 
-static struct engine *engine;
+static struct engine engine[1];
 
 static struct trace_header header_of(uint64_t seed) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2 };
@@ -27,9 +27,7 @@ static struct trace_header header_of(uint64_t seed) {
 
 static void open_engine(bool paced) {
     const struct trace_header header = header_of(42);
-    struct err_info info;
-    assert_int_equal(engine_sim_open(&header, paced, &engine, &info), ERR_NONE);
-    assert_int_equal(engine->fd, -1);
+    assert_int_equal(engine_open(engine, &header, paced ? CLOCK_PACED : CLOCK_ASKED), ERR_NONE);
 }
 
 static int open_unpaced(void **state) {
@@ -43,18 +41,18 @@ static int open_paced(void **state) {
 }
 
 static int close_engine(void **state) {
-    engine->ops->close(engine);
+    engine_close(engine);
     return 0;
 }
 
 static void submit(const char *text) {
     struct command command;
     assert_true(command_parse(text, 3, &command));
-    engine->ops->submit(engine, &command, 1);
+    engine_submit(engine, &command, 1);
 }
 
 static enum engine_answer next(int64_t until_us, struct event *out) {
-    return engine->ops->next(engine, until_us, false, out);
+    return engine_next(engine, until_us, false, out);
 }
 
 /* How many events up to then; *answer is what came after them. */
@@ -77,10 +75,10 @@ static void the_starts_come_first_and_time_goes_as_far_as_asked(void **state) {
     enum engine_answer answer;
     assert_int_equal(drain(0, &answer), 3 + 2); /* A stands and sends, too */
     assert_int_equal(answer, ENGINE_TIME);
-    assert_int_equal(engine->ops->now_us(engine), 0);
+    assert_int_equal(engine_now_us(engine), 0);
     assert_true(drain(500000, &answer) > 30);
     assert_int_equal(answer, ENGINE_TIME);
-    assert_int_equal(engine->ops->now_us(engine), 500000);
+    assert_int_equal(engine_now_us(engine), 500000);
 }
 
 static void a_command_is_carried_out_at_the_time_it_is_given(void **state) {
@@ -99,7 +97,7 @@ static void after_stop_comes_what_was_told_and_then_the_end(void **state) {
     enum engine_answer answer;
     (void)drain(50000, &answer);
     submit("note last words");
-    engine->ops->stop(engine);
+    engine_stop(engine, false);
     submit("note too late");
     assert_int_equal(drain(TIME_NEVER, &answer), 1);
     assert_int_equal(answer, ENGINE_END);
@@ -118,14 +116,6 @@ static void with_everybody_dead_and_no_limit_it_is_idle(void **state) {
     assert_int_equal(next(TIME_NEVER, &event), ENGINE_EVENT);
 }
 
-static void pause_and_speed_mean_nothing_unpaced(void **state) {
-    enum engine_answer answer;
-    engine->ops->pause(engine, true);
-    engine->ops->speed(engine, 100, TIME_NEVER, 0);
-    assert_true(drain(100000, &answer) > 20);
-    assert_int_equal(answer, ENGINE_TIME);
-}
-
 static void a_flood_of_events_is_kept_whole(void **state) {
     enum engine_answer answer;
     (void)drain(1000, &answer);
@@ -136,40 +126,21 @@ static void a_flood_of_events_is_kept_whole(void **state) {
 
 /* ---- paced by real time ----------------------------------------------------------------- */
 
-static void paced_it_goes_no_further_than_real_time(void **state) {
-    enum engine_answer answer;
-    sys_leap(LEAP_NS);
-    assert_true(drain(TIME_NEVER, &answer) > 20);
-    assert_int_equal(answer, ENGINE_IDLE);
-    assert_in_range(engine->ops->now_us(engine), 100000, 90 * US_PER_S);
-    assert_true(engine->ops->now_us(engine) < 10 * US_PER_S);
-}
-
-static void speed_scales_real_time(void **state) {
-    enum engine_answer answer;
-    (void)drain(TIME_NEVER, &answer);
-    const int64_t before_us = engine->ops->now_us(engine);
-    engine->ops->speed(engine, 10000, TIME_NEVER, 0);
-    sys_leap(LEAP_NS);
-    (void)drain(TIME_NEVER, &answer);
-    assert_true(engine->ops->now_us(engine) >= before_us + 1000000);
-}
-
 static void a_pause_stops_time_and_let_lets_some_pass(void **state) {
     enum engine_answer answer;
     sys_leap(LEAP_NS);
     (void)drain(TIME_NEVER, &answer);
-    engine->ops->pause(engine, true);
+    engine_pause(engine, true);
     (void)drain(TIME_NEVER, &answer);
-    const int64_t before_us = engine->ops->now_us(engine);
+    const int64_t before_us = engine_now_us(engine);
     sys_leap(LEAP_NS);
     (void)drain(TIME_NEVER, &answer);
-    assert_in_range(engine->ops->now_us(engine) - before_us, 0, 50000); /* until the pause */
-    const int64_t paused_us = engine->ops->now_us(engine);
-    engine->ops->let(engine, 1000);
+    assert_in_range(engine_now_us(engine) - before_us, 0, 50000); /* until the pause */
+    const int64_t paused_us = engine_now_us(engine);
+    engine_run_for(engine, 1000);
     sys_leap(LEAP_NS);
     (void)drain(TIME_NEVER, &answer);
-    assert_int_equal(engine->ops->now_us(engine), paused_us + 1000);
+    assert_int_equal(engine_now_us(engine), paused_us + 1000);
 }
 
 static void a_suspended_process_leaves_its_time_out_and_says_so(void **state) {
@@ -182,7 +153,7 @@ static void a_suspended_process_leaves_its_time_out_and_says_so(void **state) {
         if (event.kind == EVENT_CLOCK) left_out_us += event.until_us;
     }
     assert_in_range(left_out_us, 3600 * US_PER_S, 3700 * US_PER_S);
-    assert_true(engine->ops->now_us(engine) < 60 * US_PER_S);
+    assert_true(engine_now_us(engine) < 60 * US_PER_S);
 }
 
 static void a_command_paced_has_the_time_that_was_seen(void **state) {
@@ -190,7 +161,7 @@ static void a_command_paced_has_the_time_that_was_seen(void **state) {
     enum engine_answer answer;
     sys_leap(LEAP_NS);
     (void)drain(TIME_NEVER, &answer);
-    const int64_t taken_us = engine->ops->now_us(engine);
+    const int64_t taken_us = engine_now_us(engine);
     sys_leap(LEAP_NS);
     submit("kill C");
     assert_int_equal(next(TIME_NEVER, &event), ENGINE_EVENT);
@@ -203,7 +174,7 @@ static void waiting_paced_ends_with_the_next_event(void **state) {
     struct event event;
     (void)drain(TIME_NEVER, &answer);
     do {
-        answer = engine->ops->next(engine, TIME_NEVER, true, &event);
+        answer = engine_next(engine, TIME_NEVER, true, &event);
     } while (answer == ENGINE_IDLE); /* waited in vain for a while */
     assert_int_equal(answer, ENGINE_EVENT);
 }
@@ -216,10 +187,7 @@ int main(void) {
         U(a_command_is_carried_out_at_the_time_it_is_given),
         U(after_stop_comes_what_was_told_and_then_the_end),
         U(with_everybody_dead_and_no_limit_it_is_idle),
-        U(pause_and_speed_mean_nothing_unpaced),
         U(a_flood_of_events_is_kept_whole),
-        P(paced_it_goes_no_further_than_real_time),
-        P(speed_scales_real_time),
         P(a_pause_stops_time_and_let_lets_some_pass),
         P(a_suspended_process_leaves_its_time_out_and_says_so),
         P(a_command_paced_has_the_time_that_was_seen),

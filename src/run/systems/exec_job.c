@@ -5,13 +5,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-struct errand {
+struct exec_job {
     struct process process;
 };
 
-struct errand *errand_open(uint8_t node, const char *command, struct err_info *info) {
+struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
-    struct launcher *launcher;
     text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
               (long)getpid(), node_name(node), (long)getpid());
     /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
@@ -20,16 +19,16 @@ struct errand *errand_open(uint8_t node, const char *command, struct err_info *i
                       "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
     text_add_char(&line, ' ');
     text_add_argument(&line, command);
-    struct errand *self = line.cut ? NULL : calloc(1, sizeof *self);
+    struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
     err_info_say(info, "no room for this command");
-    if (self != NULL && programs_launcher(&launcher, info) == ERR_NONE &&
-        process_start(&self->process, launcher, line.at, info) == ERR_NONE)
+    if (self != NULL && programs_open(info) == ERR_NONE &&
+        process_start(&self->process, &programs_launcher, line.at, info) == ERR_NONE)
         return self;
-    errand_close(self);
+    exec_job_close(self);
     return NULL;
 }
 
-void errand_close(struct errand *self) {
+void exec_job_close(struct exec_job *self) {
     if (self == NULL) return;
     const pid_t group = self->process.pid;
     process_close(&self->process);
@@ -38,7 +37,7 @@ void errand_close(struct errand *self) {
     free(self);
 }
 
-int errand_status(struct errand *self) {
+int exec_job_status(struct exec_job *self) {
     process_reap(&self->process);
     const int status = self->process.status;
     if (self->process.pid == 0)
@@ -47,6 +46,6 @@ int errand_status(struct errand *self) {
     return -1;
 }
 
-void errand_output(const struct errand *self, struct text *path) {
+void exec_job_output(const struct exec_job *self, struct text *path) {
     process_log(&self->process, path);
 }

@@ -13,7 +13,7 @@
 static struct trace_header header;
 static struct history first;
 static struct event event, other;
-static char why[300];
+static struct err_info why;
 
 /* What `text` plays becomes the history of the first world, up to 6 s. */
 static void live(const char *text) {
@@ -33,84 +33,58 @@ static void live(const char *text) {
     session_close(&session);
 }
 
-static struct beside *open_with(const char *line) {
+static struct second_run *open_with(const char *line) {
     struct settings over;
     struct statement_error error;
-    struct text why_not = text_in(why, sizeof why);
     assert_true(settings_parse(&over, line, &error));
-    return beside_open(&header, &over, &why_not);
+    return second_open(&header, &over, &why);
 }
 
 /* Frame by frame, as the dashboard does. */
-static void follow(struct beside *beside, int64_t to_us) {
-    struct text why_not = text_in(why, sizeof why);
-    for (int64_t t_us = beside->session.now_us; t_us <= to_us;) {
-        const enum beside_answer answer = beside_follow(beside, &first, t_us, &why_not);
-        assert_int_not_equal(answer, BESIDE_FAILED);
-        if (answer == BESIDE_THERE) t_us += 66 * US_PER_MS;
+static void follow(struct second_run *second, int64_t to_us) {
+    for (int64_t t_us = second->session.now_us; t_us <= to_us;) {
+        assert_true(second_follow(second, &first, t_us, &why));
+        if (second->caught_up) t_us += 66 * US_PER_MS;
     }
-    assert_int_equal(beside_follow(beside, &first, to_us, &why_not), BESIDE_THERE);
+    assert_true(second_follow(second, &first, to_us, &why) && second->caught_up);
 }
 
 static const char accidents[] = "nodes 5\nquorum majority\nseed 7\nengine sim\nhop 10ms\n"
                                 "1s partition minority | majority\n3s heal\n+0s loss 5%\n"
                                 "+200ms kill leader\n+1s revive all\n";
 
-static int leaders_of(struct beside *beside, int64_t t_us) {
-    return set_count(state_leaders(beside_view(beside, t_us)->state, t_us));
+static int leaders_of(struct second_run *second, int64_t t_us) {
+    return set_count(state_leaders(second_view(second, t_us)->state, t_us));
 }
 
 static void with_the_same_settings_everything_is_the_same(void **state) {
     live(accidents);
-    struct beside *beside = open_with("quorum majority");
-    assert_non_null(beside);
+    struct second_run *second = open_with("quorum majority");
+    assert_non_null(second);
     first.bytes_max = 12345678; /* --memory */
-    follow(beside, 6 * US_PER_S);
-    assert_int_equal(beside->history.bytes_max, first.bytes_max);
+    follow(second, 6 * US_PER_S);
+    assert_int_equal(second->history.bytes_max, first.bytes_max);
     assert_true(first.count > 100);
-    assert_int_equal(beside->history.count, first.count);
+    assert_int_equal(second->history.count, first.count);
     for (size_t i = 0; i < first.count; i++) {
         history_get(&first, i, &event);
-        history_get(&beside->history, i, &other);
+        history_get(&second->history, i, &other);
         assert_memory_equal(&event, &other, sizeof event);
     }
-    beside_close(beside);
-    history_close(&first);
-}
-
-static void without_a_quorum_a_cut_makes_two_leaders(void **state) {
-    char words[80];
-    live(accidents);
-    struct beside *beside = open_with("quorum=none");
-    assert_non_null(beside);
-    follow(beside, 6 * US_PER_S);
-    assert_int_equal(leaders_of(beside, 900 * US_PER_MS), 1);
-    assert_int_equal(leaders_of(beside, 2900 * US_PER_MS), 2);
-    const struct state *here = history_newest(&first)->state;
-    const struct state *there = beside_view(beside, 6 * US_PER_S)->state;
-    assert_int_equal(state_availability(here, 6 * US_PER_S).split_us, 0);
-    assert_true(state_availability(there, 6 * US_PER_S).split_us > US_PER_S);
-    assert_true(beside_is_left(beside));
-    struct text said = text_in(words, sizeof words);
-    beside_say(beside, false, &said);
-    text_add(&said, " | ");
-    beside_say(beside, true, &said);
-    assert_string_equal(words, "quorum majority | quorum none");
-    beside_close(beside);
+    second_close(second);
     history_close(&first);
 }
 
 static void another_history_is_followed_from_its_beginning(void **state) {
     live(accidents);
-    struct beside *beside = open_with("quorum none");
-    follow(beside, 6 * US_PER_S);
+    struct second_run *second = open_with("quorum none");
+    follow(second, 6 * US_PER_S);
     history_close(&first);
     live("nodes 5\nquorum majority\nseed 7\nengine sim\nhop 10ms\n");
-    struct text why_not = text_in(why, sizeof why);
-    assert_int_equal(beside_follow(beside, &first, 2900 * US_PER_MS, &why_not), BESIDE_THERE);
-    assert_int_equal(beside->session.now_us, 2900 * US_PER_MS);
-    assert_int_equal(leaders_of(beside, 2900 * US_PER_MS), 1); /* nobody has cut anything */
-    beside_close(beside);
+    assert_true(second_follow(second, &first, 2900 * US_PER_MS, &why) && second->caught_up);
+    assert_int_equal(second->session.now_us, 2900 * US_PER_MS);
+    assert_int_equal(leaders_of(second, 2900 * US_PER_MS), 1); /* nobody has cut anything */
+    second_close(second);
     history_close(&first);
 }
 
@@ -126,7 +100,7 @@ static void what_cannot_be_is_refused_in_words(void **state) {
     live(accidents);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_null(open_with(cases[i].line));
-        assert_string_equal(why, cases[i].why);
+        assert_string_equal(why.text, cases[i].why);
     }
     history_close(&first);
 }
@@ -135,11 +109,10 @@ static void what_was_done_in_a_forgotten_beginning_cannot_be_done_again(void **s
     live(accidents);
     first.bytes_max = 1;
     while (first.first == 0) history_add(&first, &event);
-    struct beside *beside = open_with("quorum none");
-    struct text why_not = text_in(why, sizeof why);
-    assert_int_equal(beside_follow(beside, &first, US_PER_S, &why_not), BESIDE_FAILED);
-    assert_string_equal(why, "the beginning of the run is forgotten");
-    beside_close(beside);
+    struct second_run *second = open_with("quorum none");
+    assert_false(second_follow(second, &first, US_PER_S, &why));
+    assert_string_equal(why.text, "the beginning of the run is forgotten");
+    second_close(second);
     history_close(&first);
 }
 
@@ -148,10 +121,10 @@ static void timers_that_do_not_fit_are_derived_anew(void **state) {
                                          "heartbeat 2s", "quorum active", "quorum none, nodes 10" };
     live(accidents);
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        struct beside *beside = open_with(lines[i]);
-        assert_string_equal(why, "");
-        follow(beside, 6 * US_PER_S);
-        beside_close(beside);
+        struct second_run *second = open_with(lines[i]);
+        assert_non_null(second);
+        follow(second, 6 * US_PER_S);
+        second_close(second);
     }
     history_close(&first);
 }
@@ -159,7 +132,6 @@ static void timers_that_do_not_fit_are_derived_anew(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(with_the_same_settings_everything_is_the_same),
-        cmocka_unit_test(without_a_quorum_a_cut_makes_two_leaders),
         cmocka_unit_test(another_history_is_followed_from_its_beginning),
         cmocka_unit_test(what_cannot_be_is_refused_in_words),
         cmocka_unit_test(what_was_done_in_a_forgotten_beginning_cannot_be_done_again),

@@ -1,0 +1,244 @@
+/* The four sources of events: the simulator, a cluster in real time, a recording, growing logs. */
+#include <stdlib.h>
+
+#include "run.h"
+
+#define WAIT_MAX_NS INT64_C(100000000)
+
+/* ---- the simulator ---------------------------------------------------------------------- */
+
+static void enqueue(struct event_sink *sink, const struct event *event) {
+    struct engine *self = (struct engine *)sink; /* its first member */
+    if (self->end == self->capacity) {
+        const size_t capacity = self->capacity == 0 ? 256 : 2 * self->capacity;
+        struct event *queue = realloc(self->queue, capacity * sizeof *queue);
+        if (queue == NULL) {
+            self->err =
+                err_say(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
+            return;
+        }
+        self->queue = queue;
+        self->capacity = capacity;
+    }
+    self->queue[self->end++] = *event;
+}
+
+static bool dequeue(struct engine *self, int64_t until_us, struct event *out) {
+    if (self->first == self->end || self->queue[self->first].t_us > until_us) return false;
+    *out = self->queue[self->first++];
+    if (self->first == self->end) self->first = self->end = 0;
+    return true;
+}
+
+/* Also takes over the ring's error, if it has one. */
+static bool has_failed(struct engine *self) {
+    if (self->err == ERR_NONE && self->ring->err != ERR_NONE) {
+        self->err = self->ring->err;
+        self->info = self->ring->info;
+    }
+    return self->err != ERR_NONE;
+}
+
+/* Simulates the next thing that is due by until_us, and by the paced clock. */
+static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
+    int64_t to_us = until_us;
+    if (self->paced) to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
+    if (self->pacer.left_out_ns != 0) { /* the process was suspended */
+        struct event event;
+        describe(&event, self->ring->now_us, EVENT_CLOCK, NODE_NONE);
+        event.until_us = self->pacer.left_out_ns / 1000;
+        self->pacer.left_out_ns = 0;
+        enqueue(&self->sink, &event);
+    }
+    to_us = time_max(to_us, self->ring->now_us);
+    if (to_us == TIME_NEVER && sim_next_us(self->sim) == TIME_NEVER) return ENGINE_IDLE;
+    if (self->paced) sim_rest(self->sim, &self->sink); /* a viewer wants to know why all is quiet */
+    if (!has_failed(self) && sim_step(self->sim, to_us, &self->sink)) return ENGINE_EVENT;
+    return to_us >= until_us ? ENGINE_TIME : ENGINE_IDLE;
+}
+
+static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, bool wait,
+                                      struct event *out) {
+    for (;;) {
+        if (dequeue(self, until_us, out)) return ENGINE_EVENT;
+        if (has_failed(self)) return ENGINE_FAILED;
+        if (self->stopped) return ENGINE_END;
+        if (self->first != self->end) return ENGINE_TIME; /* the next event is later */
+
+        const enum engine_answer answer = step_sim(self, until_us);
+        if (answer == ENGINE_EVENT || self->first != self->end) continue;
+        if (answer == ENGINE_TIME || !wait) return answer;
+
+        const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
+        int64_t wait_ns = pacer_wait_ns(&self->pacer, due_us, sys_now_ns());
+        if (wait_ns < 0 || wait_ns > WAIT_MAX_NS) wait_ns = WAIT_MAX_NS;
+        if (!sys_poll(NULL, 0, wait_ns)) return ENGINE_IDLE;
+        wait = false;
+    }
+}
+
+bool engine_retrace(struct engine *self, const struct event *was, struct event *out) {
+    REQUIRE(self->sim != NULL && !self->paced);
+    const bool queued = self->first < self->end;
+    if (was->kind == EVENT_COMMAND) self->retraced = was->command;
+    /* A full pipe shows in the middle of a step's events: that drop jumps the queue. */
+    if (queued && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
+        self->queue[self->first].reason != DROP_FULL) {
+        if (!retrace_event(self->sim, was, &self->sink)) return false;
+        *out = self->queue[--self->end];
+        return true;
+    }
+    if (!queued && !retrace_event(self->sim, was, &self->sink)) return false;
+    return dequeue(self, TIME_NEVER, out);
+}
+
+void engine_jump(struct engine *self, int64_t t_us) {
+    REQUIRE(self->sim != NULL);
+    if (!self->paced) sim_go_on(self->sim, t_us, &self->retraced, &self->sink);
+    self->paced = true;
+    pacer_pause(&self->pacer, true, sys_now_ns());
+    self->pacer.cluster_us = time_max(t_us, self->ring->now_us);
+    self->pacer.left_out_ns = 0;
+}
+
+/* ---- opening ---------------------------------------------------------------------------- */
+
+static enum err open_sim(struct engine *self, const struct trace_header *header,
+                         enum engine_clock clock) {
+    if (header->elect.programs) {
+        char command[PROGRAM_COMMAND_BYTES];
+        enum lockstep_kind kind = LOCKSTEP_PAST;
+        if (clock != CLOCK_RETRACED)
+            kind = programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
+        enum err err = programs_prepare(header, command, &self->info);
+        if (err == ERR_NONE)
+            err = lockstep_open(header, command, &programs_launcher, kind, &self->sink, &self->sim,
+                                &self->info);
+        if (err != ERR_NONE) return err;
+    } else {
+        self->sim = calloc(1, sizeof *self->sim);
+        if (self->sim == NULL)
+            return err_say(&self->info, ERR_NO_MEMORY, "out of memory for the simulator");
+        sim_init(self->sim, &header->elect, header->seed, false);
+        sim_start(self->sim, &self->sink);
+    }
+    self->ring = &self->sim->ring;
+    self->paced = clock == CLOCK_PACED;
+    pacer_init(&self->pacer, sys_now_ns());
+    engine_pause(self, false);
+    return ERR_NONE;
+}
+
+static enum err open_cluster(struct engine *self, const struct trace_header *header) {
+    if (header->elect.system) return systems_open(header, &self->cluster, &self->info);
+    if (!header->elect.programs) return threads_open(header, &self->cluster, &self->info);
+    char command[PROGRAM_COMMAND_BYTES];
+    const enum err err = programs_prepare(header, command, &self->info);
+    if (err != ERR_NONE) return err;
+    return live_open(header, command, &programs_launcher, &self->cluster, &self->info);
+}
+
+enum err engine_open(struct engine *self, const struct trace_header *header,
+                     enum engine_clock clock) {
+    *self = (struct engine){ .sink.put = enqueue };
+    const enum err err =
+        header->engine == ENGINE_SIM ? open_sim(self, header, clock) : open_cluster(self, header);
+    if (self->cluster != NULL) self->ring = self->cluster->ring;
+    return err;
+}
+
+enum err engine_open_recording(struct engine *self, const struct options *line,
+                               struct trace_header *header) {
+    *self = (struct engine){ 0 };
+    if (options_has(line, "follow")) return follow_open(self, line, header);
+    self->recording = calloc(1, sizeof *self->recording);
+    if (self->recording == NULL) return ERR_NO_MEMORY;
+    const enum err err = recording_take(self->recording, line, &self->info);
+    if (err != ERR_NONE) return err;
+    *header = self->recording->header;
+    programs_from_trace(header->programs.command);
+    return ERR_NONE;
+}
+
+void engine_close(struct engine *self) {
+    if (self->cluster != NULL) cluster_close(self->cluster);
+    if (self->sim != NULL && self->ring->kind->close != NULL) self->ring->kind->close(self->ring);
+    if (self->recording != NULL) recording_close(self->recording);
+    if (self->follow != NULL) follow_close(self->follow);
+    free(self->sim);
+    free(self->queue);
+    free(self->recording);
+    *self = (struct engine){ .stopped = true };
+}
+
+/* ---- any engine ------------------------------------------------------------------------- */
+
+static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us, bool wait,
+                                          struct event *out) {
+    for (;; wait = false) {
+        switch (cluster_take(self->cluster, until_us, out)) {
+        case CLUSTER_EVENT: return ENGINE_EVENT;
+        case CLUSTER_TIME: return ENGINE_TIME;
+        case CLUSTER_END: return has_failed(self) ? ENGINE_FAILED : ENGINE_END;
+        case CLUSTER_NOTHING: break;
+        }
+        self->own_clocks = cluster_has_own_clocks(self->cluster);
+        if (!wait || !cluster_wait(self->cluster, until_us)) return ENGINE_IDLE;
+    }
+}
+
+enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
+                               struct event *out) {
+    if (self->sim != NULL) return next_of_sim(self, until_us, wait, out);
+    if (self->cluster != NULL) return next_of_cluster(self, until_us, wait, out);
+    if (self->follow != NULL) return follow_next(self, out);
+    if (self->stopped) return ENGINE_END;
+    self->recording->no_wait = !wait;
+    const struct lines *file = &self->recording->lines;
+    if (file->file_bytes > 0)
+        self->read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
+    return recording_next(self->recording, out, &self->err, &self->info);
+}
+
+int64_t engine_now_us(const struct engine *self) {
+    if (self->sim != NULL) return self->ring->now_us;
+    if (self->cluster != NULL) return cluster_now_us(self->cluster);
+    return self->follow != NULL ? follow_now_us(self->follow) : self->recording->t_us;
+}
+
+void engine_submit(struct engine *self, const struct command *commands, int count) {
+    if (self->stopped) return;
+    if (self->cluster != NULL) cluster_submit(self->cluster, commands, count);
+    /* At the time of the last event taken, not the paced clock's: frame lengths must not matter. */
+    for (int i = 0; self->sim != NULL && i < count; i++)
+        sim_command(self->sim, &commands[i], &self->sink);
+}
+
+void engine_pause(struct engine *self, bool paused) {
+    if (self->cluster != NULL) cluster_pause(self->cluster, paused);
+    if (self->paced) pacer_pause(&self->pacer, paused, sys_now_ns());
+}
+
+void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
+    if (self->cluster != NULL) cluster_speed(self->cluster, permille, change_us, then);
+    if (self->paced) pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
+}
+
+void engine_run_for(struct engine *self, int64_t us) {
+    if (self->cluster != NULL) cluster_run_for(self->cluster, us);
+    if (self->paced) pacer_run_for(&self->pacer, us, sys_now_ns());
+}
+
+void engine_stop(struct engine *self, bool finished) {
+    if (self->stopped) return;
+    self->stopped = true;
+    if (self->sim != NULL && finished && !has_failed(self)) sim_rest(self->sim, &self->sink);
+    if (self->cluster == NULL) return;
+    if (finished) cluster_rest(self->cluster);
+    cluster_stop(self->cluster);
+}
+
+void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
+    if (self->ring != NULL && self->ring->kind->last_stderr != NULL)
+        self->ring->kind->last_stderr(self->ring, node, last, path);
+}

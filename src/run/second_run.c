@@ -1,0 +1,281 @@
+/* A second run with other settings, which gets the commands of the first. */
+#include "run.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* About 25 ms of work: catching up must not delay a key, and programs answer slowly. */
+enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };
+
+#define BUILT_IN "built-in"
+
+/* ---- its settings ----------------------------------------------------------------------- */
+
+/* Is the first word a setting, or a typo of one, rather than the name of a program? */
+static bool means_settings(const char *words) {
+    const char *known[SETTING_COUNT];
+    struct text word = text_local(NAME_BYTES);
+    text_add_n(&word, words, strcspn(words, " =,+"));
+    for (unsigned i = 0; i < SETTING_COUNT; i++) {
+        known[i] = setting_word((enum setting)i);
+        if (word.length == 0 || text_equal(known[i], word.at)) return true;
+    }
+    if (gallery_find(words) != NULL || system_find(words) != NULL) return false;
+    return strpbrk(word.at, "/.") == NULL && !programs_on_path(word.at) &&
+           text_nearest(word.at, known, SETTING_COUNT) != NULL;
+}
+
+bool second_parse(struct settings *over, const char *words, struct statement_error *error) {
+    const char *rest = words + strspn(words, " ");
+    const bool built_in = text_starts(rest, BUILT_IN) && strcspn(rest, " ,") == strlen(BUILT_IN);
+    if (built_in) {
+        rest += strlen(BUILT_IN);
+    } else if (!means_settings(rest)) {
+        settings_init(over);
+        return settings_set_program(over, rest, error);
+    }
+    if (!settings_parse(over, rest, error)) {
+        error->column += (uint32_t)(rest - words);
+        return false;
+    }
+    if (built_in) over->given |= 1u << SETTING_PROGRAM;
+    return true;
+}
+
+/* The settings of the first run's nodes that do not apply to the nodes of `all`. */
+static uint32_t not_inherited(const struct trace_header *first, const struct settings *all) {
+    const struct builtin *system = system_find(all->programs.command);
+    if (!settings_run_program(all)) return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS;
+    if (system != NULL && system != system_find(first->programs.command))
+        return 1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_FAILOVER |
+               1u << SETTING_OVERLAP;
+    return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
+}
+
+bool second_header(const struct trace_header *first, struct settings *over,
+                   struct trace_header *out, struct err_info *why) {
+    const struct elect_config *elect = &first->elect;
+    /* `quorum none` next to a program can only mean the built-in election. */
+    if (elect->programs && !elect->system && (over->given & SETTINGS_OF_ELECTION) != 0)
+        over->given |= 1u << SETTING_PROGRAM;
+    if (first->engine == ENGINE_CHECK)
+        return err_say(why, false, "a trace from `check` cannot be simulated");
+    if (settings_have(over, SETTING_ENGINE) && over->engine != ENGINE_SIM)
+        return err_say(why, false, "%s",
+                       elect->system ? "a real system has only one engine"
+                                     : "the second world is always simulated");
+    if (settings_have(over, SETTING_NODES) && over->nodes < elect->nodes)
+        return err_say(why, false,
+                       "it needs the nodes A to %s, too: what happens to them happens in both",
+                       node_name((uint8_t)(elect->nodes - 1)));
+
+    /* Keep the first run's timers, so that nothing else differs.  If they do not fit (another hop,
+     * more nodes), derive all but the heartbeat, and then that, too. */
+    struct complaints wrong;
+    for (int attempt = 0; attempt < 3; attempt++) {
+        struct settings all;
+        struct timers *timers = &all.timers;
+        settings_of_run(first, &all);
+        if (attempt > 0)
+            timers->hop_timeout_us = timers->lease_us = timers->promise_us = timers->stand_us = 0;
+        if (attempt > 1) timers->heartbeat_us = 0;
+        if (settings_have(over, SETTING_NODES)) all.ring.count = 0;
+        settings_lay(&all, over);
+        all.given &= ~(not_inherited(first, &all) & ~over->given);
+
+        if (systems_meant(&all.programs) != elect->system)
+            return err_say(why, false,
+                           "a real system runs only beside a real one; see ringleader compare");
+        if (!setup_header(&all, NULL, NULL, out, &wrong)) continue;
+        text_copy(out->scenario, sizeof out->scenario, first->scenario);
+        if (!elect->system) out->engine = ENGINE_SIM;
+        return true;
+    }
+    *why = wrong.first;
+    return false;
+}
+
+void second_label(const struct second_run *self, bool second, struct text *out) {
+    struct settings all;
+    settings_of_run(second ? &self->header : &self->first, &all);
+    all.mended = all.broken.bits == 0; /* "break none" */
+    const bool program = settings_run_program(&all);
+    const uint32_t hidden = 1u << SETTING_NAME | 1u << SETTING_UNSAFE | 1u << SETTING_ENGINE |
+                            1u << SETTING_PROGRAM | (program ? SETTINGS_OF_ELECTION : 0);
+    const size_t begin = out->length;
+    if (settings_have(&self->over, SETTING_PROGRAM))
+        text_addf(out, "%s", program ? all.programs.command : BUILT_IN);
+    for (unsigned i = 0; i < SETTING_COUNT; i++) {
+        if (((self->over.given & ~hidden) >> i & 1) == 0) continue;
+        if (out->length > begin) text_add(out, ", ");
+        setting_print(&all, (enum setting)i, out);
+    }
+}
+
+/* ---- opening ---------------------------------------------------------------------------- */
+
+static void on_event(struct event_sink *sink, const struct event *event) {
+    history_add(&((struct second_run *)sink)->history, event); /* its first member */
+}
+
+/* Starts it from time 0. */
+static bool restart(struct second_run *self, struct err_info *why) {
+    (void)session_close(&self->session);
+    history_close(&self->history);
+    self->followed = 0;
+    self->paired_us = TIME_PAST;
+    self->impaired = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) self->partners.of[i] = i;
+    if (!history_open(&self->history, &self->header)) return err_say(why, false, "out of memory");
+
+    const struct session_options options = { .header = &self->header, .interactive = true };
+    programs_launcher.watched = true; /* the screen is frozen meanwhile: do not wait long */
+    const enum err err = session_open(&self->session, &options);
+    programs_launcher.watched = false;
+    *why = self->session.info;
+    self->sink.put = on_event;
+    self->session.to = &self->sink;
+    history_follow(&self->history, &self->session.monitor.state);
+    return err == ERR_NONE;
+}
+
+struct second_run *second_open(const struct trace_header *first, const struct settings *over,
+                               struct err_info *why) {
+    struct second_run *self = calloc(1, sizeof *self);
+    err_info_say(why, "out of memory");
+    if (self == NULL) return NULL;
+    self->first = *first;
+    self->over = *over;
+    if (!second_header(first, &self->over, &self->header, why) || !restart(self, why)) {
+        second_close(self);
+        return NULL;
+    }
+    self->left = self->header.elect.policy == QUORUM_NONE && first->elect.policy != QUORUM_NONE;
+    return self;
+}
+
+void second_close(struct second_run *self) {
+    if (self == NULL) return;
+    (void)session_close(&self->session);
+    history_close(&self->history);
+    free(self);
+}
+
+/* ---- partners --------------------------------------------------------------------------- */
+
+/* Gives `node` this partner in exchange for its old one, if both have had the same faults. */
+static void pair(const struct second_run *self, const struct state *second, uint8_t node,
+                 uint8_t partner, struct partners *partners) {
+    const struct node_set healthy = set_minus(state_awake(second), self->impaired);
+    const uint8_t old = partners->of[node];
+    if (!set_has(healthy, old) || !set_has(healthy, partner)) return;
+    for (uint8_t i = 0; i < second->elect.nodes; i++) {
+        uint8_t swapped = i == old ? partner : i;
+        if (i == partner) swapped = old;
+        if (state_reaches(second, old, i) != state_reaches(second, partner, swapped) ||
+            state_reaches(second, i, old) != state_reaches(second, swapped, partner))
+            return;
+    }
+    uint8_t other = 0;
+    while (partners->of[other] != partner) other++;
+    partners->of[other] = old;
+    partners->of[node] = partner;
+}
+
+/* Nodes of the same name where possible, then leader with leader. */
+struct partners second_partners(const struct second_run *self, const struct state *first,
+                                const struct state *second, int64_t now_us) {
+    struct partners partners = self->partners;
+    const int64_t its_us = second_time_us(self, now_us);
+    const uint8_t leader = state_leader(first, now_us), its_leader = state_leader(second, its_us);
+    for (uint8_t i = 0; i < second->elect.nodes; i++) pair(self, second, i, i, &partners);
+    if (leader != NODE_NONE && its_leader != NODE_NONE &&
+        !state_leads(second, partners.of[leader], its_us))
+        pair(self, second, leader, its_leader, &partners);
+    return partners;
+}
+
+static struct node_set partners_of(const struct partners *self, struct node_set nodes) {
+    struct node_set partners = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(nodes, i)) partners = set_with(partners, self->of[i]);
+    }
+    return partners;
+}
+
+void partners_apply(const struct partners *self, struct command *command) {
+    command->who = partners_of(self, command->who);
+    if (command->x < NODES_MAX) command->x = self->of[command->x];
+    if (command->y < NODES_MAX) command->y = self->of[command->y];
+    for (uint8_t i = 0; i < command->group_count; i++)
+        command->group[i] = partners_of(self, command->group[i]);
+}
+
+/* ---- following the first run ------------------------------------------------------------ */
+
+/* Repeats the command at self->followed.  Commands of one instant have the same partners. */
+static void repeat(struct second_run *self, const struct history *first, struct event *event) {
+    struct command *command = &event->command;
+    if (event->t_us != self->paired_us) {
+        const struct state *then = history_view(first, &self->of_first, self->followed)->state;
+        self->partners = second_partners(self, then, &self->session.monitor.state, event->t_us);
+        self->paired_us = event->t_us;
+    }
+    partners_apply(&self->partners, command);
+    engine_submit(&self->session.engine, command, 1);
+
+    struct node_set who = command->who;
+    const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
+                       command->ppm != 0 || command->drift_ppm != 0;
+    if (command_affects_links(command->kind) && command->x < NODES_MAX && command->y < NODES_MAX) {
+        if (fault) who = set_with(set_of(command->x), command->y);
+    } else if (command->kind != COMMAND_DISK && command->kind != COMMAND_DRIFT) {
+        return;
+    }
+    self->impaired = fault ? set_or(self->impaired, who) : set_minus(self->impaired, who);
+}
+
+/* Takes events up to to_us.  False: the budget is spent first, or the run has failed. */
+static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
+    struct event event;
+    self->session.until_us = to_us;
+    for (; *budget > 0; --*budget) {
+        if (session_next(&self->session, false, &event) != ENGINE_EVENT)
+            return self->session.err == ERR_NONE;
+    }
+    return false;
+}
+
+/* Returns as run_until().  A real system gets each command late: as soon as it has started. */
+static bool catch_up(struct second_run *self, const struct history *first, int64_t to_us) {
+    const bool real = self->header.elect.system;
+    int budget = self->header.elect.programs && !real ? PROGRAM_EVENTS_PER_TURN : EVENTS_PER_TURN;
+    if (real) self->behind_us = to_us - engine_now_us(&self->session.engine);
+    for (; !real || writes_ready(&self->session.monitor.state.writes); self->followed++) {
+        struct event event;
+        self->followed = history_find(first, HISTORY_TURNS, self->followed, true, &event);
+        if (self->followed == first->count || event.t_us > to_us) break;
+        if (event.kind != EVENT_COMMAND || (real && event.command.kind == COMMAND_NOTE)) continue;
+        if (!real && !run_until(self, event.t_us, &budget)) return false;
+        repeat(self, first, &event);
+    }
+    return run_until(self, real ? TIME_NEVER : to_us, &budget);
+}
+
+bool second_follow(struct second_run *self, const struct history *first, int64_t to_us,
+                   struct err_info *why) {
+    if (self->run != 0 && self->run != first->run && !restart(self, why)) return false;
+    self->run = first->run;
+    self->history.bytes_max = first->bytes_max;
+    if (self->followed < first->first)
+        return err_say(why, false, "the beginning of the run is forgotten");
+    self->caught_up = catch_up(self, first, to_us);
+    *why = self->session.info;
+    return self->session.err == ERR_NONE;
+}
+
+const struct view *second_view(struct second_run *self, int64_t now_us) {
+    const int64_t its_us = second_time_us(self, now_us);
+    if (its_us >= self->session.now_us) return history_newest(&self->history);
+    return history_view(&self->history, &self->moment, history_until(&self->history, its_us));
+}

@@ -1,0 +1,342 @@
+/* tui/control.h - how the dashboard controls a run: time, branches, lessons, what comes next.
+ *
+ * Where a function returns false, it has put the reason into the dashboard's answer.
+ */
+#ifndef TUI_CONTROL_H
+#define TUI_CONTROL_H
+
+#include "tui/draw/draw.h"
+#include "tui/playhead.h"
+
+struct dashboard;
+struct page;
+struct next_run;
+
+enum { TYPED_BYTES = 200 }; /* a line at the prompt */
+
+/* ==== The frame loop (loop.c) */
+
+/* A dashboard without a screen yet.  False: no memory. */
+bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next);
+void dashboard_close(struct dashboard *d);
+/* Shows it until it is over, and restores the terminal.  A recording opens at at_us (0: just before
+ * things go wrong).  `warning` is shown first, unless it is "".  Returns the exit code; the caller
+ * reports a failed session. */
+int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning);
+/* Takes what has happened, as much as one turn of the loop allows. */
+void take_events(struct dashboard *d);
+/* From now on this session's events go to the playhead that is shown, which will be this one. */
+void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session);
+/* Of logs that grow: takes new lines, which rebuilds the whole history (logs/follow.c). */
+void follow_logs(struct dashboard *d);
+
+/* ==== Automatic speed (pace.c): slow during an election, so that the eye can follow each hop.
+ * Speeds are permille of real time. */
+
+enum { PACE_HOP_US = 400000, PACE_PROJECTOR_HOP_US = 1000000, PACE_WAIT_US = 500000 };
+enum { SPEED_MIN_PERMILLE = 10, SPEED_MAX_PERMILLE = 10000 };
+
+struct pace {
+    uint32_t permille; /* now */
+    int64_t change_us; /* `then` applies from here on; TIME_NEVER */
+    uint32_t then;
+};
+
+/* hurries   double the speed while nothing happens for PACE_WAIT_US and no node leads.  Not for
+ *           threads: the machine's delays would double, too
+ * shown_us  the real time that a hop is to take */
+struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us);
+
+/* ==== The cluster's clock, playing the past, and the breakpoint (time.c) */
+
+/* Of the clock, or in the past of the playback; 0: automatic. */
+void set_speed(struct dashboard *d, uint32_t permille);
+uint32_t speed_now(const struct dashboard *d);
+/* "slow 0.1×", "1×", "fast 2×" */
+void speed_say(const struct dashboard *d, struct text *out);
+/* Gives the engine the speed that is wanted; pace_update() only if that has changed. */
+void pace_apply(struct dashboard *d);
+void pace_update(struct dashboard *d);
+void set_paused(struct dashboard *d, bool paused);
+/* Shows the past at this time. */
+void go_to(struct dashboard *d, int64_t t_us);
+/* Answers if the playhead could not go to t_us because that is forgotten. */
+void say_forgotten(struct dashboard *d, int64_t t_us);
+/* Moves the playhead by the real time that has passed, if it plays. */
+void play_past(struct dashboard *d);
+
+/* Stops the clock or the playback when a condition becomes true. */
+struct breakpoint {
+    bool active;
+    struct condition condition;
+    struct condition_watch watch;
+    int64_t checked_us;
+    int64_t already_us; /* true since then, from before it was set; or TIME_NEVER */
+    int64_t true_us;    /* true since then, once it is hit */
+};
+
+/* `:until CONDITION`, `:until off`, or nothing to ask for it.  False: only *error is set. */
+bool breakpoint_command(struct dashboard *d, const char *words, struct statement_error *error);
+/* In the present.  True: it is hit, and the clock is paused. */
+bool breakpoint_check(struct dashboard *d, int64_t now_us);
+
+/* ==== The recorder (recorder.c): all commands and their outcomes, for undo and `:save` */
+
+enum { RECORDED_MAX = 2000, RECORDER_REPAIRS_MAX = NODES_MAX * NODES_MAX };
+
+struct recorder {
+    int count;
+    bool cut;        /* more happened than it holds */
+    uint64_t events; /* seen so far */
+    uint32_t broken; /* a bit for each property that was ever violated */
+    uint32_t digest; /* of what happened when and to which node */
+    struct recorded {
+        int64_t t_us;
+        enum {
+            RECORDED_COMMAND,
+            RECORDED_MET,     /* `text` is an expectation */
+            RECORDED_FAILED,  /* the same */
+            RECORDED_OUTCOME, /* `text` expects what happened after the row before */
+        } kind;
+        struct command command;
+        char text[120];
+    } row[RECORDED_MAX];
+};
+
+uint32_t digest_add(uint32_t digest, int64_t value);
+/* after: the view with this event in it. */
+void recorder_event(struct recorder *self, const struct event *event, const struct view *after);
+/* The commands that undo the last fault still in force at now_us; returns their number.
+ *   fault  receives its row, or -1 */
+int recorder_repair(const struct recorder *self, const struct state *state, int64_t now_us,
+                    int *fault, struct command out[RECORDER_REPAIRS_MAX]);
+/* Writes a scenario that repeats the run and expects its outcomes.  What is not guaranteed to
+ * repeat becomes a comment.  state: after all events. */
+void recorder_write(const struct recorder *self, const struct state *state,
+                    const struct trace_header *header, const char *name, FILE *out);
+
+/* ==== Branches (branches.c): acting in the past forks the run.  One is shown, the others wait. */
+
+enum { BRANCHES_MAX = 12 };
+
+/* A scenario that `:play` has started on the running ring. */
+struct played {
+    struct scenario *scenario; /* owned; NULL: none */
+    char name[TYPED_BYTES];
+};
+
+struct branches {
+    int count, at;
+    struct branch {
+        struct session *session; /* owned, except that of branch 0 */
+        int parent;
+        int64_t fork_us;
+        struct command did; /* the first command there */
+        /* The dashboard's members of the same names, while another branch is shown. */
+        struct playhead playhead;
+        struct recorder *recorder;
+        struct played played;
+        bool paused, ended, reading;
+        uint32_t speed_permille;
+    } branch[BRANCHES_MAX];
+};
+
+/* Carries out commands in one instant; in the past, or off a lesson's track, on a new branch. */
+bool act_on_ring(struct dashboard *d, const struct command *commands, int count);
+/* Forks at the moment that is shown, and shows the new branch. */
+bool branch_here(struct dashboard *d, const struct command *did);
+void branch_show(struct dashboard *d, int to);
+/* Closes all but the first `count`.  Unless that is 0, one of those must be shown. */
+void branches_drop(struct dashboard *d, int count);
+
+/* ==== Two worlds side by side (worlds.c): d->second follows the branch that is shown */
+
+/* The second run, shown or hidden; NULL: there is none. */
+struct second_run *worlds_second(const struct dashboard *d);
+/* Replaces the second run.  worlds_choose() also makes it the one that `W` opens. */
+bool worlds_open(struct dashboard *d, const struct settings *over);
+bool worlds_choose(struct dashboard *d, const struct settings *over);
+void worlds_close(struct dashboard *d);
+/* Before each frame.  False: the second run has not caught up yet. */
+bool worlds_follow(struct dashboard *d);
+/* The i-th election or real system; NULL: no more. */
+const char *worlds_name(int i);
+
+/* ==== Lessons (lesson.c): scenarios with pages to read.
+ *
+ * A page always describes what is on the screen.  What the reader does unasked happens on a branch,
+ * a detour.  Enter first returns from there, from the past, or from another page of the dashboard.
+ */
+
+struct lesson {
+    const struct scenario_line *page; /* the first line of the page seen last; NULL */
+    bool keyed;                       /* a key that the page asks for is being handled */
+    bool holds;                       /* the page has paused the clock */
+    bool differs;                     /* no detour was possible: its own ring was changed */
+    struct node_set asked;            /* nodes that the reader still has to act on */
+    struct {                          /* the screen that the lesson expects */
+        const struct page *page;
+        bool past, paused, two_worlds;
+        struct settings second;
+        char label[EVENT_TEXT_BYTES]; /* second_label() */
+    } look;
+    struct {
+        int home, branches; /* the lesson's branch, and how many there were; 0: no detour */
+        struct command first;
+        bool keyed; /* that came from a key which the page asks for, in the past */
+    } detour;
+};
+
+/* Is a page of a lesson on the screen? */
+bool is_reading(const struct dashboard *d);
+/* After anything that may turn a page: clock, selection and screen follow it. */
+void lesson_follow(struct dashboard *d);
+/* Begins a detour if the page does not allow these commands. */
+bool lesson_before_act(struct dashboard *d, const struct command *commands, int count);
+/* True: the lesson takes the key, and *code becomes the key that is still to be handled, or
+ * CODE_NONE.  Call lesson_keyed() after that.  lesson_key() lets Enter return to the lesson first.
+ */
+bool lesson_key(struct dashboard *d, int *code);
+bool lesson_takes(struct dashboard *d, int *code);
+void lesson_keyed(struct dashboard *d);
+/* Does the screen differ from what the lesson expects?  Adds how, and what Enter does. */
+bool lesson_off_track(const struct dashboard *d, struct text *out);
+/* The second run has failed: a lesson that uses it goes on without. */
+void lesson_lose_world(struct dashboard *d);
+/* Rows for the lesson's page, the same for all of up to three lines; 0: there is none. */
+int reader_rows(const struct dashboard *d);
+/* Draws its text and choices, unless cells is NULL.  Returns the rows that they need. */
+int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
+                enum style style);
+
+/* ==== The run that is shown, and the one that replaces it (next_run.c) */
+
+struct next_run {
+    const struct options *given;  /* the command line */
+    struct options options;       /* the same with this run's scenario, settings and outputs */
+    char typed[TYPED_BYTES];      /* the scenario, unless it is one of the command line */
+    char *operand;                /* points to it */
+    char trace[4096], logs[4096]; /* NAME-2 for the second run, and so on */
+    int act;                      /* the last scenario of the command line that was shown */
+    int number;                   /* from 1 */
+    bool begins;                  /* the dashboard closes, and this run begins */
+    bool again;                   /* a restart */
+    bool from_library;            /* its file's settings beat the command line's */
+    struct settings chosen;       /* the command line's, with the program chosen last */
+    bool two_worlds;
+    struct settings second; /* of the second world, or the one chosen last; or none is given */
+
+    /* Loaded and checked before the previous run ends. */
+    struct complaints wrong;
+    struct trace_header header; /* not of a recording */
+    struct scenario *scenario;  /* from malloc; NULL: none */
+};
+
+/* The run that the command line asks for.  Returns an exit code, and prints errors on stderr. */
+int next_first(struct next_run *self, const struct options *given);
+/* Its scenario's file or name; NULL: none, or that of --scenario. */
+const char *next_source(const struct next_run *self);
+/* Replaces the run by a scenario; only seed, engine and the user's program are kept. */
+bool next_open(struct dashboard *d, const char *name);
+/* The same by this scenario of the command line, with all its settings. */
+bool next_act(struct dashboard *d, int act);
+/* Restarts with the same seed and these settings (NULL: none) over the run's own. */
+bool next_again(struct dashboard *d, const struct settings *over);
+
+/* ==== The library of scenarios (library.c) */
+
+/* The i-th built-in scenario; NULL: no more. */
+const char *library_name(int i);
+bool library_check_name(struct dashboard *d, const char *name);
+/* Plays a scenario on the ring as it is. */
+bool library_play(struct dashboard *d, const char *name);
+void library_stop(struct dashboard *d);
+
+/* ==== The playlist (playlist.c): the acts of a lecture, which are several scenarios on the command
+ * line, or else the lessons of the course.  Each runs on a ring of its own. */
+
+enum { NOTES_BYTES = 4096 };
+
+/* The first lesson that is not done; -1: all are. */
+int playlist_next_lesson(void);
+/* "act 2 of 3", "lesson 2 of 9", or nothing. */
+void playlist_say_place(const struct dashboard *d, struct text *out);
+/* What Enter does on the last page.  False: this is another page. */
+bool playlist_say_last_page(const struct dashboard *d, struct text *out);
+/* Does nothing play, so that Enter would begin the next one? */
+bool playlist_waits(const struct dashboard *d);
+/* Enter was pressed.  True: it has begun the next one. */
+bool playlist_enter(struct dashboard *d);
+/* Are PgUp and PgDn a presenter's clicker now? */
+bool playlist_has_clicker(const struct dashboard *d);
+/* After anything that may turn a page: notes lessons as done, and writes the speaker's notes. */
+void playlist_follow(struct dashboard *d);
+
+/* Opens the file of --notes, if given, for the rest of the program.  Returns an exit code. */
+int notes_open(const struct options *options);
+/* The `speaker` lines of the current page. */
+void notes_say(const struct dashboard *d, struct text *out);
+
+/* ==== What the user has done, as the lines of --do (actions.c), and doing it again (seek.c)
+ *
+ *     1.2s kill A; 3s heal A B; heal A C; 4s press Enter; 9s back 2.5s; kill B
+ *
+ * A line with a time lets the ring run until then; one without is of the same instant.  The lines
+ * call the same functions as the keys did, so a simulated run comes out the same.
+ */
+
+enum { ACTION_BYTES = 600, ACTIONS_BYTES = 1 << 15 }; /* one line; about 1500 keys */
+
+struct actions {
+    char bytes[ACTIONS_BYTES];
+    struct text text;         /* in `bytes` */
+    size_t before_detour;     /* its length when the lesson was left */
+    char world[BESIDE_BYTES]; /* the second world when the run began; "": none */
+    bool looked;              /* a line may have changed the page or the second world */
+    bool borrowed;            /* all came from --do: no key has been pressed */
+};
+
+/* Starts the list, once the second world is open. */
+void actions_begin(struct dashboard *d);
+/* Adds what is about to be done at the moment that is shown; NULL: only that moment. */
+void actions_note(struct dashboard *d, const char *line);
+void actions_note_commands(struct dashboard *d, const struct command *commands, int count);
+/* Adds the page and the second world, which a lesson is about to adopt. */
+void actions_note_look(struct dashboard *d);
+void actions_truncate(struct dashboard *d, size_t length);
+
+/* For pages that write lines into a link: a line; the lines that go to what is shown; "1.25s"; and
+ * at the end of a line the moment just after an event, which actions_read_event() reads. */
+void actions_add(struct text *out, const char *line);
+void actions_add_now(const struct dashboard *d, struct text *out);
+struct short_text actions_time(int64_t t_us);
+void actions_add_event(const struct dashboard *d, size_t number, struct text *out);
+bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *number);
+
+/* The arguments of `ringleader tui` that show this moment.  Returns NULL, or why there are none. */
+const char *link_write(const struct dashboard *d, struct text *out);
+/* Hands them to the browser.  False: this is no browser, or there are none; no answer. */
+bool link_to_page(const struct dashboard *d);
+/* `:link`.  In a terminal, link_print() prints the last one when the program ends. */
+void key_link(struct dashboard *d, int code);
+void link_print(FILE *out);
+/* Is this the moment for which --mark was written? */
+bool link_check_mark(struct dashboard *d, const char *mark);
+
+struct seek {
+    bool active;      /* on the way to the moment of --do and --at */
+    const char *rest; /* of --do */
+    char end;         /* of each of its lines */
+    int lines;        /* done so far */
+    bool timed;       /* the next line waits for to_us */
+    int64_t to_us;
+};
+
+/* Applies --view and --node, or sets out for the moment that the command line names. */
+void seek_begin(struct dashboard *d);
+/* Goes on for one turn of the loop.  Requires: active. */
+void seek_continue(struct dashboard *d);
+/* Ends it where it is. */
+void seek_stop(struct dashboard *d, bool pause);
+
+#endif

@@ -1,0 +1,307 @@
+/* The frame loop: takes events, keys and signals, and draws. */
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+
+/* Real time. */
+enum {
+    FRAME_US = 66000,          /* between frames in slow motion, */
+    REST_US = 100000,          /* at full speed, */
+    STILL_FRAME_US = 150000,   /* and while only bars drain */
+    FRAME_MIN_US = 33000,      /* a key shows at once, but at most 30 times a second */
+    SCENARIO_US = 10000,       /* a scenario's lines are at most this late */
+    FIRST_READ_US = 300000,    /* a recording is read this long before it is shown */
+    FIRST_START_US = 25000000, /* the hint for newcomers stays this long, */
+    ANSWER_US = 8000000,       /* an answer, */
+    REFUSAL_US = 4000000,      /* a refusal, which may soon be out of date, */
+    ECHO_US = 1500000,         /* and an echo, which is in the log, too */
+};
+enum { KEYS_PER_TURN = 512, EVENTS_PER_TURN = 5000 };
+
+/* ---- events ----------------------------------------------------------------------------- */
+
+/* The session's sink: the history needs the state before the event. */
+static void on_event(struct event_sink *sink, const struct event *event) {
+    struct dashboard *d = (struct dashboard *)sink; /* its first member */
+    const int64_t shown_us = d->playhead.t_us;
+    playhead_add(&d->playhead, event);
+    if (d->playhead.t_us != shown_us) say_forgotten(d, shown_us);
+}
+
+void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session) {
+    d->sink.put = on_event;
+    session->to = &d->sink;
+    history_follow(&playhead->history, &session->monitor.state);
+}
+
+/* False: no more for now. */
+static bool take_event(struct dashboard *d) {
+    struct event event;
+    const enum engine_answer answer = session_next(d->session, false, &event);
+    d->up_to_date = answer == ENGINE_IDLE;
+    if (answer == ENGINE_EVENT) {
+        recorder_event(d->recorder, &event, present_view(d));
+        d->changed = true;
+        if (event.kind == EVENT_EXPECT && !d->reading) {
+            if (!event.met) answer_refuse(d, "not met: %s", event.text);
+            else if (event.line == 0) answer_with(d, "met: %s", event.text);
+        }
+        return !breakpoint_check(d, event.t_us);
+    }
+    if (answer == ENGINE_TIME || answer == ENGINE_IDLE) return answer == ENGINE_TIME;
+
+    if (!d->reading) {
+        d->over = d->session->err != ERR_NONE;
+        d->changed |= !d->ended;
+        d->ended = true;
+    } else if (d->session->info.text[0] != '\0') { /* a recording is shown up to its mistake */
+        answer_refuse(d, "%s", d->session->info.text);
+    }
+    d->reading = false;
+    return false;
+}
+
+void take_events(struct dashboard *d) {
+    d->taken_us = d->real_us;
+    if (session_follows(d->session)) follow_logs(d);
+    if (d->seek.active) engine_jump(&d->session->engine, d->seek.to_us);
+    for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++) continue;
+
+    /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
+    const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
+    if (now_us != d->present_us)
+        d->changed |= d->paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
+                      view_any_travels(present_view(d), d->present_us);
+    d->present_us = time_max(now_us, present_view(d)->state->now_us);
+
+    lesson_follow(d);
+    if (!d->ended && !d->playhead.recorded) pace_update(d);
+    show_moment(d);
+    if (!d->ended) (void)breakpoint_check(d, d->present_us);
+}
+
+/* Moves the playhead of a recording to where it opens: the time asked for, the first incident of
+ * logs, or just before a violation.  It tries again while that is not read yet. */
+static void go_to_opening(struct dashboard *d) {
+    const struct trace_header *header = &d->session->header;
+    const int64_t t_us = d->opening_us > 0 ? d->opening_us : header->logs.incident_us;
+    if (d->opening_us == 0 && !header->elect.logs) {
+        if (!playhead_before_violation(&d->playhead)) return;
+        answer_with(d, "the step before things go wrong: . steps forward, Space plays");
+    } else if (d->opening_us >= 0) {
+        playhead_to(&d->playhead, t_us);
+        if (d->reading && d->playhead.last_us <= t_us) return;
+        if (d->opening_us == 0 && t_us == TIME_NEVER)
+            answer_with(d, "no incident: this is the end of the logs; , steps back");
+        else if (d->opening_us == 0)
+            answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
+    }
+    d->opening_us = -1;
+}
+
+/* ---- keys and signals ------------------------------------------------------------------- */
+
+static void end_by_signal(struct dashboard *d, int signal) {
+    if (signal == 0) return;
+    d->over = true;
+    d->code = EXIT_SIGNAL_BASE + signal;
+}
+
+/* Gives the terminal back and stops until the shell continues the process. */
+static void suspend(struct dashboard *d) {
+    const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
+    d->suspending = false;
+    if (pauses) set_paused(d, true);
+    display_suspend();
+    guard_stop_process();
+    if (pauses) set_paused(d, false);
+
+    const int signal = guard_take().ending;
+    end_by_signal(d, signal);
+    if (signal == 0) display_resume(); /* else the terminal is no longer ours */
+    d->changed = true;
+}
+
+static void take_keys(struct dashboard *d, int revents) {
+    static struct term_key keys[KEYS_PER_TURN];
+    int count = 0;
+    for (; count < KEYS_PER_TURN; count++) {
+        const enum term_answer answer = display_read(count == 0 ? revents : 0, &keys[count]);
+        if (answer == TERM_LOST) end_by_signal(d, SIGHUP);
+        if (answer != TERM_KEY) break;
+        d->opening_us = -1;
+    }
+    for (int i = 0; i < count && !d->over; i++) {
+        key_press(d, &keys[i]);
+        if (d->suspending) suspend(d);
+    }
+}
+
+/* ---- frames ----------------------------------------------------------------------------- */
+
+static void draw(struct dashboard *d) {
+    if ((!d->changed && !d->unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US) return;
+    display_size(&d->rows, &d->cols);
+    const bool caught_up = worlds_follow(d);
+    screen_draw(d);
+    d->unpainted = !display_draw(&d->cells);
+    d->drawn_us = clock_now_us();
+    if (d->cast != NULL) cast_frame(d->cast, &d->cells, d->theme, d->depth, d->drawn_us);
+    d->changed = !caught_up;
+}
+
+static int64_t answer_ends_us(const struct dashboard *d) {
+    if (d->answer[0] == '\0') return TIME_NEVER;
+    if (d->answer_echo) return d->answered_us + ECHO_US;
+    return d->answered_us + (d->answer_bad ? REFUSAL_US : ANSWER_US);
+}
+
+/* Until something is due; -1: for ever, so that an idle screen costs nothing. */
+static int wait_ms(const struct dashboard *d) {
+    if (d->reading || d->session->engine.behind || d->seek.active) return 0;
+    const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
+    int64_t due_us = answer_ends_us(d);
+    if (d->changed || d->unpainted) due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
+    if (!d->ended && !d->playhead.recorded) { /* even paused: events of a step still come */
+        const bool plays = !d->paused && d->session->player.count > 0;
+        due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
+    }
+    if (d->playhead.playing) due_us = time_min(due_us, d->played_us + frame_us);
+    if (d->script != NULL) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
+    due_us = time_min(due_us, paste_due_us());
+    if (due_us == TIME_NEVER) return -1;
+    return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
+}
+
+static void turn(struct dashboard *d) {
+    int keys;
+    display_wait(wait_ms(d), &keys);
+    d->real_us = clock_now_us();
+
+    const struct guard_news signals = guard_take();
+    if (signals.ending != 0) end_by_signal(d, signals.ending);
+    else if (signals.stop) suspend(d);
+    else if (signals.continued) display_resume();
+    d->changed |= signals.resized || signals.continued;
+    if (d->over) return;
+
+    if (d->reading) {
+        take_events(d);
+        go_to_opening(d);
+        show_moment(d);
+    } else if (d->seek.active) {
+        seek_continue(d);
+    } else if (!d->playhead.recorded) {
+        take_events(d);
+    }
+    play_past(d);
+    if (keys != 0) take_keys(d, keys);
+    playlist_follow(d);
+
+    if (d->real_us >= answer_ends_us(d)) (void)answer_begin(d, false);
+    if (d->first_start && d->real_us - d->opened_us >= FIRST_START_US) {
+        d->first_start = false;
+        d->changed = true;
+    }
+    paste_time(d);
+    if (!d->over) draw(d);
+    if (!d->seek.active) script_play(d);
+}
+
+/* ---- open, run, close ------------------------------------------------------------------- */
+
+bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next) {
+    const struct options *options = &next->options;
+    memset(d, 0, offsetof(struct dashboard, projector));
+    d->session = d->branches.branch[0].session = session;
+    d->branches.count = 1;
+    d->next = next;
+    d->theme = (enum theme)options_number(options, "theme", THEME_DARK);
+    d->depth = options_has(options, "no-color") ? DEPTH_MONO : DEPTH_256;
+    d->readonly = options_has(options, "readonly");
+    if (next->number == 1) d->projector = options_has(options, "projector");
+    d->live = !session->recorded || session_follows(session);
+    d->reading = !d->live;
+    d->speed_permille = d->past_speed_permille = (uint32_t)options_number(options, "speed", 1000);
+    pages_reset(d);
+
+    d->recorder = calloc(1, sizeof *d->recorder);
+    if (d->recorder == NULL || !playhead_open(&d->playhead, &session->header, !d->live)) {
+        free(d->recorder);
+        return false;
+    }
+    d->playhead.history.bytes_max = (size_t)options_number(options, "memory", HISTORY_BYTES_MAX);
+    follow_session(d, &d->playhead, session);
+    pace_apply(d);
+    show_moment(d);
+    return true;
+}
+
+void dashboard_close(struct dashboard *d) {
+    page_home(d);
+    worlds_close(d);
+    branches_drop(d, 0);
+}
+
+/* Reads logs to their end, and a trace for a moment. */
+static void open_recording(struct dashboard *d, int64_t at_us) {
+    const bool logs = d->session->header.elect.logs;
+    const int64_t until_us = clock_now_us() + FIRST_READ_US;
+    while (d->reading && (logs || clock_now_us() < until_us)) take_events(d);
+    d->opening_us = at_us;
+    playhead_to(&d->playhead, 0);
+    go_to_opening(d);
+    d->playhead.playing = d->opening_us == 0 && !logs; /* until something goes wrong */
+    d->answered_us = d->played_us = d->real_us = clock_now_us();
+    show_moment(d);
+}
+
+int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
+    const struct options *options = &d->next->options;
+    const bool no_terminal = options_has(options, "no-terminal"), first = d->next->number == 1;
+    const struct display_options display = {
+        .term = { .ascii = options_has(options, "ascii"),
+                  .no_color = d->depth == DEPTH_MONO,
+                  .theme = d->theme },
+        .no_terminal = no_terminal,
+        .rows = (int)options_second(options, "size", no_terminal ? 24 : 0),
+        .cols = (int)options_number(options, "size", no_terminal ? 80 : 0),
+    };
+    struct err_info info = { "" };
+    if (!d->live) open_recording(d, at_us);
+    if (d->session->err != ERR_NONE) return EXIT_HOLDS;
+
+    enum err err = guard_open(&info);
+    end_by_signal(d, signals_pending()); /* it came before the guard's handlers */
+    if (err == ERR_NONE && !d->over) err = display_open(&display, &info);
+    if (err != ERR_NONE || d->over) {
+        guard_close();
+        return d->over ? d->code : setup_fail(err, &info);
+    }
+
+    d->ascii = display.term.ascii || !display_is_unicode();
+    display_size(&d->rows, &d->cols);
+    d->real_us = d->opened_us = clock_now_us();
+    d->drawn_us = d->real_us - FRAME_MIN_US;
+    d->changed = true;
+    d->first_start = first && !d->session->recorded && !d->readonly && d->script == NULL &&
+                     d->session->player.count == 0;
+    if (first && *warning != '\0') {
+        answer_refuse(d, "%s", warning);
+        d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
+    }
+    if (d->next->two_worlds) key_worlds(d, CODE_NONE);
+    actions_begin(d);
+    seek_begin(d);
+    draw(d);
+
+    while (!d->over) turn(d);
+    end_by_signal(d, guard_take().ending); /* it may have failed a write before it was seen */
+    display_close();
+    script_report(d, stderr);
+    guard_close();
+    return d->code;
+}

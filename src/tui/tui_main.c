@@ -1,0 +1,181 @@
+/* From the command line of `tui` or `replay` to one run after another on the screen. */
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "tui/dashboard.h"
+#include "tui/config.h"
+#include "tui/terminal/display.h"
+
+/* These outlast a run. */
+static struct next_run next;
+static struct script script;
+static struct cast cast;
+
+static bool is_replay(const struct options *options) {
+    return text_equal(options->command, "replay");
+}
+
+static bool reads_stdin(const struct options *options) {
+    for (int i = 0; is_replay(options) && i < options->operand_count; i++) {
+        const char *path = options->operands[i];
+        if (text_equal(path, "-") || text_equal(path, "/dev/stdin")) return true;
+    }
+    return false;
+}
+
+/* Says what to do instead.  A recording that cannot be read is the more important error. */
+static int refuse_without_terminal(const struct options *options, const char *stream) {
+    static struct recording recording;
+    struct err_info info = { "" };
+    struct text instead = text_local(220);
+    if (options_has(options, "follow")) {
+        err_info_say(&info, "--follow needs a terminal, but %s is not one", stream);
+        return setup_fail(ERR_NO_TERMINAL, &info);
+    }
+    if (is_replay(options)) {
+        const enum err err = recording_take(&recording, options, &info);
+        if (err != ERR_NONE) return setup_fail(err, &info);
+        recording_close(&recording);
+        text_add(&instead, "replay --headless");
+        for (int i = 0; i < options->operand_count; i++)
+            text_addf(&instead, " %s", options->operands[i]);
+    } else {
+        text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
+    }
+    err_info_say(&info,
+                 "the dashboard needs a terminal, but %s is not one\n"
+                 "            headless: ringleader %s",
+                 stream, instead.at);
+    return setup_fail(ERR_NO_TERMINAL, &info);
+}
+
+/* For the first run; a later one reports this on the screen. */
+static int check_beside(const struct trace_header *first) {
+
+    struct err_info why;
+    if (next.number > 1 || !options_has(next.given, "beside")) return EXIT_HOLDS;
+    if (first->elect.logs) return setup_refuse("--beside: logs cannot be simulated");
+    if (first->elect.system && is_replay(next.given))
+        return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
+    struct second_run *trial = second_open(first, &next.second, &why);
+    if (trial == NULL) return setup_refuse("--beside: %s", why.text);
+    second_close(trial);
+    return EXIT_HOLDS;
+}
+
+/* Creates neither file unless both may be written. */
+static int open_outputs(struct session *session, const struct options *options) {
+    const char *trace = options_text(options, "trace");
+    const char *record = cast.file == NULL ? options_text(options, "record") : NULL;
+    struct err_info info;
+    if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
+        return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
+    if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
+        return setup_refuse("--record writes an asciicast; name it NAME.cast");
+    if ((trace != NULL && output_check(options, trace, OUTPUT_TRACE, &info) != ERR_NONE) ||
+        (record != NULL && output_check(options, record, OUTPUT_RECORDING, &info) != ERR_NONE))
+        return setup_fail(ERR_USAGE, &info);
+
+    if (trace != NULL) {
+        FILE *file = output_open(options, trace, OUTPUT_TRACE, &info);
+        if (file == NULL) return setup_fail(ERR_WRITE, &info);
+        session_write(session, file);
+    }
+    if (record == NULL) return EXIT_HOLDS;
+    cast.file = output_open(options, record, OUTPUT_RECORDING, &info);
+    return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
+}
+
+static int show_session(struct session *session, const char *warning) {
+    static struct dashboard dashboard;
+    const struct options *options = &next.options;
+    struct err_info info;
+    int64_t at_us = 0;
+    if (reads_stdin(options) && !options_has(options, "no-terminal"))
+        tty_as_stdin(); /* the recording has its own descriptor by now */
+    int code = check_beside(&session->header);
+    if (code == EXIT_HOLDS)
+        code = setup_fail(options_moment(options, "at", &session->header, &at_us, &info), &info);
+    if (code == EXIT_HOLDS) code = open_outputs(session, options);
+    if (code != EXIT_HOLDS) return code;
+    if (session->header.elect.logs && options_has(options, "at"))
+        at_us = time_max(at_us, 1); /* 0 would mean the first incident */
+
+    if (!dashboard_open(&dashboard, session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    dashboard.script = options_has(options, "keys") ? &script : NULL;
+    dashboard.cast = cast.file != NULL ? &cast : NULL;
+    dashboard.out = stdout;
+    code = dashboard_run(&dashboard, at_us, warning);
+    dashboard_close(&dashboard);
+    return code;
+}
+
+/* Opens the run in `next`, shows it and closes it.  By then `next` may describe another. */
+static int show_run(const struct scenario *scenario, const char *warning) {
+    static struct session session;
+    const struct options *given = next.given;
+    const bool replay = is_replay(given), follows = options_has(given, "follow");
+    const struct session_options opening = { .header = &next.header,
+                                             .recording = replay ? given : NULL,
+                                             .scenario = scenario,
+                                             .clock = CLOCK_PACED,
+                                             .interactive = true };
+    (void)setup_say(&next.wrong); /* only warnings are left */
+    if (!replay || follows) signals_install();
+    /* Without a terminal only threads and growing logs need real time. */
+    if (options_has(given, "no-terminal") && !follows &&
+        (replay || next.header.engine == ENGINE_SIM))
+        clock_still();
+    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+
+    const int shown = show_session(&session, warning);
+    session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
+    const int closed = setup_fail(session_close(&session), &session.info);
+    if (shown != EXIT_HOLDS) return shown;
+    return options_has(given, "strict") && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED
+                                                                                  : closed;
+}
+
+int tui_main(const struct options *options) {
+    const bool out = isatty(STDOUT_FILENO) != 0;
+    const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
+    const bool no_terminal = options_has(options, "no-terminal");
+    const char *keys = options_text(options, "keys");
+    if (!no_terminal && (!in || !out))
+        return refuse_without_terminal(options, !in ? "stdin" : "stdout");
+    if (no_terminal && keys == NULL)
+        return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
+    int code = keys != NULL ? script_load(&script, keys, !no_terminal, stderr) : EXIT_HOLDS;
+
+    /* The user's defaults do not apply to a script, which must always do the same. */
+    static struct options line;
+    struct choices choices = { THEME_DARK, 1000 };
+    char warning[ANSWER_BYTES] = "";
+    if (keys == NULL) config_read(&choices, warning);
+    line = *options;
+    if (!options_has(&line, "theme"))
+        options_set(&line, (struct option_value){ "theme", .number = choices.theme });
+    if (!options_has(&line, "speed"))
+        options_set(&line, (struct option_value){ "speed", .number = choices.speed_permille });
+    progress_read(&line);
+
+    if (code == EXIT_HOLDS) code = next_first(&next, &line);
+    if (code == EXIT_HOLDS) code = notes_open(&line);
+    for (bool goes_on = code == EXIT_HOLDS; goes_on;) {
+        struct scenario *scenario = next.scenario;
+        next.scenario = NULL;
+        next.begins = false;
+        const int shown = show_run(scenario, warning);
+        free(scenario);
+        code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
+        goes_on = next.begins && shown <= EXIT_VIOLATED; /* even after a violation with --strict */
+    }
+    free(next.scenario);
+    link_print(stdout);
+    if (code != EXIT_ENVIRONMENT) {
+        struct err_info info = { "" };
+        const enum err err = cast_close(&cast, options_text(options, "record"), &info);
+        code = exit_code_worse(code, setup_fail(err, &info));
+    }
+    return no_terminal ? output_end(code) : code;
+}
