@@ -102,6 +102,9 @@ struct writer {
 void writer_begin(struct writer *self, const char *key, char bracket);
 void writer_end(struct writer *self);
 
+/* In JSON, the next value begins on a new line. */
+void writer_new_line(struct writer *self);
+
 /* A number, a bool, or a string; a NULL string is null in JSON, and is left out of the text. */
 #define writer_show(self, key, value, format)                                                      \
     _Generic((value),                                                                              \

@@ -168,7 +168,7 @@ static void text_verdict(const struct program_check *self, FILE *out) {
     if (r->led) {
         const struct unjudged unjudged = check_programs_unjudged(self);
         fputs("complete: every order of messages and wakes within these bounds was seen", out);
-        report_unjudged(out, &unjudged);
+        writer_unjudged(&(struct writer){ .out = out }, NULL, &unjudged);
         fputc('\n', out);
         return;
     }

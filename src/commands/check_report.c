@@ -234,7 +234,7 @@ static void text_verdict(FILE *out, const struct check_options *options,
             print(out, "; %" PRIu64 " moves would have led terms further apart", r->beyond_terms);
         }
         const struct unjudged unjudged = unjudged_of(options, r);
-        report_unjudged(out, &unjudged);
+        writer_unjudged(&(struct writer){ .out = out }, NULL, &unjudged);
         fputs("\n", out);
     } else if (r->limit != LIMIT_NONE) {
         print(out, "NOT complete: stopped by a limit (%s)\n", search_limit_name(r->limit));

@@ -1,46 +1,12 @@
-/* `export`: which format, and which stretch of time. */
-#include "commands/export.h"
+/* `export`: a recorded run as a picture that another program draws.
+ *
+ * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
+ * and is escaped by the rules of the format. */
+#include <inttypes.h>
 
 #include "commands.h"
 
-int export_refuse_late(const struct trace_header *header, int64_t last_us) {
-    struct text end = text_local(64);
-    recording_add_time(header, last_us, &end);
-    if (header->elect.logs) return setup_refuse("export: --from: the logs end at %s", end.at);
-    return setup_refuse("export: --from: the trace ends at %s", short_time(last_us).at);
-}
-
-const struct state_flight *export_flight(const struct state *state, uint64_t id) {
-    for (int i = 0; i < state->flight_count; i++) {
-        if (state->flight[i].id == id) return &state->flight[i];
-    }
-    return NULL;
-}
-
-enum err export_open(struct recording *recording, const struct options *options,
-                     struct export_window *window, struct err_info *info) {
-    enum err err = recording_take(recording, options, info);
-    if (err != ERR_NONE) return err;
-    *window = (struct export_window){
-        .to_us = TIME_NEVER,
-        .given = options_has(options, "from") || options_has(options, "to"),
-    };
-    err = options_moment(options, "from", &recording->header, &window->from_us, info);
-    if (err == ERR_NONE)
-        err = options_moment(options, "to", &recording->header, &window->to_us, info);
-    if (err == ERR_NONE && window->from_us > window->to_us)
-        err = err_say(info, ERR_USAGE, "export: --from %s is later than --to %s",
-                      options_text(options, "from"), options_text(options, "to"));
-    if (err != ERR_NONE) recording_close(recording);
-    return err;
-}
-
-static int export_main(const struct options *options) {
-    if (options_number(options, "format", 0) == 1) return export_perfetto(options);
-    return export_mermaid(options);
-}
-
-static const struct option_row export_options[] = {
+static const struct option_row options[] = {
     FORMAT_OPTION("mermaid", "perfetto"),
     { "from", "DUR",
       "the cluster time to begin at (mermaid: default the last incident); for logs also 22:03",
@@ -49,10 +15,659 @@ static const struct option_row export_options[] = {
     { 0 },
 };
 
+/* The cluster time to show, both ends included. */
+struct window {
+    int64_t from_us, to_us;
+    bool given; /* by --from or --to */
+};
+
+static int refuse_late_window(const struct trace_header *header, int64_t last_us) {
+    struct text end = text_local(64);
+    recording_add_time(header, last_us, &end);
+    if (header->elect.logs) return setup_refuse("export: --from: the logs end at %s", end.at);
+    return setup_refuse("export: --from: the trace ends at %s", short_time(last_us).at);
+}
+
+/* NULL: no message with this number is under way. */
+static const struct state_flight *find_flight(const struct state *state, uint64_t id) {
+    for (int i = 0; i < state->flight_count; i++) {
+        if (state->flight[i].id == id) return &state->flight[i];
+    }
+    return NULL;
+}
+
+/* ==== Mermaid: a sequence diagram with messages as arrows, and the story as notes.  Without a
+ * window it shows one incident; logs are shown whole. */
+
+enum {
+    CHART_BYTES_MAX = 50000, /* GitHub refuses a longer diagram */
+    ARROWS_MAX = 500,
+    ENDING_BYTES = 200, /* kept free for "to be continued" */
+    LINE_BYTES = 2048,  /* the longest text, with every character escaped */
+    NOTES_MAX = 1024,
+    STEP_EVENTS = 64, /* searched for the fate of a message, in the step in which it arrives */
+};
+
+/* Which incident to show: the first with a failure, else the last with an election, else the last.
+ */
+enum interest { INTEREST_ANY, INTEREST_ELECTION, INTEREST_FAILURE };
+
+struct chart {
+    struct history history;
+    const struct trace_header *header;
+    struct names names; /* of logs */
+    struct window window;
+    struct story current,
+        best;               /* incidents: the one being read or the last one, and the one to show */
+    enum interest interest; /* of the best */
+    bool failed;            /* in the current one */
+    int note_count, notes_drawn;
+    struct story_step notes[NOTES_MAX];
+    int arrows;
+    struct node_set
+        unreached[NODES_MAX]; /* [from]: the nodes that missed its last routine message */
+    struct text out;
+    size_t reserve_bytes; /* of `out` that may not be used yet */
+    size_t after_note;    /* where in `out` the last note ends */
+    char buffer[CHART_BYTES_MAX];
+};
+
+static bool is_failure(const struct event *event) {
+    return (event->kind == EVENT_VIOLATION && !event->expected) ||
+           (event->kind == EVENT_EXPECT && !event->met);
+}
+
+static void keep_notes(struct chart *self, const struct story *story) {
+    for (int i = 0; i < story->count && self->note_count < NOTES_MAX; i++) {
+        if (story->step[i].kind == STORY_VIOLATION) continue; /* its event says more */
+        if (story->step[i].t_us >= self->window.from_us)
+            self->notes[self->note_count++] = story->step[i];
+    }
+}
+
+/* Makes the current incident the one to show, if it is of interest. */
+static void rate_incident(struct chart *self) {
+    enum interest interest = self->failed ? INTEREST_FAILURE : INTEREST_ANY;
+    for (int i = 0; i < self->current.count && !self->failed; i++) {
+        if (self->current.step[i].kind == STORY_LEAD) interest = INTEREST_ELECTION;
+    }
+    self->failed = false;
+    if (interest < self->interest || self->interest == INTEREST_FAILURE) return;
+    self->interest = interest;
+    self->best = self->current;
+}
+
+static void end_incident(struct chart *self) {
+    if (self->window.given) keep_notes(self, &self->current);
+    rate_incident(self);
+}
+
+/* An event may end one incident and begin another. */
+static void track_incidents(struct chart *self, const struct event *event) {
+    const struct story *story = &history_newest(&self->history)->story;
+    const bool was_over = self->current.over;
+    const bool is_new = story->count > 0 && story->step[0].first != self->current.step[0].first;
+    if (!was_over && is_new) end_incident(self);
+    if (!was_over || !story->over) self->current = *story;
+    self->failed |= is_failure(event);
+    if (!was_over && !is_new && story->over) end_incident(self);
+    if (was_over && story->over && self->failed) rate_incident(self); /* the failure showed later */
+}
+
+/* Many characters have a meaning in Mermaid or in HTML: all but the harmless ones become numbers.
+ */
+static void add_label(struct text *out, const char *words) {
+    for (const char *at = words; *at != '\0'; at++) {
+        const unsigned char c = (unsigned char)*at;
+        const bool plain =
+            c >= 0x80 || (c >= '0' && c <= '9') || ((c | 32) >= 'a' && (c | 32) <= 'z');
+        /* `wrap:` at the beginning of a text is a directive */
+        const bool colon = c == ':' && at[1] == ' ' && (at == words || (at[-1] | 32) != 'p');
+        if (plain || colon || strchr(" .,()|/+-=!?'", c) != NULL) text_add_char(out, (char)c);
+        else text_addf(out, "#%u;", c);
+    }
+}
+
+/* A node's name in the diagram's source.  In logs a letter could be the name of another member. */
+static struct short_text id_of(const struct chart *self, uint8_t node) {
+    struct short_text id;
+    if (self->header->elect.logs) snprintf(id.at, sizeof id.at, "m%d", node + 1);
+    else text_copy(id.at, sizeof id.at, node_name(node));
+    return id;
+}
+
+/* This and the other draw functions return false when the diagram is full. */
+static bool draw_line(struct chart *self, const struct text *line) {
+    if (self->out.length + line->length + self->reserve_bytes > self->out.bytes) return false;
+    text_add(&self->out, line->at);
+    text_add(&self->out, "\n");
+    return true;
+}
+
+/* Between two notes the same arrow is drawn only once: a losing candidate tries again and again. */
+static bool draw_arrow(struct chart *self, const struct text *line) {
+    const char *at = strstr(self->out.at + self->after_note, line->at);
+    while (at != NULL && at[line->length] != '\n') at = strstr(at + 1, line->at);
+    return at != NULL || (self->arrows++ < ARROWS_MAX && draw_line(self, line));
+}
+
+/* Over these nodes and those between them; over all if the set is empty. */
+static bool draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
+    const struct trace_header *header = self->header;
+    struct text line = text_local(LINE_BYTES);
+    int first = 0, last = header->elect.nodes - 1;
+    while (!set_is_empty(who) && first < last && !set_has(who, header->ring[first])) first++;
+    while (!set_is_empty(who) && first < last && !set_has(who, header->ring[last])) last--;
+    text_addf(&line, "    Note over %s", id_of(self, header->ring[first]).at);
+    if (last > first) text_addf(&line, ",%s", id_of(self, header->ring[last]).at);
+    text_add(&line, ": ");
+    if (header->elect.logs && !logs_same_day(&header->logs, 0, t_us)) {
+        logs_add_date(&header->logs, t_us, &line);
+        text_add_char(&line, ' ');
+    }
+    if (header->elect.logs) logs_add_time(&header->logs, t_us, 0, &line);
+    else
+        text_addf(&line, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S,
+                  t_us % US_PER_S / US_PER_MS);
+    text_add(&line, "<br/>");
+    add_label(&line, words);
+    const bool fits = draw_line(self, &line);
+    self->after_note = self->out.length;
+    return fits;
+}
+
+/* The notes that come before event `number`.  A cause comes before a loss in the same instant. */
+static bool draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_loss) {
+    for (; self->notes_drawn < self->note_count; self->notes_drawn++) {
+        const struct story_step *step = &self->notes[self->notes_drawn];
+        const bool later = step->first > number && !(is_loss && story_step_is_cause(step));
+        if (step->t_us > t_us || (step->t_us == t_us && later)) break;
+        struct text words = text_local(120);
+        story_step_say(step, &words);
+        if (!draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us,
+                       words.at))
+            return false;
+    }
+    return true;
+}
+
+/* A routine message says only what its receiver knows.  Of those, the first that is lost is news.
+ */
+static bool is_news(struct chart *self, const struct view *view, const struct event *event) {
+    const struct state *state = view->state;
+    const bool lost = event->kind == EVENT_DROP;
+    if (state->elect.programs) {
+        if (!event->routine && !view_is_routine(view, event->from, event->word, event->t_us))
+            return true;
+    } else if (event->message != MESSAGE_LEADER ||
+               !state_leads(state, event->origin, event->t_us)) {
+        return event->message != MESSAGE_HOPACK;
+    } else if (!lost && state_acknowledged(state, event->to, event->t_us) != event->origin) {
+        return true;
+    }
+    struct node_set *unreached = &self->unreached[event->from];
+    const bool was_lost = set_has(*unreached, event->to);
+    *unreached = lost ? set_with(*unreached, event->to) : set_without(*unreached, event->to);
+    return lost && !was_lost;
+}
+
+static bool draw_message(struct chart *self, const struct view *view, size_t number,
+                         const struct event *event) {
+    static struct event next; /* large */
+    const struct state *state = view->state;
+    const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
+    if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return true;
+    struct text line = text_local(LINE_BYTES), words = text_local(200);
+    if (state->elect.programs) {
+        text_addf(&words, "%s", event->word);
+        if (event->term != TERM_NONE) text_addf(&words, ", term %s", short_term(event->term).at);
+    } else if (event->message == MESSAGE_LEADER &&
+               !state_leads(state, event->origin, event->t_us)) {
+        const struct state_flight *flight = find_flight(state, event->id);
+        text_addf(&words, "votes for %s: ", node_name(event->origin));
+        text_add_set(&words, flight != NULL ? flight->signatures : SET_EMPTY, NULL);
+    } else {
+        text_addf(&words, "%s of %s", message_table[event->message].words,
+                  node_name(event->origin));
+    }
+    const bool dotted = !state->elect.programs && event->message == MESSAGE_ELECTION;
+    text_addf(&line, "    %s%s%s%s: ", node_name(event->from), dotted ? "--" : "-",
+              lost ? "x" : ">>", node_name(event->to));
+    add_label(&line, words.at);
+
+    /* A message that arrives may be dropped in the same step. */
+    const struct event *drop = lost ? event : NULL;
+    for (size_t i = number + 1;
+         drop == NULL && i < self->history.count && i <= number + STEP_EVENTS; i++) {
+        if (history_get(&self->history, i, &next)->t_us > event->t_us) break;
+        if (next.kind == EVENT_DROP && next.id == event->id) drop = &next;
+    }
+    if (drop != NULL) {
+        text_add(&line, "<br/>");
+        add_label(&line, drop_table[drop->reason].words);
+    } else if (!state->node[event->from].live) {
+        text_add(&line, "<br/>sent before it died");
+    }
+    return draw_arrow(self, &line);
+}
+
+/* In logs, a message is an arrow only if both of its ends are logged. */
+static bool draw_logged(struct chart *self, const struct event *event) {
+    struct text line = text_local(LINE_BYTES), words = text_local(EVENT_TEXT_BYTES + 40);
+    const uint8_t nodes = self->header->elect.nodes;
+    if (event->kind == EVENT_LOG && event->logged.caused && event->from < nodes &&
+        event->node < nodes) {
+        text_addf(&line, "    %s->>%s: ", id_of(self, event->from).at, id_of(self, event->node).at);
+        add_label(&line, event->word[0] != '\0' ? text_temp("%s", event->word) : "message");
+        if (!draw_arrow(self, &line)) return false;
+    }
+    if (logged_weight(event) < WEIGHT_STORY) return true;
+    logged_say(self->header, &self->names, event, false, &words);
+    if (event->kind == EVENT_LOG && event->logged.inferred) text_add(&words, " (inferred)");
+    return draw_note(self, event->node < nodes ? set_of(event->node) : SET_EMPTY, event->t_us,
+                     words.at);
+}
+
+static void draw_participants(struct chart *self) {
+    const struct trace_header *header = self->header;
+    struct text title = text_local(200), *out = &self->out;
+    if (header->elect.logs) {
+        names_fit(&self->names, header, 24);
+        text_addf(&title, "logs of %s, ", header->logs.system);
+        logs_add_date(&header->logs, 0, &title);
+        text_add_char(&title, ' ');
+        logs_add_zone(&header->logs, &title);
+    } else {
+        text_addf(&title, "%s%s%s, seed %" PRIu64, header->scenario,
+                  header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
+    }
+    text_add(out, "sequenceDiagram\n    title ");
+    add_label(out, title.at);
+    for (const uint8_t *node = header->ring; node < header->ring + header->elect.nodes; node++) {
+        struct text name = text_local(200);
+        text_addf(out, "\n    participant %s", id_of(self, *node).at);
+        if (header->elect.logs) {
+            text_add(&name, self->names.of[*node]);
+        } else if (header->programs.names[0] != '\0') {
+            text_addf(&name, "%s ", node_name(*node));
+            header_add_name(header, *node, &name);
+        }
+        if (name.length > 0) text_add(out, " as ");
+        add_label(out, name.at);
+    }
+    text_add(out, "\n");
+}
+
+/* Returns the time from which there was no more room, or TIME_NEVER. */
+static int64_t draw_events(struct chart *self) {
+    static struct moment moment; /* large, both */
+    static struct event event;
+    const struct story *story = &self->best;
+    size_t number = 0;
+    if (self->window.given) {
+        if (self->window.from_us > 0)
+            number = history_until(&self->history, self->window.from_us - 1);
+    } else if (story->count > 0) {
+        keep_notes(self, story);
+        number = story->step[0].first;
+        self->window.to_us = story->began_us;
+        for (int i = 0; i < story->count; i++)
+            self->window.to_us = time_max(self->window.to_us, story->step[i].last_us);
+    }
+    for (const size_t end = history_until(&self->history, self->window.to_us); number < end;
+         number++) {
+        struct text words = text_local(EVENT_TEXT_BYTES + 40);
+        history_get(&self->history, number, &event);
+        bool fits = draw_notes(self, number, event.t_us, event.kind == EVENT_DROP);
+        if (self->header->elect.logs) {
+            fits = fits && draw_logged(self, &event);
+        } else if (is_failure(&event)) {
+            event_say(&event, &words);
+            fits = fits && draw_note(self, SET_EMPTY, event.t_us, words.at);
+        } else {
+            fits = fits && draw_message(self, history_view(&self->history, &moment, number), number,
+                                        &event);
+        }
+        if (!fits) return event.t_us;
+    }
+    (void)draw_notes(self, number, self->window.to_us, false);
+    return TIME_NEVER;
+}
+
+static void print_chart(struct chart *self) {
+    const struct trace_header *header = self->header;
+    self->out = text_in(self->buffer, CHART_BYTES_MAX);
+    draw_participants(self);
+    const int64_t rest_us = draw_events(self);
+    if (rest_us != TIME_NEVER) {
+        struct text rest = text_local(32);
+        if (header->elect.logs) {
+            calendar_add_date(&rest, logs_local_us(&header->logs, rest_us), true);
+            text_add_char(&rest, 'T');
+            logs_add_time(&header->logs, rest_us, 6, &rest);
+        } else {
+            text_add_duration(&rest, rest_us);
+        }
+        self->reserve_bytes = 2;
+        (void)draw_note(self, SET_EMPTY, rest_us, "to be continued");
+        print(stderr,
+              "ringleader: export: GitHub draws no more than %d characters, and nobody reads more "
+              "than %d messages: --from %s has the rest\n",
+              CHART_BYTES_MAX, ARROWS_MAX, rest.at);
+    }
+    fputs("```mermaid\n", stdout);
+    print_lines(stdout, self->out.at);
+    fputs("```\n", stdout);
+    output_note(stdout);
+}
+
+static int export_mermaid(struct recording *recording, struct window window) {
+    static struct chart self; /* large, both */
+    static struct event event;
+    struct err_info info = { "" };
+    enum err err = ERR_NONE;
+    memset(&self, 0, sizeof self);
+    self.header = &recording->header;
+    self.window = window;
+    self.current.over = true;
+    self.reserve_bytes = ENDING_BYTES;
+    if (!history_open(&self.history, self.header)) return setup_fail(ERR_NO_MEMORY, NULL);
+    self.history.bytes_max = SIZE_MAX;
+    while (err == ERR_NONE && recording_next(recording, &event, &err, &info) == ENGINE_EVENT) {
+        history_add(&self.history, &event);
+        if (self.history.first > 0) err = ERR_NO_MEMORY;
+        if (!self.header->elect.logs) track_incidents(&self, &event);
+    }
+    if (!self.current.over) end_incident(&self);
+
+    const int64_t last_us = history_newest(&self.history)->state->now_us;
+    const bool readable = err == ERR_NONE || err == ERR_CUT_SHORT, late = window.from_us > last_us;
+    if (readable && !late) print_chart(&self);
+    history_close(&self.history);
+    return readable && late ? refuse_late_window(self.header, last_us) : setup_fail(err, &info);
+}
+
+/* ==== Perfetto (Chrome's Trace Event Format): a track for the ring and one for each node.  Slices
+ * show their state; a message is two instants with an arrow.  It is written while it is read.
+ *
+ * A slice is written when it ends.  Of slices that begin in the same instant, readers take the
+ * longest as the outer one, and of equal ones the first. */
+
+enum {
+    SLICE_DEPTH = 2, /* a role, and within it a lease or a promise */
+    SLICE_NAME_BYTES = EVENT_TEXT_BYTES + 40,
+};
+
+struct timeline {
+    struct window window;
+    struct state state;
+    struct view view;
+    struct names names; /* of logs */
+    struct writer out;
+    int64_t now_us;
+    bool begun; /* the window */
+    struct open_slice {
+        char name[SLICE_NAME_BYTES]; /* "": none */
+        int64_t from_us;
+    } slice[NODES_MAX + 1][SLICE_DEPTH]; /* track 0 is the ring's; the outer slice first */
+};
+
+/* The caller ends it.  category: NULL for metadata, which has no time. */
+static void begin_record(struct writer *out, const char *phase, int track, const char *category,
+                         int64_t t_us) {
+    writer_new_line(out);
+    writer_begin(out, NULL, '{');
+    writer_put(out, "ph", phase);
+    writer_put(out, "pid", 1);
+    writer_put(out, "tid", track + 1); /* Perfetto puts 1 first, and then sorts by number */
+    if (category == NULL) return;
+    writer_put(out, "cat", category);
+    writer_put(out, "ts", t_us);
+}
+
+/* name: NULL for the track's place in the order. */
+static void put_metadata(struct writer *out, const char *what, int track, const char *name) {
+    begin_record(out, "M", track, NULL, 0);
+    writer_put(out, "name", what);
+    writer_begin(out, "args", '{');
+    if (name != NULL) writer_put(out, "name", name);
+    else writer_put(out, "sort_index", track);
+    writer_end(out);
+    writer_end(out);
+}
+
+static void begin_timeline(struct timeline *self, const struct trace_header *header) {
+    struct writer *out = &self->out;
+    writer_begin(out, NULL, '{');
+    writer_put(out, "displayTimeUnit", "ms");
+    writer_begin(out, "otherData", '{');
+    writer_put(out, "program", header->program);
+    if (header->elect.logs) {
+        struct text began = text_local(64);
+        logs_add_moment(&header->logs, 0, &began);
+        writer_put(out, "logs_of", header->logs.system);
+        writer_put(out, "began", began.at);
+        names_fit(&self->names, header, NAME_BYTES);
+    } else {
+        writer_put(out, "scenario", header->scenario);
+        writer_put(out, "engine", engine_name(header->engine));
+        writer_seed(out, "seed", header->seed, NULL);
+    }
+    writer_end(out);
+    writer_begin(out, "traceEvents", '[');
+    put_metadata(out, "process_name", 0,
+                 header->scenario[0] != '\0' ? header->scenario : "ringleader");
+    put_metadata(out, "thread_name", 0, header->elect.logs ? "all members" : "ring");
+    put_metadata(out, "thread_sort_index", 0, NULL);
+    for (int i = 0; i < header->elect.nodes; i++) {
+        struct text name = text_local(NAME_BYTES);
+        text_add(&name, header->elect.logs ? self->names.of[i] : node_name(header->ring[i]));
+        if (header->programs.names[0] != '\0') {
+            text_add_char(&name, ' ');
+            header_add_name(header, header->ring[i], &name);
+        }
+        put_metadata(out, "thread_name", i + 1, name.at);
+        put_metadata(out, "thread_sort_index", i + 1, NULL);
+    }
+}
+
+static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
+                             struct text out[SLICE_DEPTH]) {
+    const struct state *state = view->state;
+    const struct state_node *node = &state->node[id];
+    enum node_status status = state_status(state, id, t_us);
+    const char *reported = view->reported[id].role;
+    if (status == STATUS_DOWN) return; /* a gap */
+    if (status == STATUS_LAPSED) status = STATUS_LEADER;
+    text_addf(&out[0], "%s",
+              status == STATUS_STALLED || reported[0] == '\0' ? status_word(status) : reported);
+    if ((status == STATUS_LEADER || status == STATUS_ELECTED) && node->term != TERM_NONE)
+        text_addf(&out[0], ", term %s", short_term(node->term).at);
+    if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER) text_add(&out[1], "lease");
+    if (node->role != ROLE_FOLLOWER) return;
+    if (t_us < node->promise_us && node->voted != NODE_NONE)
+        text_addf(&out[1], "vote promised to %s", node_name(node->voted));
+    else if (state->elect.programs && node->follows != NODE_NONE)
+        text_addf(&out[1], "follows %s", node_name(node->follows));
+}
+
+/* What the track shows now. */
+static void name_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
+    const struct trace_header *header = &self->view.header;
+    const uint8_t member = (uint8_t)(track - 1);
+    if (header->elect.logs && track == 0) {
+        struct situation situation;
+        logs_situation(&self->view, &self->names, self->now_us, &situation);
+        text_add(&out[0], situation.says[0]);
+    } else if (header->elect.logs) {
+        const uint32_t term = self->state.node[member].term;
+        text_add(&out[0], member_status_info[self->state.logs.member[member].standing].word);
+        if (term != TERM_NONE) text_addf(&out[0], ", %s %u", header->logs.term, term);
+        logs_remark(&self->view, &self->names, member, &out[1]);
+    } else if (track == 0) {
+        const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
+        text_addf(&out[0], "%s %s", short_names(leaders).at,
+                  set_count(leaders) > 1 ? "lead" : "leads");
+    } else {
+        name_node_slices(&self->view, header->ring[member], self->now_us, out);
+    }
+}
+
+/* Moves on to t_us, and writes the slices that end there: all of them if it is the end. */
+static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
+    self->now_us = t_us;
+    for (int track = 0; track <= self->view.nodes; track++) {
+        struct text name[SLICE_DEPTH] = { text_local(SLICE_NAME_BYTES),
+                                          text_local(SLICE_NAME_BYTES) };
+        bool ends = false; /* an inner slice ends with the outer one */
+        if (!is_end) name_slices(self, track, name);
+        for (int i = 0; i < SLICE_DEPTH; i++) {
+            struct open_slice *slice = &self->slice[track][i];
+            ends |= !text_equal(slice->name, name[i].at);
+            if (!ends) continue;
+            if (slice->name[0] != '\0') {
+                begin_record(&self->out, "X", track, "state", slice->from_us);
+                writer_put(&self->out, "dur", t_us - slice->from_us);
+                writer_put(&self->out, "name", slice->name);
+                writer_end(&self->out);
+            }
+            text_copy(slice->name, sizeof slice->name, name[i].at);
+            slice->from_us = t_us;
+        }
+    }
+}
+
+/* Nothing happens before until_us, but leases and promises run out. */
+static void pass_time(struct timeline *self, int64_t until_us) {
+    if (self->begun) {
+        update_slices(self, self->now_us, false); /* after all events of this instant */
+    } else if (until_us > self->window.from_us) { /* the window begins between two events */
+        self->begun = true;
+        update_slices(self, self->window.from_us, false);
+    }
+    for (int64_t next_us;
+         self->begun && (next_us = state_next_change(&self->state, self->now_us)) < until_us;)
+        update_slices(self, next_us, false);
+}
+
+/* Begins the record of something without a duration, up to its "args"; the caller ends both.
+ *   flow  "flow_out" or "flow_in" at the ends of an arrow, else NULL */
+static void begin_instant(struct timeline *self, const struct event *event, uint8_t node,
+                          const char *name, const char *flow) {
+    struct writer *out = &self->out;
+    const int track = node < self->view.nodes ? self->view.place[node] + 1 : 0;
+    begin_record(out, flow != NULL ? "X" : "i", track, flow != NULL ? "message" : "event",
+                 self->now_us);
+    if (flow != NULL) writer_put(out, "dur", 0);
+    else writer_put(out, "s", "t");
+    writer_put(out, "name", name);
+    if (flow != NULL) {
+        writer_seed(out, "bind_id", event->id, NULL); /* any string of digits */
+        writer_bool(out, flow, true, NULL);
+    }
+    writer_begin(out, "args", '{');
+    writer_put(out, "seq", event->seq); /* for `why --seq` */
+}
+
+/* All but the routine. */
+static void put_instant(struct timeline *self, const struct event *event) {
+    const struct elect_config *elect = &self->state.elect;
+    const struct state_flight *flight = find_flight(&self->state, event->id);
+    const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
+    struct text name = text_local(SLICE_NAME_BYTES), time = text_local(64);
+    struct writer *out = &self->out;
+    if (event->message == MESSAGE_HOPACK) return;
+    if (sends || event->kind == EVENT_DELIVER || (drop && flight != NULL)) {
+        /* an arrow that began before the window has no other end */
+        const char *flow =
+            flight != NULL && flight->sent_us >= self->window.from_us ? "flow_in" : NULL;
+        if (drop) text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
+        if (elect->programs) text_addf(&name, "%s", event->word);
+        else
+            text_addf(&name, "%s of %s", message_table[event->message].words,
+                      node_name(event->origin));
+        begin_instant(self, event, sends ? event->from : event->to, name.at,
+                      sends ? "flow_out" : flow);
+        if (sends && event->message == MESSAGE_LEADER && !set_is_empty(event->signatures))
+            writer_put(out, "votes", short_set(event->signatures).at);
+        if (sends && event->why != WHY_UNTOLD)
+            writer_put(out, "why", reason_table[event->why].words);
+        if (drop) writer_put(out, "why", drop_table[event->reason].words);
+    } else {
+        if (history_kind(event) == HISTORY_ROUTINE) return;
+        if (event->kind == EVENT_LIST && elect->policy != QUORUM_ACTIVE) return;
+        if (elect->logs) logged_say(&self->view.header, &self->names, event, false, &name);
+        else event_say_broken(event, elect->broken, &name);
+        begin_instant(self, event, event->node, name.at, NULL);
+    }
+    if (elect->logs && event->kind == EVENT_LOG) {
+        logs_add_moment(&self->view.header.logs, event->t_us, &time);
+        writer_put(out, "time", time.at);
+        writer_bool(out, "inferred", event->logged.inferred, NULL);
+        if (event->logged.text[0] != '\0') {
+            writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->line));
+            writer_put(out, "line", event->logged.text);
+        }
+    }
+    writer_end(out);
+    writer_end(out);
+}
+
+static int export_perfetto(struct recording *recording, struct window window) {
+    static struct timeline self; /* large, both */
+    static struct event event;
+    struct err_info info = { "" };
+    enum err err = ERR_NONE;
+    self =
+        (struct timeline){ .window = window, .out = { .out = stdout, .json = true }, .now_us = -1 };
+    state_init(&self.state, &recording->header.elect);
+    view_init(&self.view, &recording->header, &self.state);
+    begin_timeline(&self, &recording->header);
+    while (!ferror(stdout) && recording_next(recording, &event, &err, &info) == ENGINE_EVENT &&
+           event.t_us <= window.to_us) {
+        if (event.t_us > self.now_us) pass_time(&self, event.t_us);
+        self.now_us = event.t_us;
+        self.begun |= event.t_us >= window.from_us;
+        if (self.begun) put_instant(&self, &event);
+        view_event(&self.view, &event);
+        state_event(&self.state, &event);
+        output_note(stdout);
+    }
+    pass_time(&self, recording->t_us > window.to_us ? window.to_us + 1 : self.now_us);
+    update_slices(&self, self.now_us + 1, true);
+    fputc('\n', stdout);
+    writer_end(&self.out);
+    writer_end(&self.out);
+    if (err == ERR_NONE && !self.begun)
+        return refuse_late_window(&recording->header, recording->t_us);
+    return setup_fail(err, &info);
+}
+
+/* ==== The command */
+
+static int export_main(const struct options *line) {
+    static struct recording recording; /* large */
+    struct window window = { 0, TIME_NEVER, options_has(line, "from") || options_has(line, "to") };
+    struct err_info info = { "" };
+    enum err err = recording_take(&recording, line, &info);
+    if (err != ERR_NONE) return setup_fail(err, &info);
+    err = options_moment(line, "from", &recording.header, &window.from_us, &info);
+    if (err == ERR_NONE) err = options_moment(line, "to", &recording.header, &window.to_us, &info);
+    if (err == ERR_NONE && window.from_us > window.to_us)
+        err = err_say(&info, ERR_USAGE, "export: --from %s is later than --to %s",
+                      options_text(line, "from"), options_text(line, "to"));
+    int code = setup_fail(err, &info);
+    if (err == ERR_NONE && options_number(line, "format", 0) == 0)
+        code = export_mermaid(&recording, window);
+    else if (err == ERR_NONE) code = export_perfetto(&recording, window);
+    recording_close(&recording);
+    return code;
+}
+
 const struct subcommand cmd_export = {
     .name = "export",
     .operands = "TRACE|LOG...",
     .summary = "a trace for Mermaid (GitHub issues) or for Perfetto",
-    .options = { export_options, log_options },
+    .options = { options, log_options },
     .main = export_main,
 };

@@ -1,12 +1,24 @@
-/* `grade`: which command lines decide each property, and what is said when one fails. */
-#include "commands/grade.h"
-
+/* `grade`: points for a program, by an exercise.
+ *
+ * Nothing is judged here.  Each criterion is a few command lines of `run`, `check` and `sweep`,
+ * which are carried out by those commands' own code; the line that fails is shown to the student.
+ */
+#include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "commands.h"
+#include "commands/check_programs.h"
+#include "commands/sweep.h"
 
-/* All work is bounded by these.  Raft's three nodes have 171248 states. */
+static const struct option_row options[] = {
+    { "timeout", "DUR", "give up without points after this much real time (default 110s)",
+      TAKES_DURATION, .min = 1 },
+    JOBS_OPTION,
+    FORMAT_OPTION("text", "json"),
+    { 0 },
+};
+
+/* These bound all work.  Raft's three nodes have 171248 states. */
 #define THREE " -n 3 --states 400000"
 #define NARROW THREE " --duplicates 0 --channel 1"
 #define MORE " --kills 0 --states 30000"
@@ -32,7 +44,7 @@ enum { S1 = 1 << PROPERTY_S1, S3 = 1 << PROPERTY_S3, S6 = 1 << PROPERTY_S6, L1 =
 static const struct {
     const char *options;
     uint32_t properties; /* that are asked of it */
-    bool first_election; /* only that; SEARCH_CALM has told its term */
+    bool first_election; /* only that one; SEARCH_CALM has found its term */
     enum search deeper;  /* reaches further where this one ends at its limit; SEARCH_COUNT: none */
 } searches[SEARCH_COUNT] = {
     [SEARCH_FOUR] = { " -n 4" MORE, S1, true, SEARCH_COUNT },
@@ -44,11 +56,12 @@ static const struct {
     [SEARCH_FIRST_MID_ANSWER] = { NARROW, S1 | S3, true, SEARCH_COUNT },
 };
 
-/* A property is looked at only when the one that it rests on holds.  So no flaw is blamed on a
- * crash that shows without one, and who never elects has no point for never electing two. */
-static const struct rule_of_grading {
-    enum criterion rests_on; /* CRITERION_COUNT: on none */
-    enum search search;      /* SEARCH_COUNT: it is no matter for `check` */
+/* A criterion is tried only if the one that it depends on holds.  So a flaw that shows without a
+ * crash is not blamed on one, and a program that never elects gets no point for never electing two.
+ */
+static const struct grading_rule {
+    enum criterion depends_on; /* CRITERION_COUNT: on none */
+    enum search search;        /* SEARCH_COUNT: `check` does not decide it */
     enum property property;
     const char *missing;
 } rules[CRITERION_COUNT] = {
@@ -81,203 +94,502 @@ static const struct rule_of_grading {
 static const char misbehaves[] =
     "The program does not keep to the protocol (ringleader help nodes).";
 
-/* What each search has found about each property; "" as a command: nothing so far. */
-static struct finding searched[SEARCH_COUNT][PROPERTY_COUNT];
+/* The result of one command line. */
+struct finding {
+    bool holds;               /* nothing was found; else `seen` says what was */
+    enum property broken;     /* of a run only N1; PROPERTY_COUNT: none, or the line was refused */
+    bool unexpected;          /* of a run: the first failure is an expectation */
+    struct unjudged unjudged; /* of a check */
+    bool complete;            /* of a check: it has seen every state within its bounds */
+    int first_term;           /* of a check: the lowest in which a node has led */
+    char seen[600];
+    char command[6000]; /* for a shell */
+};
 
-static void decide(struct mark *mark, enum mark_result result, const char *missing) {
-    mark->result = result;
-    mark->missing = missing;
+enum mark_result {
+    MARK_OPEN, /* not tried yet */
+    MARK_HOLDS,
+    MARK_FAILS,
+    MARK_UNJUDGED, /* the program reports too little, or goes wrong earlier */
+    MARK_BLOCKED,  /* it depends on another one, which does not hold */
+};
+static const char *const result_names[] = { "open", "holds", "fails", "not judged", "blocked" };
+
+/* One line of the report: a criterion, or the scenario of a step. */
+struct mark {
+    const char *name, *title; /* static storage */
+    int step;                 /* 0: of none */
+    int points;               /* that it is worth */
+    enum mark_result result;
+    const struct mark *cause; /* BLOCKED: the one that fails or is not judged */
+    const char *missing;      /* FAILS, UNJUDGED: a sentence in static storage */
+    struct finding finding;   /* FAILS, UNJUDGED */
+};
+
+enum { MARK_OF_STEP = CRITERION_COUNT, MARK_COUNT = MARK_OF_STEP + 1 + STEPS_MAX };
+
+struct grading {
+    const struct options *line;
+    const struct scenario *scenario;
+    struct mark mark[MARK_COUNT]; /* by enum criterion; then MARK_OF_STEP + step */
+    struct finding searched[SEARCH_COUNT][PROPERTY_COUNT]; /* an empty command: not searched yet */
+    int first_term;        /* in which three nodes elect, once `check` has seen that */
+    int exit;              /* EXIT_HOLDS: it goes on; else it ends with this, and without points */
+    bool too_slow;         /* with EXIT_INCONCLUSIVE: time is up; else a node did not answer */
+    struct finding silent; /* where it did not, if a command shows that */
+};
+
+/* ---- one command line ------------------------------------------------------------------------ */
+
+/* Parses a line such as "check -n 3" with the graded program, and makes it out->command.  The
+ * result is valid until the next call; NULL: the grading is over. operand  only shown; may be NULL
+ */
+static const struct options *begin_line(const struct grading *self, const char *words,
+                                        const char *operand, struct finding *out) {
+    static struct options line;
+    static char buffer[300], *argv[32];
+    struct err_info info;
+    int count = 0;
+    *out = (struct finding){ .broken = PROPERTY_COUNT };
+    if (self->exit != EXIT_HOLDS) return NULL;
+    char *rest =
+        text_format(buffer, sizeof buffer, "ringleader %s%s", words, operand != NULL ? " -" : "");
+    while ((argv[count] = strsep(&rest, " ")) != NULL) ENSURE(++count < (int)COUNT_OF(argv));
+    ENSURE(options_parse(&line, count, argv, &info) == ERR_NONE);
+    settings_lay(&line.settings, &self->line->settings);
+    const uint64_t jobs =
+        options_number(&line, "jobs", (uint64_t)options_jobs(self->line, JOBS_MAX));
+    options_set(&line, (struct option_value){ "jobs", .number = jobs });
+
+    struct text command = text_in(out->command, sizeof out->command);
+    text_addf(&command, "ringleader %s", words);
+    if (operand != NULL) {
+        text_add(&command, operand[0] == '-' && operand[1] != '\0' ? " ./" : " ");
+        text_add_shell_word(&command, operand);
+    }
+    options_print_program(&self->line->settings, &command);
+    return &line;
 }
 
-/* ---- check ------------------------------------------------------------------------------ */
+/* What a clock or a signal has decided must not cost a point: it ends the grading instead. */
+static void end_line(struct grading *self, const struct finding *found) {
+    if (self->exit != EXIT_HOLDS) return;
+    if (signals_pending() != 0) {
+        self->exit = EXIT_SIGNAL_BASE + signals_pending();
+    } else if (programs_launcher.timed_out || signals_interrupt()) {
+        self->exit = EXIT_INCONCLUSIVE;
+        self->too_slow = signals_interrupt();
+        if (!self->too_slow && found->broken == PROPERTY_N1) self->silent = *found;
+    }
+}
 
-/* One search for all properties that are still open.  It ends at the first that breaks, and then
- * tells nothing about the others. */
+/* Returns whether every expectation was met.  The caller ends the line. */
+static bool try_run(struct grading *self, const char *words, const struct scenario *scenario,
+                    const char *source, struct finding *out) {
+    static struct outcome outcome; /* large */
+    const struct options *line = begin_line(self, words, source, out);
+    if (line == NULL) return false;
+    const int code = run_silently(line, scenario, source, &outcome);
+    out->holds = code == EXIT_HOLDS;
+    if (code == EXIT_USAGE || code == EXIT_ENVIRONMENT) self->exit = code;
+    /* a program that misbehaves explains whatever else has failed */
+    if (outcome.misbehaviour[0] != '\0') out->broken = PROPERTY_N1;
+    out->unexpected = !outcome.violated_first;
+    text_copy(out->seen, sizeof out->seen,
+              out->broken == PROPERTY_N1 ? outcome.misbehaviour : outcome.failure[0].text);
+    return outcome.verdict.expectations_failed == 0;
+}
+
+/* Is a leader elected, and another when it is killed?  Two leaders at once do not matter here. */
+static void try_failover(struct grading *self, struct finding *out) {
+    static const char *const lines[] = {
+        "0s expect leader within 30s", /* as long as a sweep waits */
+        "+0s kill leader", "+0s expect leader in others within 30s"
+    };
+    static struct scenario scenario; /* large */
+    struct scenario_error error;
+    const char *text = text_temp("%s\n%s\n%s\n", lines[0], lines[1], lines[2]);
+    ENSURE(scenario_parse(text, strlen(text), "stdin", &scenario, &error, 1) == 0);
+    const bool met = try_run(self, "run -q --engine sim --seed 1 -n 3", &scenario, "-", out);
+    out->holds = met && out->broken != PROPERTY_N1;
+    struct text piped = text_local(sizeof out->command);
+    text_addf(&piped, "printf '%%s\\n' '%s' '%s' '%s' | %s", lines[0], lines[1], lines[2],
+              out->command);
+    text_copy(out->command, sizeof out->command, piped.at);
+    end_line(self, out);
+}
+
+/* The timing that the exercise sets holds in the sweep, too. */
+static void try_sweep(struct grading *self, struct finding *out) {
+    static struct sweep_sum sum; /* large */
+    struct settings settings = self->scenario->header;
+    struct text words = text_local(200);
+    struct err_info info = { "" };
+    settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
+    text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
+    options_print_settings(&settings, &words);
+    const struct options *line = begin_line(self, words.at, NULL, out);
+    if (line == NULL) return;
+    self->exit = setup_fail(sweep_run(&sum, line, &info), &info);
+    out->holds = sum.counts.failed == 0;
+    if (sum.described > 0) {
+        text_format(out->seen, sizeof out->seen, "seed %" PRIu64 ": %s", sum.failures->seed,
+                    sum.failures->detail);
+        out->broken = property_by_name(sum.failures->property);
+        text_copy(out->command, sizeof out->command, sum.failures->replay);
+    }
+    free(sum.failures);
+    end_line(self, out);
+}
+
+/* The lowest in which a node has said that it leads; 1 where none has, or tells no term. */
+static int first_term(const struct book *book) {
+    uint32_t lowest = UINT32_MAX;
+    for (uint32_t i = 0; i < book->upshots.count; i++) {
+        const struct upshot *upshot = &book->upshot[i];
+        if (upshot->leads && upshot->term != TERM_NONE && term_number(upshot->term) < lowest)
+            lowest = term_number(upshot->term);
+    }
+    return lowest >= 1 && lowest <= TERMS_MAX ? (int)lowest : 1;
+}
+
+static enum err take_check(struct program_check *check, struct finding *out,
+                           struct err_info *info) {
+    const struct explored *result = &check->explorer.result;
+    struct text seen = text_in(out->seen, sizeof out->seen);
+    enum err err = ERR_NONE;
+    out->unjudged = check_programs_unjudged(check);
+    out->complete = result->limit == LIMIT_NONE;
+    out->first_term = first_term(&check->explorer.book);
+    if (result->forgets) {
+        out->broken = PROPERTY_N1;
+        text_addf(&seen, "the `memory` of %s leaves out something that changes its answer to %s",
+                  node_name(result->gap.node), result->gap.told);
+    } else if (result->broken != PROPERTY_COUNT) {
+        out->broken = (enum property)result->broken;
+        err = check_programs_tell(check, NULL, info);
+        text_add(&seen, check->detail);
+    } else if (out->complete && !result->led) {
+        text_add(&seen, "nobody ever leads, whatever happens");
+    } else {
+        out->holds = true;
+    }
+    return err;
+}
+
+static void try_check(struct grading *self, const char *words, struct finding *out) {
+    static struct program_check check; /* large */
+    struct err_info info = { "" };
+    const struct options *line = begin_line(self, words, NULL, out);
+    if (line == NULL) return;
+    enum err err = check_programs_search(&check, line, &info);
+    if (err == ERR_NONE) {
+        err = take_check(&check, out, &info);
+        explorer_close(&check.explorer);
+    }
+    if (err == ERR_USAGE || err == ERR_BUDGET) text_copy(out->seen, sizeof out->seen, info.text);
+    else self->exit = setup_fail(err, &info);
+    end_line(self, out);
+}
+
+/* ---- the marks ------------------------------------------------------------------------------- */
+
+/* One search for all its properties that are still open.  It ends at the first that is broken, and
+ * then says nothing about the others. */
 static void search_once(struct grading *self, enum search search) {
     static struct finding found; /* large */
-    struct finding *of = searched[search];
-    struct text options = text_local(200);
+    struct finding *of = self->searched[search];
+    struct text words = text_local(200);
     uint32_t open = 0;
-    text_add(&options, searches[search].options);
-    if (searches[search].first_election) text_addf(&options, " --terms %d", self->first_term);
-    for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
+    /* with more jobs the limit on states would not end the search at the same place every time */
+    text_addf(&words, "check -j 1%s", searches[search].options);
+    if (searches[search].first_election) text_addf(&words, " --terms %d", self->first_term);
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         if ((searches[search].properties >> i & 1) == 0 || of[i].command[0] != '\0') continue;
-        text_addf(&options, " --property %s", property_name((enum property)i));
+        text_addf(&words, " --property %s", property_name(i));
         open |= 1u << i;
     }
-    grade_try_check(self, options.at, &found);
+    try_check(self, words.at, &found);
     if (found.first_term > 0 && search == SEARCH_CALM) self->first_term = found.first_term;
     if ((open >> found.broken & 1) != 0) open = 1u << found.broken;
-    for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
         if ((open >> i & 1) != 0) of[i] = found;
     }
 }
 
-static const struct finding *check(struct grading *self, enum search search,
-                                   enum property property) {
-    const struct finding *found = &searched[search][property];
+static const struct finding *search_for(struct grading *self, enum search search,
+                                        enum property property) {
+    const struct finding *found = &self->searched[search][property];
     const enum search deeper = searches[search].deeper;
-    if (search == SEARCH_CRASH) { /* all its behaviours are among those of the other */
-        const struct finding *wider = check(self, SEARCH_MID_ANSWER, property);
+    if (search == SEARCH_CRASH) { /* all its behaviours are among those of the other one */
+        const struct finding *wider = search_for(self, SEARCH_MID_ANSWER, property);
         if (wider->holds) return wider;
     }
     while (found->command[0] == '\0' && self->exit == EXIT_HOLDS) search_once(self, search);
-    const bool goes_on = found->holds && !found->complete && deeper != SEARCH_COUNT &&
-                         (searches[deeper].properties >> property & 1) != 0;
-    return goes_on ? check(self, deeper, property) : found;
+    const bool goes_deeper = found->holds && !found->complete && deeper != SEARCH_COUNT &&
+                             (searches[deeper].properties >> property & 1) != 0;
+    return goes_deeper ? search_for(self, deeper, property) : found;
 }
 
 static void mark_by_check(struct grading *self, struct mark *mark, enum search search,
-                          const struct rule_of_grading *rule) {
-    const enum property property = rule->property;
+                          const struct grading_rule *rule) {
     struct finding *found = &mark->finding;
-    *found = *check(self, search, property);
-    const enum unjudged_reason why = found->unjudged.why[property];
-    if (found->broken == property) {
-        decide(mark, MARK_FAILS, rule->missing);
+    *found = *search_for(self, search, rule->property);
+    const enum unjudged_reason why = found->unjudged.why[rule->property];
+    mark->result = MARK_UNJUDGED;
+    if (found->broken == rule->property) {
+        mark->result = MARK_FAILS;
+        mark->missing = rule->missing;
     } else if (found->broken == PROPERTY_N1) {
-        decide(mark, MARK_UNJUDGED, misbehaves);
+        mark->missing = misbehaves;
     } else if (!found->holds) {
-        decide(mark, MARK_UNJUDGED, "`check` cannot explore this program (ringleader help nodes).");
+        mark->missing = "`check` cannot explore this program (ringleader help nodes).";
     } else if (why == UNJUDGED_TERM || why == UNJUDGED_LEADER) {
         text_copy(found->seen, sizeof found->seen, unjudged_reason(why));
-        decide(mark, MARK_UNJUDGED,
-               why == UNJUDGED_TERM ? "It takes an election with terms: `term` in every `state`."
-                                    : "A follower has to name its `leader` in its `state`.");
+        mark->missing = why == UNJUDGED_TERM
+                            ? "It takes an election with terms: `term` in every `state`."
+                            : "A follower has to name its `leader` in its `state`.";
     } else {
         mark->result = MARK_HOLDS;
     }
 }
 
-/* ---- the marks -------------------------------------------------------------------------- */
-
-/* What the file says about time holds in the sweep, too. */
-static void sweep(struct grading *self, struct finding *out) {
-    struct settings settings = self->scenario->header;
-    struct text options = text_local(200);
-    settings.given &= 1u << SETTING_HOP | 1u << SETTING_OVERLAP | 1u << SETTING_RECOVER;
-    text_add(&options, SWEEP_SEEDS);
-    options_print_settings(&settings, &options);
-    grade_try_sweep(self, options.at, out);
-}
-
-static const struct mark *mark_criterion(struct grading *self, enum criterion criterion);
-
-/* False: `mark` has no points, because `other` has none. */
-static bool rests_on(struct mark *mark, const struct mark *other) {
+/* False: `mark` gets no points, because `other` has none. */
+static bool depend_on(struct mark *mark, const struct mark *other) {
     if (other->result == MARK_HOLDS) return true;
     mark->result = MARK_BLOCKED;
     mark->cause = other->result == MARK_BLOCKED ? other->cause : other;
     return false;
 }
 
-static void show_progress(const struct mark *mark) {
-    if (isatty(STDERR_FILENO) != 0) print(stderr, "\r%s\033[K", mark != NULL ? mark->title : "");
+static void show_progress(const char *title) {
+    if (isatty(STDERR_FILENO) != 0) print(stderr, "\r%s\033[K", title);
 }
 
-static bool has_lines(const struct scenario *scenario, int step, enum statement_kind kind) {
-    for (int i = 0; i < scenario->count; i++) {
-        const struct scenario_line *line = &scenario->line[i];
-        if (exercise_plays(&scenario->exercise, step, i) && !line->built_in &&
-            line->statement.kind == kind)
-            return true;
-    }
-    return false;
-}
-
-static const char *missing_in_scenario(const struct finding *found) {
-    if (found->broken == PROPERTY_N1) return misbehaves;
-    return found->unexpected ? "The nodes do not do what the scenario expects."
-                             : "The scenario shows something that must never happen.";
-}
-
-/* Lines that expect nothing are passed by a program that does nothing. */
-static const struct mark *mark_step(struct grading *self, int step) {
-    const struct settings *header = &self->scenario->header;
-    struct mark *mark = &self->mark[MARK_OF_STEP + step];
-    const bool seeded = settings_have(header, SETTING_SEED);
+/* Regardless of the step that it belongs to. */
+static const struct mark *mark_criterion(struct grading *self, enum criterion criterion) {
+    const struct grading_rule *rule = &rules[criterion];
+    struct mark *mark = &self->mark[criterion];
     if (mark->result != MARK_OPEN) return mark;
-    show_progress(mark);
+    if (rule->depends_on != CRITERION_COUNT &&
+        !depend_on(mark, mark_criterion(self, rule->depends_on)))
+        return mark;
+    show_progress(mark->title);
+    if (rule->search == SEARCH_COUNT) {
+        if (criterion == CRITERION_FAILOVER) try_failover(self, &mark->finding);
+        else try_sweep(self, &mark->finding);
+        mark->result = mark->finding.holds ? MARK_HOLDS : MARK_FAILS;
+        mark->missing = mark->finding.broken == PROPERTY_N1 ? misbehaves : rule->missing;
+        return mark;
+    }
+    mark_by_check(self, mark, rule->search, rule);
+    if (mark->result != MARK_HOLDS) return mark;
+    if (criterion == CRITERION_MAJORITY) mark_by_check(self, mark, SEARCH_FIVE, rule);
+    /* if `check` cannot judge recovery, the sweep has to: it waits for a leader, too */
+    if (criterion == CRITERION_RECOVERY && mark->finding.unjudged.why[PROPERTY_L1] != UNJUDGED_NOT)
+        (void)depend_on(mark, mark_criterion(self, CRITERION_SWEEP));
+    return mark;
+}
+
+static const struct mark *mark_step(struct grading *self, int step) {
+    const struct scenario *scenario = self->scenario;
+    const bool seeded = settings_have(&scenario->header, SETTING_SEED);
+    struct mark *mark = &self->mark[MARK_OF_STEP + step];
+    struct finding *found = &mark->finding;
+    if (mark->result != MARK_OPEN) return mark;
+    show_progress(mark->title);
     for (uint64_t i = 1; i <= (seeded ? 1 : STEP_SEEDS); i++) {
-        grade_try_step(self, step, seeded ? header->seed : i, &mark->finding);
-        if (mark->finding.holds) continue;
-        decide(mark, MARK_FAILS, missing_in_scenario(&mark->finding));
+        struct text words = text_local(100);
+        text_addf(&words, "run -q --engine sim --seed %" PRIu64,
+                  seeded ? scenario->header.seed : i);
+        if (step > 0) text_addf(&words, " --step %d", step);
+        (void)try_run(self, words.at, scenario, self->line->operands[0], found);
+        end_line(self, found);
+        if (found->holds) continue;
+        mark->result = MARK_FAILS;
+        if (found->broken == PROPERTY_N1) mark->missing = misbehaves;
+        else if (found->unexpected)
+            mark->missing = "The nodes do not do what the scenario expects.";
+        else mark->missing = "The scenario shows something that must never happen.";
         return mark;
     }
     mark->result = MARK_HOLDS;
-    if (!has_lines(self->scenario, step, STATEMENT_EXPECT))
-        (void)rests_on(mark, mark_criterion(self, CRITERION_FAILOVER));
-    return mark;
-}
-
-static void mark_by_trying(struct grading *self, enum criterion criterion) {
-    struct mark *mark = &self->mark[criterion];
-    if (criterion == CRITERION_FAILOVER) grade_try_failover(self, &mark->finding);
-    else sweep(self, &mark->finding);
-    decide(mark, mark->finding.holds ? MARK_HOLDS : MARK_FAILS,
-           mark->finding.broken == PROPERTY_N1 ? misbehaves : rules[criterion].missing);
-}
-
-/* Whatever the step says in which it stands. */
-static const struct mark *mark_criterion(struct grading *self, enum criterion criterion) {
-    const struct rule_of_grading *rule = &rules[criterion];
-    struct mark *mark = &self->mark[criterion];
-    if (mark->result != MARK_OPEN) return mark;
-    if (rule->rests_on != CRITERION_COUNT && !rests_on(mark, mark_criterion(self, rule->rests_on)))
-        return mark;
-    show_progress(mark);
-    if (rule->search == SEARCH_COUNT) mark_by_trying(self, criterion);
-    else mark_by_check(self, mark, rule->search, rule);
-    if (mark->result != MARK_HOLDS) return mark;
-    if (criterion == CRITERION_MAJORITY) mark_by_check(self, mark, SEARCH_FIVE, rule);
-    /* what `check` cannot tell, the sweep has to: it waits for a leader, too */
-    if (criterion == CRITERION_RECOVERY && mark->finding.unjudged.why[PROPERTY_L1] != UNJUDGED_NOT)
-        (void)rests_on(mark, mark_criterion(self, CRITERION_SWEEP));
-    return mark;
-}
-
-/* A step whose own scenario fails is not done, and gives no points at all. */
-static void mark_all(struct grading *self) {
-    struct mark *steps = &self->mark[MARK_OF_STEP];
-    const int count = self->scenario->exercise.step_count;
-    const struct mark *first = mark_step(self, count > 0);
-    /* whatever such a program got would be luck */
-    for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT; i++) {
-        if (self->mark[i].result == MARK_OPEN) (void)rests_on(&self->mark[i], first);
+    for (int i = 0; i < scenario->count; i++) {
+        const struct scenario_line *line = &scenario->line[i];
+        if (exercise_plays(&scenario->exercise, step, i) && !line->built_in &&
+            line->statement.kind == STATEMENT_EXPECT)
+            return mark;
     }
-    for (int step = 2; step <= count; step++) (void)mark_step(self, step);
-    for (int pass = 0; pass < 2; pass++) { /* the second when no other rests on them any more */
-        for (unsigned i = 0; i < CRITERION_COUNT; i++) {
+    /* a program that does nothing would pass a step that expects nothing */
+    (void)depend_on(mark, mark_criterion(self, CRITERION_FAILOVER));
+    return mark;
+}
+
+static void mark_all(struct grading *self) {
+    const struct exercise *exercise = &self->scenario->exercise;
+    struct mark *steps = &self->mark[MARK_OF_STEP];
+    const int first_step = exercise->step_count > 0; /* a file without steps is step 0 */
+    for (enum criterion i = 0; i < CRITERION_COUNT; i++)
+        self->mark[i] =
+            (struct mark){ criterion_word(i), criterion_title(i), exercise->points[i].step,
+                           .points = points_count(&exercise->points[i]) };
+    for (int step = first_step; step <= exercise->step_count; step++)
+        steps[step] = (struct mark){ "scenario",
+                                     step > 0 ? "what this step expects" : "what the file expects",
+                                     step, .points = points_count(&exercise->step[step].points) };
+
+    const struct mark *first = mark_step(self, first_step);
+    for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT;
+         i++) { /* any points would be luck */
+        if (self->mark[i].result == MARK_OPEN) (void)depend_on(&self->mark[i], first);
+    }
+    for (int step = 2; step <= exercise->step_count; step++) (void)mark_step(self, step);
+    /* A step whose own scenario fails gives no points at all.  Its criteria are blocked in a second
+     * pass, when no other one depends on them any more. */
+    for (int pass = 0; pass < 2; pass++) {
+        for (enum criterion i = 0; i < CRITERION_COUNT; i++) {
             struct mark *mark = &self->mark[i];
-            const bool undone = mark->step > 0 && steps[mark->step].result == MARK_FAILS;
             if (mark->points == 0) continue;
-            if (!undone) (void)mark_criterion(self, (enum criterion)i);
+            if (mark->step == 0 || steps[mark->step].result != MARK_FAILS)
+                (void)mark_criterion(self, i);
             else if (pass == 1 && (mark->result == MARK_OPEN || mark->result == MARK_HOLDS))
-                (void)rests_on(mark, &steps[mark->step]);
+                (void)depend_on(mark, &steps[mark->step]);
         }
     }
-    show_progress(NULL);
+    show_progress("");
 }
 
-static void list_marks(struct grading *self) {
+/* ---- the report ------------------------------------------------------------------------------ */
+
+enum { COLUMNS = 80, INDENT = 9 };
+
+static void put_wrapped(struct writer *out, const char *words) {
+    for (size_t length; *words != '\0'; words += length + strspn(words + length, " ")) {
+        length = text_fit(words, COLUMNS - INDENT);
+        while (length > 0 && words[length] != ' ' && words[length] != '\0') length--;
+        if (length == 0) length = strcspn(words, " ");
+        struct text line = text_local(700);
+        text_add_n(&line, words, length);
+        writer_text(out, "%*s%s\n", INDENT, "", line.at);
+    }
+}
+
+/* Why there are no points.  The command is not wrapped, so that it can be pasted. */
+static void put_finding(struct writer *out, const char *missing, const struct finding *finding,
+                        bool in_text) {
+    char seen[sizeof "seen: " + sizeof finding->seen];
+    writer_put(out, "missing", missing);
+    put_wrapped(out, missing);
+    if (!in_text && !out->json) return;
+    if (finding->seen[0] != '\0') {
+        writer_put(out, "seen", finding->seen);
+        put_wrapped(out, text_format(seen, sizeof seen, "seen: %s", finding->seen));
+    }
+    if (finding->command[0] != '\0')
+        writer_show(out, "command", finding->command, "         look: %s\n");
+}
+
+/* is_repeat: an earlier mark has shown the same finding. */
+static void put_mark(struct writer *out, const struct mark *mark, bool is_repeat) {
+    const int earned = mark->result == MARK_HOLDS ? mark->points : 0;
+    struct text missing = text_local(300);
+    writer_begin(out, NULL, '{');
+    writer_show(out, "points", earned, "%3s/");
+    writer_show(out, "max_points", mark->points, "%-4s ");
+    writer_show(out, "name", mark->name, "%-12s ");
+    writer_show(out, "title", mark->title, "%s\n");
+    writer_put(out, "step", mark->step);
+    writer_put(out, "result", result_names[mark->result]);
+    if (mark->result == MARK_BLOCKED) {
+        text_addf(&missing, "No points without `%s`", mark->cause->name);
+        if (mark->cause->step > 0) text_addf(&missing, " of step %d", mark->cause->step);
+        text_add(&missing, ".");
+        put_finding(out, missing.at, &mark->cause->finding, false);
+    } else if (mark->result != MARK_HOLDS) {
+        text_addf(&missing, "%s%s", mark->result == MARK_UNJUDGED ? "Not judged. " : "",
+                  mark->missing);
+        put_finding(out, missing.at, &mark->finding, !is_repeat);
+    }
+    writer_end(out);
+}
+
+/* The marks to print: by step, each step's scenario first, those of no step last.  One that is
+ * worth nothing is printed only if it blocks another.  Returns their number. */
+static int sort_marks(const struct grading *self, const struct mark *out[MARK_COUNT]) {
+    const int steps = self->scenario->exercise.step_count + 1;
+    int count = 0;
+    for (int step = 1; step <= steps; step++) {
+        for (int i = 0; i < MARK_COUNT; i++) {
+            const struct mark *mark = &self->mark[(MARK_OF_STEP + i) % MARK_COUNT];
+            bool matters = mark->points > 0;
+            for (int k = 0; k < MARK_COUNT; k++)
+                matters |= self->mark[k].points > 0 && self->mark[k].cause == mark;
+            if (matters && mark->step == step % steps) out[count++] = mark;
+        }
+    }
+    return count;
+}
+
+/* Returns the exit code. */
+static int put_points(struct writer *out, const struct grading *self) {
     const struct exercise *exercise = &self->scenario->exercise;
-    for (unsigned i = 0; i < CRITERION_COUNT; i++) {
-        self->mark[i] = (struct mark){ .name = criterion_word((enum criterion)i),
-                                       .title = criterion_title((enum criterion)i),
-                                       .step = exercise->points[i].step,
-                                       .points = points_count(&exercise->points[i]) };
+    const struct mark *marks[MARK_COUNT];
+    const int count = sort_marks(self, marks);
+    int points = 0, most = 0;
+    writer_begin(out, "steps", '[');
+    for (int i = 1; i <= exercise->step_count; i++) writer_put(out, NULL, exercise->step[i].title);
+    writer_end(out);
+    writer_begin(out, "properties", '[');
+    for (int i = 0; i < count; i++) {
+        const struct mark *mark = marks[i];
+        const bool begins_step = i == 0 || marks[i - 1]->step != mark->step;
+        bool is_repeat = false;
+        for (int k = 0; k < i && mark->result == MARK_UNJUDGED; k++)
+            is_repeat |= marks[k]->result == MARK_UNJUDGED &&
+                         text_equal(marks[k]->finding.seen, mark->finding.seen);
+        if (begins_step && mark->step > 0)
+            writer_text(out, "Step %d: %s\n", mark->step, exercise->step[mark->step].title);
+        else if (begins_step && i > 0) writer_text(out, "Outside the steps\n");
+        put_mark(out, mark, is_repeat);
+        if (mark->result == MARK_HOLDS) points += mark->points;
+        most += mark->points;
     }
-    for (int step = exercise->step_count > 0; step <= exercise->step_count; step++) {
-        self->mark[MARK_OF_STEP + step] =
-            (struct mark){ .name = "scenario",
-                           .title = step > 0 ? "what this step expects" : "what the file expects",
-                           .step = step,
-                           .points = points_count(&exercise->step[step].points) };
+    writer_end(out);
+    writer_text(out, "%s  %s: ", points == most ? "PASS" : "FAIL", self->scenario->header.name);
+    writer_show(out, "points", points, "%s of ");
+    writer_show(out, "max_points", most, "%s points\n");
+    return points == most ? EXIT_HOLDS : EXIT_VIOLATED;
+}
+
+static int put_report(const struct grading *self) {
+    struct writer out = { .out = stdout, .json = options_json(self->line) };
+    int code = self->exit;
+    if (code != EXIT_HOLDS && code != EXIT_INCONCLUSIVE) return code;
+    writer_begin(&out, NULL, '{');
+    writer_put(&out, "exercise", self->scenario->header.name);
+    writer_put(&out, "program", self->line->settings.programs.command);
+    if (code == EXIT_HOLDS) {
+        code = put_points(&out, self);
+    } else {
+        writer_text(&out, "OPEN  %s: not graded, no points\n", self->scenario->header.name);
+        writer_string(&out, "points", NULL, NULL);
+        put_finding(
+            &out,
+            self->too_slow
+                ? "The program is too slow to be graded in time, or this machine is too busy "
+                  "(--timeout allows more)."
+                : "A node did not answer in time. A timeout is no proof, so no points are given "
+                  "or taken: fix a program that hangs, and grade a slow one on a faster machine.",
+            &self->silent, true);
     }
+    writer_put(&out, "exit", code);
+    writer_put(&out, "version", program_version);
+    writer_end(&out);
+    return code;
 }
 
 static int grade_main(const struct options *line) {
-    static struct grading self;
+    static struct grading self; /* large */
     struct trace_header header;
     struct complaints wrong;
     const char *source = line->operands[0];
@@ -295,9 +607,8 @@ static int grade_main(const struct options *line) {
         signals_install();
         signals_interrupt_after(options_us(line, "timeout", TIMEOUT_US));
         programs_launcher.gives_up = signals_interrupt;
-        list_marks(&self);
         mark_all(&self);
-        code = grade_report(&self);
+        code = put_report(&self);
     }
     free(scenario);
     return code;
@@ -305,24 +616,15 @@ static int grade_main(const struct options *line) {
 
 static void list_criteria(struct manual *out) {
     manual_head(out, "PROPERTY, as in `points 5 sweep`");
-#define X(symbol, word, title) manual_row(out, word, title);
-    CRITERIA(X)
-#undef X
+    for (enum criterion i = 0; i < CRITERION_COUNT; i++)
+        manual_row(out, criterion_word(i), criterion_title(i));
 }
-
-static const struct option_row grade_options[] = {
-    { "timeout", "DUR", "give up without points after this much real time (default 110s)",
-      TAKES_DURATION, .min = 1 },
-    JOBS_OPTION,
-    FORMAT_OPTION("text", "json"),
-    { 0 },
-};
 
 const struct subcommand cmd_grade = {
     .name = "grade",
     .operands = "SCENARIO",
     .summary = "points for a program, by an exercise",
-    .options = { grade_options },
+    .options = { options },
     .notes =
         "The program comes after --. Any scenario is an exercise; a sweep and `check` always\n"
         "belong to it. Exit code 0 for full points, else 1; 3 and no points if it is too slow.\n"

@@ -1,253 +1,591 @@
-/* The sum of a sweep: counted and printed. */
+/* The sum of a sweep: added up, printed, and read back by `sweep --merge`. */
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "commands/report.h"
 #include "commands/sweep.h"
 
-uint64_t sweep_seeds(const struct sweep_options *asked) {
-    const uint64_t span = asked->last_seed - asked->first_seed; /* seeds less one */
-    if (asked->shard - 1 > span) return 0;
-    return (span - (asked->shard - 1)) / asked->shards + 1;
+/* ---- adding up ------------------------------------------------------------------------------- */
+
+uint64_t sweep_seed_count(const struct sweep_request *request) {
+    const uint64_t span = request->last_seed - request->first_seed; /* the seeds, less one */
+    if (request->shard - 1 > span) return 0;
+    return (span - (request->shard - 1)) / request->shards + 1;
 }
 
-void sweep_add(struct sweep_sum *sum, const struct sweep_counts *part,
-               const struct unjudged *unjudged) {
-    struct sweep_counts *to = &sum->counts;
-    if (to->runs == 0) sum->unjudged = *unjudged;
-    else if (part->runs > 0) unjudged_add(&sum->unjudged, unjudged);
-#define X(name) to->name += part->name;
-    SWEEP_COUNTS(X)
-#undef X
-    for (unsigned i = 0; i < SOMETIMES_COUNT; i++) to->sometimes[i] += part->sometimes[i];
+/* Keeps the greater value and, of equal ones, the lower seed: the order of adding does not matter.
+ */
+static void keep_worst(uint64_t *worst, uint64_t *worst_seed, uint64_t value, uint64_t seed) {
+    if (value < *worst || (value == *worst && seed >= *worst_seed)) return;
+    *worst = value;
+    *worst_seed = seed;
+}
+
+void sweep_add_counts(struct sweep_counts *to, const struct sweep_counts *part) {
+    if (to->runs == 0) to->unjudged = part->unjudged;
+    else if (part->runs > 0) unjudged_add(&to->unjudged, &part->unjudged);
+    to->runs += part->runs;
+    to->failed += part->failed;
+    to->events += part->events;
+    to->elections += part->elections;
+    to->faults += part->faults;
+    to->cluster_us += part->cluster_us;
     to->seconds += part->seconds;
-    if (part->recovery_permille < to->recovery_permille) return;
-    if (part->recovery_permille == to->recovery_permille &&
-        part->recovery_seed >= to->recovery_seed) {
-        return;
-    }
-    to->recovery_permille = part->recovery_permille;
-    to->recovery_seed = part->recovery_seed;
+    for (int i = 0; i < SOMETIMES_COUNT; i++) to->sometimes[i] += part->sometimes[i];
+    keep_worst(&to->recovery_permille, &to->recovery_seed, part->recovery_permille,
+               part->recovery_seed);
 }
 
-bool sweep_describe(struct sweep_sum *sum, const struct sweep_failure *failure) {
-    struct sweep_failure *more = realloc(sum->failure, (sum->described + 1) * sizeof *more);
-    if (more == NULL) return false;
-    sum->failure = more;
-    more[sum->described++] = *failure;
+bool sweep_add_failure(struct sweep_sum *sum, const struct sweep_failure *failure) {
+    struct sweep_failure *all = realloc(sum->failures, (sum->described + 1) * sizeof *all);
+    if (all == NULL) return false;
+    sum->failures = all;
+    size_t i = sum->described++;
+    for (; i > 0 && all[i - 1].seed > failure->seed; i--) all[i] = all[i - 1];
+    all[i] = *failure;
     return true;
 }
 
-static int by_seed(const void *a, const void *b) {
-    const uint64_t x = ((const struct sweep_failure *)a)->seed;
-    const uint64_t y = ((const struct sweep_failure *)b)->seed;
-    return (x > y) - (x < y);
+/* The last bucket takes all that is longer. */
+static int bucket_of(int64_t us) {
+    int64_t digits = us / US_PER_MS;
+    int bucket = 0;
+    for (; digits >= 1000; digits /= 10) bucket += 900;
+    return bucket + digits < HISTOGRAM_BUCKETS ? bucket + (int)digits : HISTOGRAM_BUCKETS - 1;
 }
 
-void sweep_sort(struct sweep_sum *sum) {
-    if (sum->described > 1) qsort(sum->failure, sum->described, sizeof *sum->failure, by_seed);
+static int64_t bucket_us(int bucket) {
+    int64_t digits = bucket, unit_us = US_PER_MS;
+    for (; digits >= 1000; digits -= 900) unit_us *= 10;
+    return digits * unit_us;
 }
 
-/* ---- as JSON: sweep_merge.c reads it ---------------------------------------------------- */
-
-static void put_pair(struct writer *out, const char *key, uint64_t first, const char *between,
-                     uint64_t second) {
-    char text[64];
-    snprintf(text, sizeof text, "%" PRIu64 "%s%" PRIu64, first, between, second);
-    writer_put(out, key, text);
+void histogram_add(struct histogram *self, int64_t us, uint64_t seed) {
+    self->runs[bucket_of(us)]++;
+    keep_worst(&self->worst_us, &self->worst_seed, (uint64_t)us, seed);
 }
 
-static void put_failure(struct writer *out, const struct sweep_failure *failure) {
+static int64_t percentile_us(const struct histogram *self, uint64_t percent) {
+    uint64_t all = 0, so_far = 0;
+    int bucket = 0;
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) all += self->runs[i];
+    while (all > 0 && (so_far += self->runs[bucket]) * 100 < all * percent) bucket++;
+    return bucket_us(bucket);
+}
+
+/* ---- the fields that are written and read back as they are ----------------------------------- */
+
+struct sum_field {
+    const char *key;                                      /* NULL ends a table */
+    enum { AS_COUNT, AS_SEED, AS_SECONDS, AS_TEXT } type; /* uint64_t twice, double, char[] */
+    size_t offset, bytes;
+};
+#define FIELD(key, type, record, member)                                                           \
+    { key, type, offsetof(record, member), sizeof(((record *)0)->member) }
+
+static const struct sum_field sum_fields[] = {
+    FIELD("runs", AS_COUNT, struct sweep_sum, counts.runs),
+    FIELD("failed", AS_COUNT, struct sweep_sum, counts.failed),
+    FIELD("events", AS_COUNT, struct sweep_sum, counts.events),
+    FIELD("elections", AS_COUNT, struct sweep_sum, counts.elections),
+    FIELD("faults", AS_COUNT, struct sweep_sum, counts.faults),
+    FIELD("cluster_us", AS_COUNT, struct sweep_sum, counts.cluster_us),
+    { 0 },
+};
+
+static const struct sum_field last_fields[] = {
+    FIELD("recovery_permille_max", AS_COUNT, struct sweep_sum, counts.recovery_permille),
+    FIELD("recovery_seed", AS_SEED, struct sweep_sum, counts.recovery_seed),
+    FIELD("seconds", AS_SECONDS, struct sweep_sum, counts.seconds),
+    FIELD("version", AS_TEXT, struct sweep_sum, version),
+    { 0 },
+};
+
+static const struct sum_field failure_fields[] = {
+    FIELD("seed", AS_SEED, struct sweep_failure, seed),
+    FIELD("version", AS_TEXT, struct sweep_failure, version),
+    FIELD("property", AS_TEXT, struct sweep_failure, property),
+    FIELD("detail", AS_TEXT, struct sweep_failure, detail),
+    FIELD("replay", AS_TEXT, struct sweep_failure, replay),
+    FIELD("trace", AS_TEXT, struct sweep_failure, trace),
+    FIELD("scenario", AS_TEXT, struct sweep_failure, scenario),
+    FIELD("t_us", AS_COUNT, struct sweep_failure, t_us),
+    FIELD("nodes", AS_COUNT, struct sweep_failure, nodes),
+    FIELD("faults", AS_COUNT, struct sweep_failure, faults),
+    { 0 },
+};
+
+/* ---- printing -------------------------------------------------------------------------------- */
+
+static void put_fields(struct writer *out, const struct sum_field *field, const void *record) {
+    for (; field->key != NULL; field++) {
+        const void *value = (const char *)record + field->offset;
+        const char *text = value;
+        switch (field->type) {
+        case AS_COUNT: writer_put(out, field->key, *(const uint64_t *)value); break;
+        case AS_SEED: writer_seed(out, field->key, *(const uint64_t *)value, NULL); break;
+        case AS_SECONDS: writer_put(out, field->key, *(const double *)value); break;
+        case AS_TEXT: writer_put(out, field->key, text[0] != '\0' ? text : NULL); break;
+        }
+    }
+}
+
+static void put_failure(struct writer *out, const struct sweep_failure *failure,
+                        const struct sweep_request *request) {
+    const struct programs *programs = request->wish.programs;
+    struct text trace = text_local(2 * SWEEP_PATH_BYTES),
+                scenario = text_local(2 * SWEEP_PATH_BYTES);
     writer_begin(out, NULL, '{');
-    writer_seed(out, "seed", failure->seed, NULL);
-    writer_put(out, "version", failure->version);
-#define X(name, bytes) writer_put(out, #name, failure->name[0] != '\0' ? failure->name : NULL);
-    SWEEP_FAILURE_TEXTS(X)
-#undef X
-#define X(name) writer_put(out, #name, failure->name);
-    SWEEP_FAILURE_NUMBERS(X)
-#undef X
+    put_fields(out, failure_fields, failure);
     writer_end(out);
+
+    text_add_shell_word(&trace, failure->trace);
+    text_add_shell_word(&scenario, failure->scenario);
+    writer_text(out, "seed %" PRIu64 ": %s\n", failure->seed, failure->detail);
+    writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
+                request->as_found ? "" : "shortened to ", failure->faults, plural(failure->faults),
+                failure->nodes, short_time((int64_t)failure->t_us).at);
+    writer_text(out, "  again:    %s" VERSION_COMMENT "\n", failure->replay, failure->version);
+    if (failure->trace[0] == '\0')
+        writer_text(out, "  look:     the same with --out DIR keeps its trace\n");
+    else
+        writer_text(out, "  look:     ringleader replay %s" VERSION_COMMENT "\n", trace.at,
+                    program_version);
+    if (failure->scenario[0] != '\0')
+        writer_text(out, "  scenario: ringleader run %s%s%s\n", scenario.at,
+                    programs != NULL ? " -- " : "", programs != NULL ? programs->command : "");
 }
 
-static void print_json(const struct sweep_sum *sum) {
-    const struct sweep_options *asked = &sum->asked;
-    const struct sweep_counts *counts = &sum->counts;
-    struct writer json = { .out = stdout, .json = true }, *out = &json;
-    writer_begin(out, NULL, '{');
-    put_pair(out, "seeds", asked->first_seed, "..", asked->last_seed);
-    put_pair(out, "shard", asked->shard, "/", asked->shards);
-    put_pair(out, "nodes", asked->wish.nodes_min, "..", asked->wish.nodes_max);
-    writer_put(out, "quorum", quorum_table[asked->wish.policy].name);
-    writer_rules(out, "broken", asked->wish.broken);
-    writer_put(out, "options", asked->replay + (asked->replay[0] == ' ')); /* as in " --for 1s" */
-    writer_put(out, "complete", sweep_is_complete(sum));
-    if (sum->missing[0] != '\0') writer_put(out, "missing", sum->missing);
-#define X(name) writer_put(out, #name, counts->name);
-    SWEEP_COUNTS(X)
-#undef X
-    writer_begin(out, "failures", '[');
-    for (size_t i = 0; i < sum->described; i++) put_failure(out, &sum->failure[i]);
-    writer_end(out);
+/* What a good search should have seen.  The text ends with what it has never seen. */
+static void put_sometimes(struct writer *out, const struct sweep_sum *sum) {
+    const bool as_text = sum->counts.runs > 0 && sum->request.wish.programs == NULL;
+    const uint64_t *runs = sum->counts.sometimes;
+    if (as_text) writer_text(out, "sometimes (in how many runs):\n");
     writer_begin(out, "sometimes", '{');
-    for (unsigned i = 0; i < SOMETIMES_COUNT; i++) {
-        const enum sometimes_kind kind = (enum sometimes_kind)i;
-        if (!sometimes_applies(kind, asked->wish.policy)) continue;
-        writer_put(out, sometimes_table[kind].name, counts->sometimes[i]);
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        if (!sometimes_applies(kind, sum->request.wish.policy)) continue;
+        writer_put(out, sometimes_table[kind].name, runs[kind]);
+        if (as_text && runs[kind] > 0)
+            writer_text(out, "%10" PRIu64 "  %s\n", runs[kind], sometimes_table[kind].help);
     }
     writer_end(out);
-    spread_put(&sum->outage, out, "outage_us");
-    spread_put(&sum->split, out, "two_leaders_us");
-    writer_unjudged(out, "not_judged", &sum->unjudged);
-    writer_put(out, "recovery_permille_max", counts->recovery_permille);
-    writer_seed(out, "recovery_seed", counts->recovery_seed, NULL);
-    writer_put(out, "seconds", counts->seconds);
-    writer_put(out, "version", sum->version);
-    writer_end(out);
-}
-
-/* ---- as text ------------------------------------------------------------------------ */
-
-static void print_failure(const struct sweep_failure *failure, const struct sweep_options *asked) {
-    const struct programs *programs = asked->wish.programs;
-    print(stdout, "seed %" PRIu64 ": %s\n", failure->seed, failure->detail);
-    print(stdout, "  %s%" PRId64 " fault%s on %" PRId64 " nodes, violated at %s\n",
-          asked->as_found ? "" : "shortened to ", failure->faults, failure->faults == 1 ? "" : "s",
-          failure->nodes, short_time(failure->t_us).at);
-    print(stdout, "  again:    %s" VERSION_COMMENT "\n", failure->replay, failure->version);
-    if (failure->trace[0] != '\0')
-        print_again(stdout, "  look:     ringleader replay ", failure->trace);
-    else print(stdout, "  look:     the same with --out DIR keeps its trace\n");
-    if (failure->scenario[0] == '\0') return;
-    struct text file = text_local(2 * SWEEP_PATH_BYTES);
-    text_add_shell_word(&file, failure->scenario);
-    print(stdout, "  scenario: ringleader run %s%s%s\n", file.at, programs != NULL ? " -- " : "",
-          programs != NULL ? programs->command : "");
-}
-
-/* What a good search must have seen; what it has not comes last. */
-static void print_sometimes(const struct sweep_sum *sum) {
-    puts("sometimes (in how many runs):");
-    for (int never = 0; never <= 1; never++) {
-        for (unsigned i = 0; i < SOMETIMES_COUNT; i++) {
-            const enum sometimes_kind kind = (enum sometimes_kind)i;
-            const uint64_t runs = sum->counts.sometimes[i];
-            if (!sometimes_applies(kind, sum->asked.wish.policy) || (runs == 0) != never) continue;
-            if (never) print(stdout, "     NEVER  %s\n", sometimes_table[kind].help);
-            else print(stdout, "%10" PRIu64 "  %s\n", runs, sometimes_table[kind].help);
-        }
+    for (enum sometimes_kind kind = 0; as_text && kind < SOMETIMES_COUNT; kind++) {
+        if (sometimes_applies(kind, sum->request.wish.policy) && runs[kind] == 0)
+            writer_text(out, "     NEVER  %s\n", sometimes_table[kind].help);
     }
 }
 
-static void say_outages(const struct sweep_sum *sum, struct text *out) {
-    text_add(out, "longest outage: ");
-    spread_say(&sum->outage, out);
-    text_add(out, "; two leaders: ");
-    spread_say(&sum->split, out);
+static void put_histogram(struct writer *out, const char *key, const struct histogram *self) {
+    const int64_t median_us = percentile_us(self, 50), p99_us = percentile_us(self, 99);
+    if (self->worst_us == 0) writer_text(out, "never");
+    else
+        writer_text(out, "median %s, 99 of 100 within %s, worst %s (seed %" PRIu64 ")",
+                    short_time(median_us).at, short_time(p99_us).at,
+                    short_time((int64_t)self->worst_us).at, self->worst_seed);
+    writer_begin(out, key, '{');
+    writer_put(out, "median", median_us);
+    writer_put(out, "p99", p99_us);
+    writer_put(out, "worst", self->worst_us);
+    writer_seed(out, "worst_seed", self->worst_seed, NULL);
+    writer_begin(out, "times", '['); /* pairs of a duration and a number of runs */
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
+        if (self->runs[i] == 0) continue;
+        writer_begin(out, NULL, '[');
+        writer_put(out, NULL, bucket_us(i));
+        writer_put(out, NULL, self->runs[i]);
+        writer_end(out);
+    }
+    writer_end(out);
+    writer_end(out);
 }
 
-static void print_counts(const struct sweep_sum *sum) {
-    struct text outages = text_local(300);
+static void put_outages(struct writer *out, const struct sweep_sum *sum) {
+    writer_text(out, "longest outage: ");
+    put_histogram(out, "outage_us", &sum->outage);
+    writer_text(out, "; two leaders: ");
+    put_histogram(out, "two_leaders_us", &sum->split);
+}
+
+static void put_statistics(struct writer *out, const struct sweep_sum *sum) {
     const struct sweep_counts *counts = &sum->counts;
-    if (counts->runs > 0 && sum->asked.wish.programs == NULL) print_sometimes(sum);
-    print(stdout,
-          "%" PRIu64 " faults, %" PRIu64 " events, %" PRIu64 " elections, %" PRIu64
-          " s of virtual time in %.1f s\n",
-          counts->faults, counts->events, counts->elections, counts->cluster_us / US_PER_S,
-          counts->seconds);
-    say_outages(sum, &outages);
-    print(stdout, "%s\n", outages.at);
-    if (sum->asked.wish.programs != NULL) {
-        const int64_t due_us = sum->asked.wish.programs->recover_us;
-        const int64_t slowest_us = due_us * (int64_t)counts->recovery_permille / 1000;
-        print(stdout, "once faults stopped, somebody had to lead within %s (--recover)",
-              short_time(due_us).at);
-        if (slowest_us > 0) {
-            print(stdout, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).at,
-                  counts->recovery_seed);
-        }
-        putchar('\n');
-        return;
+    const struct programs *programs = sum->request.wish.programs;
+    put_sometimes(out, sum);
+    writer_text(out,
+                "%" PRIu64 " faults, %" PRIu64 " events, %" PRIu64 " elections, %" PRIu64
+                " s of virtual time in %.1f s\n",
+                counts->faults, counts->events, counts->elections, counts->cluster_us / US_PER_S,
+                counts->seconds);
+    put_outages(out, sum);
+    writer_text(out, "\n");
+    if (programs != NULL) {
+        const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery_permille / 1000;
+        writer_text(out, "once faults stopped, somebody had to lead within %s (--recover)",
+                    short_time(programs->recover_us).at);
+        if (slowest_us > 0)
+            writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).at,
+                        counts->recovery_seed);
+        writer_text(out, "\n");
+    } else if (counts->recovery_permille > 0) {
+        writer_text(out,
+                    "slowest recovery once faults stopped: %.1f%% of the bound, seed %" PRIu64 "\n",
+                    (double)counts->recovery_permille / 10, counts->recovery_seed);
     }
-    if (counts->recovery_permille == 0) return;
-    print(stdout,
-          "slowest recovery once faults stopped: %" PRIu64 ".%" PRIu64
-          "%% of the bound, seed %" PRIu64 "\n",
-          counts->recovery_permille / 10, counts->recovery_permille % 10, counts->recovery_seed);
 }
 
-static void print_verdict(const struct sweep_sum *sum) {
-    const struct sweep_options *asked = &sum->asked;
-    const uint64_t runs = sum->counts.runs;
-    const struct programs *programs = asked->wish.programs;
-    const int least = asked->wish.nodes_min, most = asked->wish.nodes_max;
-    print(stdout, "%" PRIu64 " run%s of %d", runs, runs == 1 ? "" : "s", least);
-    if (most > least) print(stdout, "..%d", most);
-    fputs(" nodes, ", stdout);
-    if (programs != NULL) print(stdout, "each `%s`", programs->command);
-    else print(stdout, "quorum %s", quorum_table[asked->wish.policy].name);
-    print(stdout, ", seeds %" PRIu64 "..%" PRIu64, asked->first_seed, asked->last_seed);
-    if (asked->shards > 1)
-        print(stdout, ", shard %" PRIu64 "/%" PRIu64, asked->shard, asked->shards);
-    if (sum->counts.failed == 0) fputs(": no violation", stdout);
-    else print(stdout, ": %" PRIu64 " FAILED", sum->counts.failed);
-    if (!sweep_is_complete(sum)) {
-        print(stdout, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, sweep_seeds(asked));
-    }
-    if (sum->missing[0] != '\0') print(stdout, "; run again: --shard %s", sum->missing);
-    report_unjudged(stdout, &sum->unjudged);
-    putchar('\n');
+/* The last line of the text. */
+static void put_verdict(struct writer *out, const struct sweep_sum *sum) {
+    const struct sweep_request *request = &sum->request;
+    const struct plan_options *wish = &request->wish;
+    const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
+    writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), wish->nodes_min);
+    if (wish->nodes_max > wish->nodes_min) writer_text(out, "..%d", wish->nodes_max);
+    if (wish->programs != NULL) writer_text(out, " nodes, each `%s`", wish->programs->command);
+    else writer_text(out, " nodes, quorum %s", quorum_table[wish->policy].name);
+    writer_text(out, ", seeds %" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed);
+    if (request->shards > 1)
+        writer_text(out, ", shard %" PRIu64 "/%" PRIu64, request->shard, request->shards);
+    if (sum->counts.failed == 0) writer_text(out, ": no violation");
+    else writer_text(out, ": %" PRIu64 " FAILED", sum->counts.failed);
+    if (runs < seeds)
+        writer_text(out, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, seeds);
+    if (sum->missing[0] != '\0') writer_text(out, "; run again: --shard %s", sum->missing);
+    writer_unjudged(out, "not_judged", &sum->counts.unjudged);
+    writer_text(out, "\n");
 }
 
-/* ---- as JUnit's XML: every seed is a test ------------------------------------------------- */
-
-/* Of the seeds that were tried without a failure only their number is known; they come in order. */
-static void print_junit(const struct sweep_sum *sum) {
-    const struct sweep_options *asked = &sum->asked;
-    struct outcome outcome;
-    struct report report;
-    struct text sums = text_local(300);
+/* Every seed is a test case.  Those that passed are only counted, but they come in order. */
+static void put_junit(struct writer *out, const struct sweep_sum *sum) {
     size_t next = 0;
-    memset(&outcome, 0, sizeof outcome);
-    say_outages(sum, &sums);
-    report_begin(&report, stdout, REPORT_JUNIT, (int)sum->counts.runs);
-    report.sums = sums.at;
+    writer_text(out, JUNIT_HEAD, (int)sum->counts.runs);
     for (uint64_t nth = 0; nth < sum->counts.runs; nth++) {
-        const uint64_t seed = asked->first_seed + asked->shard - 1 + nth * asked->shards;
-        const bool failed = next < sum->described && sum->failure[next].seed == seed;
-        struct text name = text_in(outcome.name, sizeof outcome.name);
-        text_addf(&name, "seed %lu", (unsigned long)seed);
-        outcome.verdict.exit = failed ? EXIT_VIOLATED : EXIT_HOLDS;
-        outcome.failure_count = 0;
-        outcome.look[0] = '\0';
-        if (failed) {
-            outcome_fail(&outcome, sum->failure[next].detail);
-            struct text look = text_in(outcome.look, sizeof outcome.look);
-            text_addf(&look, "%s" VERSION_COMMENT, sum->failure[next].replay,
-                      sum->failure[next].version);
-            next++;
-        }
-        report_outcome(&report, &outcome);
+        const uint64_t seed = sweep_nth_seed(&sum->request, nth);
+        const bool failed = next < sum->described && sum->failures[next].seed == seed;
+        writer_text(out,
+                    "  <testcase classname=\"ringleader\" name=\"seed %" PRIu64
+                    "\" time=\"0.000000\"%s>\n",
+                    seed, failed ? "" : "/");
+        if (!failed) continue;
+        const struct sweep_failure *failure = &sum->failures[next++];
+        writer_text(out, "    <failure message=\"");
+        junit_escape(out->out, failure->detail);
+        writer_text(out, "\">");
+        junit_escape(out->out, failure->detail);
+        writer_text(out, "\n");
+        junit_escape(out->out, failure->replay);
+        junit_escape(out->out, text_temp(VERSION_COMMENT, failure->version));
+        writer_text(out, "\n</failure>\n  </testcase>\n");
     }
-    report.unjudged = sum->unjudged;
-    report_end(&report);
+    writer_text(out, "  <system-out>");
+    put_outages(out, sum);
+    writer_unjudged(out, NULL, &sum->counts.unjudged);
+    writer_text(out, "</system-out>\n</testsuite>\n");
 }
 
-void sweep_print(const struct sweep_sum *sum, enum report_format format, bool quiet) {
-    if (format == REPORT_JSON) {
-        print_json(sum);
+void sweep_print(const struct sweep_sum *sum, const struct options *line) {
+    const struct sweep_request *request = &sum->request;
+    struct writer writer = { .out = stdout, .json = options_json(line) }, *out = &writer;
+    if (options_has(line, "format") && text_equal(options_text(line, "format"), "junit")) {
+        put_junit(out, sum);
         return;
     }
-    if (format == REPORT_JUNIT) {
-        print_junit(sum);
-        return;
+    writer_begin(out, NULL, '{');
+    writer_put(out, "seeds",
+               text_temp("%" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed));
+    writer_put(out, "shard", text_temp("%" PRIu64 "/%" PRIu64, request->shard, request->shards));
+    writer_put(out, "nodes", text_temp("%d..%d", request->wish.nodes_min, request->wish.nodes_max));
+    writer_put(out, "quorum", quorum_table[request->wish.policy].name);
+    writer_rules(out, "broken", request->wish.broken);
+    writer_put(out, "options", request->options + (request->options[0] == ' '));
+    writer_bool(out, "complete", sum->counts.runs >= sweep_seed_count(request), NULL);
+    if (sum->missing[0] != '\0') writer_put(out, "missing", sum->missing);
+    put_fields(out, sum_fields, sum);
+    writer_begin(out, "failures", '[');
+    for (size_t i = 0; i < sum->described; i++) put_failure(out, &sum->failures[i], request);
+    writer_end(out);
+    if (sum->counts.failed > sum->described)
+        writer_text(out, "... and %" PRIu64 " more failing seeds\n",
+                    sum->counts.failed - sum->described);
+    if (out->json || !options_has(line, "quiet")) put_statistics(out, sum);
+    put_verdict(out, sum);
+    put_fields(out, last_fields, sum);
+    writer_end(out);
+}
+
+/* ---- reading one sum ------------------------------------------------------------------------- */
+
+#define COUNT_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */
+
+/* The first problem is kept in *info, whose text is empty until then. */
+#define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_say(info, __VA_ARGS__) : (void)0)
+
+/* NULL: it is missing, or `object` is NULL or no object. */
+static const char *member(const char *object, const char *key, struct err_info *info) {
+    struct json_member found;
+    const bool is_object = object != NULL && json_type_of(object) == JSON_OBJECT;
+    while (is_object && json_next(&object, &found)) {
+        if (json_string_is(found.name, key)) return found.value;
     }
-    for (size_t i = 0; i < sum->described; i++) print_failure(&sum->failure[i], &sum->asked);
-    if (sum->counts.failed > sum->described) {
-        print(stdout, "... and %" PRIu64 " more failing seeds\n",
-              sum->counts.failed - sum->described);
+    refuse(info, "`%s` is missing", key);
+    return NULL;
+}
+
+/* An empty one if there is none. */
+static const char *list_member(const char *object, const char *key, struct err_info *info) {
+    const char *list = member(object, key, info);
+    if (list != NULL && json_type_of(list) == JSON_LIST) return list;
+    refuse(info, "`%s`: expected a list", key);
+    return "[]";
+}
+
+/* Reads `value`, which may be NULL after an error, into the field of the record. */
+static void read_value(const char *value, const struct sum_field *field, void *record,
+                       struct err_info *info) {
+    void *to = (char *)record + field->offset;
+    struct text text = field->type == AS_TEXT ? text_in(to, field->bytes) : text_local(40);
+    int64_t count = -1;
+    char *end;
+    if (value == NULL) return;
+    const enum json_type type = json_type_of(value);
+    if (type == JSON_STRING) json_string(value, &text);
+    switch (field->type) {
+    case AS_COUNT:
+        if (type == JSON_INTEGER && json_integer(value, &count) && count >= 0 && count <= COUNT_MAX)
+            *(uint64_t *)to = (uint64_t)count;
+        else refuse(info, "`%s`: expected a number from 0 to %" PRId64, field->key, COUNT_MAX);
+        break;
+    case AS_SEED:
+        if (!text_parse_uint(text.at, text.length, to))
+            refuse(info, "`%s`: expected a number in quotes", field->key);
+        break;
+    case AS_SECONDS: {
+        const double seconds = strtod(value, &end); /* the object's brace ends it at the latest */
+        if (end > value && seconds >= 0 && seconds < (double)COUNT_MAX) *(double *)to = seconds;
+        else refuse(info, "`%s`: expected a duration", field->key);
+        break;
     }
-    if (!quiet) print_counts(sum);
-    print_verdict(sum);
+    case AS_TEXT:
+        if (type != JSON_STRING && type != JSON_NULL)
+            refuse(info, "`%s`: expected a string", field->key);
+        if (text.cut) refuse(info, "`%s` is too long", field->key);
+        break;
+    }
+}
+
+/* Reads a member that is in no table into a variable of its type. */
+#define read_member(object, key, type, variable, info)                                             \
+    read_value(member(object, key, info), &(struct sum_field){ key, type, 0, sizeof(variable) },   \
+               &(variable), info)
+
+static void read_fields(const char *object, const struct sum_field *field, void *record,
+                        struct err_info *info) {
+    for (; field->key != NULL; field++)
+        read_value(member(object, field->key, info), field, record, info);
+}
+
+/* What was asked for is made into a command line again, and checked as one. */
+static void read_request(const char *object, struct sweep_request *out, struct err_info *info) {
+    static const char *const keys[] = { "seeds", "shard", "nodes", "quorum" };
+    enum { FIXED = 2 + COUNT_OF(keys), WORDS = FIXED + RULE_COUNT };
+    char words[WORDS][80] = { "ringleader", "sweep" }, *argv[WORDS + 1] = { words[0], words[1] },
+         value[64] = "";
+    struct json_member rule;
+    struct options line;
+    int count = 2;
+    for (; count < FIXED; count++) {
+        read_member(object, keys[count - 2], AS_TEXT, value, info);
+        argv[count] = text_format(words[count], sizeof words[0], "--%s=%s", keys[count - 2], value);
+    }
+    for (const char *list = list_member(object, "broken", info);
+         count < WORDS && json_next(&list, &rule); count++) {
+        read_value(rule.value, &(struct sum_field){ "broken", AS_TEXT, 0, sizeof value }, value,
+                   info);
+        argv[count] = text_format(words[count], sizeof words[0], "--break=%s", value);
+    }
+    if (info->text[0] != '\0' || options_parse(&line, count, argv, info) != ERR_NONE) return;
+    sweep_read_request(out, &line);
+    read_member(object, "options", AS_TEXT, out->options, info);
+}
+
+static void read_histogram(const char *sum, const char *key, struct histogram *out,
+                           struct err_info *info) {
+    const char *object = member(sum, key, info);
+    struct json_member pair, us, runs;
+    read_member(object, "worst", AS_COUNT, out->worst_us, info);
+    read_member(object, "worst_seed", AS_SEED, out->worst_seed, info);
+    for (const char *list = list_member(object, "times", info); json_next(&list, &pair);) {
+        int64_t duration_us = 0, count = 0;
+        if (json_type_of(pair.value) == JSON_LIST && json_next(&pair.value, &us) &&
+            json_next(&pair.value, &runs) && json_integer(us.value, &duration_us) &&
+            json_integer(runs.value, &count) && duration_us >= 0 && count >= 1 &&
+            count <= COUNT_MAX)
+            out->runs[bucket_of(duration_us)] += (uint64_t)count;
+        else refuse(info, "`%s`: `times`: expected pairs of a time and a number of runs", key);
+    }
+}
+
+static void read_counts(const char *object, struct sweep_sum *out, struct err_info *info) {
+    struct sweep_counts *counts = &out->counts;
+    struct json_member item;
+    const uint64_t seeds = sweep_seed_count(&out->request);
+    read_fields(object, sum_fields, out, info);
+    if (counts->runs > seeds) refuse(info, "`runs` is more than the %" PRIu64 " seeds", seeds);
+    if (counts->failed > counts->runs) refuse(info, "`failed` is more than `runs`");
+    read_fields(object, last_fields, out, info);
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        if (sometimes_applies(kind, out->request.wish.policy))
+            read_member(member(object, "sometimes", info), sometimes_table[kind].name, AS_COUNT,
+                        counts->sometimes[kind], info);
+    }
+    for (const char *list = list_member(object, "not_judged", info); json_next(&list, &item);) {
+        char name[8] = "", words[64] = "";
+        read_member(item.value, "property", AS_TEXT, name, info);
+        read_member(item.value, "why", AS_TEXT, words, info);
+        const enum property property = property_by_name(name);
+        enum unjudged_reason why = UNJUDGED_NOT + 1;
+        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words)) why++;
+        if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT) counts->unjudged.why[property] = why;
+        else
+            refuse(info, "`not_judged`: there is no `%s`",
+                   property == PROPERTY_COUNT ? name : words);
+    }
+}
+
+/* *out begins as zeroes.  ERR_USAGE, ERR_NO_MEMORY. */
+static enum err read_sum(const char *object, struct sweep_sum *out, struct err_info *info) {
+    struct json_member item;
+    read_request(object, &out->request, info);
+    if (info->text[0] != '\0') return ERR_USAGE;
+    read_counts(object, out, info);
+    read_histogram(object, "outage_us", &out->outage, info);
+    read_histogram(object, "two_leaders_us", &out->split, info);
+    for (const char *list = list_member(object, "failures", info); json_next(&list, &item);) {
+        struct sweep_failure failure = { .seed = 0 };
+        read_fields(item.value, failure_fields, &failure, info);
+        if (out->described == out->counts.failed) refuse(info, "`failures`: more than `failed`");
+        if (info->text[0] != '\0') break;
+        if (!sweep_add_failure(out, &failure)) return ERR_NO_MEMORY;
+    }
+    return info->text[0] != '\0' ? ERR_USAGE : ERR_NONE;
+}
+
+/* ---- merging --------------------------------------------------------------------------------- */
+
+struct shards {
+    struct sweep_sum *sum; /* owned; one for each shard that was read */
+    size_t count;
+};
+
+static struct sweep_sum *find_shard(const struct shards *self, uint64_t shard) {
+    for (size_t i = 0; i < self->count; i++) {
+        if (self->sum[i].request.shard == shard) return &self->sum[i];
+    }
+    return NULL;
+}
+
+/* Of two sums of one shard, the one with more failures counts, and then the one with more runs.  If
+ * *sum is kept, its failures move into *self. */
+static enum err keep_shard(struct shards *self, struct sweep_sum *sum, struct err_info *info) {
+    const struct sweep_sum *first = self->count > 0 ? self->sum : sum;
+    const struct sweep_request *a = &sum->request, *b = &first->request;
+    if (a->first_seed != b->first_seed || a->last_seed != b->last_seed || a->shards != b->shards ||
+        a->wish.nodes_min != b->wish.nodes_min || a->wish.nodes_max != b->wish.nodes_max ||
+        a->wish.policy != b->wish.policy || a->wish.broken.bits != b->wish.broken.bits ||
+        !text_equal(a->options, b->options))
+        return err_say(info, ERR_USAGE,
+                       "this is the sum of another sweep: seeds or options differ");
+    if (!text_equal(sum->version, first->version))
+        return err_say(info, ERR_USAGE,
+                       "this is a sum of %s, the first one is of %s; a seed is the same run "
+                       "only in the same version",
+                       sum->version, first->version);
+
+    struct sweep_sum *kept = find_shard(self, a->shard);
+    if (kept == NULL) {
+        struct sweep_sum *more = realloc(self->sum, (self->count + 1) * sizeof *more);
+        if (more == NULL) return ERR_NO_MEMORY;
+        self->sum = more;
+        kept = &more[self->count++];
+    } else {
+        const struct sweep_counts *old = &kept->counts, *new = &sum->counts;
+        if (old->failed != new->failed ? old->failed > new->failed : old->runs > new->runs)
+            return ERR_NONE;
+        free(kept->failures);
+    }
+    *kept = *sum;
+    sum->failures = NULL;
+    return ERR_NONE;
+}
+
+static enum err read_shards(struct shards *shards, struct err_info *info) {
+    static struct sweep_sum sum; /* large */
+    struct lines in;
+    const char *line;
+    size_t bytes, column = 0;
+    enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
+    while (err == ERR_NONE && (err = lines_next(&in, &line, &bytes, info)) == ERR_NONE &&
+           bytes > 0) {
+        size_t wrong;
+        memset(&sum, 0, sizeof sum);
+        if (!json_check(line, bytes, &wrong)) {
+            column = wrong;
+            err = err_say(info, ERR_USAGE,
+                          "expected one object per line, as `sweep --format json` prints it");
+        }
+        if (err == ERR_NONE) err = read_sum(line + strspn(line, " \t\r"), &sum, info);
+        if (err == ERR_NONE) err = keep_shard(shards, &sum, info);
+        free(sum.failures);
+    }
+    if (err == ERR_NONE && shards->count == 0) {
+        in.line_no = 1;
+        err = err_say(info, ERR_USAGE, "there is no sum of a sweep");
+    }
+    if (err == ERR_USAGE) (void)lines_refuse(&in, (int)column + 1, info->text, info);
+    lines_close(&in);
+    return err;
+}
+
+/* The shards that are absent or unfinished.  One that stopped at a failure would do so again. */
+static void name_missing(const struct shards *shards, struct text *out) {
+    struct sweep_request request = shards->sum->request;
+    for (request.shard = 1; request.shards > 1 && request.shard <= request.shards;
+         request.shard++) {
+        const struct sweep_sum *sum = find_shard(shards, request.shard);
+        const uint64_t seeds = sweep_seed_count(&request);
+        if (seeds == 0) return;
+        if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0)) continue;
+        if (out->length > 0) text_add_char(out, ' ');
+        if (out->bytes - out->length < 64) {
+            text_add(out, "...");
+            return;
+        }
+        text_addf(out, "%" PRIu64 "/%" PRIu64, request.shard, request.shards);
+    }
+}
+
+static void merge_histogram(struct histogram *to, const struct histogram *part) {
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) to->runs[i] += part->runs[i];
+    keep_worst(&to->worst_us, &to->worst_seed, part->worst_us, part->worst_seed);
+}
+
+enum err sweep_merge(struct sweep_sum *sum, struct err_info *info) {
+    struct shards shards = { 0 };
+    struct text missing = text_in(sum->missing, sizeof sum->missing);
+    enum err err = read_shards(&shards, info);
+    if (err == ERR_NONE) {
+        sum->request = shards.sum->request;
+        sum->request.shard = sum->request.shards = 1;
+        text_copy(sum->version, sizeof sum->version, shards.sum->version);
+        name_missing(&shards, &missing);
+    }
+    for (size_t i = 0; i < shards.count; i++) {
+        const struct sweep_sum *part = &shards.sum[i];
+        sweep_add_counts(&sum->counts, &part->counts);
+        merge_histogram(&sum->outage, &part->outage);
+        merge_histogram(&sum->split, &part->split);
+        for (size_t k = 0; err == ERR_NONE && k < part->described; k++) {
+            if (!sweep_add_failure(sum, &part->failures[k])) err = ERR_NO_MEMORY;
+        }
+        free(part->failures);
+    }
+    free(shards.sum);
+    return err;
 }

@@ -25,6 +25,11 @@ void writer_end(struct writer *self) {
     if (self->depth == 0) fputc('\n', self->out);
 }
 
+void writer_new_line(struct writer *self) {
+    if (self->json) fputs(self->needs_comma ? ",\n" : "\n", self->out);
+    self->needs_comma = false;
+}
+
 void writer_text(struct writer *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);

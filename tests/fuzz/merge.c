@@ -32,9 +32,11 @@ static size_t merge(char *said, size_t bytes) {
     must(err == ERR_NONE || (err == ERR_USAGE && info.text[0] != '\0'), "an error without words");
     rewind(out);
     must(ftruncate(STDOUT_FILENO, 0) == 0, "no file");
-    if (err == ERR_NONE) sweep_print(&sum, true, true);
+    if (err == ERR_NONE)
+        sweep_print(
+            &sum, &(struct options){ .value_count = 1, .value = { { "format", .text = "json" } } });
     fflush(stdout);
-    free(sum.failure);
+    free(sum.failures);
     const ssize_t length = err == ERR_NONE ? pread(STDOUT_FILENO, said, bytes - 1, 0) : 0;
     said[length] = '\0';
     return (size_t)length;

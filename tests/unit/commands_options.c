@@ -238,10 +238,25 @@ static void the_command_line_beats_the_scenario_beats_the_default(void **state) 
     assert_true(rule_broken(header.elect.broken, RULE_ABSTAIN));
 }
 
+/* ---- exit codes ------------------------------------------------------------------------------ */
+
+static void a_violation_outranks_every_other_exit_code(void **state) {
+    /* from the best to the worst */
+    static const int codes[] = { EXIT_HOLDS,       EXIT_INCONCLUSIVE,     EXIT_USAGE,
+                                 EXIT_ENVIRONMENT, EXIT_SIGNAL_BASE + 15, EXIT_VIOLATED };
+    for (size_t i = 0; i < COUNT_OF(codes); i++) {
+        for (size_t j = 0; j <= i; j++) {
+            assert_int_equal(exit_code_worse(codes[i], codes[j]), codes[i]);
+            assert_int_equal(exit_code_worse(codes[j], codes[i]), codes[i]);
+        }
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_option_has_its_value),
         cmocka_unit_test(settings_are_options),
+        cmocka_unit_test(a_violation_outranks_every_other_exit_code),
         cmocka_unit_test(options_stand_before_and_after_operands),
         cmocka_unit_test(behind_two_dashes_stands_what_nodes_run),
         cmocka_unit_test(without_a_command_it_is_the_dashboard),
