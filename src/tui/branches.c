@@ -34,7 +34,7 @@ void branch_show(struct dashboard *d, int to) {
     d->playhead.past = d->playhead.recorded; /* a recording has no present */
     d->playhead.playing = false;
     d->live = !d->playhead.recorded;
-    if (d->playhead.past) d->beats.picked = false; /* it would keep the other branch's story */
+    if (d->playhead.past) story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
     pace_apply(d);
     engine_pause(&d->session->engine, d->paused);

@@ -50,13 +50,6 @@ struct dashboard {
     int on_top_count;
     uint8_t selected; /* node, always < nodes */
 
-    /* ---- what pages keep */
-    struct { /* MAIN */
-        bool picked;
-        int at;             /* the beat under the cursor */
-        struct story story; /* as it was when that was picked */
-    } beats;
-
     /* ---- the answer to the last key, for some seconds */
     char answer[ANSWER_BYTES]; /* "" for none */
     bool answer_bad;

@@ -108,7 +108,7 @@ static void restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     if (d->playhead.past && !lesson->look.past) key_now(d, CODE_NONE);
     d->page = lesson->look.page;
-    d->beats.picked = false;
+    story_cursor.picked = false;
     if (!has_other_worlds(d)) return;
     if (!lesson->look.two_worlds) worlds_close(d);
     else if (!worlds_open(d, &lesson->look.second)) adopt_worlds(lesson, d->second);

@@ -106,7 +106,8 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
         draw_text_cut(self->cells, self->inner, row, col, cols, style, line.at);
         const int at = self->highlight != NULL ? text_find(from, bytes, self->highlight) : -1;
         if (at >= 0)
-            cells_mark(self->cells, self->inner, row, col + at, cells_width(self->highlight), true);
+            cells_mark(self->cells, self->inner, row, col + at, text_columns(self->highlight),
+                       true);
     } while (*text != '\0');
 }
 
@@ -157,7 +158,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
             const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
             codes[i] = wanted && !full ? key_if_useful(d, key) : CODE_NONE;
             if (codes[i] == CODE_NONE) continue;
-            cols += cells_width(key->label) + 1 + cells_width(key->word) + GAP;
+            cols += text_columns(key->label) + 1 + text_columns(key->word) + GAP;
             full = cols > rect.cols;
             if (full) codes[i] = CODE_NONE;
         }
@@ -177,14 +178,14 @@ static void draw_too_small(const struct dashboard *d, const struct layout *layou
               rect.rows);
     text_addf(&needs, "needs at least %dx%d", layout->cols_needed, layout->rows_needed);
     const char *lines[] = { has.at, needs.at, display_is_page() ? "" : "q quits" };
-    if (cells_width(needs.at) > rect.cols) {
+    if (text_columns(needs.at) > rect.cols) {
         lines[0] = "needs";
         lines[1] = strrchr(needs.at, ' ') + 1;
     }
     if (refused) lines[2] = d->answer;
     const int top = rect.rows > 3 ? (rect.rows - 3) / 2 : -(rect.rows == 1);
     for (int i = 0; i < 3; i++) {
-        const int spare = rect.cols - cells_width(lines[i]);
+        const int spare = rect.cols - text_columns(lines[i]);
         const enum style last = refused ? STYLE_ERROR : STYLE_DIM;
         (void)cells_text(cells, rect, top + i, spare > 0 ? spare / 2 : 0,
                          i < 2 ? STYLE_PLAIN : last, lines[i]);

@@ -99,7 +99,7 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
 
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
-    const struct story story = scene_story(d);
+    const struct story story = story_shown(d);
     if (keyed) {
         struct text anew = text_in(opened, sizeof opened);
         say_opened(d, &anew);

@@ -177,13 +177,13 @@ static void the_cursor_stays_on_its_moment_however_long_the_story_gets(void **st
     open_led_ring("");
     type("3");
     for (int i = 0; i < STORY_STEPS_MAX; i++) type("kr");
-    beat_pick(&d, STORY_STEPS_MAX / 2);
-    const uint64_t first = d.beats.story.step[d.beats.at].first;
+    story_pick(&d, STORY_STEPS_MAX / 2);
+    const uint64_t first = story_cursor.story.step[story_cursor.at].first;
     type("krkr");
     draw_at(30, 100);
-    assert_true(d.beats.picked);
-    assert_int_equal(d.beats.at, STORY_STEPS_MAX / 2 - 4);
-    assert_int_equal(d.beats.story.step[d.beats.at].first, first);
+    assert_true(story_cursor.picked);
+    assert_int_equal(story_cursor.at, STORY_STEPS_MAX / 2 - 4);
+    assert_int_equal(story_cursor.story.step[story_cursor.at].first, first);
     close_ring();
 }
 

@@ -71,7 +71,7 @@ static void close_line(void) {
 static void frames(uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
         clock_pass(1 + below(90000));
-        d.real_us = display_now_us();
+        d.real_us = clock_now_us();
         take_events(&d);
         play_past(&d);
         playlist_follow(&d);
@@ -176,7 +176,7 @@ static void look(struct seen *out) {
     struct text line = text_in(out->line, sizeof out->line);
     assert_null(link_write(&d, &line));
     d.paused = true;
-    d.playhead.playing = d.beats.picked = false;
+    d.playhead.playing = story_cursor.picked = false;
     d.past_speed_permille = d.speed_permille;
     d.answer[0] = '\0';
     while (!worlds_follow(&d)) continue;

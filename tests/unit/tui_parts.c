@@ -94,7 +94,6 @@ static const char *strip_text(struct strip *strip, int cols) {
     static struct cells cells;
     static char row[256];
     cells_clear(&cells, 1, cols);
-    strip_fit(strip, cols);
     strip_draw(strip, &cells, (struct rect){ 0, 0, 1, cols });
     (void)cells_row_text(&cells, 0, row, sizeof row);
     return row;
@@ -102,12 +101,11 @@ static const char *strip_text(struct strip *strip, int cols) {
 
 static void a_strip_drops_the_least_important_as_a_whole(void **state) {
     struct strip strip = { .separator = " | " };
-    strip_say(&strip, 9, STYLE_PLAIN, "first");
-    strip_say(&strip, 1, STYLE_PLAIN, "kill");
-    strip_key(&strip, "k", 3);
-    strip_say(&strip, 5, STYLE_PLAIN, "third");
-    strip_say(&strip, 7, STYLE_PLAIN, "end");
-    strip_right(&strip);
+    strip_add(&strip, 9, STYLE_PLAIN, "first");
+    strip_add(&strip, 1, STYLE_PLAIN, "k kill");
+    strip_add(&strip, 5, STYLE_PLAIN, "third");
+    strip.right = true;
+    strip_add(&strip, 7, STYLE_PLAIN, "end");
     assert_string_equal(strip_text(&strip, 40), " first | k kill | third             end");
     assert_string_equal(strip_text(&strip, 30), " first | k kill | third   end");
     assert_string_equal(strip_text(&strip, 25), " first | third       end");

@@ -38,7 +38,7 @@ static inline void pass(int64_t us) {
     enum { STEP_US = 10000 };
     for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
         clock_pass(STEP_US);
-        d.real_us = display_now_us();
+        d.real_us = clock_now_us();
         take_events(&d);
         play_past(&d);
     }

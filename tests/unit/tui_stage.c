@@ -99,58 +99,29 @@ static void nothing_covers_anything(void **state) {
 }
 
 static void look_at_links(int cols, int rows) {
-    int seen = 0;
     for (int place = 0; place < stage.nodes; place++) {
-        assert_true(stage.length[place] > 0);
-        for (int i = 0; i < stage.length[place]; i++, seen++) {
-            const int cell = (stage.first[place] + i) % stage.path_count;
-            const struct stage_cell at = stage.path[cell];
-            const struct stage_cell next = stage.path[(cell + 1) % stage.path_count];
+        assert_in_range(stage.cut[place], stage.first[place], stage.first[place + 1] - 1);
+        for (int i = stage.first[place]; i < stage.first[place + 1]; i++) {
+            const struct stage_cell at = stage.path[i], next = stage.path[i + 1];
             assert_true(at.row >= 0 && at.col >= 0 && at.row < rows && at.col < cols);
-            assert_int_equal(abs(at.row - next.row) + abs(at.col - next.col), 1);
-            for (int other = 0; other < stage.nodes; other++) {
-                assert_false(has(stage.panel[other], at));
-            }
+            assert_false(stage_is_panel(&stage, at.row, at.col));
             assert_false(has(stage.headline, at) || has(stage.story, at) || has(stage.events, at));
+            if (i + 1 < stage.first[place + 1])
+                assert_int_equal(abs(at.row - next.row) + abs(at.col - next.col), 1);
         }
-        const int cut = stage_cut_cell(&stage, place);
-        const int off = (cut - stage.first[place] + 2 * stage.path_count) % stage.path_count;
-        assert_true(off < stage.length[place]);
     }
-    assert_true(seen < stage.path_count);
 }
 
 static void every_link_can_be_seen_and_cut(void **state) {
     for_every_size(look_at_links);
 }
 
-static void look_at_ways(int cols, int rows) {
-    static struct stage_way way, back;
-    (void)cols;
-    (void)rows;
-    for (int to = 1; to < stage.nodes; to++) {
-        int expected = 0;
-        for (int place = 0; place < to; place++) expected += stage.length[place];
-        stage_way(&stage, 0, to, true, &way);
-        stage_way(&stage, to, 0, false, &back);
-        assert_int_equal(way.count, expected);
-        assert_int_equal(back.count, expected);
-        for (int i = 0; i < expected; i++) {
-            assert_int_equal(way.cell[i], back.cell[expected - 1 - i]);
-        }
-    }
-}
-
-static void a_way_back_is_the_way_there(void **state) {
-    for_every_size(look_at_ways);
-}
-
 static void look_at_chords(int cols, int rows) {
-    static struct stage_chord chord, back;
+    static struct stage_route chord, back;
     for (int from = 0; from < stage.nodes; from++) {
         for (int to = from + 2; to < stage.nodes - (from == 0); to++) {
-            stage_chord(&stage, from, to, &chord);
-            stage_chord(&stage, to, from, &back);
+            stage_across(&stage, from, to, &chord);
+            stage_across(&stage, to, from, &back);
             assert_int_equal(chord.count, back.count);
             for (int i = 0; i < chord.count; i++) {
                 const struct stage_cell at = chord.cell[i], same = back.cell[chord.count - 1 - i];
@@ -188,7 +159,6 @@ int main(void) {
         cmocka_unit_test(the_smallest_terminals_with_a_stage),
         cmocka_unit_test(nothing_covers_anything),
         cmocka_unit_test(every_link_can_be_seen_and_cut),
-        cmocka_unit_test(a_way_back_is_the_way_there),
         cmocka_unit_test(what_goes_straight_passes_no_panel),
         cmocka_unit_test(the_first_stands_on_top_and_the_rest_clockwise),
     };

@@ -9,7 +9,7 @@ static void a_late_frame_finds_the_election_at_its_beginning(void **state) {
     const int64_t change_us = d.pace.change_us;
     assert_true(d.present_us < change_us);
     clock_pass(240000);
-    d.real_us = display_now_us();
+    d.real_us = clock_now_us();
     take_events(&d);
     assert_in_range(d.present_us, change_us, change_us + 24000);
     assert_int_equal(speed_now(&d), 100);

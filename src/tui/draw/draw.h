@@ -111,7 +111,6 @@ void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t 
  * character that is half clipped or half overwritten becomes a blank. */
 int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
                const char *text);
-#define cells_width text_columns
 /* Switches reverse video on or off in `cols` cells. */
 void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse);
 /* The character there; 0 outside. */
@@ -175,35 +174,30 @@ void layout_compute(int rows, int cols, uint8_t nodes, int reader_rows, struct l
 
 /* ---- a strip: one row of items, of which the least important are left out (layout.c) ---- */
 
-enum { STRIP_ITEMS_MAX = 48, STRIP_TEXT_BYTES = 100 };
-/* Added to the number of a CLICK_KEY for each word of a label before the clicked one. */
-enum { STRIP_NEXT_KEY = 1 << 16 };
+enum { STRIP_ITEMS_MAX = 24, STRIP_TEXT_BYTES = 100 };
 
 struct strip_item {
-    const char *label; /* drawn in STYLE_KEY before the text; may be NULL */
     char text[STRIP_TEXT_BYTES];
     enum style style;
     int weight; /* the lightest item is left out first; of equal ones the last */
-    bool right; /* aligned to the right end */
-    struct click click;
-    int col, cols; /* set by strip_fit(); cols is 0 if it was left out */
+    bool right;
+    int col, cols; /* set when it is drawn; cols is 0 if it was left out */
 };
 
 struct strip {
     const char *separator;
+    bool right; /* items that are added from now on go to the right end */
     int count;
     struct strip_item item[STRIP_ITEMS_MAX];
 };
 
-/* Adds an item; the caller writes its text to `words`.  Empty items are left out. */
-void strip_begin(struct strip *self, int weight, enum style style, struct text *words);
-void strip_say(struct strip *self, int weight, enum style style, const char *text);
-/* Aligns the last item to the right. */
-void strip_right(struct strip *self);
-/* Makes the last item a key with this ASCII label. */
-void strip_key(struct strip *self, const char *label, uint32_t row);
-void strip_fit(struct strip *self, int cols);
-void strip_draw(const struct strip *self, struct cells *cells, struct rect rect);
+/* Adds an item and returns its text, to be written.  Empty items are left out. */
+struct text strip_begin(struct strip *self, int weight, enum style style);
+void strip_add(struct strip *self, int weight, enum style style, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+void strip_draw(struct strip *self, struct cells *cells, struct rect rect);
+/* The same on a bar of this style, with the items of STYLE_WARN in reverse video. */
+void strip_draw_bar(struct strip *self, struct cells *cells, struct rect rect, enum style style);
 
 /* ---- themes (theme.c) ---- */
 

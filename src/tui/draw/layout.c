@@ -23,39 +23,30 @@ void layout_compute(int rows, int cols, uint8_t nodes, int reader_rows, struct l
 
 /* ---- strips ---- */
 
-void strip_begin(struct strip *self, int weight, enum style style, struct text *words) {
+struct text strip_begin(struct strip *self, int weight, enum style style) {
     REQUIRE(self->count < STRIP_ITEMS_MAX);
     struct strip_item *item = &self->item[self->count++];
-    *item = (struct strip_item){ .weight = weight, .style = style };
-    *words = text_in(item->text, sizeof item->text);
+    *item = (struct strip_item){ .weight = weight, .style = style, .right = self->right };
+    return text_in(item->text, sizeof item->text);
 }
 
-void strip_say(struct strip *self, int weight, enum style style, const char *text) {
-    struct text words;
-    strip_begin(self, weight, style, &words);
-    text_add(&words, text);
+void strip_add(struct strip *self, int weight, enum style style, const char *format, ...) {
+    struct text text = strip_begin(self, weight, style);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
 }
 
-void strip_right(struct strip *self) {
-    self->item[self->count - 1].right = true;
-}
-
-void strip_key(struct strip *self, const char *label, uint32_t row) {
-    self->item[self->count - 1].label = label;
-    self->item[self->count - 1].click = (struct click){ CLICK_KEY, row };
-}
-
-void strip_fit(struct strip *self, int cols) {
+void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
     struct strip_item *const end = self->item + self->count;
     const int gap = text_columns(self->separator);
     int width = 2 - gap; /* a blank at each end, no separator before the first item */
     for (struct strip_item *item = self->item; item < end; item++) {
         item->cols = text_columns(item->text);
-        if (item->cols == 0) continue;
-        if (item->label != NULL) item->cols += text_columns(item->label) + 1;
-        width += gap + item->cols;
+        if (item->cols > 0) width += gap + item->cols;
     }
-    while (width > cols) {
+    while (width > rect.cols) {
         struct strip_item *lightest = NULL;
         for (struct strip_item *item = self->item; item < end; item++) {
             if (item->cols > 0 && (lightest == NULL || item->weight <= lightest->weight))
@@ -65,36 +56,25 @@ void strip_fit(struct strip *self, int cols) {
         width -= gap + lightest->cols;
         lightest->cols = 0;
     }
-    int left = 1, right = cols - 1 + gap;
-    for (struct strip_item *item = self->item; item < end; item++) {
-        if (item->cols > 0 && item->right) right -= item->cols + gap;
-    }
-    for (struct strip_item *item = self->item; item < end; item++) {
-        if (item->cols == 0) continue;
-        int *next = item->right ? &right : &left;
-        item->col = *next;
-        *next += item->cols + gap;
-    }
-}
-
-void strip_draw(const struct strip *self, struct cells *cells, struct rect rect) {
     /* A blank separator is not drawn: it would erase the background of a bar. */
     const bool separates = self->separator[strspn(self->separator, " ")] != '\0';
-    for (const struct strip_item *item = self->item; item < self->item + self->count; item++) {
-        int col = item->col;
+    int col = 1;
+    for (struct strip_item *item = self->item; item < end; item++) {
         if (item->cols == 0) continue;
         if (separates && !item->right && col > 1)
             draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
-        cells->click = item->click;
-        if (item->label != NULL) {
-            for (const char *at = item->label; *at != '\0'; at++) {
-                if (*at == ' ') cells->click.number += STRIP_NEXT_KEY;
-                cells_put(cells, rect, 0, col++, (unsigned char)*at, STYLE_KEY);
-            }
-            cells->click = item->click;
-            col++;
-        }
-        cells_text(cells, rect, 0, col, item->style, item->text);
-        cells_end(cells);
+        item->col = item->right ? col + rect.cols - width : col;
+        col += cells_text(cells, rect, 0, item->col, item->style, item->text) + gap;
+    }
+}
+
+void strip_draw_bar(struct strip *self, struct cells *cells, struct rect rect, enum style style) {
+    for (int col = 0; col < rect.cols; col++) cells_put(cells, rect, 0, col, ' ', style);
+    strip_draw(self, cells, rect);
+    for (const struct strip_item *item = self->item; item < self->item + self->count; item++) {
+        if (item->style != STYLE_WARN || item->cols == 0) continue;
+        cells_put(cells, rect, 0, item->col - 1, ' ', STYLE_WARN);
+        cells_put(cells, rect, 0, item->col + item->cols, ' ', STYLE_WARN);
+        cells_mark(cells, rect, 0, item->col - 1, item->cols + 2, true);
     }
 }

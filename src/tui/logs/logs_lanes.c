@@ -51,8 +51,8 @@ size_t logs_pointed_at(const struct dashboard *d) {
     size_t number = logs_last_event(d, shown_events(d), &event);
     if (page_on_top(d) == &events_page) number = events_picked(d);
     else if (d->page == &logs_lanes_page) number = cursor_of(d);
-    else if (d->page == &logs_main_page && d->beats.picked)
-        number = d->beats.story.step[d->beats.at].first;
+    else if (d->page == &logs_main_page && story_cursor.picked)
+        number = story_cursor.story.step[story_cursor.at].first;
     return history_has(history, number) ? number : history->count;
 }
 
@@ -118,7 +118,7 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
         cells_put(lanes->cells, lanes->rect, row, col, rune, STYLE_TOKEN_ELECTION);
     }
     text_addf(&word, "%s", event->word);
-    const int cols = cells_width(word.at);
+    const int cols = text_columns(word.at);
     if (cols + 4 > lanes->spacing) return;
     (void)cells_text(lanes->cells, lanes->rect, row, step > 0 ? from + 2 : from - 1 - cols,
                      STYLE_TOKEN_ELECTION, word.at);

@@ -28,11 +28,11 @@ static int draw_head(const struct show *show, uint8_t node, struct rect rect, in
     const struct logged_member *member = member_of(show, node);
     const bool selected = show->d->selected == node;
     const enum style style = logs_style(member);
-    const int cols = cells_width(show->names.of[node]);
+    const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
     if (sign_col < cols + 2) sign_col = cols + 2;
     const bool fits =
-        sign_col + 3 + cells_width(member_status_info[member->standing].word) <= rect.cols;
+        sign_col + 3 + text_columns(member_status_info[member->standing].word) <= rect.cols;
     (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
     (void)cells_text(show->cells, rect, 0, 1, selected ? STYLE_SELECTED : STYLE_TITLE,
                      show->names.of[node]);
@@ -148,7 +148,7 @@ static void draw_headline(const struct show *show, struct rect rect) {
     struct situation situation;
     logs_situation(show->view, &show->names, show->d->now_us, &situation);
     for (int i = 0; i < HEADLINE_LINES && i < rect.rows; i++) {
-        const int left = (rect.cols - cells_width(situation.says[i])) / 2;
+        const int left = (rect.cols - text_columns(situation.says[i])) / 2;
         draw_text_cut(show->cells, rect, i, left > 0 ? left : 0, rect.cols,
                       i == 0 ? logs_tone_style(situation.tone) : STYLE_PLAIN, situation.says[i]);
     }
@@ -181,8 +181,8 @@ struct story logs_story(const struct dashboard *d) {
 static void draw_story(const struct show *show, struct rect rect) {
     static struct event event;
     const struct dashboard *d = show->d;
-    const struct story story = scene_story(d);
-    const int picked = d->beats.picked ? d->beats.at : -1;
+    const struct story story = story_shown(d);
+    const int picked = story_cursor.picked ? story_cursor.at : -1;
     if (story.count > 0 && rect.rows > 1 &&
         !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
         struct text date = text_local(WORDS_BYTES);
@@ -194,7 +194,7 @@ static void draw_story(const struct show *show, struct rect rect) {
     while (come < story.count && story.step[come].first < shown_events(d)) come++;
     const int first = come - rect.rows * 2 / 3 > 1 ? come - rect.rows * 2 / 3 : 1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
-        const int at = story_beat_at(&story, picked > 0 ? picked : first, rect.rows, row);
+        const int at = story_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
         if (!history_has(&d->playhead.history, story.step[at].first)) continue;
         history_get(&d->playhead.history, story.step[at].first, &event);
@@ -221,12 +221,12 @@ static bool draw_on_ring(const struct show *show, struct rect rect) {
     enum { STORY_COLS = 42, STORY_ROWS = 6, PANEL_ROWS = 5 };
     static struct scene scene;
     if (show->view->nodes < NODES_MIN) return false;
-    scene_compute(show->d, show->view, show->d->now_us, rect, &scene);
+    scene_compute(&scene, show->d, false, rect, show->cells);
     const struct stage *stage = &scene.stage;
     if (!stage->fits || stage->story.cols < STORY_COLS || stage->story.rows < STORY_ROWS ||
         stage->panel[0].rows < PANEL_ROWS || names_cols(&show->names) > STORY_COLS / 3)
         return false;
-    links_draw(&scene, show->cells);
+    scene_draw_links(&scene);
     for (uint8_t node = 0; node < show->view->nodes; node++) {
         draw_panel(show, node, moved(stage->panel[node], rect));
     }
@@ -297,6 +297,8 @@ const struct page logs_main_page = {
     .keys = main_keys,
     .draw = logs_main_draw,
     .click = main_click,
+    .state = &story_cursor,
+    .state_bytes = sizeof story_cursor,
 };
 
 static const struct key members_keys[] = {

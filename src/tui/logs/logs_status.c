@@ -56,7 +56,7 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
     const struct names names = logs_names(d);
     struct text words = text_local(WORDS_BYTES);
     logged_say(&d->view->header, &names, event, false, &words);
-    if (cells_width(words.at) > rect.cols - 2) {
+    if (text_columns(words.at) > rect.cols - 2) {
         words = text_in(words.at, words.bytes);
         logged_say(&d->view->header, &names, event, true, &words);
     }
@@ -79,47 +79,37 @@ size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out)
 static void add_clock_items(const struct dashboard *d, struct strip *strip, enum style style) {
     const struct logs_header *logs = &d->view->header.logs;
     struct text words;
+    strip->right = true;
     if (d->playhead.past) {
-        strip_begin(strip, d->live ? 18 : 7, STYLE_WARN, &words);
+        words = strip_begin(strip, d->live ? 18 : 7, STYLE_WARN);
         text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead.playing ? "▸" : "‖");
         if (d->live) text_addf(&words, " %s now", "n");
-        strip_right(strip);
     } else if (d->live) {
-        strip_say(strip, 7, style, "LIVE");
-        strip_right(strip);
+        strip_add(strip, 7, style, "LIVE");
     }
     if (speed_now(d) != 1000) {
-        strip_begin(strip, 6, style, &words);
+        words = strip_begin(strip, 6, style);
         speed_say(d, &words);
-        strip_right(strip);
     }
-    strip_begin(strip, 19, style, &words);
+    words = strip_begin(strip, 19, style);
     logs_add_moment(logs, d->now_us, &words);
-    if (cells_width(words.at) > d->cols - 2 || style == STYLE_DIM) {
+    if (text_columns(words.at) > d->cols - 2 || style == STYLE_DIM) {
         words = text_in(words.at, words.bytes);
         logs_add_time(logs, d->now_us, 1, &words);
     }
-    strip_right(strip);
 }
 
 static void draw_title(const struct dashboard *d, struct rect rect, struct cells *cells) {
     struct strip strip = { .separator = "   " };
     struct text words;
-    for (int col = 0; col < rect.cols; col++) cells_put(cells, rect, 0, col, ' ', STYLE_STATUS);
-    strip_say(&strip, 5, STYLE_STATUS, "ringleader");
-    strip_begin(&strip, 8, STYLE_STATUS, &words);
+    strip_add(&strip, 5, STYLE_STATUS, "ringleader");
+    words = strip_begin(&strip, 8, STYLE_STATUS);
     const char *system = d->view->header.logs.system; /* --follow may not know it yet */
     text_addf(&words, "logs%s%s", system[0] != '\0' ? " of " : "", system);
-    strip_begin(&strip, 4, STYLE_STATUS, &words);
+    words = strip_begin(&strip, 4, STYLE_STATUS);
     text_addf(&words, "%u member%s", d->view->nodes, d->view->nodes == 1 ? "" : "s");
     add_clock_items(d, &strip, STYLE_STATUS);
-    strip_fit(&strip, rect.cols);
-    strip_draw(&strip, cells, rect);
-    for (int i = 0; i < strip.count; i++) {
-        const struct strip_item *item = &strip.item[i];
-        if (item->style == STYLE_WARN && item->cols > 0)
-            cells_mark(cells, rect, 0, item->col - 1, item->cols + 2, true);
-    }
+    strip_draw_bar(&strip, cells, rect, STYLE_STATUS);
 }
 
 /* ---- the status line ------------------------------------------------------------------------- */
@@ -129,11 +119,10 @@ static void add_broken_items(const struct view *view, struct strip *strip) {
     struct text words;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (view->property[i].first_us == TIME_PAST) continue;
-        strip_begin(strip, 8, STYLE_BAD, &words);
+        words = strip_begin(strip, 8, STYLE_BAD);
         if (i == PROPERTY_S1) text_addf(&words, "✗ one %s won twice at ", view->header.logs.term);
         else text_add(&words, "✗ two could act at ");
         logs_add_time(&view->header.logs, view->property[i].first_us, 0, &words);
-        strip_right(strip);
     }
 }
 
@@ -148,20 +137,21 @@ static void draw_status(const struct dashboard *d, const struct layout *layout,
     struct situation situation;
     struct text words;
     logs_situation(d->view, &names, d->now_us, &situation);
-    strip_say(&strip, 20, logs_tone_style(situation.tone), situation.says[0]);
+    strip_add(&strip, 20, logs_tone_style(situation.tone), "%s", situation.says[0]);
     const bool two = set_count(logs_claimants(logs)) > 1 && !set_is_empty(logs_actors(logs));
-    if (situation.says[1][0] != '\0') strip_say(&strip, 10, STYLE_PLAIN, situation.says[1]);
-    if (two && situation.says[2][0] != '\0') strip_say(&strip, 11, STYLE_PLAIN, situation.says[2]);
-    if (told && logs->outage.assumed) strip_say(&strip, 1, STYLE_PLAIN, "if clocks agree");
+    if (situation.says[1][0] != '\0') strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);
+    if (two && situation.says[2][0] != '\0')
+        strip_add(&strip, 11, STYLE_PLAIN, "%s", situation.says[2]);
+    if (told && logs->outage.assumed) strip_add(&strip, 1, STYLE_PLAIN, "if clocks agree");
     if (!told && longest.most_us > 0) {
-        strip_begin(&strip, 1, STYLE_PLAIN, &words);
+        words = strip_begin(&strip, 1, STYLE_PLAIN);
         text_add(&words, "longest outage ");
         duration_range_say(longest, &words);
         if (longest.assumed) text_add(&words, " if clocks agree");
     }
+    strip.right = true;
     add_broken_items(d->view, &strip);
     if (layout->title.rows == 0) add_clock_items(d, &strip, STYLE_DIM);
-    strip_fit(&strip, layout->status.cols);
     strip_draw(&strip, cells, layout->status);
 }
 

@@ -47,8 +47,8 @@ static void draw_wants(const struct dashboard *d, const struct player_page *page
     struct text text = text_local(TEXT_BYTES);
     const bool astray = reader_say_wants(d, page, &text);
     const enum style style = astray ? STYLE_WARN : STYLE_KEY;
-    const int rows = spare > 0 && cells_width(text.at) > rect.cols - 4 ? 2 : 1;
-    const int row = rect.rows - rows, col = 6 + cells_width(text.at);
+    const int rows = spare > 0 && text_columns(text.at) > rect.cols - 4 ? 2 : 1;
+    const int row = rect.rows - rows, col = 6 + text_columns(text.at);
     (void)cells_text(cells, rect, row, 1, style, "▸");
     (void)draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0,
                      style, text.at);
@@ -57,9 +57,9 @@ static void draw_wants(const struct dashboard *d, const struct player_page *page
         remarks ? player->here.remark : "you changed the ring: the text may be off";
     const enum style tone = remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN;
     if (astray || !(remarks || d->lesson.differs)) return;
-    if (spare >= rows && col + cells_width(remark) >= rect.cols) {
+    if (spare >= rows && col + text_columns(remark) >= rect.cols) {
         rect.rows = row;
-        const bool two = spare > rows && cells_width(remark) > rect.cols - 2;
+        const bool two = spare > rows && text_columns(remark) > rect.cols - 2;
         (void)draw_lines(cells, rect, row - (two ? 2 : 1), tone, remark);
     } else if (rows == 1 && col < rect.cols - 2) {
         draw_text_cut(cells, rect, row, col, rect.cols - col - 1, tone, remark);
@@ -92,7 +92,7 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     draw_wants(d, &page, cells, rect, shown.rows - used);
     if (fits) return;
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
-    const int col = words.rows > 0 ? 1 : rect.cols - cells_width(enlarge);
+    const int col = words.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
     (void)cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
 }
 

@@ -1,375 +1,424 @@
-/* Main page: the panels of the nodes, which stand on the ring, and the links between them. */
-#include "tui/draw/draw.h"
-#include "tui/pages/panel.h"
-#include "tui/terminal/display.h"
-#include "tui/pages/pages.h"
+/* Main page: the panel of each node, for the built-in election and for programs alike. */
+#include <string.h>
 
-enum { BAR_COLS_MIN = 4, HEARTBEAT_COLS = 26 };
+#include "tui/pages/scene.h"
 
-/* ---- a line of a panel: a word, a bar where there is room, a figure ------------------------- */
+enum {
+    BAR_COLS_MIN = 4,
+    HEARTBEAT_COLS = 26, /* to spell out "heartbeat" */
+    QUOTE_COLS = 23,     /* for the longest quote in one row */
+    SHORT_QUOTE_COLS = 19,
+    OVERDUE_HOPS = 60, /* a program's heartbeat period is unknown */
+    PANEL_LINES = 4,
+};
 
-void panel_put(const struct panel *panel, int row, const char *label, enum style bar, int64_t part,
-               int64_t whole, enum style style, const char *figure) {
-    const struct rect rect = panel->inside;
-    const int used = cells_width(label), room = rect.cols - used - cells_width(figure) - 2;
-    if (row >= rect.rows) return;
-    draw_text_cut(panel->cells, rect, row, 0, rect.cols, STYLE_PLAIN, label);
-    if (whole > 0 && room < BAR_COLS_MIN && display_is_page()) { /* it cannot be made wider */
-        draw_bar(panel->cells, rect, row, used + 1, rect.cols - used - 1, bar, part, whole);
-        return;
-    }
-    if (whole > 0 && room >= BAR_COLS_MIN) {
-        draw_bar(panel->cells, rect, row, used + 1, room, bar, part, whole);
-    }
-    if (room >= -1) draw_text_right(panel->cells, rect, row, rect.cols, style, figure);
-}
+struct panel {
+    const struct scene *scene;
+    uint8_t node;
+    enum node_status status;
+    bool runs; /* neither down nor stalled */
+    const struct state_node *state;
+    const struct view_report *report; /* what a program has said about itself */
+    struct rect line;                 /* from the row that is being drawn down to the frame */
+};
 
-/* ---- its lines --------------------------------------------------------------------------- */
-
-bool panel_runs(const struct panel *panel) {
-    return panel->status != STATUS_DOWN && panel->status != STATUS_STALLED;
-}
-
-static void put_term(const struct panel *panel, int row) {
-    const struct timers *timers = &panel->scene->view->header.elect.timers;
-    const int64_t age_us = time_minus(panel->scene->now_us, panel->state->beat_us);
-    char label[24], figure[24];
-    struct text left = text_in(label, sizeof label), right = text_in(figure, sizeof figure);
-    enum style style = STYLE_PLAIN;
-    if (panel->state->started) {
-        text_add(&left, "term ");
-        words_add_term(&left, panel->state->term);
-    }
-    if (!panel->state->started) {
-        text_add(&left, "not started");
-    } else if (!panel_runs(panel) ||
-               panel->status == STATUS_ELECTED) { /* in which it hears nobody */
-        text_add(&right, "for ");
-        add_tenths(&right, panel->scene->now_us - panel->state->changed_us);
-    } else if (panel->state->beat_us != TIME_PAST) {
-        if (age_us > timers->heartbeat_us + timers->ring_us) style = STYLE_WARN;
-        text_add(&right, panel->inside.cols >= HEARTBEAT_COLS ? "heartbeat " : "♥ ");
-        add_tenths(&right, age_us);
-    }
-    panel_put(panel, row, label, STYLE_BAR, 0, 0, style, figure);
-}
-
-void panel_put_lease(const struct panel *panel, int row) {
-    const int64_t whole_us = panel->scene->view->header.elect.timers.lease_us;
-    const int64_t left_us = panel->state->lease_us - panel->scene->now_us;
-    const enum style style = left_us < whole_us / 4 ? STYLE_WARN : STYLE_LEADER;
-    struct text figure = text_local(24);
-    add_tenths(&figure, left_us);
-    panel_put(panel, row, "lease", style, left_us, whole_us, STYLE_PLAIN, figure.at);
-}
-
-/* "2 of 5 votes  ●●○": a dot for each that it needs, where there is room. */
-static void put_votes(const struct panel *panel, int row) {
-    const uint8_t votes = scene_votes(panel->scene, panel->node);
-    struct text count = text_local(24), dots = text_local(48);
-    scene_add_count(panel->scene, votes, &count);
-    add_votes(&dots, votes, panel->scene->need);
-    panel_put(panel, row, count.at, STYLE_BAR, 0, 0, STYLE_PLAIN, dots.at);
-}
-
-static void put_promise(const struct panel *panel, int row) {
-    const int64_t left_us = time_minus(panel->state->promise_us, panel->scene->now_us);
-    const int64_t whole_us = panel->scene->view->header.elect.timers.promise_us;
-    char label[16], figure[24];
-    struct text left = text_in(label, sizeof label), right = text_in(figure, sizeof figure);
-    if (left_us <= 0) {
-        panel_put(panel, row, "free to vote", STYLE_BAR, 0, 0, STYLE_PLAIN, "");
-        return;
-    }
-    text_addf(&left, "vote: %s",
-              panel->state->voted == NODE_NONE ? "–" : node_name(panel->state->voted));
-    add_tenths(&right, left_us);
-    panel_put(panel, row, label, STYLE_BAR, left_us, whole_us, STYLE_PLAIN, figure);
-}
-
-static void put_bond(const struct panel *panel, int row) {
-    const char *says = NULL;
-    switch (panel->status) {
-    case STATUS_LEADER: panel_put_lease(panel, row); return;
-    case STATUS_LAPSED: says = "lease over"; break;
-    case STATUS_ELECTED:
-        if (panel->scene->need > 0) {
-            put_votes(panel, row);
-            return;
-        }
-        says = "tells the others";
-        break;
-    case STATUS_STANDING: says = "no votes yet"; break;
-    case STATUS_STALLED: says = "does nothing"; break;
-    case STATUS_DOWN: says = panel->state->voted == NODE_NONE ? "" : "keeps its vote"; break;
-    case STATUS_FOLLOWER: put_promise(panel, row); return;
-    case STATUS_COUNT: return;
-    }
-    panel_put(panel, row, says, STYLE_BAR, 0, 0, STYLE_PLAIN, "");
-}
-
-enum { WORDS_COLS = 23 }; /* in fewer they take a second row */
-
-/* What it would say if it was asked. */
-static void put_words(const struct panel *panel, int row) {
-    const struct scene *scene = panel->scene;
-    const struct state *state = scene->view->state;
-    const uint8_t leader = state_acknowledged(state, panel->node, scene->now_us);
-    struct text text = text_local(40);
-    if (!panel_runs(panel)) return;
-    if (leader == panel->node) text_add(&text, "\"I am the leader!\"");
-    else if (leader != NODE_NONE)
-        text_addf(&text,
-                  scene->need > 0 && state_status(state, leader, scene->now_us) == STATUS_ELECTED
-                      ? "\"I vote for %s.\""
-                      : "\"Node %s is the leader.\"",
-                  node_name(leader));
-    else if (panel->status == STATUS_ELECTED)
-        text_add(&text, scene->need > 0 ? "\"I ask for your votes.\"" : "\"Follow me.\"");
-    else if (panel->status == STATUS_STANDING) text_add(&text, "\"May I lead?\"");
-    else text_add(&text, "\"I know no leader.\"");
-    const enum style style = leader == panel->node ? STYLE_LEADER : STYLE_PLAIN;
-    struct rect rect = panel->inside;
-    rect.col--; /* the margins of its lines are the panel's own */
-    rect.cols += 2;
-    (void)draw_lines(panel->cells, rect, row, style, text.at);
-}
-
-/* The next that can answer, and whom it passes over. */
-static void put_next(const struct panel *panel, int row) {
-    const struct scene *scene = panel->scene;
-    const uint8_t *after = scene->view->header.elect.next;
-    const struct node_set answer =
-        set_and(state_awake(scene->view->state), cuts_mutual(&scene->cuts, panel->node));
-    struct node_set passed = SET_EMPTY;
-    uint8_t next = after[panel->node];
-    struct text text = text_local(40);
-    if (!panel_runs(panel)) return;
-    while (next != panel->node && !set_has(answer, next)) {
-        passed = set_with(passed, next);
-        next = after[next];
-    }
-    text_addf(&text, next == panel->node ? "reaches nobody" : "sends to %s", node_name(next));
-    if (next != panel->node && !set_is_empty(passed)) {
-        text_add(&text, ", not ");
-        text_add_set(&text, passed, " ");
-    }
-    draw_text_cut(panel->cells, panel->inside, row, 0, panel->inside.cols, STYLE_DIM, text.at);
-}
-
-/* ---- its frame ------------------------------------------------------------------------------- */
-
-static const char *role_word(enum node_status status) {
-    if (status == STATUS_ELECTED || status == STATUS_STANDING) return "candidate";
-    return status == STATUS_LAPSED ? "no lease" : status_word(status);
-}
-
-/* Red where several lead.  It holds a token while that has hardly left, or waits in vain for an
- * answer. */
-static enum style frame_style(const struct panel *panel) {
-    const struct scene *scene = panel->scene;
-    const struct state *state = scene->view->state;
-    if (set_count(scene->spent.leaders) > 1 && set_has(scene->spent.leaders, panel->node) &&
-        writes_ready(&state->writes)) {
-        return STYLE_BAD;
-    }
-    const bool programs = scene->view->header.elect.programs; /* which hold no token */
-    for (int i = programs ? 0 : state->flight_count; i-- > 0;) {
-        const struct state_flight *flight = &state->flight[i];
-        const int64_t gone_us = scene->now_us - flight->sent_us;
-        if (flight->from != panel->node || flight->message == MESSAGE_HOPACK) continue;
-        if (gone_us >= 0 && gone_us < (flight->due_us - flight->sent_us) / 3) {
-            return scene_token_style(flight);
-        }
-    }
-    if (panel->status == STATUS_DOWN) return STYLE_DOWN;
-    if (scene->sides > 1) return scene_side_style(scene_side(scene, panel->node));
-    return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
-}
-
-/* "▸A ★ leader" from column 1 on; "▸A n0 ★ leader" where programs have names of their own. */
-static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
-    const struct scene *scene = panel->scene;
-    const enum style style = status_style(panel->status);
-    const bool selected = scene->d->selected == scene->in_first[panel->node];
-    struct cells *cells = panel->cells;
-    cells_put(cells, outer, 0, 1, selected ? 0x25b8 : ' ', selected ? STYLE_KEY : frame);
-    (void)cells_text(cells, outer, 0, 2, selected ? STYLE_SELECTED : style, node_name(panel->node));
-    if (selected) cells_mark(cells, outer, 0, 2, 1, true);
-    cells_put(cells, outer, 0, 3, ' ', frame);
-    int col = 4;
-    if (scene->view->header.programs.names[0] != '\0') {
-        struct text name = text_local(16);
-        header_add_name(&scene->view->header, panel->node, &name);
-        col += cells_text(cells, outer, 0, col, STYLE_DIM, name.at);
-        cells_put(cells, outer, 0, col++, ' ', frame);
-    }
-    (void)cells_text(cells, outer, 0, col, style, status_glyph(panel->status));
-    cells_put(cells, outer, 0, col + 1, ' ', frame);
-    const bool program = scene->view->header.elect.programs;
-    col += 2 + cells_text(cells, outer, 0, col + 2, style,
-                          program ? told_role(panel) : role_word(panel->status));
-    cells_put(cells, outer, 0, col, ' ', frame);
-}
-
-/* Whose votes this side has, of those that count: "CDE · 3 of 5", or "CDE 3/5" on all panels if the
- * longest does not fit. */
-static void add_side(const struct scene *self, uint8_t side, bool brief, struct text *out) {
-    const struct node_set members = scene_members(self, side);
-    if (page_on_top(self->d) == &partition_page) { /* as its key has it */
-        text_addf(out, "%u: ", links_group(self->in_first[set_first(members)]) + 1u);
-    }
-    text_add_set(out, members, NULL);
-    const struct node_set voters = state_voters(self->view->state);
-    text_addf(out, brief ? " %u/%u" : " · %u of %u", set_count(set_and(members, voters)),
-              set_count(voters));
-}
-
-static void put_side(const struct panel *panel, struct rect outer, enum style frame) {
-    const struct scene *scene = panel->scene;
-    const uint8_t own = scene_side(scene, panel->node);
-    bool brief = false;
-    char words[64];
-    if (scene->sides < 2 || !set_has(scene_members(scene, own), panel->node)) return;
-    for (uint8_t side = 0; side < scene->sides; side++) {
-        struct text text = text_in(words, sizeof words);
-        add_side(scene, side, false, &text);
-        if (cells_width(words) > outer.cols - 6) brief = true;
-    }
-    struct text text = text_in(words, sizeof words);
-    add_side(scene, own, brief, &text);
-    const int col = outer.cols - 3 - cells_width(words);
-    cells_put(panel->cells, outer, outer.rows - 1, col - 1, ' ', frame);
-    (void)cells_text(panel->cells, outer, outer.rows - 1, col, frame, words);
-    cells_put(panel->cells, outer, outer.rows - 1, outer.cols - 3, ' ', frame);
-}
-
-static void dash(const struct panel *panel, struct rect outer, enum style style) {
-    for (int col = 1; col < outer.cols - 1; col++) {
-        cells_put(panel->cells, outer, 0, col, 0x254c, style);
-        cells_put(panel->cells, outer, outer.rows - 1, col, 0x254c, style);
-    }
-}
-
-static struct panel panel_of(const struct scene *self, uint8_t node, struct rect inside,
-                             struct cells *cells) {
+static struct panel panel_of(const struct scene *scene, uint8_t node) {
+    const enum node_status status = state_status(scene->state, node, scene->now_us);
     return (struct panel){
-        .scene = self,
-        .cells = cells,
-        .inside = inside,
+        .scene = scene,
         .node = node,
-        .status = state_status(self->view->state, node, self->now_us),
-        .state = &self->view->state->node[node],
+        .status = status,
+        .runs = status != STATUS_DOWN && status != STATUS_STALLED,
+        .state = &scene->state->node[node],
+        .report = &scene->view->reported[node],
     };
 }
 
-static void draw_panel(const struct scene *self, uint8_t node, struct cells *cells) {
-    struct rect outer = self->stage.panel[scene_place(self, node)];
-    outer.row += self->rect.row;
-    outer.col += self->rect.col;
-    const struct rect inside = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
-    const struct panel panel = panel_of(self, node, inside, cells);
-    const enum style frame = frame_style(&panel);
-    cells_begin(cells, CLICK_NODE, self->in_first[node]);
-    draw_erase(cells, outer);
-    (void)draw_frame(cells, outer, true, frame, "", "");
-    if (panel.status == STATUS_DOWN) dash(&panel, outer, frame);
-    put_head(&panel, outer, frame);
-    put_side(&panel, outer, frame);
-    if (self->view->header.elect.programs) {
-        const int first = panel.inside.rows > 1 ? 0 : 1; /* the headline has the leader's term */
-        for (int i = first; i < TOLD_LINES; i++) told_put(&panel, i - first, i);
-        cells_end(cells);
+/* ---- kinds of lines ---- */
+
+static void put_text(const struct panel *panel, enum style style, const char *text) {
+    draw_text_cut(panel->scene->cells, panel->line, 0, 0, panel->line.cols, style, text);
+}
+
+/* A label, and at the right end a figure if it fits. */
+static void put_pair(const struct panel *panel, const char *label, enum style style,
+                     const char *figure) {
+    put_text(panel, STYLE_PLAIN, label);
+    if (text_columns(label) + text_columns(figure) < panel->line.cols)
+        draw_text_right(panel->scene->cells, panel->line, 0, panel->line.cols, style, figure);
+}
+
+/* A label, a bar and the time that is left.  A narrow panel has no bar; in a browser, which cannot
+ * be made wider, it has no time instead. */
+static void put_timer(const struct panel *panel, const char *label, enum style style,
+                      int64_t left_us, int64_t whole_us) {
+    struct short_text figure = figure_time(left_us);
+    const int col = text_columns(label) + 1;
+    int cols = panel->line.cols - col - text_columns(figure.at) - 1;
+    if (whole_us > 0 && cols < BAR_COLS_MIN && display_is_page()) {
+        figure.at[0] = '\0';
+        cols = panel->line.cols - col;
+    } else if (whole_us <= 0 || cols < BAR_COLS_MIN) {
+        cols = 0;
+    }
+    put_pair(panel, label, STYLE_PLAIN, figure.at);
+    draw_bar(panel->scene->cells, panel->line, 0, col, cols, style, left_us, whole_us);
+}
+
+/* ---- the lines ---- */
+
+/* "term 3   ♥ 0.2 s": when it last heard from its leader, or for how long it has been as it is. */
+static void put_term(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct elect_config *elect = &scene->view->header.elect;
+    const struct state_node *node = panel->state;
+    const bool listens = scene->programs
+                             ? panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE
+                             : panel->runs && panel->status != STATUS_ELECTED;
+    struct text label = text_local(24);
+    if (!node->started) text_add(&label, "not started");
+    else if (!scene->programs || node->term != TERM_NONE)
+        text_addf(&label, "term %s", figure_term(node->term).at);
+    else if (listens)
+        text_addf(&label, elect->system ? "follows %s" : "hears %s", node_name(node->follows));
+    else if (panel->status == STATUS_LEADER) text_add(&label, "leads");
+    else if (panel->status == STATUS_ELECTED) text_add(&label, "asks");
+
+    const char *word = "for";
+    int64_t since_us = TIME_PAST, overdue_us = TIME_NEVER;
+    if (listens && elect->system) { /* few of its heartbeats are events */
+        since_us = panel->report->follows_us;
+    } else if (listens) {
+        word = panel->line.cols >= HEARTBEAT_COLS ? "heartbeat" : "♥";
+        since_us = node->beat_us;
+        overdue_us = scene->programs ? OVERDUE_HOPS * elect->timers.hop_us
+                                     : elect->timers.heartbeat_us + elect->timers.ring_us;
+    } else if (node->started && panel->status != STATUS_FOLLOWER) {
+        since_us = node->changed_us;
+    }
+    const int64_t age_us = time_minus(scene->now_us, since_us);
+    put_pair(panel, label.at, age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN,
+             since_us == TIME_PAST ? "" : text_temp("%s %s", word, figure_time(age_us).at));
+}
+
+/* Its lease, its promise, or the votes that it has. */
+static void put_vote(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct timers *timers = &scene->view->header.elect.timers;
+    const uint8_t voted = panel->state->voted;
+    const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
+    const int64_t promise_us = time_minus(panel->state->promise_us, scene->now_us);
+    switch (panel->status) {
+    case STATUS_LEADER:
+        put_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
+                  lease_us, timers->lease_us);
+        break;
+    case STATUS_FOLLOWER:
+        if (promise_us <= 0) put_text(panel, STYLE_PLAIN, "free to vote");
+        else
+            put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
+                      STYLE_BAR, promise_us, timers->promise_us);
+        break;
+    case STATUS_ELECTED: {
+        const struct node_set signers = state_signers(scene->state, panel->node);
+        if (scene->need == 0) put_text(panel, STYLE_PLAIN, "tells the others");
+        else
+            put_pair(panel, figure_votes(scene->state, signers).at, STYLE_PLAIN,
+                     figure_dots(state_votes(scene->state, signers), scene->need).at);
+        break;
+    }
+    case STATUS_LAPSED: put_text(panel, STYLE_PLAIN, "lease over"); break;
+    case STATUS_STANDING: put_text(panel, STYLE_PLAIN, "no votes yet"); break;
+    case STATUS_STALLED: put_text(panel, STYLE_PLAIN, "does nothing"); break;
+    case STATUS_DOWN:
+        put_text(panel, STYLE_PLAIN, voted == NODE_NONE ? "" : "keeps its vote");
+        break;
+    case STATUS_COUNT: break;
+    }
+}
+
+/* What a node of the built-in election would answer if asked; it may take two rows. */
+static void put_quote(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
+    const char *quote = "I know no leader.";
+    char named[32];
+    if (!panel->runs) return;
+    if (leader == panel->node) {
+        quote = "I am the leader!";
+    } else if (leader != NODE_NONE) {
+        const bool votes =
+            scene->need > 0 && state_status(scene->state, leader, scene->now_us) == STATUS_ELECTED;
+        quote = text_format(named, sizeof named,
+                            votes ? "I vote for %s." : "Node %s is the leader.", node_name(leader));
+    } else if (panel->status == STATUS_ELECTED) {
+        quote = scene->need > 0 ? "I ask for your votes." : "Follow me.";
+    } else if (panel->status == STATUS_STANDING) {
+        quote = "May I lead?";
+    }
+    struct rect rect = panel->line;
+    rect.col--; /* the panel has margins already */
+    rect.cols += 2;
+    draw_lines(scene->cells, rect, 0, leader == panel->node ? STYLE_LEADER : STYLE_PLAIN,
+               text_temp("\"%s\"", quote));
+}
+
+/* The same for a program that gives no reason of its own, in one row. */
+static const char *quote_of_program(const struct panel *panel, char buffer[32]) {
+    const bool brief = panel->line.cols < SHORT_QUOTE_COLS;
+    const bool system = panel->scene->view->header.elect.system;
+    const uint8_t leader = panel->state->follows;
+    if (panel->status == STATUS_LEADER) return brief ? "\"I lead!\"" : "\"I am the leader!\"";
+    if (panel->status == STATUS_ELECTED) return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
+    if (system && strcmp(panel->report->role, "unknown") == 0) return "does not answer";
+    if (system && panel->state->silent) return "\"I do not lead.\"";
+    if (leader == NODE_NONE || leader == panel->node)
+        return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
+    if (brief) return text_format(buffer, 32, "\"I follow %s.\"", node_name(leader));
+    return text_format(buffer, 32, "\"%s%s is the leader.\"",
+                       panel->line.cols < QUOTE_COLS ? "" : "Node ", node_name(leader));
+}
+
+/* The end of an error message, which is the part that a panel does not show anyway. */
+static const char *gist_of(const char *error) {
+    static const char *const leads[] = { "last words: ", "by itself " };
+    for (size_t i = 0; i < COUNT_OF(leads); i++) {
+        const char *found = strstr(error, leads[i]);
+        if (found != NULL) return found + strlen(leads[i]);
+    }
+    return error[1] == ':' ? error + 2 : error;
+}
+
+/* What is wrong with a program, or else what it says. */
+static void put_report(const struct panel *panel) {
+    const struct view_report *report = panel->report;
+    if (report->error[0] != '\0') {
+        const char *gist = gist_of(report->error);
+        put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
+    } else if (set_has(panel->scene->state->hung_disks, panel->node)) {
+        put_text(panel, STYLE_WARN, "its disk hangs");
+    } else if (panel->status == STATUS_STALLED) {
+        put_text(panel, STYLE_PLAIN, "does nothing");
+    } else if (panel->status == STATUS_DOWN) {
+        if (report->stored[0] != '\0')
+            put_text(panel, STYLE_PLAIN, text_temp("keeps %s", report->stored));
+        else if (report->role[0] != '\0')
+            put_text(panel, STYLE_PLAIN, text_temp("was %s", report->role));
+    } else if (report->why[0] != '\0') {
+        put_text(panel, STYLE_PLAIN, report->why);
+    } else {
+        put_text(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
+                 quote_of_program(panel, (char[32]){ 0 }));
+    }
+}
+
+/* A program's last line on stderr, or else what it has stored. */
+static void put_output(const struct panel *panel) {
+    const struct dashboard *d = panel->scene->d;
+    const bool present = !d->playhead.past && panel->scene->view == d->view;
+    const char *last = present ? output_last_line(d, panel->node) : "";
+    if (last[0] != '\0') put_text(panel, STYLE_DIM, last);
+    else if (panel->runs && panel->report->stored[0] != '\0')
+        put_text(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
+}
+
+/* Whom a program is cut off from; or whom tokens go to, and whom they skip. */
+static void put_reach(const struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct node_set reached = cuts_mutual(&scene->cuts, panel->node);
+    if (!panel->runs) return;
+    if (scene->programs) {
+        const struct node_set away =
+            set_without(set_minus(set_all(scene->view->nodes), reached), panel->node);
+        if (!set_is_empty(away))
+            put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).at));
         return;
     }
-    if (panel.inside.rows > 1) put_term(&panel, 0); /* the headline has the leader's */
-    put_bond(&panel, panel.inside.rows > 1 ? 1 : 0);
-    if (panel.inside.rows > 2) put_words(&panel, 2);
-    if (panel.inside.rows > 3 && inside.cols >= WORDS_COLS) put_next(&panel, 3);
-    cells_end(cells);
+    if (panel->line.cols < QUOTE_COLS) return; /* the quote needs this row */
+    const uint8_t *after = scene->view->header.elect.next;
+    const struct node_set answering = set_and(state_awake(scene->state), reached);
+    struct node_set skipped = SET_EMPTY;
+    uint8_t next = after[panel->node];
+    for (; next != panel->node && !set_has(answering, next); next = after[next])
+        skipped = set_with(skipped, next);
+    struct text text = text_local(40);
+    text_addf(&text, next == panel->node ? "reaches nobody" : "sends to %s", node_name(next));
+    if (next != panel->node && !set_is_empty(skipped))
+        text_addf(&text, ", not %s", short_set(skipped).at);
+    put_text(panel, STYLE_DIM, text.at);
 }
 
-void panels_draw(const struct scene *self, struct cells *cells) {
-    for (uint8_t node = 0; node < self->view->nodes; node++) draw_panel(self, node, cells);
+/* Draws one of the PANEL_LINES, which are in the order of their importance. */
+static void put_line(const struct panel *panel, int line) {
+    static void (*const lines[][PANEL_LINES])(const struct panel *) = {
+        { put_term, put_vote, put_quote, put_reach },    /* the built-in election */
+        { put_term, put_report, put_output, put_reach }, /* a program */
+        { put_term, put_vote, put_report, put_reach },   /* a program that holds a lease */
+    };
+    const bool lease = panel->status == STATUS_LEADER && panel->state->lease_us != TIME_NEVER &&
+                       !set_has(panel->scene->state->hung_disks, panel->node);
+    lines[panel->scene->programs ? 1 + lease : 0][line](panel);
 }
 
-/* ---- the same in a line, where the stage does not fit ---------------------------------------- */
+/* ---- the frame ---- */
 
-void panel_line_draw(const struct scene *self, uint8_t node, struct rect rect,
-                     struct cells *cells) {
-    enum { HEAD = 16, TERM = 16, BOND = 24, GAP = 2, WORDS = 25 };
-    struct panel panel = panel_of(self, node, rect, cells);
-    cells_begin(cells, CLICK_NODE, self->in_first[node]);
+/* "▸A ★ leader ", or "▸A n0 ★ leader " if programs have names of their own. */
+static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
+    const struct scene *scene = panel->scene;
+    struct cells *cells = scene->cells;
+    const enum style style = status_style(panel->status);
+    const bool selected = scene->d->selected == scene->in_first[panel->node];
+    const char *role = status_word(panel->status);
+    if (panel->status == STATUS_LAPSED) role = "no lease";
+    else if (scene->programs && panel->runs)
+        role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
+    else if (panel->status == STATUS_ELECTED || panel->status == STATUS_STANDING)
+        role = "candidate";
+    struct text name = text_local(16);
+    if (scene->view->header.programs.names[0] != '\0')
+        header_add_name(&scene->view->header, panel->node, &name);
+
+    const char *const words[] = { node_name(panel->node), name.at, status_glyph(panel->status),
+                                  role };
+    const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
+    cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
+    for (int i = 0, col = 2; i < 4; i++) {
+        if (words[i][0] == '\0') continue;
+        col += cells_text(cells, outer, 0, col, styles[i], words[i]);
+        cells_put(cells, outer, 0, col++, ' ', frame);
+    }
+    if (selected) cells_mark(cells, outer, 0, 2, 1, true);
+}
+
+/* The nodes of a side that can vote and pass tokens on; in the partition dialog, all of them. */
+static struct node_set members_of(const struct scene *self, int side) {
+    if (page_on_top(self->d) == &partition_page) return self->side[side];
+    return set_and(self->side[side], state_awake(self->state));
+}
+
+/* " CDE · 3 of 5 " or " CDE 3/5 ": the votes of a side.  The dialog adds the key of its group. */
+static const char *side_label(const struct scene *self, int side, bool brief, char out[64]) {
+    const struct node_set members = members_of(self, side), voters = state_voters(self->state);
+    struct text text = text_in(out, 64);
+    if (page_on_top(self->d) == &partition_page)
+        text_addf(&text, " %u:", links_group(self->in_first[set_first(members)]) + 1u);
+    text_addf(&text, brief ? " %s %u/%u " : " %s · %u of %u ", figure_letters(members).at,
+              set_count(set_and(members, voters)), set_count(voters));
+    return out;
+}
+
+/* Red if several lead; the colour of a token that it has just sent; else that of its side. */
+static enum style frame_style(const struct panel *panel, int side) {
+    const struct scene *scene = panel->scene;
+    const struct node_set leaders = scene->availability.leaders;
+    if (set_count(leaders) > 1 && set_has(leaders, panel->node) &&
+        writes_ready(&scene->state->writes))
+        return STYLE_BAD;
+    for (int i = scene->state->flight_count - 1; i >= 0 && !scene->programs; i--) {
+        const struct state_flight *flight = &scene->state->flight[i];
+        const int64_t gone_us = scene->now_us - flight->sent_us;
+        if (flight->from == panel->node && flight->message != MESSAGE_HOPACK && gone_us >= 0 &&
+            gone_us < (flight->due_us - flight->sent_us) / 3)
+            return scene_token_style(flight);
+    }
+    if (panel->status == STATUS_DOWN) return STYLE_DOWN;
+    if (scene->sides > 1) return (enum style)(STYLE_SIDE_1 + side % 4);
+    return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
+}
+
+void scene_draw_panel(const struct scene *self, uint8_t node) {
+    const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
+    struct panel panel = panel_of(self, node);
+    int side = 0;
+    while (!set_has(self->side[side], node)) side++;
+    const enum style frame = frame_style(&panel, side);
+    cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
+    draw_erase(self->cells, outer);
+    draw_frame(self->cells, outer, true, frame, "", "");
+    for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {
+        cells_put(self->cells, outer, 0, col, U'╌', frame);
+        cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
+    }
+    put_head(&panel, outer, frame);
+    if (self->sides > 1 && set_has(members_of(self, side), node)) {
+        char label[64];
+        bool brief = false; /* on all panels, if the longest label does not fit */
+        for (int i = 0; i < self->sides; i++)
+            brief |= text_columns(side_label(self, i, false, label)) > outer.cols - 4;
+        draw_text_right(self->cells, outer, outer.rows - 1, outer.cols - 2, frame,
+                        side_label(self, side, brief, label));
+    }
+    panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
+    /* A single row does without the term: the headline has the leader's. */
+    for (int line = panel.line.rows > 1 ? 0 : 1; line < PANEL_LINES && panel.line.rows > 0;
+         line++) {
+        put_line(&panel, line);
+        panel.line.row++;
+        panel.line.rows--;
+    }
+    cells_end(self->cells);
+}
+
+/* ---- the writes of a real system's clients ---- */
+
+/* The last minute.  It grows to the right, then moves by whole cells so that no gap flickers. */
+static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect) {
+    if (rect.cols <= 0) return;
+    const int64_t cell_us = 60 * US_PER_S / rect.cols, last = self->now_us / cell_us;
+    const int64_t first = last < rect.cols ? 0 : last - rect.cols + 1;
+    for (int64_t i = first; i <= last; i++) {
+        const int col = (int)(i - first);
+        const enum write_fate fate =
+            writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
+        if (fate == WRITES_KEPT) cells_put(self->cells, rect, 0, col, U'━', STYLE_GOOD);
+        else if (fate == WRITES_GONE) cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
+        else if (i * cell_us <= self->now_us - WRITES_LAG_US)
+            cells_put(self->cells, rect, 0, col, U'·', STYLE_DIM);
+    }
+}
+
+void scene_draw_writes(const struct scene *self, struct rect rect) {
+    enum { NAME_COLS = 2, COUNT_COLS = 28 };
+    const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
+    int row = 0;
+    if (rect.rows > self->view->nodes) {
+        int col = cells_text(self->cells, rect, 0, 0, STYLE_DIM, "writes of the last minute:");
+        col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ confirmed");
+        cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ gone");
+    }
+    for (uint8_t node = 0; row < rect.rows; node++, row++) {
+        const struct node_writes *writes = &self->state->writes.node[node];
+        cells_text(self->cells, rect, row, 0, STYLE_TITLE, node_name(node));
+        draw_writes_bar(self, node,
+                        (struct rect){ rect.row + row, rect.col + NAME_COLS, 1, bar_cols });
+        draw_text_cut(self->cells, rect, row, NAME_COLS + bar_cols + 1, COUNT_COLS - 1,
+                      writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
+                      figure_writes(writes->confirmed, writes->gone));
+    }
+}
+
+/* ---- a panel in one row ---- */
+
+void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
+    enum { HEAD = 16, TERM = 16, VOTE = 24, QUOTE = 25, GAP = 2 }; /* columns */
+    struct panel panel = panel_of(self, node);
+    const int end = rect.col + rect.cols - 1;
+    cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     put_head(&panel, rect, STYLE_PLAIN);
-    int left = rect.cols - HEAD - 1;
-    const bool program = self->view->header.elect.programs;
-    panel.inside = (struct rect){ rect.row, rect.col + HEAD, 1, left };
-    if (left >= TERM + GAP + TERM) {
-        panel.inside.cols = TERM;
-        if (program) told_put(&panel, 0, 0);
-        else put_term(&panel, 0);
-        panel.inside.col += TERM + GAP;
-        left -= TERM + GAP;
+    panel.line = (struct rect){ rect.row, rect.col + HEAD, 1, TERM };
+    if (end - panel.line.col >= TERM + GAP + TERM) {
+        put_line(&panel, 0);
+        panel.line.col += TERM + GAP;
     }
-    panel.inside.cols = program || left < BOND ? left : BOND;
-    if (self->view->header.elect.clients) {
-        if (set_has(self->view->state->hung_disks, node)) {
-            const int used = cells_text(cells, panel.inside, 0, 0, STYLE_WARN, "disk hangs ");
-            panel.inside.col += used;
-            panel.inside.cols -= used;
-        }
-        writes_bar_draw(self, node, panel.inside, cells);
-    } else if (program) told_put(&panel, 0, 1);
-    else put_bond(&panel, 0);
-    panel.inside.col += BOND + GAP;
-    panel.inside.cols = left - BOND - GAP;
-    if (panel.inside.cols >= WORDS && !program) put_words(&panel, 0);
-    cells_end(cells);
-}
-
-/* ---- links ----------------------------------------------------------------------------------- */
-
-/* A hole where nothing passes; cut one way, an arrow shows which. */
-static void draw_cut(const struct scene *self, int place, bool on, bool back, struct cells *cells) {
-    const struct stage *stage = &self->stage;
-    const int cell = stage_cut_cell(stage, place);
-    const struct stage_cell at = stage->path[cell];
-    const struct stage_cell before =
-        stage->path[(cell + stage->path_count - 1) % stage->path_count];
-    const bool upright = stage_upright(stage, cell);
-    const int holes = upright ? 1 : 2;
-    for (int i = -holes; i <= holes; i++) {
-        const int off =
-            (cell + i - stage->first[place] + 2 * stage->path_count) % stage->path_count;
-        const struct stage_cell hole =
-            stage->path[(cell + i + stage->path_count) % stage->path_count];
-        if (off < stage->length[place]) {
-            cells_put(cells, self->rect, hole.row, hole.col, ' ', STYLE_LINK);
-        }
-    }
-    cells_put(cells, self->rect, at.row, at.col, 0x2702, STYLE_CUT);
-    if (on == back) return;
-    /* the side that nothing leaves from; clockwise is away from `before` */
-    const int rows = at.row - before.row, cols = at.col - before.col, sign = on ? 1 : -1;
-    static const uint16_t arrows[2][2] = { { 0x2190, 0x2192 }, { 0x2191, 0x2193 } };
-    const int forward = (upright ? rows : cols) * -sign;
-    cells_put(cells, self->rect, at.row + rows * sign, at.col + cols * sign,
-              arrows[upright][forward > 0], STYLE_CUT);
-}
-
-void links_draw(const struct scene *self, struct cells *cells) {
-    const struct stage *stage = &self->stage;
-    for (uint8_t node = 0; node < self->view->nodes; node++) {
-        const uint8_t next = self->view->header.elect.next[node];
-        const int place = scene_place(self, node);
-        for (int i = 0; i < stage->length[place]; i++) {
-            const int cell = (stage->first[place] + i) % stage->path_count;
-            const struct stage_cell at = stage->path[cell];
-            cells_put(cells, self->rect, at.row, at.col, stage_rune(stage, cell, false),
-                      STYLE_LINK);
-        }
-        const bool on = cuts_reach(&self->cuts, node, next);
-        const bool back = cuts_reach(&self->cuts, next, node);
-        if (!on || !back) draw_cut(self, place, on, back, cells);
-    }
+    if (self->view->header.elect.clients && set_has(self->state->hung_disks, node))
+        panel.line.col +=
+            cells_text(self->cells, rect, 0, panel.line.col - rect.col, STYLE_WARN, "disk hangs ");
+    panel.line.cols = end - panel.line.col;
+    if (!self->programs && panel.line.cols > VOTE) panel.line.cols = VOTE;
+    if (self->view->header.elect.clients) draw_writes_bar(self, node, panel.line);
+    else put_line(&panel, 1);
+    panel.line.col += VOTE + GAP;
+    panel.line.cols = end - panel.line.col;
+    if (!self->programs && panel.line.cols >= QUOTE) put_line(&panel, 2);
+    cells_end(self->cells);
 }

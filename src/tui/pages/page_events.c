@@ -75,9 +75,9 @@ static const struct list *list_of(const struct view *view, const char *filter) {
     return &list;
 }
 
-static bool is_in_picked_beat(const struct dashboard *d, const struct view_line *line) {
-    if (!d->beats.picked || line->event.seq == 0) return false;
-    const struct story_step *beat = &d->beats.story.step[d->beats.at];
+static bool is_in_picked_beat(const struct view_line *line) {
+    if (!story_cursor.picked || line->event.seq == 0) return false;
+    const struct story_step *beat = &story_cursor.story.step[story_cursor.at];
     return line->event.seq - 1 >= beat->first && line->event.seq - 1 <= beat->last;
 }
 
@@ -176,7 +176,7 @@ static void draw_list(const struct dashboard *d, const struct list *list, int ba
     for (int i = back; i < list->count && row > 0; i++) {
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
         (void)draw_entry(list->view, list->line[i], rect, row, cells);
-        if (list->view == d->view && is_in_picked_beat(d, list->line[i]))
+        if (list->view == d->view && is_in_picked_beat(list->line[i]))
             cells_mark(cells, rect, row, 0, TIME_COLS + 1, true);
     }
 }
@@ -270,7 +270,7 @@ static bool open_events(struct dashboard *d) {
     state.seen = d->view->notable_count;
     state.back = 0;
     for (int i = list->count; i-- > 0;) {
-        if (is_in_picked_beat(d, list->line[i])) state.back = i;
+        if (is_in_picked_beat(list->line[i])) state.back = i;
     }
     return true;
 }

@@ -261,9 +261,6 @@ int64_t paste_due_us(void);
 
 /* Around every page. */
 page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw;
-/* What distinguishes a world of two, and whether it is safe; in one row. */
-void world_status_draw(struct dashboard *d, const struct view *view, bool second, struct rect rect,
-                       struct cells *cells);
 /* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
 bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out);
 /* Goes to the mark in this column of the timeline, or to its time. */
@@ -272,8 +269,16 @@ void timeline_go(struct dashboard *d, uint32_t column);
 /* The main page. */
 extern const struct key main_keys[];
 bool main_click(struct dashboard *d, struct click click);
-/* Put the cursor on a beat of the story. */
-void beat_pick(struct dashboard *d, int at);
+extern struct story_cursor {
+    bool picked;
+    int at;
+    struct story story; /* as it was when picked: seen from the past, it would be shorter */
+} story_cursor;
+void story_pick(struct dashboard *d, int at);
+/* The story of the last incident, up to the moment shown. */
+struct story story_shown(const struct dashboard *d);
+/* Which step goes into a row.  The first, the newest and the `picked` one (or -1) always show. */
+int story_step_in_row(const struct story *story, int picked, int rows, int row);
 
 /* The node in whose column the cursor of the beliefs is. */
 uint8_t beliefs_cursor(void);

@@ -1,89 +1,69 @@
-/* tui/pages/scene.h - one ring on the main screen: its panels, links, tokens and story.
- *
- * Of two worlds there are two scenes, side by side.  Where things stand is the stage's
- * (tui/draw/stage.h); what is shown is a moment's view.
- */
+/* One ring on the main page.  page_main.c draws what is between the panels, main_panels.c the
+ * nodes, and main_ring.c the links and the messages on them.  Two worlds are two scenes. */
 #ifndef TUI_PAGES_SCENE_H
 #define TUI_PAGES_SCENE_H
 
-#include "tui/dashboard.h"
 #include "tui/draw/stage.h"
+#include "tui/pages/pages.h"
 
 struct scene {
     const struct dashboard *d;
+    struct cells *cells;
     const struct view *view;
+    const struct state *state;
     int64_t now_us;
-    int64_t glance_us;  /* cluster time in which the eye takes in what has ended: 0.6 s */
-    bool hurries;       /* time passes so fast that a message under way would only flicker */
-    struct rect rect;   /* of the stage on the screen */
-    struct rect writes; /* below `rect`: the bars of a real system; no rows: there are none */
+    bool programs;    /* the nodes do not run the built-in election */
+    struct rect rect; /* of the stage on the screen */
     struct stage stage;
-    struct availability spent;
-    uint8_t need;     /* votes that a leader takes; 0: none */
-    struct cuts cuts; /* as they are, or as the dialog on the screen would make them */
-    struct node_set side[NODES_MAX]; /* that still reach each other then; [0, sides) */
+    struct availability availability;
+    uint8_t need;                    /* votes that make a leader; 0: none */
+    struct cuts cuts;                /* as they are, or as the open dialog would make them */
+    struct node_set side[NODES_MAX]; /* the groups that these cuts leave */
     uint8_t sides;
-    struct story story;          /* of the last incident */
-    uint8_t in_first[NODES_MAX]; /* keys act on the first world: each node's partner there */
-    int picked;                  /* the beat under the cursor; -1: none */
+    uint8_t in_first[NODES_MAX]; /* each node's partner in the first world, on which keys act */
 };
 
-void scene_compute(const struct dashboard *d, const struct view *view, int64_t now_us,
-                   struct rect rect, struct scene *out);
-/* The story up to what is shown; while a beat of it is picked, as it was then: in the past it would
- * be shorter. */
-struct story scene_story(const struct dashboard *d);
-
-/* Place of a node on the stage, clockwise from the top. */
-int scene_place(const struct scene *self, uint8_t node);
-/* Votes that a candidate has. */
-uint8_t scene_votes(const struct scene *self, uint8_t node);
-/* "2 of 5 votes": wherever the screen counts votes, it is of all who may vote. */
-void scene_add_count(const struct scene *self, uint8_t votes, struct text *out);
-/* The side that a node is on. */
-uint8_t scene_side(const struct scene *self, uint8_t node);
-/* Who runs on this side; in the dialog about groups all of its nodes. */
-struct node_set scene_members(const struct scene *self, uint8_t side);
-enum style scene_side_style(int side);
-enum style scene_token_style(const struct state_flight *flight);
-/* The same of a program's message, by what its sender is. */
-enum style scene_message_style(const struct scene *self, const struct state_flight *flight);
-/* For a projector: a message's label, which is drawn already, becomes a solid block of up to three
- * rows.  label: within the stage */
-void scene_enlarge(const struct scene *self, struct rect label, enum style style,
+/* The stage may leave rows at the bottom of `rect` for the bars of a real system's writes. */
+void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells);
 
-/* "0.2 s", from 10 s on "12 s": calm, and as wide as its neighbours. */
-void add_tenths(struct text *out, int64_t us);
-/* "●●○" */
-void add_votes(struct text *out, uint8_t votes, uint8_t need);
+/* A node's place on the stage. */
+static inline int scene_place(const struct scene *self, uint8_t node) {
+    const struct view *view = self->view;
+    return (view->place[node] + view->nodes - view->place[0]) % view->nodes;
+}
 
-/* ---- what is drawn of it ------------------------------------------------------------------ */
+/* A rectangle of the stage, on the screen. */
+static inline struct rect scene_rect(const struct scene *self, struct rect rect) {
+    return (struct rect){ self->rect.row + rect.row, self->rect.col + rect.col, rect.rows,
+                          rect.cols };
+}
 
-void links_draw(const struct scene *self, struct cells *cells);
-void panels_draw(const struct scene *self, struct cells *cells);
-/* A panel in one line, for screens without a stage. */
-void panel_line_draw(const struct scene *self, uint8_t node, struct rect rect, struct cells *cells);
-void tokens_draw(const struct scene *self, struct cells *cells);
-/* The same where the nodes are other people's programs; on top of all else, but behind words. */
-void messages_of_programs_draw(const struct scene *self, struct cells *cells);
-/* Headline, story, latest events, where the stage has room for them. */
-void middle_draw(const struct scene *self, struct cells *cells);
-/* What matters now, in one to three lines; "" behind them. */
-enum { HEADLINE_LINES = 3, HEADLINE_BYTES = 64 };
-enum style headline_say(const struct scene *self, char line[HEADLINE_LINES][HEADLINE_BYTES]);
-/* The beats of the last incident: those that fit, the first and the newest always. */
-void story_draw(const struct scene *self, struct rect rect, struct cells *cells);
-/* Which beat stands in this row of so many; picked: -1 for none. */
-int story_beat_at(const struct story *story, int picked, int rows, int row);
-/* What a real system has confirmed: of all nodes, in `writes`; of one, in a row. */
-void writes_draw(const struct scene *self, struct cells *cells);
-void writes_bar_draw(const struct scene *self, uint8_t node, struct rect rect, struct cells *cells);
-/* Below one of two worlds: what its clients were told, how long nobody could act and two did harm.
- * costs_rows(): how many of the world's rows that takes. */
-int costs_rows(const struct elect_config *elect, int rows);
-void costs_draw(const struct scene *self, struct rect rect, struct cells *cells);
-/* "695 confirmed, 194 gone" */
-void add_write_counts(struct text *out, uint64_t confirmed, uint64_t gone);
+void scene_draw_links(const struct scene *self);
+void scene_draw_messages(const struct scene *self);
+void scene_draw_panel(const struct scene *self, uint8_t node);
+/* The same in one row, for screens that have no room for the stage. */
+void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect);
+/* One bar for each node that shows its clients' writes, under a legend if there is a row for it. */
+void scene_draw_writes(const struct scene *self, struct rect rect);
+/* Which world this is and whether it is safe, in one row (status.c). */
+void scene_draw_status(const struct scene *self, struct rect rect);
+/* The colour of a token of the built-in election. */
+enum style scene_token_style(const struct state_flight *flight);
+
+/* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
+struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers);
+
+/* ---- figures ---- */
+
+struct short_text figure_time(int64_t us);             /* "0.2 s", "12 s": it changes calmly */
+struct short_text figure_term(uint32_t term);          /* "7", "100k" */
+struct short_text figure_letters(struct node_set set); /* "ABC" */
+struct short_text figure_names(struct node_set set);   /* "A and B", "6 nodes" */
+struct short_text figure_dots(int votes, int need);    /* "●●○" */
+/* "2 of 5 votes" */
+struct short_text figure_votes(const struct state *state, struct node_set voters);
+/* "695 confirmed, 194 gone"; valid until the next call. */
+const char *figure_writes(uint64_t confirmed, uint64_t gone);
 
 #endif

@@ -110,7 +110,6 @@ bool display_is_page(void);
 bool display_is_calm(void);
 /* In a browser, makes this command line the page's address; elsewhere returns false. */
 bool display_link(const char *line);
-#define display_now_us clock_now_us
 
 void display_theme(enum theme theme);
 /* Overrides the size; 0 x 0 ends that. */

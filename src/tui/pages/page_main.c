@@ -1,0 +1,549 @@
+/* The main page: the ring, and in its middle a headline and the story of the last incident. */
+#include "tui/logs/logs.h"
+#include "tui/pages/scene.h"
+
+struct story_cursor story_cursor;
+
+/* ---- figures ---- */
+
+struct short_text figure_time(int64_t us) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    if (us >= US_PER_S) words_add_duration(&text, us);
+    else text_addf(&text, "0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
+    return out;
+}
+
+struct short_text figure_term(uint32_t term) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    words_add_term(&text, term);
+    return out;
+}
+
+struct short_text figure_letters(struct node_set set) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_set(&text, set, NULL);
+    return out;
+}
+
+struct short_text figure_names(struct node_set set) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    words_add_names(&text, set);
+    return out;
+}
+
+struct short_text figure_dots(int votes, int need) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    for (int i = 0; i < need; i++) text_add(&text, i < votes ? "●" : "○");
+    return out;
+}
+
+struct short_text figure_votes(const struct state *state, struct node_set voters) {
+    struct short_text out;
+    text_format(out.at, sizeof out.at, "%u of %u votes", state_votes(state, voters),
+                set_count(state_voters(state)));
+    return out;
+}
+
+const char *figure_writes(uint64_t confirmed, uint64_t gone) {
+    static char out[80];
+    return text_format(out, sizeof out, gone > 0 ? "%s confirmed, %s gone" : "%s confirmed",
+                       short_count(confirmed).at, short_count(gone).at);
+}
+
+/* ---- the headline ---- */
+
+struct headline {
+    int count;
+    char line[HEADLINE_LINES][64];
+};
+
+/* Lines that there is no room for are dropped. */
+static void add_line(struct headline *self, const char *line) {
+    if (self->count < HEADLINE_LINES)
+        text_copy(self->line[self->count++], sizeof self->line[0], line);
+}
+
+struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
+    const bool programs = state->elect.programs;
+    const struct node_set leaders =
+        programs ? told_leaders(state, now_us) : state_leaders(state, now_us);
+    *lingers = programs && set_count(leaders) > 1 && told_is_late(state, leaders);
+    return leaders;
+}
+
+/* Of the built-in election's candidates that can win, the one with most votes. */
+static uint8_t best_candidate(const struct scene *self) {
+    uint8_t best = NODE_NONE;
+    int most = -1;
+    for (uint8_t node = 0; node < self->view->nodes; node++) {
+        const enum node_status status = state_status(self->state, node, self->now_us);
+        if (status != STATUS_ELECTED && status != STATUS_STANDING) continue;
+        const int votes = status == STATUS_ELECTED
+                              ? state_votes(self->state, state_signers(self->state, node))
+                              : 0;
+        if (votes <= most || !state_reaches_quorum(self->state, node)) continue;
+        best = node;
+        most = votes;
+    }
+    return best;
+}
+
+/* Adds who wants to lead, and returns its style; STYLE_WARN if nobody does. */
+static enum style add_candidates(const struct scene *self, struct headline *out) {
+    const struct state *state = self->state;
+    if (self->programs) {
+        struct node_set all = SET_EMPTY;
+        for (uint8_t node = 0; node < self->view->nodes; node++) {
+            if (state_status(state, node, self->now_us) == STATUS_ELECTED)
+                all = set_with(all, node);
+        }
+        if (set_is_empty(all)) return STYLE_WARN;
+        const bool one = set_count(all) == 1;
+        const uint32_t term = state->node[set_first(all)].term;
+        add_line(out, text_temp(one ? "◆ %s is a candidate" : "◆ %s are candidates",
+                                figure_letters(all).at));
+        if (one && term != TERM_NONE) add_line(out, text_temp("in term %s", figure_term(term).at));
+        return STYLE_ELECTED;
+    }
+    const uint8_t node = best_candidate(self);
+    if (node == NODE_NONE || !state_is_quorum(state, state_connected(state))) return STYLE_WARN;
+    if (state_status(state, node, self->now_us) == STATUS_STANDING) {
+        add_line(out, text_temp("◇ %s stands for election", node_name(node)));
+        add_line(out, "no votes yet");
+        return STYLE_STANDING;
+    }
+    const struct short_text votes = figure_votes(state, state_signers(state, node));
+    add_line(out, text_temp(self->need > 0 ? "◆ %s asks for votes" : "◆ %s tells the others",
+                            node_name(node)));
+    add_line(out, self->need > 0 ? text_temp("%s, %u needed", votes.at, self->need) : "");
+    return STYLE_ELECTED;
+}
+
+/* Why the built-in election has no candidate. */
+static void add_obstacle(const struct scene *self, struct headline *out) {
+    const struct node_set side = state_connected(self->state);
+    if (!state_is_quorum(self->state, side)) {
+        add_line(out, text_temp("no side has %u vote%s", self->need, plural(self->need)));
+        return;
+    }
+    const struct state_node *first = NULL; /* whose promise ends first */
+    for (uint8_t i = 0; i < self->view->nodes; i++) {
+        const struct state_node *node = &self->state->node[i];
+        if (set_has(side, i) && (first == NULL || node->promise_us < first->promise_us))
+            first = node;
+    }
+    if (first == NULL || first->promise_us <= self->now_us) {
+        add_line(out, "somebody will stand soon");
+        return;
+    }
+    if (first->voted == NODE_NONE) add_line(out, "nobody may vote yet");
+    else add_line(out, text_temp("votes are promised to %s", node_name(first->voted)));
+    add_line(out, text_temp("for another %s", figure_time(first->promise_us - self->now_us).at));
+}
+
+static enum style add_leaders(const struct scene *self, struct headline *out) {
+    const struct state *state = self->state;
+    bool lingers;
+    const struct node_set leaders = leaders_shown(state, self->now_us, &lingers);
+    struct short_text since = figure_time(self->now_us - self->availability.since_us);
+    if (set_is_empty(leaders)) {
+        const enum style style = add_candidates(self, out);
+        add_line(out, text_temp("no leader for %s", since.at));
+        if (set_is_empty(state_live(state))) add_line(out, "all nodes are down");
+        else if (style == STYLE_WARN && !self->programs) add_obstacle(self, out);
+        return style;
+    }
+    const uint8_t leader = set_first(leaders);
+    const struct state_node *node = &state->node[leader];
+    enum style style = STYLE_LEADER;
+    if (lingers) {
+        struct text terms = text_local(64);
+        for (uint8_t i = 0; i < self->view->nodes; i++) {
+            if (!set_has(leaders, i)) continue;
+            text_addf(&terms, "%s%s in term %s", i == leader ? "" : ", ", node_name(i),
+                      figure_term(state->node[i].term).at);
+        }
+        add_line(out, text_temp("★ %s lead", figure_names(leaders).at));
+        add_line(out, terms.at);
+        style = STYLE_WARN;
+    } else if (set_count(leaders) > 1) {
+        add_line(out, "SPLIT BRAIN");
+        add_line(out, text_temp(set_count(leaders) == 2 ? "%s both lead" : "%s all lead",
+                                figure_names(leaders).at));
+        style = STYLE_BAD;
+    } else if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
+        add_line(out, text_temp("★ %s leads for %s more", node_name(leader),
+                                figure_time(node->lease_us - self->now_us).at));
+        add_line(out, text_temp("it reaches %s",
+                                figure_votes(state, state_component(state, leader)).at));
+        add_line(out, text_temp("and needs %u", self->need));
+        return STYLE_WARN;
+    } else {
+        const uint32_t term = self->programs ? node->term : node->lease_term;
+        add_line(out, text_temp("★ %s leads", node_name(leader)));
+        if (!self->programs || term != TERM_NONE)
+            add_line(out, text_temp("term %s", figure_term(term).at));
+        if (self->programs) since = figure_time(self->now_us - node->changed_us);
+    }
+    add_line(out, text_temp("for %s", since.at));
+    return style;
+}
+
+/* Returns the style of the first line.  In a real system, writes matter more than who leads. */
+static enum style headline_of(const struct scene *self, struct headline *out) {
+    const struct writes *writes = &self->state->writes;
+    const bool system = self->view->header.elect.system;
+    const int64_t stopped_us = system ? writes_stopped_us(writes, self->now_us) : 0;
+    *out = (struct headline){ 0 };
+    if (system && !writes_ready(writes)) {
+        add_line(out, "starting");
+        add_line(out, text_temp("for %s", figure_time(self->now_us).at));
+        return STYLE_WARN;
+    }
+    if (stopped_us == 0 || set_count(self->availability.leaders) > 1) return add_leaders(self, out);
+    add_line(out, "NO WRITE CONFIRMED");
+    add_line(out, text_temp("for %ld s", (long)(stopped_us / US_PER_S)));
+    add_leaders(self, out);
+    return STYLE_BAD;
+}
+
+/* ---- the story ---- */
+
+/* Two worlds show their clients' writes, so refused writes to the shared resource are left out:
+ * they would be mistaken for those. */
+static struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
+    struct story story = view->story;
+    story_time(&story, view->state, now_us);
+    const int count = story.count;
+    story.count = 0;
+    for (int i = 0; i < count; i++) {
+        if (d->second == NULL || story.step[i].kind != STORY_REFUSED)
+            story.step[story.count++] = story.step[i];
+    }
+    return story;
+}
+
+struct story story_shown(const struct dashboard *d) {
+    if (story_cursor.picked) return story_cursor.story;
+    return d->view->header.elect.logs ? logs_story(d) : story_of(d, d->view, d->now_us);
+}
+
+int story_step_in_row(const struct story *story, int picked, int rows, int row) {
+    int first = story->count > rows ? story->count - rows + 1 : 1;
+    if (picked > 0 && picked < first) first = picked;
+    return row == 0 ? 0 : first + row - 1;
+}
+
+static enum style step_style(const struct story_step *step) {
+    switch ((int)step->kind) {
+    case STORY_CUT: return STYLE_CUT;
+    case STORY_KILL:
+    case STORY_LAPSE:
+    case STORY_STEP_DOWN:
+    case STORY_REFUSED: return STYLE_WARN;
+    case STORY_STALL: return STYLE_STALLED;
+    case STORY_STAND: return STYLE_TOKEN_ELECTION;
+    case STORY_ASK: return step->need == 0 ? STYLE_ELECTED : STYLE_TOKEN_LEADER;
+    case STORY_LEAD:
+    case STORY_STILL_LEAD: return STYLE_LEADER;
+    case STORY_HEARTBEAT:
+    case STORY_STUCK:
+    case STORY_GIVE_UP:
+    case STORY_IGNORED:
+    case STORY_TWO_LEADERS:
+    case STORY_LOST:
+    case STORY_ENDED:
+    case STORY_ERROR:
+    case STORY_VIOLATION: return STYLE_BAD;
+    default: return STYLE_FOLLOWER;
+    }
+}
+
+static void draw_story(const struct scene *self, struct rect rect) {
+    enum { SIGN_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
+    const bool first = self->view == self->d->view; /* only the first world can be gone back in */
+    const struct story story =
+        first ? story_shown(self->d) : story_of(self->d, self->view, self->now_us);
+    const int picked = first && story_cursor.picked ? story_cursor.at : -1;
+    for (int row = 0; row < rect.rows && row < story.count; row++) {
+        const int at = story_step_in_row(&story, picked, rect.rows, row);
+        const struct story_step *step = &story.step[at];
+        const bool ahead = step->t_us > self->now_us;
+        const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
+        struct text time = text_local(24), text = text_local(64);
+        if (tenths < 100) text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
+        else if (tenths < 100000) text_addf(&time, "+%lld", tenths / 10);
+        else text_addf(&time, "+%lldh", tenths / 36000);
+        if (rect.cols >= SENTENCE_COLS) story_step_say(step, &text);
+        else story_step_say_short(step, &text);
+        cells_begin(self->cells, first ? CLICK_BEAT : CLICK_NOTHING, (uint32_t)at);
+        cells_text(self->cells, rect, row, 0, STYLE_DIM, time.at);
+        cells_text(self->cells, rect, row, SIGN_COL, ahead ? STYLE_DIM : step_style(step),
+                   story_step_sign(step));
+        draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols, ahead ? STYLE_DIM : STYLE_PLAIN,
+                      text.at);
+        if (at == picked) cells_mark(self->cells, rect, row, 0, rect.cols, true);
+        cells_end(self->cells);
+    }
+}
+
+/* Keys to try, in place of the story, until the first key is pressed.  False: they are not shown.
+ */
+static bool draw_first_steps(const struct scene *self, struct rect rect) {
+    static const char *const lines[][2] = { { "K", "kill the leader" },
+                                            { "p", "cut the ring in two" },
+                                            { "L", "begin the course" },
+                                            { "?", "every key" } };
+    if (!self->d->first_start || rect.rows < (int)COUNT_OF(lines) ||
+        state_leader(self->state, self->now_us) == NODE_NONE || !writes_ready(&self->state->writes))
+        return false;
+    for (int i = 0; i < (int)COUNT_OF(lines); i++) {
+        cells_begin(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
+        cells_text(self->cells, rect, i, 2, STYLE_KEY, lines[i][0]);
+        cells_text(self->cells, rect, i, 5, STYLE_PLAIN, lines[i][1]);
+    }
+    cells_end(self->cells);
+    return true;
+}
+
+/* ---- one ring ---- */
+
+void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
+                   struct cells *cells) {
+    enum { LEGEND_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
+    const struct view *view = second ? second_view(d->second, d->now_us) : d->view;
+    out->d = d;
+    out->cells = cells;
+    out->view = view;
+    out->state = view->state;
+    out->now_us = second ? second_time_us(d->second, d->now_us) : d->now_us;
+    out->programs = view->header.elect.programs;
+    out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
+    out->availability = state_availability(view->state, out->now_us);
+
+    const int bars = view->header.elect.clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
+    stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
+    out->rect = rect;
+    if (out->stage.fits) out->rect.rows -= bars; /* else each node's row has its bar */
+
+    /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
+    struct partners partners;
+    struct command planned[LINK_COMMANDS_MAX];
+    for (uint8_t i = 0; i < NODES_MAX; i++) partners.of[i] = i;
+    if (second) partners = second_partners(d->second, d->view->state, view->state, d->now_us);
+    for (uint8_t i = 0; i < NODES_MAX; i++) out->in_first[partners.of[i]] = i;
+    out->cuts = view->state->cuts;
+    for (int i = 0, count = links_commands(d, planned); i < count; i++) {
+        partners_apply(&partners, &planned[i]);
+        (void)cuts_command(&out->cuts, &planned[i]);
+    }
+    out->sides = cuts_sides(&out->cuts, out->side);
+}
+
+/* Without room for the stage: the headline in one row, a row for each node, then the story. */
+static void draw_list(const struct scene *self, const struct headline *headline, enum style style) {
+    const struct rect rect = self->rect;
+    const int spare = rect.rows - self->view->nodes;
+    for (int i = 0, col = 1; spare > 0 && i < headline->count; i++) {
+        const char *line = headline->line[i];
+        if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols)) break;
+        if (i > 0) col += cells_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
+        col += cells_text(self->cells, rect, 0, col, i == 0 ? style : STYLE_PLAIN, line);
+    }
+    int row = spare > 0 ? 1 : 0;
+    for (uint8_t node = 0; node < self->view->nodes; node++)
+        scene_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
+    if (spare >= 4)
+        draw_story(self, scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
+}
+
+/* `rect` is the one that the scene was computed for. */
+static void draw_scene(const struct scene *self, struct rect rect) {
+    const struct dashboard *d = self->d;
+    const struct stage *stage = &self->stage;
+    struct headline headline;
+    const enum style style = headline_of(self, &headline);
+    if (!stage->fits) {
+        draw_list(self, &headline, style);
+        return;
+    }
+    scene_draw_links(self);
+    for (int i = 0; i < headline.count; i++) {
+        const int cols = stage->headline.cols, left = (cols - text_columns(headline.line[i])) / 2;
+        draw_text_cut(self->cells, scene_rect(self, stage->headline), i, left > 0 ? left : 0, cols,
+                      i == 0 ? style : STYLE_PLAIN, headline.line[i]);
+    }
+    const struct rect story = scene_rect(self, stage->story);
+    if (!draw_first_steps(self, story)) draw_story(self, story);
+    if (stage->events.rows > 0 && !d->projector)
+        events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
+    for (uint8_t node = 0; node < self->view->nodes; node++) scene_draw_panel(self, node);
+    rect.row += self->rect.rows;
+    rect.rows -= self->rect.rows;
+    scene_draw_writes(self, rect);
+    if (!display_is_calm() || time_stands(d)) scene_draw_messages(self);
+}
+
+/* ---- two worlds ---- */
+
+static void draw_client(const struct side_client *client, struct rect rect, int row,
+                        struct cells *cells) {
+    static const struct {
+        const char *sign, *text, *brief;
+        enum style style;
+    } looks[] = {
+        [SIDE_UNCONFIRMED] = { "·", "write not confirmed", "no answer", STYLE_WARN },
+        [SIDE_CONFIRMED] = { "✓", "write confirmed by ", "confirmed", STYLE_GOOD },
+        [SIDE_KEPT] = { "✓", "confirmed write kept", "kept", STYLE_GOOD },
+        [SIDE_GONE] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
+    };
+    if (set_is_empty(client->side)) return;
+    const struct short_text side = figure_letters(client->side);
+    const char *sign = looks[client->write].sign;
+    const char *full = text_temp("%s %s's client: %s%s", sign, side.at, looks[client->write].text,
+                                 client->write == SIDE_CONFIRMED ? node_name(client->leader) : "");
+    const char *brief = text_temp("%s %s's write: %s", sign, side.at, looks[client->write].brief);
+    draw_text_cut(cells, rect, row, 0, rect.cols, looks[client->write].style,
+                  text_columns(full) <= rect.cols ? full : brief);
+}
+
+/* What a world's clients were told, and for how long nobody could act or two did harm. */
+static void draw_costs(const struct scene *self, struct rect rect) {
+    const struct writes *writes = &self->state->writes;
+    draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
+    if (self->view->header.elect.clients) {
+        draw_text_cut(self->cells, rect, 0, 0, rect.cols,
+                      writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
+                      figure_writes(writes->confirmed, writes->gone));
+        if (rect.rows == 1) return;
+    }
+    for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
+        draw_client(&self->view->clients.client[i], rect, i, self->cells);
+    const struct short_text outage = figure_time(self->availability.unable_us);
+    const struct short_text harm = figure_time(self->availability.harm_us);
+    const char *const texts[] = {
+        text_temp("nobody could act %s · two did harm %s", outage.at, harm.at),
+        text_temp("nobody could act %s · harm %s", outage.at, harm.at),
+        text_temp("outage %s · harm %s", outage.at, harm.at),
+        text_temp("harm %s", harm.at),
+    };
+    size_t i = 0;
+    while (i + 1 < COUNT_OF(texts) && text_columns(texts[i]) > rect.cols) i++;
+    draw_text_cut(self->cells, rect, rect.rows - 1, 0, rect.cols,
+                  self->availability.harm_us > 0 ? STYLE_BAD : STYLE_PLAIN, texts[i]);
+}
+
+/* Side by side, or one above the other on a narrow, tall screen.  Each has a row of status above
+ * and its costs below. */
+static void draw_worlds(const struct dashboard *d, const struct layout *layout,
+                        struct cells *cells) {
+    enum { SIDE_BY_SIDE_COLS = 70 };
+    const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
+    const int half = (cols - 5) / 4 * 2, upper = (rows - 1) / 2, nodes = d->view->nodes;
+    const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
+    const int clients = d->view->header.elect.system ? 1 : SIDE_CLIENTS;
+    draw_erase(cells, layout->status);
+    for (int second = 0; second < 2; second++) {
+        struct scene scene;
+        const bool right = (second != 0) != d->second->left;
+        struct rect rect = { top, right ? cols - 1 - half : 1, rows, half };
+        if (stacked) rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
+        const int costs = rect.rows >= nodes + clients + 3 ? clients + 1 : 1; /* nodes come first */
+        const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
+        scene_compute(&scene, d, second, ring, cells);
+        scene_draw_status(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
+        draw_scene(&scene, ring);
+        draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
+    }
+    if (stacked) { /* lessons speak of left and right */
+        draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "",
+                   "↑ left world, ↓ right world");
+    }
+    for (int row = 0; !stacked && row < rows; row++)
+        cells_put(cells, (struct rect){ top, 0, rows, cols }, row, (cols - 1) / 2, U'│',
+                  STYLE_FRAME);
+}
+
+/* ---- the page and its keys ---- */
+
+static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    /* In the present, a story goes on under the cursor, and may lose some of its early steps. */
+    struct story_cursor *cursor = &story_cursor;
+    if (cursor->picked && !d->playhead.past) {
+        const struct story now = story_of(d, d->view, d->now_us);
+        const uint64_t event = cursor->story.step[cursor->at].first;
+        cursor->picked = now.count > cursor->at && now.began_us == cursor->story.began_us;
+        cursor->story = now;
+        while (cursor->at > 0 && now.step[cursor->at].first > event) cursor->at--;
+    }
+    if (d->second != NULL) {
+        draw_worlds(d, layout, cells);
+        return;
+    }
+    struct scene scene;
+    const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
+    scene_compute(&scene, d, false, rect, cells);
+    draw_scene(&scene, rect);
+}
+
+void story_pick(struct dashboard *d, int at) {
+    story_cursor.story = story_shown(d);
+    story_cursor.picked = story_cursor.story.count > 0;
+    if (story_cursor.picked) story_cursor.at = clamp(at, 0, story_cursor.story.count - 1);
+    else answer_refuse(d, "nothing has happened yet");
+}
+
+static void key_move(struct dashboard *d, int code) {
+    const int from = story_cursor.picked ? story_cursor.at : story_shown(d).count;
+    story_pick(d, from + (code == CODE_UP ? -1 : 1));
+}
+
+static void key_go(struct dashboard *d, int code) {
+    if (story_cursor.picked) go_to(d, story_cursor.story.step[story_cursor.at].t_us);
+    else key_read_on(d, code);
+}
+
+/* Leaves what was begun last. */
+static void key_leave(struct dashboard *d, int code) {
+    struct player_page page;
+    if (d->playhead.past && d->live) key_now(d, code);
+    else if (story_cursor.picked) story_cursor.picked = false;
+    else if (player_page(&d->session->player, d->present_us, &page)) library_stop(d);
+    else answer_with(d, "nothing to go back from%s", display_is_page() ? "" : "; q quits");
+}
+
+bool main_click(struct dashboard *d, struct click click) {
+    if (click.on != CLICK_BEAT) return false;
+    story_pick(d, (int)click.number);
+    key_go(d, CODE_ENTER);
+    return true;
+}
+
+static bool step_is_picked(const struct dashboard *d) {
+    (void)d;
+    return story_cursor.picked;
+}
+
+const struct key main_keys[] = {
+    { "Enter", key_go, "go there", .useful = step_is_picked },
+    { "Enter", key_read_on, "begins the next", .useful = playlist_waits },
+    { "Up Down", key_move, "story",
+      "pick a moment of the story; Enter goes there, e lists its events", .rank = 7 },
+    { "Esc", key_leave, .also = "^G" },
+    { 0 },
+};
+
+const struct page main_page = {
+    .name = "dashboard",
+    .title = "Keys",
+    .keys = main_keys,
+    .draw = main_draw,
+    .click = main_click,
+    .state = &story_cursor,
+    .state_bytes = sizeof story_cursor,
+};
