@@ -51,18 +51,17 @@ const char *why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
     if (d->playhead.past || d->session->recorded) return why_no_branch(d);
     if (!d->ended) return NULL;
-    return display_is_page() ? "the run is over: :restart begins anew"
+    return display_is_page() ? "the run is over: :restart starts again"
                              : "the run is over: q leaves";
 }
 
 bool may_act(struct dashboard *d) {
     struct layout layout;
-    if (d->seek.active) return true; /* it was allowed then */
+    if (d->seek.active) return true; /* it was allowed when the link was made */
     layout_of(d, &layout);
-    /* acting blindly is not meant; few letters fit */
+    /* nothing is done that could not be seen */
     const char *why_not = layout.too_small ? "not done: too small" : why_not_act(d);
-    if (why_not != NULL) answer_refuse(d, "%s", why_not);
-    return why_not == NULL;
+    return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
 
 /* ---- what is shown -------------------------------------------------------------------------- */

@@ -160,7 +160,7 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     };
     if (key->word == NULL && key->help == NULL) return false;
     if (key->press == key_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
-        key->press == input_keys[0].press)
+        key == &input_keys[0] || key == &input_keys[1])
         return false;
     for (size_t i = 0; i < sizeof of_lessons / sizeof of_lessons[0]; i++) {
         if (key->press == of_lessons[i] && d->session->player.count == 0) return false;

@@ -31,13 +31,11 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     enum { EXTRA_COLS = WORD_COLS + 4 * FIELD_COLS };
     const struct elect_config *elect = &view->header.elect;
     struct columns t = { rect, .link_cols = (rect.cols - NAME_COLS - EXTRA_COLS) / view->nodes };
-    if (t.link_cols < LINK_COLS_MIN) t.link_cols = LINK_COLS_MIN;
-    if (t.link_cols > LINK_COLS_MAX) t.link_cols = LINK_COLS_MAX;
+    t.link_cols = clamp(t.link_cols, LINK_COLS_MIN, LINK_COLS_MAX);
     t.has_words = NAME_COLS + view->nodes * t.link_cols + 1 + EXTRA_COLS <= rect.cols;
     t.link_col = NAME_COLS + (t.has_words ? WORD_COLS : 0);
     int used = t.link_col + view->nodes * t.link_cols + 1;
-    t.bar_cols = rect.cols - used - 4 * FIELD_COLS - 2;
-    if (t.bar_cols > BAR_COLS_MAX) t.bar_cols = BAR_COLS_MAX;
+    t.bar_cols = clamp(rect.cols - used - 4 * FIELD_COLS - 2, 0, BAR_COLS_MAX);
 
     /* programs make no promises, do not report their votes, and may have no leases */
     bool wanted[FIELDS] = { [LEADER] = true, [HEARD] = elect->programs && !elect->system };
@@ -159,23 +157,6 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
     cells_rect_click(cells, rect, CLICK_NODE, node);
 }
 
-static void draw_table(const struct dashboard *d, struct rect rect, struct cells *cells) {
-    static const char *const headings[FIELDS] = {
-        "leader", "heard", "promise", "", "lease", "vote"
-    };
-    const struct columns t = fit_table(d->view, rect);
-    (void)cells_text(cells, rect, 0, 1, STYLE_DIM, t.has_words ? "from    to" : "to");
-    for (int field = 0; field < FIELDS; field++) {
-        if (t.col[field] > 0)
-            (void)cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
-    }
-    for (uint8_t i = 0; i < d->view->nodes; i++) {
-        (void)cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
-                         i == cursor_to ? STYLE_KEY : STYLE_TITLE, node_name(i));
-        draw_row(d, &t, i, cells);
-    }
-}
-
 /* ---- below the table, as far as there is room ------------------------------------------------ */
 
 static void draw_explanation(const struct dashboard *d, struct rect rect, struct cells *cells) {
@@ -238,16 +219,32 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
 }
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    static const char *const headings[FIELDS] = {
+        "leader", "heard", "promise", "", "lease", "vote"
+    };
     const int table_rows = d->view->nodes + 1;
     struct rect rect = layout->body;
+    if (rect.rows < table_rows) {
+        draw_explanation(d, rect, cells);
+        return;
+    }
     if (rect.rows > table_rows)
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
                           "who believes what", "");
-    if (rect.rows >= table_rows) {
-        draw_table(d, rect, cells);
-        rect.row += table_rows;
-        rect.rows -= table_rows;
+
+    const struct columns t = fit_table(d->view, rect);
+    (void)cells_text(cells, rect, 0, 1, STYLE_DIM, t.has_words ? "from    to" : "to");
+    for (int field = 0; field < FIELDS; field++) {
+        if (t.col[field] > 0)
+            (void)cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
     }
+    for (uint8_t i = 0; i < d->view->nodes; i++) {
+        (void)cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
+                         i == cursor_to ? STYLE_KEY : STYLE_TITLE, node_name(i));
+        draw_row(d, &t, i, cells);
+    }
+    rect.row += table_rows;
+    rect.rows -= table_rows;
     draw_explanation(d, rect, cells);
 }
 

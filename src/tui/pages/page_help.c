@@ -25,9 +25,11 @@ struct help {
 /* The search also finds it by `keyword`, which may be NULL. */
 static void add(struct help *help, const char *label, enum style style, const char *text,
                 const char *keyword) {
-    const char *all = text_temp("%s  %s  %s", label, text, keyword != NULL ? keyword : "");
     help->entries++;
-    if (text_find(all, strlen(all), state.search.text) < 0) return;
+    if (state.search.length > 0) {
+        const char *all = text_temp("%s  %s  %s", label, text, keyword != NULL ? keyword : "");
+        if (text_find(all, strlen(all), state.search.text) < 0) return;
+    }
     if (help->heading != NULL) {
         help->sheet.row += help->found > 0;
         sheet_add(&help->sheet, STYLE_TITLE, NULL, STYLE_TITLE, help->heading);
@@ -294,9 +296,10 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-void help_open(struct dashboard *d, const char *search) {
+bool help_open(struct dashboard *d, const char *search) {
     line_set(&state.search, search);
     page_open(d, &help_page);
+    return true;
 }
 
 static void close_help(void) {

@@ -1,6 +1,6 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
-#include "tui/pages/pages.h"
 #include "tui/config.h"
+#include "tui/pages/pages.h"
 #include "tui/save.h"
 #include "tui/terminal/display.h"
 
@@ -61,23 +61,7 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     return true;
 }
 
-static bool run_help(struct dashboard *d, const char *rest) {
-    help_open(d, rest);
-    return true;
-}
-
-static void run_stop(struct dashboard *d, int code) {
-    (void)code;
-    library_stop(d);
-}
-
-static void run_forget(struct dashboard *d, int code) {
-    (void)code;
-    progress_forget(d);
-}
-
-static void run_projector(struct dashboard *d, int code) {
-    (void)code;
+static void toggle_projector(struct dashboard *d) {
     d->projector = !d->projector;
     pace_apply(d);
 }
@@ -95,7 +79,7 @@ const struct prompt_word prompt_words[] = {
       run_beside, .name = worlds_name },
     { "exec", "exec NODE COMMAND",
       "run a command inside a node of a real system: exec B redis-cli role", .run = output_exec },
-    { "stop", "stop", "stop the scenario; what it did stays", .key = run_stop },
+    { "stop", "stop", "stop the scenario; what it did stays", .action = library_stop },
     { "until", "until [CONDITION | off]",
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
@@ -106,12 +90,11 @@ const struct prompt_word prompt_words[] = {
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
       .for_logs = true },
     { "theme", "theme NAME", "other colours", run_choice, .name = theme_name, .for_logs = true },
-
-    { "forget", "forget", "forget which lessons are done", .key = run_forget },
+    { "forget", "forget", "forget which lessons are done", .action = progress_forget },
     { "projector", "projector", "large tokens, slow votes and no small print; again: as usual",
-      .key = run_projector },
+      .action = toggle_projector },
     { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
-      run_help, .for_logs = true },
+      help_open, .for_logs = true },
     { "pause", "pause", "stop the clock, or let it run", .key = key_pause, .for_logs = true },
     { "undo", "undo", "undo the last fault", .key = key_undo },
     { "quit", "quit", "quit; so does :q", .key = key_quit, .for_logs = true },
@@ -259,31 +242,33 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     return true;
 }
 
-/* Returns NULL, or why it cannot be run. */
-static const char *run_statement(struct dashboard *d, const struct statement *statement) {
+static bool run_statement(struct dashboard *d, const struct statement *statement) {
     struct command commands[STATEMENT_COMMANDS_MAX];
+    struct statement_error error;
     struct text warning = text_local(ANSWER_BYTES);
+    if (!statement_suits(statement, &d->view->header.elect, &error))
+        return answer_refuse(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
-        return "only a scenario waits; `until` stops the clock when this is true";
+        return answer_refuse(d, "only a scenario waits; `until` stops the clock when this is true");
     if (statement->kind >= STATEMENT_SAY)
-        return "only a scenario talks to its reader, and ends; quit leaves";
-    if (!may_act(d)) return d->answer;
+        return answer_refuse(d, "only a scenario talks to its reader, and ends; quit leaves");
+    if (!may_act(d)) return false;
     add_to_history();
     if (statement->kind == STATEMENT_EXPECT) {
         (void)prompt_expect(d, statement);
-        return NULL;
+        return true;
     }
+
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct whom whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(statement, &whom, commands);
-    if (count == 0)
-        return leader == NODE_NONE ? "nobody leads at the moment, so `leader` names no node"
-                                   : "that names no node at the moment";
-
+    if (count == 0 && leader == NODE_NONE)
+        return answer_refuse(d, "nobody leads at the moment, so `leader` names no node");
+    if (count == 0) return answer_refuse(d, "that names no node at the moment");
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         answer_refuse(d, "%s", warning.at);
     (void)act_on_ring(d, commands, count);
-    return NULL;
+    return true;
 }
 
 /* A line that is no statement may be settings, which restart the run. */
@@ -307,35 +292,32 @@ static bool run_line(struct dashboard *d) {
     int64_t us;
     memcpy(line, prompt.line.text, sizeof line);
     for (int end = prompt.line.length; end > 0 && line[end - 1] == ' '; end--) line[end - 1] = '\0';
-    const char *text = line + strspn(line, " "), *wrong;
+    const char *text = line + strspn(line, " ");
     const struct prompt_word *own = find_word(text);
     prompt.error_at = 0;
     if (*text == '\0') return true;
+    if (d->view->header.elect.logs && (own == NULL || !own->for_logs))
+        return answer_refuse(d, "%s", why_no_branch(d));
 
-    if (d->view->header.elect.logs && (own == NULL || !own->for_logs)) {
-        wrong = why_no_branch(d);
-    } else if (own != NULL) {
+    if (own != NULL) {
         const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");
         add_to_history();
         prompt.error_at = (int)(rest - line);
         if (own->run != NULL) return own->run(d, rest);
-        if (*rest == '\0') own->key(d, CODE_NONE);
-        wrong = *rest == '\0' ? NULL : "expected nothing more";
-    } else if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes,
-                               &statement, &error)) {
-        const bool suits = statement_suits(&statement, &d->view->header.elect, &error);
-        wrong = suits ? run_statement(d, &statement) : error.message;
-    } else if (is_settings(text)) {
-        prompt.error_at = (int)(text - line);
-        return run_restart(d, text);
-    } else if (text_parse_duration(text + (*text == '+'), strcspn(text + (*text == '+'), " "),
-                                   &us)) {
-        prompt.error_at = (int)(text - line);
-        wrong = "no time here: a statement is carried out at once";
-    } else {
-        return refuse(d, &error);
+        if (*rest != '\0') return answer_refuse(d, "expected nothing more");
+        if (own->key != NULL) own->key(d, CODE_NONE);
+        else own->action(d);
+        return true;
     }
-    return wrong == NULL || answer_refuse(d, "%s", text_temp("%s", wrong));
+    if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes, &statement,
+                        &error))
+        return run_statement(d, &statement);
+    const char *time = text + (*text == '+');
+    const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
+    if (!has_time && !is_settings(text)) return refuse(d, &error);
+    prompt.error_at = (int)(text - line);
+    if (has_time) return answer_refuse(d, "no time here: a statement is carried out at once");
+    return run_restart(d, text);
 }
 
 /* A line with a mistake comes back to be corrected. */

@@ -52,13 +52,6 @@ bool input_type(struct dashboard *d, int code) {
     return true;
 }
 
-static void cancel(struct dashboard *d, int code) {
-    (void)code;
-    line_set(line, "");
-    on_change(d);
-    page_close(d);
-}
-
 static void edit(struct dashboard *d, int code) {
     const bool at_end = line->cursor == line->length;
     int from = line->cursor;
@@ -82,6 +75,11 @@ static void edit(struct dashboard *d, int code) {
         line_replace(line, from, "", 0);
         break;
     case CONTROL('U'): line_set(line, ""); break;
+    case CODE_ESC:
+    case CONTROL('G'):
+        line_set(line, "");
+        page_close(d);
+        break;
     default: /* Backspace; in an empty line it deletes the : or / and so closes the dialog */
         if (line->length == 0) page_close(d);
         line_replace(line, from - (from > 0), "", 0);
@@ -94,7 +92,7 @@ const struct key input_keys[] = {
       "Home End ^B ^F ^A ^E" },
     { "Backspace", edit, .help = "delete a character (also Delete); ^W a word, ^U the line",
       "Delete ^H ^D ^W ^U" },
-    { "Esc", cancel, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { "Esc", edit, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
     { 0 },
 };
 
@@ -104,21 +102,17 @@ static bool is_on_menu(const struct dashboard *d) {
     return d->on_top[d->on_top_count - 2] == &menu_page;
 }
 
-/* Presses the key on the sheet below. */
+/* The key goes to the sheet below; Enter only to a menu, and it ends the search. */
 static void pass_down(struct dashboard *d, int code) {
+    const bool passes = code != CODE_ENTER || is_on_menu(d);
     page_close(d);
-    key_find(d, code)->press(d, code);
+    if (passes) key_find(d, code)->press(d, code);
     if (code != CODE_ENTER) page_open(d, &search_page);
-}
-
-static void accept(struct dashboard *d, int code) {
-    if (is_on_menu(d)) pass_down(d, code);
-    else page_close(d);
 }
 
 static const struct key keys[] = {
     { "Up Down", pass_down, "move", .useful = is_on_menu },
-    { "Enter", accept, "do it", .help = "keep the filter; in a menu: choose the row" },
+    { "Enter", pass_down, "do it", .help = "keep the filter; in a menu: choose the row" },
     { 0 },
 };
 

@@ -57,11 +57,6 @@ static int default_scale(const struct view *view, int rows) {
     return at;
 }
 
-static int limit_zoom(const struct canvas *c, int zoom) {
-    if (zoom > c->scale) return c->scale;
-    return zoom < c->scale - (SCALES - 1) ? c->scale - (SCALES - 1) : zoom;
-}
-
 /* The time of the last row when following.  A steady leader is dull, so its election stays in
  * view; and while all wait for a promise to end, the last thing that happened does. */
 static int64_t last_row_us(const struct canvas *c) {
@@ -115,15 +110,12 @@ static struct canvas lay_out(const struct dashboard *d) {
         rows -= words;
         c.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
     }
-    if (rows > DIAGRAM_ROWS_MAX) rows = DIAGRAM_ROWS_MAX;
     c.head = (struct rect){ in.row, in.col, 1, cols };
-    c.rect = (struct rect){ in.row + 1, in.col, rows > 0 ? rows : 0, cols };
-    c.spacing = (cols - GUTTER - 3) / d->view->nodes;
-    if (c.spacing < SPACING_MIN) c.spacing = SPACING_MIN;
-    if (c.spacing > SPACING_MAX) c.spacing = SPACING_MAX;
+    c.rect = (struct rect){ in.row + 1, in.col, clamp(rows, 0, DIAGRAM_ROWS_MAX), cols };
+    c.spacing = clamp((cols - GUTTER - 3) / d->view->nodes, SPACING_MIN, SPACING_MAX);
 
     c.scale = default_scale(d->view, rows);
-    c.row_us = scales_us[c.scale - limit_zoom(&c, state.zoom)];
+    c.row_us = scales_us[clamp(c.scale - state.zoom, 0, SCALES - 1)];
     const int64_t last_us = last_row_us(&c);
     c.stays = last_us < d->now_us;
     c.top_us = state.held ? state.top_us : last_us - (rows - 1) * c.row_us;
@@ -674,7 +666,7 @@ static void toggle_acks(struct dashboard *d, int code) {
 static void zoom(struct dashboard *d, int code) {
     struct canvas c = lay_out(d);
     struct event event;
-    const int wanted = limit_zoom(&c, state.zoom + (code == 'X' ? -1 : 1));
+    const int wanted = clamp(state.zoom + (code == 'X' ? -1 : 1), c.scale - SCALES + 1, c.scale);
     int64_t middle_us = c.top_us + c.rect.rows * c.row_us / 2;
     if (wanted == state.zoom) {
         answer_refuse(d, code == 'X' ? "as far as it goes" : "as near as it goes");

@@ -135,23 +135,14 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
 
 /* ---- drawing --------------------------------------------------------------------------------- */
 
-static enum style label_style(const struct why_line *line) {
-    if (line->label != NULL) return STYLE_DIM;
-    switch ((int)line->kind) {
-    case WHY_IS_HELD: return STYLE_GOOD;
-    case WHY_IS_FAILED:
-    case WHY_IS_BROKEN: return STYLE_BAD;
-    case WHY_IS_RULE:
-    case WHY_IS_WHEN: return STYLE_KEY;
-    case WHY_IS_NOTE:
-    case WHY_IS_WHAT_IF: return STYLE_WARN;
-    default: return STYLE_DIM;
-    }
-}
-
 /* heading: may be NULL */
 static void add_answer(struct sheet *sheet, const char *heading, const struct why *why,
                        bool ascii) {
+    static const enum style styles[WHY_IS_COUNT] = {
+        [WHY_IS_HELD] = STYLE_GOOD,    [WHY_IS_FAILED] = STYLE_BAD, [WHY_IS_BROKEN] = STYLE_BAD,
+        [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
+        [WHY_IS_WHAT_IF] = STYLE_WARN, [WHY_IS_SO] = STYLE_DIM,     [WHY_IS_SOURCE] = STYLE_DIM,
+    };
     if (heading != NULL) sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, heading);
     for (int i = 0; i < why->count; i++) {
         const struct why_line *line = &why->line[i];
@@ -160,7 +151,9 @@ static void add_answer(struct sheet *sheet, const char *heading, const struct wh
         if (!ascii && line->kind == WHY_IS_FAILED) label = "✗";
         if (line->label != NULL) label = line->label;
         if (line->kind == WHY_IS_SAYS) sheet_add(sheet, STYLE_TITLE, NULL, STYLE_TITLE, line->text);
-        else sheet_add(sheet, label_style(line), label, STYLE_PLAIN, line->text);
+        else
+            sheet_add(sheet, line->label != NULL ? STYLE_DIM : styles[line->kind], label,
+                      STYLE_PLAIN, line->text);
     }
 }
 

@@ -207,7 +207,7 @@ struct line {
 };
 
 /* Opens a PAGE_INPUT that edits this line; `changed` is called after each edit. */
-void input_open(struct dashboard *d, const struct page *page, struct line *line,
+void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d));
 /* Types a character.  False: no line is being edited. */
 bool input_type(struct dashboard *d, int code);
@@ -227,7 +227,7 @@ enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
 #define KEYS_SCROLL_ALSO "PgUp PgDn Home End Space k j WheelUp WheelDown"
 
 /* One key or click from the terminal or from a script. */
-void key_press(struct dashboard *d, const struct term_key *key);
+void key_press(struct dashboard *d, const struct term_key *pressed);
 /* A key that a lesson waits for, replayed from a link.  False: no lesson waits for it. */
 bool key_press_again(struct dashboard *d, int code);
 /* What the key does on the page on top; NULL: nothing. */
@@ -307,7 +307,7 @@ typedef void menu_choice(struct dashboard *d, const struct menu *menu);
 struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
                        void (*fill)(struct menu *menu, const char *search));
 /* Returns the new row, a choice. */
-struct menu_row *menu_add(struct menu *menu, const char *name, const char *help);
+struct menu_row *menu_add(struct menu *self, const char *name, const char *help);
 
 /* What the dialog on top would do to the links.  Returns the number of commands. */
 enum { LINK_COMMANDS_MAX = 2 };
@@ -322,7 +322,9 @@ struct prompt_word {
     const char *word, *syntax, *help; /* help NULL: not listed */
     /* rest: what follows the word.  False: the answer says what is wrong with it. */
     bool (*run)(struct dashboard *d, const char *rest);
-    key_function *key;          /* instead of `run`, for a word that stands alone */
+    /* Instead of `run`, for a word that stands alone: one of these. */
+    void (*action)(struct dashboard *d);
+    key_function *key;
     const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
     bool for_logs;              /* it works on log files, too */
 };
@@ -334,8 +336,8 @@ const char *prompt_error(void);
 /* Starts to judge an expectation.  False: the answer says why not. */
 bool prompt_expect(struct dashboard *d, const struct statement *statement);
 
-/* Opens the help with only the lines that contain `search`. */
-void help_open(struct dashboard *d, const char *search);
+/* Opens the help with only the lines that contain `search`.  Returns true. */
+bool help_open(struct dashboard *d, const char *search);
 /* Shows this branch, as a user's choice. */
 void branch_choose(struct dashboard *d, int to);
 
