@@ -324,6 +324,49 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
                        struct launcher *launcher, enum lockstep_kind kind, struct event_sink *sink,
                        struct sim **out, struct err_info *info);
 
+/* ==== `check -- PROGRAM`: every order of messages, wakes and crashes (see explore.h).
+ *
+ * The programs must hand over their `memory`.  program/explorer.h says how it works. */
+
+/* Something that changes a node's answer, but is not in its `memory`. */
+struct memory_gap {
+    uint8_t node;
+    char memory[300], input[EVENT_WORD_BYTES + 40];
+    char answer[2][400]; /* when given that memory, and when it had got there by itself */
+    char missing[EVENT_WORD_BYTES + 40]; /* the input from which it learned it; "": unknown */
+};
+
+struct program_check {
+    /* The caller sets these two and zeroes the rest; the check completes them. */
+    struct trace_header header;
+    struct explore_config config;
+
+    struct search_stats stats;
+    uint32_t answers;     /* that the programs were asked for */
+    bool symmetric;       /* the nodes are interchangeable, and the search used that */
+    bool led;             /* some node has, in some state */
+    bool has_terms;       /* some node reports one */
+    uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */
+    enum property broken; /* PROPERTY_COUNT: none */
+    uint32_t steps;       /* of its counterexample */
+    bool forgets;         /* `memory` has a gap, so `broken` means nothing */
+    struct memory_gap gap;
+    struct unjudged unjudged;
+    struct explorer *explorer; /* owned */
+};
+
+/* Borrows command and launcher until program_check_close(), which is due even after an error.
+ * Errors: ERR_USAGE (these programs cannot be explored), ERR_BUDGET, ERR_NO_MEMORY, and those of
+ * process_start(). */
+enum err program_check_run(struct program_check *self, const char *command,
+                           struct launcher *launcher, const struct search_limits *limits,
+                           struct err_info *info);
+void program_check_close(struct program_check *self);
+
+#define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
+/* The events of the counterexample; step n is at n * PROGRAM_CHECK_STEP_US.  False: no memory. */
+bool program_check_replay(struct program_check *self, struct event_sink *sink);
+
 /* ==== For the other sources of this room. */
 
 bool buffer_add_line(struct buffer *self, const char *line, size_t length); /* and a newline */
@@ -416,373 +459,5 @@ void pool_take(struct pool *self, struct host *host, uint8_t node);
 /* At the end of a run: keeps those of its processes that may be reused. */
 void pool_return(struct pool *self, struct host *host, bool records);
 void pool_free_all(struct launcher *launcher);
-
-/* ==== Numbers by 64-bit keys: fingerprints of what they stand for. */
-
-/* Zeroed: empty. */
-struct index {
-    struct index_entry {
-        uint64_t key; /* 0: free */
-        uint32_t number;
-    } * entry;            /* owned */
-    uint32_t mask, count; /* entries less one, a power of two; how many are used */
-};
-
-/* Makes room for one more.  False: there is no memory. */
-bool index_reserve(struct index *self);
-/* Requires: index_reserve() said yes, and the key is not there; key > 0. */
-void index_put(struct index *self, uint64_t key, uint32_t number);
-void index_free(struct index *self);
-
-static inline uint32_t index_place(const struct index *self, uint64_t key) {
-    return (uint32_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & self->mask;
-}
-
-/* 0: it is not there. */
-static inline uint32_t index_find(const struct index *self, uint64_t key) {
-    if (self->entry == NULL) return 0;
-    for (uint32_t at = index_place(self, key);; at = (at + 1) & self->mask) {
-        if (self->entry[at].key == key) return self->entry[at].number;
-        if (self->entry[at].key == 0) return 0;
-    }
-}
-
-/* ==== JSON that programs said, each once, under a number.
- *
- * Two values are the same word when they differ in nothing but blanks and the order of keys.  Nodes
- * may change names with each other: the word then speaks of the others.
- *
- * Owns what it keeps.  Numbers begin with 1 and never change.
- */
-
-enum { WORDS_MAX = UINT16_MAX };
-
-struct words {
-    const struct trace_header *header; /* borrowed: what nodes are called */
-    char **word;                       /* owned, as each was said first; [0] is nothing */
-    uint32_t count, room;              /* with [0] */
-    struct index index;
-    struct buffer scratch;
-    size_t bytes; /* of all texts */
-};
-
-void words_init(struct words *self, const struct trace_header *header);
-void words_close(struct words *self);
-
-/* The number of a JSON value; 0: there is no memory, or no number left. */
-uint16_t words_take(struct words *self, const char *value);
-/* The number of the same with other names. */
-uint16_t words_rename(struct words *self, uint16_t word, const uint8_t to[NODES_MAX]);
-
-static inline const char *words_get(const struct words *self, uint16_t word) {
-    return self->word[word];
-}
-
-/* ==== What programs answer, each thing asked once and remembered.
- *
- * A node that hands over its `memory` is its local state: all that it will ever answer depends on
- * that and on the next line.  So one process a node is asked, `memory` beside every line, and
- * everything after that is looked up.  But every `init` is answered by a new process, for a crash
- * leaves nothing but what was stored.
- *
- * An answer can break off: of what stands behind its last `store` any message may have left when a
- * node dies (each link is a channel of its own), and what was stored before is stored.  These are
- * further upshots of the same step.
- *
- * Local states, words, steps and upshots have numbers that never change.  One thread.
- */
-
-enum { LOCALS_MAX = UINT16_MAX, PERMUTATIONS_MAX = 120, EXPLORED_NODES_MAX = EXPLORE_NODES_MAX };
-
-/* How a node stands between two lines.  Zeroed whole: compared as bytes. */
-struct local {
-    uint8_t node;
-    bool alive, waits;       /* for a wake */
-    uint16_t memory, stored; /* words; 0: none */
-    struct reported standing;
-};
-
-/* What a node can be told. */
-enum { INPUT_WAKE = 1 << 24, INPUT_HAND_OVER, INPUT_INIT = 2 << 24 }; /* INIT + which life it is */
-static inline uint32_t input_message(uint8_t from, uint16_t body) {
-    return (uint32_t)from << 16 | body;
-}
-
-struct sending {
-    uint16_t to, body;
-};
-
-/* What an answer comes to: all of it, or what had left when its node died. */
-struct upshot {
-    uint16_t local;
-    uint16_t sendings; /* how many, from `first` on; for each link in their order */
-    uint32_t first;
-    bool leads;      /* by the whole answer its node leads, in `term` … */
-    bool claims;     /* … and says so just now */
-    uint8_t follows; /* or whom it says that it follows there; NODE_NONE */
-    uint8_t stores;  /* so many of its `store` lines count … */
-    uint64_t sent;   /* … and these of its messages */
-    uint32_t term;   /* TERM_NONE */
-};
-
-struct step {
-    uint16_t local;
-    uint32_t input;
-    uint32_t first, upshots; /* the first is the whole answer */
-    struct answer answer;
-    enum answer_end end;
-    char *ended; /* owned; how its program has; NULL: it has not */
-    bool wrong;  /* the program broke the protocol, or did not end its answer */
-    bool falls;  /* the term */
-};
-
-struct book {
-    const struct trace_header *header; /* borrowed */
-    const char *command;               /* borrowed */
-    bool named;                        /* somebody has told a term with a name */
-    struct launcher *launcher;         /* borrowed */
-    struct process process[EXPLORED_NODES_MAX];
-    bool told[EXPLORED_NODES_MAX]; /* something: such a process is not as it was born */
-    struct process next;           /* starts, for whoever is born next */
-    struct words words;
-    struct local *local; /* owned, as all below; [0] is nobody */
-    uint16_t *dead;      /* each as it is once killed; 0: not asked yet */
-    struct step *step;   /* [0] is none */
-    struct upshot *upshot;
-    struct sending *sending;
-    struct table {
-        uint32_t count, room;
-    } locals, steps, upshots, sendings;
-    struct index local_index, step_index;
-    bool files;   /* a process that has ended had written some */
-    bool later;   /* it is another time, and another `seed` */
-    enum err err; /* it cannot go on: *info says why */
-    struct err_info info;
-    char line[2 * HOST_LINE_BYTES]; /* the last that was told */
-};
-
-/* Starts a process for each node.  On failure it is closed again. */
-enum err book_open(struct book *self, const struct trace_header *header, const char *command,
-                   struct launcher *launcher, struct err_info *info);
-void book_close(struct book *self);
-/* Has a node written any?  What it knows from these is not wound back. */
-bool book_has_files(const struct book *self);
-size_t book_bytes(const struct book *self);
-
-/* The number of a local state; 0: self->err. */
-uint16_t book_local(struct book *self, const struct local *local);
-/* As it is once it was killed. */
-uint16_t book_dead(struct book *self, uint16_t local);
-/* Finds that out for all, so that several threads may read the book.  False: self->err. */
-bool book_complete(struct book *self);
-/* Who was never started. */
-uint16_t book_unborn(struct book *self, uint8_t node);
-
-/* What the node answers, from the book or from its program.  0: self->err. */
-uint32_t book_ask(struct book *self, uint16_t local, uint32_t input);
-static inline uint32_t book_known(const struct book *self, uint16_t local, uint32_t input) {
-    return index_find(&self->step_index, (uint64_t)local << 32 | input);
-}
-static inline uint32_t book_step(struct book *self, uint16_t local, uint32_t input) {
-    const uint32_t known = book_known(self, local, input);
-    return known != 0 ? known : book_ask(self, local, input);
-}
-
-/* The step with which a node began; 0: none did. */
-uint32_t book_first(const struct book *self, uint8_t node);
-/* The same for what may never happen: an answer that is wrong is not remembered. */
-uint32_t book_try(struct book *self, uint16_t local, uint32_t input);
-/* The word with other names.  0: self->err. */
-uint16_t book_rename(struct book *self, uint16_t word, const uint8_t to[NODES_MAX]);
-
-/* Would a node have answered something else at another time, or with another `seed`? */
-bool book_needs_time(struct book *self);
-
-/* Something that changes an answer, and is not in `memory`. */
-struct untold {
-    uint8_t node;
-    char memory[300], told[EVENT_WORD_BYTES + 40]; /* this line, with this memory … */
-    char answer[2][400]; /* … was answered by the first; when it had come there by itself, by the
-                            second */
-    char missing[EVENT_WORD_BYTES + 40]; /* it learned that from this line; "": nobody knows when */
-};
-
-/* Does a node answer the same when it goes on by itself?  It is told `memory` only where a step
- * does not go on from the one before. steps  of a node False: *out says what it does otherwise. */
-bool book_confirm(struct book *self, const uint32_t *steps, size_t count, struct untold *out);
-
-/* ==== A whole ring of programs in one array of numbers, and all that can
- * happen to it next.
- *
- * What can happen: the first message on a link arrives, arrives and will do so again, or is lost; a
- * node is woken that asked for it, at any moment; it dies, also in the middle of its answer; who is
- * dead starts again; a leader is asked to hand over.  Time plays no part.  A link holds so many
- * messages, and none twice in a row: what more is sent there is lost.
- *
- * Judged as trace/judge_programs.c does, S1, S3, S6 and N1; for that a state knows who has led in
- * each term, and who is followed there.
- */
-
-/* Numbers of a state, at most: locals, budget, full, leaders, links. */
-enum {
-    WORLD_LENGTH_MAX = EXPLORED_NODES_MAX + 3 + (TERMS_MAX + 1) * (EXPLORED_NODES_MAX + 1) +
-                       EXPLORED_NODES_MAX * EXPLORED_NODES_MAX * CHANNEL_MAX
-};
-
-/* Of a term, each a set of nodes that begins at this bit. */
-enum {
-    WORLD_LED = 0,                     /* have said that they lead there */
-    WORLD_UNSAID = EXPLORED_NODES_MAX, /* may have led there, but died before they could say so */
-    WORLD_FOLLOWED = 2 * WORLD_UNSAID, /* are followed there, and had not led when that was said */
-    WORLD_SET = (1 << EXPLORED_NODES_MAX) - 1,
-};
-_Static_assert(WORLD_FOLLOWED + EXPLORED_NODES_MAX <= 16, "three sets fit into a number");
-
-/* Constant during an exploration. */
-struct world_config {
-    uint8_t nodes, kills, losses, duplicates, resigns;
-    uint8_t terms;       /* higher ones are not followed; 0: until each node has stood twice */
-    uint8_t channel;     /* messages on a link */
-    uint32_t properties; /* bit per enum property: what is judged */
-    bool whole_answers;  /* nobody dies in the middle of one */
-    bool overflows; /* a state knows that a link has been full: who follows may be right then */
-};
-
-/* Offsets into a state, in numbers. */
-struct world {
-    const struct world_config *config; /* borrowed */
-    struct book *book;                 /* borrowed */
-    uint16_t budget;                   /* faults that are left; locals stand before */
-    uint16_t full;                     /* 1: a link has had no room, see `overflows` */
-    uint16_t led;                      /* for each term its sets of WORLD_LED; then without terms */
-    uint16_t links;                    /* the messages on each, 0 behind the last */
-    uint16_t length;
-    uint16_t names; /* sets for each number of a term: one, or one for each name beside it */
-    uint64_t beyond_terms, no_room; /* moves not followed; messages that found no room */
-    bool led_ever;                  /* somebody has */
-    bool calm; /* faults are over, and nothing is judged: whoever leads "breaks" L1, and is found */
-    uint32_t calm_terms; /* then higher ones are not followed */
-    bool asks;           /* programs, for what is not in the book; else … */
-    bool unknown; /* … the last state had such a thing, and not all that can happen was told */
-};
-
-enum world_move_kind {
-    WORLD_DELIVER,
-    WORLD_WAKE,
-    WORLD_REVIVE,
-    WORLD_RESIGN, /* a leader is asked to hand over */
-    WORLD_DOWN,   /* a message comes to a dead node */
-    WORLD_LOSE,
-    WORLD_KILL,
-};
-
-struct world_move {
-    enum world_move_kind kind;
-    uint8_t node, from; /* to whom; of a message */
-    bool doubled;       /* it arrives, and will once more */
-    uint32_t step;      /* what it answers: the first four */
-    uint32_t upshot;    /* which of the step's; > 0: it dies in the middle */
-    uint8_t broken;     /* enum property; PROPERTY_COUNT: none */
-};
-
-struct world_sink {
-    /* *fresh has the state behind the move; it may be set to another place for the next. */
-    void (*take)(struct world_sink *self, const struct world_move *move);
-    uint16_t *fresh;
-};
-
-void world_init(struct world *self, const struct world_config *config, struct book *book);
-/* All have started and answered.  False: book->err, or `move` breaks something already. */
-bool world_begin(struct world *self, uint16_t *state, struct world_move *move);
-/* All that can happen in a state.  Ends early with book->err. */
-void world_expand(struct world *self, const uint16_t *state, struct world_sink *sink);
-/* Of that: what becomes of the first message on a link; a node is woken, or starts again. */
-void world_expand_link(struct world *self, const uint16_t *state, uint8_t from, uint8_t to,
-                       struct world_sink *sink);
-void world_expand_node(struct world *self, const uint16_t *state, uint8_t node,
-                       struct world_sink *sink);
-
-bool world_is_quiet(const struct world *self, const uint16_t *state); /* no message is under way */
-bool world_has_leader(const struct world *self, const uint16_t *state);
-int world_faults(const struct world *self, const uint16_t *state); /* so many have happened */
-
-/* Puts a message on its link.  False: it is lost. */
-bool world_send(const struct world *self, uint16_t *state, uint8_t from, struct sending sending);
-/* Takes the first message off its link. */
-void world_take_first(const struct world *self, uint16_t *link);
-
-static inline uint16_t *world_link(const struct world *self, uint16_t *state, uint8_t from,
-                                   uint8_t to) {
-    return state + self->links + (from * self->config->nodes + to) * self->config->channel;
-}
-
-/* ==== Every order in which other people's programs can be told things, and die.
- *
- * Breadth first, so no violation lies nearer to the start than the one that is found.  Programs
- * have to hand over their `memory` (program/explore_book.c).
- *
- * Threads: starts its own for large searches, and joins them before it returns.
- */
-
-struct explorer_limits {
-    int jobs; /* threads, 1..SEARCH_JOBS_MAX */
-    uint64_t states_max;
-    size_t memory_max;                                    /* bytes, everything included */
-    bool (*interrupted)(void);                            /* asked now and then */
-    void (*tick)(const struct search_progress *progress); /* called now and then; NULL: not */
-};
-
-struct explored {
-    uint64_t states, transitions;
-    uint32_t depth;
-    uint32_t answers; /* that programs were asked for */
-    size_t bytes;
-    enum search_limit limit;
-    uint64_t beyond_terms, full;
-    bool interchangeable; /* nodes are: one state stood for all that differ in who is who */
-    bool led;             /* somebody has, in some state */
-    bool tells_term, tells_leader; /* some node does */
-    uint8_t broken;                /* enum property; PROPERTY_COUNT: all hold */
-    uint32_t length;               /* moves that lead there */
-    uint32_t stuck;                /* L1: from behind this move on nobody can lead … */
-    uint32_t loop;     /* … so many of the last moves repeat for ever; 0: they do not … */
-    bool race;         /* … but the terms rise; false: nothing can happen any more */
-    bool unsure;       /* L1 could not be judged in all states … */
-    bool timely;       /* … or not at all: what nodes answer depends on `now_ms` or `seed` */
-    bool forgets;      /* the nodes' `memory` lacks something … */
-    struct untold gap; /* … and that is it */
-};
-
-struct explorer {
-    struct trace_header header;
-    struct world_config config;
-    bool reduces; /* may be set to false: every state for itself */
-    struct book book;
-    struct world world;
-    uint16_t *path;          /* owned: the states on the way to the violation, from the start on */
-    struct world_move *move; /* owned: behind each of them */
-    struct explored result;
-};
-
-/* Starts the programs.  *self is large; header and config are copied, the rest borrowed.
- * Errors: those of process_start(). */
-enum err explorer_open(struct explorer *self, const struct trace_header *header,
-                       const struct world_config *config, const char *command,
-                       struct launcher *launcher, struct err_info *info);
-/* Errors: ERR_USAGE (nodes do not give their `memory`), ERR_BUDGET, ERR_NO_MEMORY. */
-enum err explorer_run(struct explorer *self, const struct explorer_limits *limits,
-                      struct err_info *info);
-void explorer_close(struct explorer *self);
-
-/* Between two steps of a way that is told.  Time played no part; this is good to watch. */
-#define EXPLORER_STEP_US (100 * US_PER_MS)
-
-/* Told after the events of each step; the start has number 0. */
-struct explorer_reader {
-    struct event_sink sink;
-    void (*step)(struct explorer_reader *self, uint32_t number, const struct world_move *move);
-};
-/* The way to the violation, as events. */
-bool explorer_tell(struct explorer *self, struct explorer_reader *reader);
 
 #endif

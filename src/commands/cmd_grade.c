@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "commands/check_programs.h"
+#include "commands/counterexample.h"
 #include "commands/sweep.h"
 
 static const struct option_row options[] = {
@@ -28,7 +28,7 @@ enum { STEP_SEEDS = 3 };
 #define TIMEOUT_US (110 * US_PER_S)
 
 /* The searches of `check`. */
-enum search {
+enum grade_search {
     SEARCH_FOUR,
     SEARCH_FIVE,
     SEARCH_CALM,
@@ -45,7 +45,8 @@ static const struct {
     const char *options;
     uint32_t properties; /* that are asked of it */
     bool first_election; /* only that one; SEARCH_CALM has found its term */
-    enum search deeper;  /* reaches further where this one ends at its limit; SEARCH_COUNT: none */
+    enum grade_search
+        deeper; /* reaches further where this one ends at its limit; SEARCH_COUNT: none */
 } searches[SEARCH_COUNT] = {
     [SEARCH_FOUR] = { " -n 4" MORE, S1, true, SEARCH_COUNT },
     [SEARCH_FIVE] = { " -n 5" MORE, S1, true, SEARCH_COUNT },
@@ -61,7 +62,7 @@ static const struct {
  */
 static const struct grading_rule {
     enum criterion depends_on; /* CRITERION_COUNT: on none */
-    enum search search;        /* SEARCH_COUNT: `check` does not decide it */
+    enum grade_search search;  /* SEARCH_COUNT: `check` does not decide it */
     enum property property;
     const char *missing;
 } rules[CRITERION_COUNT] = {
@@ -242,50 +243,20 @@ static void try_sweep(struct grading *self, struct finding *out) {
     end_line(self, out);
 }
 
-/* The lowest in which a node has said that it leads; 1 where none has, or tells no term. */
-static int first_term(const struct book *book) {
-    uint32_t lowest = UINT32_MAX;
-    for (uint32_t i = 0; i < book->upshots.count; i++) {
-        const struct upshot *upshot = &book->upshot[i];
-        if (upshot->leads && upshot->term != TERM_NONE && term_number(upshot->term) < lowest)
-            lowest = term_number(upshot->term);
-    }
-    return lowest >= 1 && lowest <= TERMS_MAX ? (int)lowest : 1;
-}
-
-static enum err take_check(struct program_check *check, struct finding *out,
-                           struct err_info *info) {
-    const struct explored *result = &check->explorer.result;
-    struct text seen = text_in(out->seen, sizeof out->seen);
-    enum err err = ERR_NONE;
-    out->unjudged = check_programs_unjudged(check);
-    out->complete = result->limit == LIMIT_NONE;
-    out->first_term = first_term(&check->explorer.book);
-    if (result->forgets) {
-        out->broken = PROPERTY_N1;
-        text_addf(&seen, "the `memory` of %s leaves out something that changes its answer to %s",
-                  node_name(result->gap.node), result->gap.told);
-    } else if (result->broken != PROPERTY_COUNT) {
-        out->broken = (enum property)result->broken;
-        err = check_programs_tell(check, NULL, info);
-        text_add(&seen, check->detail);
-    } else if (out->complete && !result->led) {
-        text_add(&seen, "nobody ever leads, whatever happens");
-    } else {
-        out->holds = true;
-    }
-    return err;
-}
-
 static void try_check(struct grading *self, const char *words, struct finding *out) {
-    static struct program_check check; /* large */
+    static struct check check; /* large */
     struct err_info info = { "" };
     const struct options *line = begin_line(self, words, NULL, out);
     if (line == NULL) return;
-    enum err err = check_programs_search(&check, line, &info);
+    const enum err err = check_run(&check, line, NULL, &info);
     if (err == ERR_NONE) {
-        err = take_check(&check, out, &info);
-        explorer_close(&check.explorer);
+        const uint32_t first_term = check.program.first_term;
+        out->unjudged = check.unjudged;
+        out->complete = check.stats.limit == LIMIT_NONE;
+        out->first_term = first_term >= 1 && first_term <= TERMS_MAX ? (int)first_term : 1;
+        out->broken = check.broken;
+        out->holds = !check.fails;
+        text_copy(out->seen, sizeof out->seen, check.detail);
     }
     if (err == ERR_USAGE || err == ERR_BUDGET) text_copy(out->seen, sizeof out->seen, info.text);
     else self->exit = setup_fail(err, &info);
@@ -296,7 +267,7 @@ static void try_check(struct grading *self, const char *words, struct finding *o
 
 /* One search for all its properties that are still open.  It ends at the first that is broken, and
  * then says nothing about the others. */
-static void search_once(struct grading *self, enum search search) {
+static void search_once(struct grading *self, enum grade_search search) {
     static struct finding found; /* large */
     struct finding *of = self->searched[search];
     struct text words = text_local(200);
@@ -317,10 +288,10 @@ static void search_once(struct grading *self, enum search search) {
     }
 }
 
-static const struct finding *search_for(struct grading *self, enum search search,
+static const struct finding *search_for(struct grading *self, enum grade_search search,
                                         enum property property) {
     const struct finding *found = &self->searched[search][property];
-    const enum search deeper = searches[search].deeper;
+    const enum grade_search deeper = searches[search].deeper;
     if (search == SEARCH_CRASH) { /* all its behaviours are among those of the other one */
         const struct finding *wider = search_for(self, SEARCH_MID_ANSWER, property);
         if (wider->holds) return wider;
@@ -331,7 +302,7 @@ static const struct finding *search_for(struct grading *self, enum search search
     return goes_deeper ? search_for(self, deeper, property) : found;
 }
 
-static void mark_by_check(struct grading *self, struct mark *mark, enum search search,
+static void mark_by_check(struct grading *self, struct mark *mark, enum grade_search search,
                           const struct grading_rule *rule) {
     struct finding *found = &mark->finding;
     *found = *search_for(self, search, rule->property);

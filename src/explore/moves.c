@@ -1,6 +1,9 @@
-#include "explore/order.h"
-#include "explore/normalize.h"
-#include "explore/reduce.h"
+/* What can happen next in a state, and what it does to the state. */
+#include <string.h>
+
+#include "explore/election_model.h"
+
+/* ==== Listing the moves. */
 
 struct moves {
     const struct explore_state *state;
@@ -10,157 +13,503 @@ struct moves {
 
 static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) {
     REQUIRE(moves->count < MOVES_MAX);
-    moves->out[moves->count++] = (struct move){ .kind = (uint8_t)kind, .a = a, .b = b };
+    moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
 }
 
-/* ---- channels -------------------------------------------------------------------- */
-
-/* Of a channel only the first can arrive; of late messages any, but of equal ones one is enough.
- * Requires a normalized state. */
-static bool is_head(const struct explore_state *self, int at) {
+/* Only the first message of a link can arrive.  Any late one can, but of equal ones one will do. */
+static bool can_arrive(const struct explore_state *self, int at) {
+    const struct flight *flight = &self->flight[at];
+    if (self->node[flight->to].life != LIFE_UP) return false;
     if (at == 0) return true;
-    const struct flight *flight = &self->flight[at], *before = &self->flight[at - 1];
-    if (flight->late)
-        return !before->late || essence_key(self, before) != essence_key(self, flight);
-    return before->message.from != flight->message.from || before->to != flight->to;
+    const struct flight *before = flight - 1;
+    if (!flight->late) {
+        return before->message.from != flight->message.from || before->to != flight->to;
+    }
+    return !before->late || essence_key(self, before) != essence_key(self, flight);
 }
 
-/* The acknowledgement of a token that arrives would never be under way: losing it, or holding it
- * back, is then a move of its own. */
-static bool takes_ack_at_once(const struct explore_state *self, const struct flight *flight) {
+/* The fate of a message is chosen when it could arrive: choosing earlier makes no difference. */
+static void add_message_moves(struct moves *moves, uint8_t at) {
+    const struct explore_state *self = moves->state;
+    const struct flight *flight = &self->flight[at];
     const struct message *message = &flight->message;
-    return message->kind != MESSAGE_HOPACK && !set_has(self->blocked[flight->to], message->from) &&
-           reduce_ack_ends_waiting(self, message->from, message);
-}
-
-static void add_channel_faults(struct moves *moves, uint8_t at) {
-    const uint8_t *left = moves->state->left;
-    const struct flight *flight = &moves->state->flight[at];
-    const bool at_once = takes_ack_at_once(moves->state, flight);
-    if (left[BOUND_LOSSES] > 0 && at_once) add(moves, MOVE_DELIVER_UNHEARD, at, 0);
-    if (left[BOUND_LATE] > 0 && at_once) add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
+    const bool token = message->kind != MESSAGE_HOPACK;
+    const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
+    add(moves, MOVE_DELIVER, at, 0);
+    /* an acknowledgement that is taken at once is never in flight, so its fate is chosen here */
+    if (token && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
+        reduce_ack_ends_wait(self, message->from, message)) {
+        if (loses) add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
+        if (holds) add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
+    }
     if (flight->late) return; /* held back for ever is as good as lost */
-    if (left[BOUND_LOSSES] > 0) add(moves, MOVE_LOSE, at, 0);
-    if (left[BOUND_LATE] > 0) add(moves, MOVE_HOLD, at, 0);
-    if (left[BOUND_DUPLICATES] > 0 && flight->message.kind != MESSAGE_HOPACK) {
-        add(moves, MOVE_DOUBLE, at, 0);
-    }
+    if (loses) add(moves, MOVE_LOSE, at, 0);
+    if (holds) add(moves, MOVE_HOLD, at, 0);
+    if (token && self->left[BOUND_DUPLICATES] > 0) add(moves, MOVE_DOUBLE, at, 0);
 }
 
-/* True when a message must still arrive in this tick; *late: one that is held back could.  Behind a
- * head whose time is not up none is urgent yet; else the head is urgent itself. */
-static bool add_deliveries(struct moves *moves, bool *late) {
+static void add_faults(struct moves *moves) {
     const struct explore_state *self = moves->state;
-    bool urgent = false;
-    for (uint8_t i = 0; i < self->flight_count; i++) {
-        const struct flight *flight = &self->flight[i];
-        if (self->node[flight->to].life != LIFE_UP || !is_head(self, i)) continue;
-        add(moves, MOVE_DELIVER, i, 0);
-        add_channel_faults(moves, i);
-        if (flight->late) *late = true;
-        else if (flight->rest == 0) urgent = true;
-    }
-    return urgent;
-}
-
-/* ---- nodes ------------------------------------------------------------------------- */
-
-/* True when something is due in this tick. */
-static bool add_timers(struct moves *moves) {
-    const struct explore_state *self = moves->state;
-    const struct elect_config *config = &self->config->elect;
-    const int before = moves->count;
-    for (uint8_t i = 0; i < config->nodes; i++) {
-        if (self->node[i].life != LIFE_UP) continue;
-        if (elect_deadline(&self->node[i].elect, config) > explore_local_us(self, i)) continue;
-        add(moves, MOVE_TIMER, i, 0);
-    }
-    if (config->policy == QUORUM_ACTIVE && active_next_us(&self->active) <= self->now_us) {
-        add(moves, MOVE_LIST, 0, 0);
-    }
-    return moves->count > before;
-}
-
-static void add_node_faults(struct moves *moves) {
-    const struct explore_state *self = moves->state;
-    for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
+    const uint8_t nodes = self->config->elect.nodes, *left = self->left;
+    bool cut = false;
+    for (uint8_t i = 0; i < nodes; i++) {
         const struct explore_node *node = &self->node[i];
+        cut |= !set_is_empty(self->blocked[i]);
         if (node->life == LIFE_DOWN) add(moves, MOVE_REVIVE, i, 0);
-        else if (self->left[BOUND_KILLS] > 0) add(moves, MOVE_KILL, i, 0);
+        else if (left[BOUND_KILLS] > 0) add(moves, MOVE_KILL, i, 0);
         if (node->life == LIFE_STALLED) add(moves, MOVE_WAKE, i, 0);
         if (node->life != LIFE_UP) continue;
-        const bool leads = elect_leads(&node->elect, explore_local_us(self, i));
-        if (leads && self->left[BOUND_RESIGNS] > 0) add(moves, MOVE_RESIGN, i, 0);
-        if (self->left[BOUND_STALLS] == 0) continue;
-        add(moves, MOVE_STALL, i, 0);
-        if (leads) add(moves, MOVE_STALL_DUTY, i, 0);
+        const bool leads = elect_leads(&node->elect, local_us(self, i));
+        if (left[BOUND_RESIGNS] > 0 && leads) add(moves, MOVE_RESIGN, i, 0);
+        if (left[BOUND_STALLS] > 0) add(moves, MOVE_STALL, i, 0);
+        if (left[BOUND_STALLS] > 0 && leads) add(moves, MOVE_STALL_DUTY, i, 0);
+    }
+
+    if (cut) add(moves, MOVE_HEAL, 0, 0);
+    if (!cut && left[BOUND_PARTITIONS] > 0) {
+        /* every group with node 0, except the whole ring */
+        for (uint8_t group = 1; group < set_all(nodes).bits; group += 2) {
+            add(moves, MOVE_PARTITION, group, 0);
+        }
+    }
+    for (uint8_t from = 0; left[BOUND_CUTS] > 0 && from < nodes; from++) {
+        for (uint8_t to = 0; to < nodes; to++) {
+            if (from != to && !set_has(self->blocked[from], to)) add(moves, MOVE_CUT, from, to);
+        }
     }
 }
 
-static bool is_cut(const struct explore_state *self) {
-    for (int i = 0; i < EXPLORE_NODES_MAX; i++) {
-        if (!set_is_empty(self->blocked[i])) return true;
+/* One, or with `time jump` all the ticks until something is due. */
+static uint8_t ticks_to_pass(const struct explore_state *self) {
+    const struct elect_config *config = &self->config->elect;
+    const int64_t tick_us = self->config->tick_us;
+    if (!reduces(self->config, REDUCE_JUMP) || self->flight_count > 0) return 1;
+    if (!reduce_is_healthy(self)) return 1;
+    int64_t next_us = self->now_us + 100 * tick_us;
+    for (uint8_t i = 0; i < config->nodes; i++) {
+        const struct explore_node *node = &self->node[i];
+        const int64_t due_us = elect_deadline(&node->elect, config);
+        next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
+    }
+    if (config->policy == QUORUM_ACTIVE) next_us = time_min(next_us, active_next_us(&self->active));
+    return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
+}
+
+int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
+    const struct elect_config *config = &self->config->elect;
+    struct moves moves = { .state = self, .out = out };
+    bool late = false, due = false; /* due: something must happen before time passes */
+    for (uint8_t i = 0; i < self->flight_count; i++) {
+        if (!can_arrive(self, i)) continue;
+        add_message_moves(&moves, i);
+        if (self->flight[i].late) late = true;
+        else if (self->flight[i].rest == 0) due = true;
+    }
+    for (uint8_t i = 0; i < config->nodes; i++) {
+        if (self->node[i].life != LIFE_UP) continue;
+        if (elect_deadline(&self->node[i].elect, config) > local_us(self, i)) continue;
+        add(&moves, MOVE_TIMER, i, 0);
+        due = true;
+    }
+    if (config->policy == QUORUM_ACTIVE && active_next_us(&self->active) <= self->now_us) {
+        add(&moves, MOVE_LIST, 0, 0);
+        due = true;
+    }
+    if (!due) add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
+    add_faults(&moves);
+    return due ? order_reduce(self, out, moves.count) : moves.count;
+}
+
+/* ==== Making a move. */
+
+struct moving {
+    struct explore_state *state;
+    struct move_log *log;
+    struct roster roster;
+    uint32_t cause_id;   /* of the message that is being handled */
+    enum move_kind kind; /* decides what becomes of an acknowledgement */
+};
+
+static struct event *next_event(const struct moving *m) {
+    REQUIRE(m->log->count < MOVE_EVENTS_MAX);
+    return &m->log->event[m->log->count++];
+}
+
+/* ---- messages ---- */
+
+/* copy_of: the id of the message it duplicates, or 0. */
+static void log_send(const struct moving *m, const struct flight *flight, uint32_t copy_of) {
+    if (!m->log->complete) return;
+    struct event *event = next_event(m);
+    describe_send(event, m->state->now_us, &flight->message,
+                  (struct envelope){ flight->id, flight->to },
+                  &m->state->node[flight->message.origin].clock);
+    event->copy_of = copy_of;
+}
+
+static void log_deliver(const struct moving *m, const struct flight *flight) {
+    if (!m->log->complete) return;
+    describe_deliver(next_event(m), m->state->now_us, &flight->message,
+                     (struct envelope){ flight->id, flight->to });
+}
+
+static void log_drop(const struct moving *m, const struct flight *flight, enum drop_reason why) {
+    if (!m->log->complete) return;
+    describe_drop(next_event(m), m->state->now_us, &flight->message,
+                  (struct envelope){ flight->id, flight->to }, flight->to, why);
+}
+
+static void insert_flight(struct explore_state *self, int at, const struct flight *flight) {
+    if (self->flight_count == FLIGHTS_MAX) {
+        self->overflow = true;
+        return;
+    }
+    for (int i = self->flight_count++; i > at; i--) self->flight[i] = self->flight[i - 1];
+    self->flight[at] = *flight;
+}
+
+static void remove_flight(struct explore_state *self, int at) {
+    self->flight_count--;
+    for (int i = at; i < self->flight_count; i++) self->flight[i] = self->flight[i + 1];
+}
+
+/* Drops what can no longer arrive: on a cut link, or at a dead node unless it is held back. */
+static void drop_flights(const struct moving *m, uint8_t from, uint8_t to, enum drop_reason why) {
+    for (int i = 0; i < m->state->flight_count; i++) {
+        const struct flight *flight = &m->state->flight[i];
+        const bool hit = why == DROP_DOWN ? !flight->late : flight->message.from == from;
+        if (flight->to != to || !hit) continue;
+        log_drop(m, flight, why);
+        remove_flight(m->state, i--);
+    }
+}
+
+/* Delivers an acknowledgement at once if a reduction allows that. */
+static bool take_ack(const struct moving *m, const struct flight *ack) {
+    if (ack->late || !reduce_ack_at_once(m->state, ack->to, &ack->message)) return false;
+    log_deliver(m, ack);
+    elect_answered(&m->state->node[ack->to].elect, &m->state->config->elect.timers, &ack->message,
+                   local_us(m->state, ack->to));
+    return true;
+}
+
+static void send(const struct moving *m, uint8_t from, uint8_t to, const struct message *message) {
+    struct explore_state *state = m->state;
+    const bool ack = message->kind == MESSAGE_HOPACK;
+    struct flight flight = { .message = *message,
+                             .to = to,
+                             .rest = state->config->ticks.hop,
+                             .late = ack && m->kind == MOVE_DELIVER_LATE_ACK,
+                             .id = ++state->last_id };
+    int queued = 0; /* only a stalled node's messages pile up */
+    for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++) {
+        queued += state->flight[i].to == to && !state->flight[i].late;
+    }
+    log_send(m, &flight, 0);
+    if (set_has(state->blocked[from], to)) log_drop(m, &flight, DROP_PARTITION);
+    else if (state->node[to].life == LIFE_DOWN) log_drop(m, &flight, DROP_DOWN);
+    else if (queued >= state->config->channel) log_drop(m, &flight, DROP_FULL);
+    else if (ack && m->kind == MOVE_DELIVER_LOST_ACK) log_drop(m, &flight, DROP_LOSS);
+    else if (!ack || !take_ack(m, &flight)) insert_flight(state, state->flight_count, &flight);
+}
+
+/* ---- steps of a node ---- */
+
+/* Requires that the node leads.  count: of its duties in this term; a state has at most two. */
+static struct duty_write begin_duty(const struct moving *m, uint8_t node, uint32_t count) {
+    const struct explore_state *state = m->state;
+    struct duty duty;
+    struct duty_write write;
+    duty_init(&duty);
+    REQUIRE(duty_step(&duty, &state->config->elect, &state->node[node].elect, local_us(state, node),
+                      &write));
+    write.count = count;
+    describe_duty(next_event(m), state->now_us, &write);
+    return write;
+}
+
+static void finish_duty(const struct moving *m, struct duty_write write) {
+    const bool accepted = fence_accepts(&m->state->fence, write.term);
+    describe_write(next_event(m), m->state->now_us, &write, accepted, m->state->fence.highest);
+}
+
+static bool is_same_token(const struct message *a, const struct message *b) {
+    return a->kind == b->kind && a->origin == b->origin && a->term == b->term &&
+           a->sent_us == b->sent_us;
+}
+
+bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
+                    const struct waiting *waited, int count) {
+    for (int i = 0; i < effects->count; i++) {
+        const struct message *sent = &effects->v[i].message;
+        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_LEADER) continue;
+        bool known = sent->origin == node || (taken != NULL && is_same_token(sent, taken));
+        for (int k = 0; k < count && !known; k++) known = is_same_token(sent, &waited[k].message);
+        if (!known) return true;
     }
     return false;
 }
 
-static void add_link_faults(struct moves *moves) {
-    const struct explore_state *self = moves->state;
-    const uint8_t nodes = self->config->elect.nodes;
-    const bool cut = is_cut(self);
-    REQUIRE(nodes >= NODES_MIN);
-    if (cut) add(moves, MOVE_HEAL, 0, 0);
-    if (!cut && self->left[BOUND_PARTITIONS] > 0) {
-        /* the group of node 0, in every way but all */
-        for (uint8_t rest = 0; rest + 1 < 1 << (nodes - 1); rest++) {
-            add(moves, MOVE_PARTITION, (uint8_t)(rest << 1 | 1), 0);
+/* message: for INPUT_MESSAGE, else NULL. */
+static void step(const struct moving *m, uint8_t node, enum input_kind kind,
+                 const struct message *message) {
+    struct explore_state *state = m->state;
+    struct elect *elect = &state->node[node].elect;
+    struct input input = { .kind = kind, .now_us = local_us(state, node), .roster = m->roster };
+    struct effects effects;
+    struct waiting waited[WAITING_MAX]; /* a timeout sends these again */
+    const int waiting = kind == INPUT_TIME ? elect->waiting_count : 0;
+    memcpy(waited, elect->waiting, (size_t)waiting * sizeof waited[0]);
+    if (message != NULL) input.message = *message;
+    elect_step(elect, &state->config->elect, &input, &effects);
+    m->log->forged |= explore_forges(&effects, node, message, waited, waiting);
+
+    bool leased = false;
+    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+        if (effect->kind == EFFECT_SEND) {
+            send(m, node, effect->to, &effect->message);
+            continue;
         }
+        const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_SIGN ||
+                            effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
+                            effect->kind == EFFECT_RELEASE;
+        if (effect->kind == EFFECT_PERSIST || !(judged || m->log->complete)) continue;
+        const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
+        const bool own = effect->message.from == node; /* path.c finds the ids of these */
+        (void)describe_effect(next_event(m), state->now_us, effect, node, &state->node[node].clock,
+                              listed ? state->active.version : 0,
+                              (struct envelope){ own ? 0 : m->cause_id, node });
+        if (effect->kind != EFFECT_LEASE) continue;
+        active_granted(&state->active, effect->term);
+        leased = true;
     }
-    if (self->left[BOUND_CUTS] == 0) return;
+    /* A leader writes at once, but after its step: alone on a ring it may be granted two terms. */
+    if (leased) finish_duty(m, begin_duty(m, node, 1));
+}
+
+static void deliver(struct moving *m, int at) {
+    const struct flight flight = m->state->flight[at];
+    remove_flight(m->state, at);
+    log_deliver(m, &flight);
+    m->cause_id = flight.id;
+    step(m, flight.to, INPUT_MESSAGE, &flight.message);
+}
+
+static void start_node(const struct moving *m, uint8_t node, bool revived) {
+    struct explore_node *self = &m->state->node[node];
+    const struct stable blank = { .term = 0, .voted = NODE_NONE };
+    struct effects effects;
+    elect_start(&self->elect, &m->state->config->elect, node, revived ? self->elect.stable : blank,
+                self->elect.hop, self->clock.local_us, &effects);
+    self->life = LIFE_UP;
+}
+
+/* Makes all the changes to the active list that are due; logs the list at least once. */
+static void update_list(const struct moving *m) {
+    struct explore_state *state = m->state;
+    bool changed = false;
+    for (; active_advance(&state->active, state->now_us); changed = true) {
+        describe_list(next_event(m), state->now_us, &state->active);
+    }
+    if (!changed) describe_list(next_event(m), state->now_us, &state->active);
+}
+
+/* ---- faults ---- */
+
+static void apply_node_fault(const struct moving *m, uint8_t at) {
+    static const enum command_kind commands[MOVE_COUNT] = {
+        [MOVE_KILL] = COMMAND_KILL,   [MOVE_REVIVE] = COMMAND_REVIVE,
+        [MOVE_STALL] = COMMAND_STALL, [MOVE_STALL_DUTY] = COMMAND_STALL,
+        [MOVE_WAKE] = COMMAND_WAKE,   [MOVE_RESIGN] = COMMAND_RESIGN,
+    };
+    struct explore_state *state = m->state;
+    struct explore_node *node = &state->node[at];
+    const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
+    const bool held_write = node->holds_write;
+    node->holds_write = m->kind == MOVE_STALL_DUTY;
+    if (m->log->complete) {
+        const struct command command = { .kind = commands[m->kind],
+                                         .who = set_of(at),
+                                         .midway = node->holds_write,
+                                         .x = NODE_NONE,
+                                         .y = NODE_NONE };
+        describe_command(next_event(m), state->now_us, &command);
+    }
+
+    if (m->kind == MOVE_KILL) {
+        node->life = LIFE_DOWN;
+        node->elect.waiting_count = 0;
+        node->elect.role = ROLE_FOLLOWER;
+        describe(next_event(m), state->now_us, EVENT_STOP, at);
+        drop_flights(m, NODE_NONE, at, DROP_DOWN);
+        if (listed) active_killed(&state->active, at, state->now_us);
+        if (listed) update_list(m);
+    } else if (m->kind == MOVE_REVIVE) {
+        start_node(m, at, true);
+        describe_start(next_event(m), state->now_us, &node->elect, &node->clock, true);
+        if (listed) active_revived(&state->active, at, state->now_us);
+        if (listed) update_list(m);
+    } else if (m->kind == MOVE_RESIGN) {
+        step(m, at, INPUT_RESIGN, NULL);
+    } else if (m->kind == MOVE_WAKE) {
+        if (m->log->complete) describe(next_event(m), state->now_us, EVENT_WAKE, at);
+        node->life = LIFE_UP;
+        const struct duty_write write = { .node = at, .term = node->write_term, .count = 2 };
+        if (held_write) finish_duty(m, write);
+    } else {
+        node->write_term = node->holds_write ? begin_duty(m, at, 2).term : 0;
+        if (m->log->complete) describe(next_event(m), state->now_us, EVENT_STALL, at);
+        node->life = LIFE_STALLED;
+    }
+}
+
+static void apply_link_fault(const struct moving *m, struct move move) {
+    struct explore_state *state = m->state;
+    const uint8_t nodes = state->config->elect.nodes;
+    const struct node_set group = { move.a };
+    if (m->log->complete) {
+        struct command command = { .kind = COMMAND_HEAL, .x = NODE_NONE, .y = NODE_NONE };
+        if (move.kind == MOVE_CUT) {
+            command =
+                (struct command){ .kind = COMMAND_CUT, .x = move.a, .y = move.b, .one_way = true };
+        } else if (move.kind == MOVE_PARTITION) {
+            command.kind = COMMAND_PARTITION;
+            command.group_count = 2;
+            command.group[0] = group;
+            command.group[1] = set_minus(set_all(nodes), group);
+        }
+        describe_command(next_event(m), state->now_us, &command);
+    }
+
+    if (move.kind == MOVE_HEAL) {
+        memset(state->blocked, 0, sizeof state->blocked);
+        return;
+    }
     for (uint8_t from = 0; from < nodes; from++) {
         for (uint8_t to = 0; to < nodes; to++) {
-            if (from == to || set_has(self->blocked[from], to)) continue;
-            add(moves, MOVE_CUT, from, to);
+            const bool cut = move.kind == MOVE_CUT ? from == move.a && to == move.b
+                                                   : set_has(group, from) != set_has(group, to);
+            if (!cut) continue;
+            state->blocked[from] = set_with(state->blocked[from], to);
+            drop_flights(m, from, to, DROP_PARTITION);
         }
     }
 }
 
-/* ---- time ---------------------------------------------------------------------------- */
+/* ---- the whole move ---- */
 
-/* Reduction `time jump`: can nothing happen but that something becomes due? */
-static bool only_waits(const struct explore_state *self) {
-    if (!explore_reduces(self->config, REDUCE_JUMP) || !reduce_faults_are_spent(self)) return false;
-    for (int i = 0; i < self->config->elect.nodes; i++) {
-        if (self->node[i].life != LIFE_UP) return false;
+static void pass_time(struct explore_state *self, int ticks) {
+    self->now_us += ticks * self->config->tick_us;
+    for (uint8_t i = 0; i < self->config->elect.nodes; i++) {
+        struct node_clock *clock = &self->node[i].clock;
+        clock->local_us = node_clock_local(clock, self->now_us);
+        clock->cluster_us = self->now_us;
     }
-    return self->flight_count == 0 && !is_cut(self);
+    for (int i = 0; i < self->flight_count; i++) {
+        struct flight *flight = &self->flight[i];
+        flight->rest = flight->rest > ticks ? (uint8_t)(flight->rest - ticks) : 0;
+    }
 }
 
-static uint8_t ticks_to_pass(const struct explore_state *self) {
+/* The move may have spent the last fault or ended the wait for an overdue hop.  Then reductions
+ * apply to messages that are already in flight. */
+static void take_idle_messages(struct moving *m) {
+    struct explore_state *state = m->state;
+    m->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
+    (void)reduce_safe_hops(state);
+    for (int i = 0; i < state->flight_count; i++) {
+        if (reduce_is_dead_token(state, &state->flight[i])) deliver(m, i--);
+    }
+    if (!faults_are_spent(state)) return;
+    for (int i = 0; i < state->flight_count; i++) {
+        const struct flight *flight = &state->flight[i];
+        if (flight->message.kind == MESSAGE_HOPACK && take_ack(m, flight))
+            remove_flight(state, i--);
+    }
+}
+
+void explore_apply(struct explore_state *self, struct move move, struct move_log *log) {
+    /* the bound that a move uses up, plus one */
+    static const uint8_t costs[MOVE_COUNT] = {
+        [MOVE_KILL] = 1 + BOUND_KILLS,
+        [MOVE_STALL] = 1 + BOUND_STALLS,
+        [MOVE_STALL_DUTY] = 1 + BOUND_STALLS,
+        [MOVE_LOSE] = 1 + BOUND_LOSSES,
+        [MOVE_DELIVER_LOST_ACK] = 1 + BOUND_LOSSES,
+        [MOVE_DOUBLE] = 1 + BOUND_DUPLICATES,
+        [MOVE_HOLD] = 1 + BOUND_LATE,
+        [MOVE_DELIVER_LATE_ACK] = 1 + BOUND_LATE,
+        [MOVE_PARTITION] = 1 + BOUND_PARTITIONS,
+        [MOVE_CUT] = 1 + BOUND_CUTS,
+        [MOVE_RESIGN] = 1 + BOUND_RESIGNS,
+    };
     const struct elect_config *config = &self->config->elect;
-    const int64_t tick_us = self->config->tick_us;
-    if (!only_waits(self)) return 1;
-    int64_t next_us = self->now_us + 100 * tick_us;
-    for (uint8_t i = 0; i < config->nodes; i++) {
-        const struct explore_node *node = &self->node[i];
-        const int64_t due_us =
-            node_clock_cluster(&node->clock, elect_deadline(&node->elect, config));
-        if (due_us < next_us) next_us = due_us;
+    struct moving m = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
+    if (config->policy == QUORUM_ACTIVE) m.roster = active_roster(&self->active);
+    else m.roster = (struct roster){ .members = set_all(config->nodes), .version = 1 };
+    log->count = 0;
+    log->forged = false;
+    if (costs[move.kind] > 0) self->left[costs[move.kind] - 1]--;
+
+    switch (move.kind) {
+    case MOVE_DELIVER:
+    case MOVE_DELIVER_LOST_ACK:
+    case MOVE_DELIVER_LATE_ACK: deliver(&m, move.a); break;
+    case MOVE_TIMER: step(&m, move.a, INPUT_TIME, NULL); break;
+    case MOVE_LIST: update_list(&m); break;
+    case MOVE_TICK:
+    case MOVE_TICK_LATE: pass_time(self, move.a); break;
+    case MOVE_HOLD: self->flight[move.a].late = true; break;
+    case MOVE_LOSE:
+        log_drop(&m, &self->flight[move.a], DROP_LOSS);
+        remove_flight(self, move.a);
+        break;
+    case MOVE_DOUBLE: {
+        struct flight copy = self->flight[move.a];
+        copy.id = ++self->last_id;
+        insert_flight(self, move.a + 1, &copy);
+        log_send(&m, &copy, self->flight[move.a].id);
+        break;
     }
-    if (config->policy == QUORUM_ACTIVE && active_next_us(&self->active) < next_us) {
-        next_us = active_next_us(&self->active);
+    case MOVE_PARTITION:
+    case MOVE_CUT:
+    case MOVE_HEAL: apply_link_fault(&m, move); break;
+    default: apply_node_fault(&m, move.a); break;
     }
-    const int64_t ticks = (next_us - self->now_us + tick_us - 1) / tick_us;
-    return ticks < 1 ? 1 : (uint8_t)ticks;
+    take_idle_messages(&m);
 }
 
-int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
-    struct moves moves = { .state = self, .out = out };
-    bool late = false;
-    const bool arriving = add_deliveries(&moves, &late);
-    const bool due = add_timers(&moves);
-    if (!arriving && !due) add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
-    add_node_faults(&moves);
-    add_link_faults(&moves);
-    return arriving || due ? order_choose(self, out, moves.count) : moves.count;
+void explore_start(struct explore_state *self, const struct explore_config *config, uint64_t index,
+                   struct move_log *log) {
+    const struct elect_config *elect = &config->elect;
+    const struct moving m = { .state = self, .log = log };
+    memset(self, 0, sizeof *self);
+    self->config = config;
+    self->grants.highest_node = NODE_NONE;
+    memcpy(self->left, config->bound, sizeof self->left);
+    active_init(&self->active, elect->nodes, &elect->timers, elect->broken);
+    log->count = 0;
+    log->forged = false;
+    if (log->complete && elect->policy == QUORUM_ACTIVE) update_list(&m);
+
+    for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2) {
+        self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
+    }
+    for (uint8_t i = 0; i < elect->nodes; i++) {
+        struct explore_node *node = &self->node[i];
+        start_node(&m, i, false);
+        if (config->any) explore_any_state(config, &index, &node->elect);
+        describe_start(next_event(&m), 0, &node->elect, &node->clock, false);
+    }
+}
+
+void explore_copy(struct explore_state *to, const struct explore_state *from) {
+    memcpy(to, from,
+           offsetof(struct explore_state, flight) + from->flight_count * sizeof from->flight[0]);
+    for (int i = 0; i < from->config->elect.nodes; i++) {
+        const struct explore_node *node = &from->node[i];
+        memcpy(&to->node[i], node,
+               offsetof(struct explore_node, elect.waiting) +
+                   node->elect.waiting_count * sizeof node->elect.waiting[0]);
+    }
 }

@@ -1,457 +1,456 @@
-#include <pthread.h>
+/* Breadth-first search over any model, and the set of visited states. */
+#include "explore/search.h"
+
 #include <stdlib.h>
 #include <string.h>
+#if defined(__linux__)
+#include <sys/mman.h>
+#endif
 
-#include "explore/expand.h"
-#include "explore/search_liveness.h"
+#define XXH_INLINE_ALL
+#include <xxhash.h>
 
 enum {
-    BLOCK_BYTES = 1 << 16,
-    SLOTS_DEFAULT = 1 << 18,
-    QUEUE_LENGTH = 32,
-    ASK_EVERY = 4096, /* states between two looks at limits, signals and the progress shown */
+    FIRST_SLOTS = 1 << 18,
+    HUGE_PAGE = 1 << 21,
+    BATCH = 128,         /* successors that a worker collects before it inserts them */
+    PREFETCH = 16,       /* how far ahead of its use an entry is fetched */
+    NUMBERS_TAKEN = 256, /* by a worker at a time */
+};
+_Static_assert(CHUNK_ENTRIES % NUMBERS_TAKEN == 0, "a worker's numbers lie in one chunk");
+
+struct worker {
+    struct search *search;
+    struct successors batch;
+    size_t batch_max;             /* less than BATCH when the limit on states is near */
+    uint32_t number, numbers_end; /* taken, but not used yet */
+    struct blocks found;          /* states of the next level */
+    struct blocks deferred;       /* states of this level that must be expanded alone */
+    struct blocks edges;
+    pthread_t thread;
 };
 
-/* Packed states of one level: { number, bytes } and the bytes, one after the other. */
-struct block {
-    struct block *next;
-    uint32_t used, done; /* bytes: written, and expanded already */
-    uint8_t at[BLOCK_BYTES];
-};
-struct packed_state {
+/* In a block, this precedes the bytes of a state. */
+struct record {
     uint32_t number, bytes;
 };
 
-/* A state on its way into the store. */
-struct queued {
-    struct store_entry entry;
-    bool edge; /* fault-free, from entry.parent: for liveness */
-    uint8_t ticks;
-    uint32_t bytes;
-    uint8_t at[PACK_BYTES_MAX];
-};
-
-struct search_thread {
-    struct search *search;
-    struct expander expander;
-    uint32_t queue_first, queue_end; /* modulo the length */
-    struct queued queue[QUEUE_LENGTH];
-    struct store_share share;
-    struct graph_edges edges;
-    struct block *found; /* states of the next level */
-    uint64_t states, transitions, beyond_terms, beyond_flights;
-    uint64_t shown; /* transitions added to the progress */
-    uint32_t asked;
-};
-
-struct search {
-    const struct explore_config *config;
-    const struct search_options *options;
-    struct store store;
-    struct search_thread *thread;
-    int jobs;
-    size_t bytes_most;
-    pthread_mutex_t lock; /* of what follows, to `guilty` */
-    struct block *level;  /* blocks of this level that no thread has taken */
-    struct block *spare;
-    size_t block_bytes;
-    bool violated;
-    struct violation violation;
-    struct {
-        uint32_t parent; /* STATE_NONE: the start state itself */
-        uint8_t move;
-        uint64_t start;
-    } guilty;
-    atomic_bool stop;  /* a violation, or a limit */
-    atomic_bool full;  /* the store must grow before anybody goes on */
-    _Atomic int limit; /* enum search_limit */
-};
-
-const char *search_limit_name(enum search_limit limit) {
-    static const char *const names[] = {
-#define X(symbol, name) [LIMIT_##symbol] = name,
-        SEARCH_LIMITS(X)
-#undef X
-    };
-    REQUIRE(limit < LIMIT_COUNT);
-    return names[limit];
+uint64_t search_fingerprint(const void *state, size_t bytes) {
+    const uint64_t low = XXH3_128bits(state, bytes).low64;
+    return low == 0 ? 1 : low;
 }
 
-static void hit_limit(struct search *self, enum search_limit limit) {
-    int none = LIMIT_NONE;
-    atomic_compare_exchange_strong(&self->limit, &none, limit);
-    atomic_store(&self->stop, true);
+/* Requires the lock, or that no other thread runs. */
+static void reach_limit(struct search *self, enum search_limit limit) {
+    if (self->stats.limit == LIMIT_NONE) self->stats.limit = limit;
+    self->stop = true;
 }
 
-/* ---- memory ----------------------------------------------------------------------- */
+/* ---- queues ---- */
 
-static size_t bytes_used(struct search *self) {
-    size_t bytes = atomic_load(&self->store.bytes) + self->block_bytes;
-    for (int i = 0; i < self->jobs; i++) bytes += atomic_load(&self->thread[i].edges.bytes);
-    return bytes + (size_t)self->jobs * sizeof(struct search_thread);
+/* Moves all of `from` to the end of `to`. */
+static void blocks_join(struct blocks *to, struct blocks *from) {
+    if (from->first == NULL) return;
+    if (to->first == NULL) to->first = from->first;
+    else to->last->next = from->first;
+    to->last = from->last;
+    from->first = from->last = NULL;
 }
 
-static void note_bytes(struct search *self, size_t bytes) {
-    if (bytes > self->bytes_most) self->bytes_most = bytes;
-}
-
-/* Can every thread insert what one more state leads to? */
-static bool has_room(const struct search *self) {
-    return store_has_room(&self->store, (uint64_t)self->jobs * 2 * MOVES_MAX);
-}
-
-/* While no thread runs. */
-static void grow(struct search *self) {
-    /* both tables exist for a moment */
-    const size_t peak = bytes_used(self) + self->store.slots * 3 / 2 * sizeof(uint64_t);
-    if (peak > self->options->memory_max || !store_grow(&self->store)) {
-        hit_limit(self, LIMIT_MEMORY);
-    }
-    note_bytes(self, peak);
-}
-
-static struct block *block_new(struct search *self) {
-    pthread_mutex_lock(&self->lock);
-    struct block *block = self->spare;
-    if (block != NULL) self->spare = block->next;
-    else self->block_bytes += sizeof *block;
-    pthread_mutex_unlock(&self->lock);
-    if (block == NULL) block = malloc(sizeof *block);
-    if (block != NULL) block->used = block->done = 0;
+/* NULL if the queue is empty. */
+static struct block *blocks_take(struct blocks *self) {
+    struct block *block = self->first;
+    if (block == NULL) return NULL;
+    self->first = block->next;
+    block->next = NULL;
     return block;
 }
 
-static void blocks_free(struct block *block) {
-    while (block != NULL) {
-        struct block *next = block->next;
-        free(block);
-        block = next;
+/* Room for a record at the end of a worker's queue.  NULL: out of memory. */
+static inline void *blocks_append(struct search *self, struct blocks *queue, size_t bytes) {
+    if (queue->first == NULL || queue->last->used + bytes > BLOCK_BYTES) {
+        pthread_mutex_lock(&self->lock);
+        struct block *block = blocks_take(&self->spare);
+        if (block == NULL) self->bytes += sizeof *block;
+        pthread_mutex_unlock(&self->lock);
+        if (block == NULL) block = malloc(sizeof *block);
+        if (block == NULL) return NULL;
+        block->next = NULL;
+        block->used = block->done = 0;
+        blocks_join(queue, &(struct blocks){ block, block });
     }
+    queue->last->used += (uint32_t)bytes;
+    return queue->last->at + queue->last->used - bytes;
 }
 
-/* ---- one state -------------------------------------------------------------------------- */
-
-/* Into the next level; false when memory ran out. */
-static bool remember(struct search_thread *self, uint32_t number, const struct queued *state) {
-    const struct packed_state packed = { .number = number, .bytes = state->bytes };
-    if (self->found == NULL || self->found->used + sizeof packed + state->bytes > BLOCK_BYTES) {
-        struct block *block = block_new(self->search);
-        if (block == NULL) return false;
-        block->next = self->found;
-        self->found = block;
-    }
-    struct block *block = self->found;
-    memcpy(block->at + block->used, &packed, sizeof packed);
-    memcpy(block->at + block->used + sizeof packed, state->at, state->bytes);
-    block->used += (uint32_t)sizeof packed + state->bytes;
+static bool enqueue(struct search *self, struct blocks *queue, struct record record,
+                    const uint8_t *state) {
+    uint8_t *at = blocks_append(self, queue, sizeof record + record.bytes);
+    if (at == NULL) return false;
+    memcpy(at, &record, sizeof record);
+    memcpy(at + sizeof record, state, record.bytes);
     return true;
 }
 
-static void insert_oldest(struct search_thread *self) {
-    struct search *search = self->search;
-    const struct queued *state = &self->queue[self->queue_first++ % QUEUE_LENGTH];
-    uint32_t number;
-    const enum store_answer answer =
-        store_insert(&search->store, &self->share, &state->entry, state->at, state->bytes, &number);
-    bool room = answer != STORE_NO_MEMORY;
-    if (answer == STORE_NEW) {
-        self->states++;
-        room = remember(self, number, state);
+/* ---- the set of visited states ---- */
+
+/* Random access to gigabytes is bound by address translation, so ask for huge pages. */
+static void *allocate_zeroed(uint64_t count, size_t each) {
+    const size_t bytes = (count * each + HUGE_PAGE - 1) / HUGE_PAGE * HUGE_PAGE;
+    void *at = bytes < count ? NULL : aligned_alloc(HUGE_PAGE, bytes);
+    if (at == NULL) return NULL;
+#if defined(__linux__) && defined(MADV_HUGEPAGE)
+    (void)madvise(at, bytes, MADV_HUGEPAGE);
+#endif
+    return memset(at, 0, bytes);
+}
+
+/* The high bits of a fingerprint choose its slot; the slot holds the low ones. */
+static uint64_t home_slot(const struct search *self, uint64_t fingerprint) {
+    __extension__ typedef unsigned __int128 wide;
+    return (uint64_t)((wide)fingerprint * self->slots >> 64);
+}
+
+/* Could the table overflow if every thread inserted one more batch? */
+static bool is_crowded(const struct search *self) {
+    const uint64_t more = (uint64_t)self->threads * (BATCH + self->model->successors_max);
+    return self->stats.states + more > self->slots / 10 * 8;
+}
+
+/* Makes the table half as large again until it has room.  Requires that no other thread runs. */
+static void make_room(struct search *self) {
+    while (is_crowded(self) && !self->stop) {
+        const uint64_t old_slots = self->slots, slots = old_slots + old_slots / 2;
+        const size_t peak = self->bytes + slots * sizeof *self->slot; /* both tables */
+        _Atomic uint64_t *old = self->slot, *table = NULL;
+        if (peak <= self->limits->memory_max) table = allocate_zeroed(slots, sizeof *table);
+        if (table == NULL) {
+            reach_limit(self, LIMIT_MEMORY);
+            return;
+        }
+        self->slot = table;
+        self->slots = slots;
+        for (uint64_t i = 0; i < old_slots; i++) {
+            const uint64_t slot = old[i], ahead = i + PREFETCH < old_slots ? old[i + PREFETCH] : 0;
+            if (ahead != 0) __builtin_prefetch(search_state(self, (uint32_t)ahead - 1));
+            if (slot == 0) continue;
+            uint64_t at = home_slot(self, search_state(self, (uint32_t)slot - 1)->fingerprint);
+            while (table[at] != 0) at = at + 1 == slots ? 0 : at + 1;
+            atomic_store_explicit(&table[at], slot, memory_order_relaxed);
+        }
+        free(old);
+        self->bytes += (slots - old_slots) * sizeof *table;
+        if (peak > self->stats.bytes) self->stats.bytes = peak;
     }
-    if (room && state->edge) {
-        room = graph_edges_add(&self->edges, state->entry.parent, number, state->ticks);
+    self->crowded = false;
+}
+
+/* Gives the worker more numbers for new states.  False: out of memory. */
+static bool take_numbers(struct worker *worker) {
+    struct search *self = worker->search;
+    pthread_mutex_lock(&self->lock);
+    struct visited *_Atomic *chunk = &self->chunk[self->numbers / CHUNK_ENTRIES];
+    if (*chunk == NULL) {
+        *chunk = allocate_zeroed(CHUNK_ENTRIES, sizeof **chunk);
+        self->bytes += CHUNK_ENTRIES * sizeof **chunk;
     }
-    if (room) return;
-    hit_limit(search, LIMIT_MEMORY);
-    self->queue_first = self->queue_end;
-}
-
-static void insert_all(struct search_thread *self) {
-    while (self->queue_first != self->queue_end) insert_oldest(self);
-}
-
-/* The store is larger than any cache.  So a state waits here while its slot, then its entry are
- * fetched, and others are computed.  First in, first out: states are numbered as if none waited. */
-static void insert(struct search_thread *self, uint32_t parent, const struct successor *next,
-                   uint8_t flags) {
-    const struct search *search = self->search;
-    if (self->queue_end - self->queue_first == QUEUE_LENGTH) insert_oldest(self);
-    struct queued *queued = &self->queue[self->queue_end++ % QUEUE_LENGTH];
-    queued->entry = (struct store_entry){ .fingerprint = next->fingerprint,
-                                          .parent = parent,
-                                          .move = next->move,
-                                          .flags = next->flags | flags,
-                                          .bound_ticks = next->bound_ticks };
-    queued->edge = search->options->liveness && flags == 0 && !next->fault;
-    queued->ticks = next->ticks;
-    queued->bytes = next->bytes;
-    memcpy(queued->at, self->expander.room + next->offset, next->bytes);
-    store_prefetch(&search->store, next->fingerprint);
-    if (self->queue_end - self->queue_first < QUEUE_LENGTH / 2) return;
-    const uint32_t half = self->queue_end - QUEUE_LENGTH / 2;
-    store_prefetch_entry(&search->store, self->queue[half % QUEUE_LENGTH].entry.fingerprint);
-}
-
-static void accuse(struct search_thread *self, uint32_t parent, uint64_t start) {
-    struct search *search = self->search;
-    insert_all(self);
-    pthread_mutex_lock(&search->lock);
-    if (!search->violated) {
-        search->violated = true;
-        search->violation = self->expander.violation;
-        search->guilty.parent = parent;
-        search->guilty.move = self->expander.guilty;
-        search->guilty.start = start;
+    const bool taken = *chunk != NULL && self->numbers < STATE_NONE - 2 * NUMBERS_TAKEN;
+    if (taken) {
+        worker->number = self->numbers;
+        worker->numbers_end = self->numbers += NUMBERS_TAKEN;
     }
-    pthread_mutex_unlock(&search->lock);
-    atomic_store(&search->stop, true);
+    pthread_mutex_unlock(&self->lock);
+    return taken;
 }
 
-static void expand_one(struct search_thread *self, uint32_t number, const uint8_t *at,
-                       size_t bytes) {
-    struct expander *expander = &self->expander;
-    expand_packed(expander, at, bytes);
-    self->transitions += (uint64_t)expander->count + expander->violated;
-    for (int i = 0; i < expander->count; i++) {
-        const struct successor *next = &expander->next[i];
-        if (next->bytes > 0) {
-            insert(self, number, next, 0);
+/* Looks a state up, without a lock, and adds it if it is new; then it gets worker->number, which
+ * must be available.  Returns its number. */
+static uint32_t insert(struct worker *worker, const struct successor *next) {
+    struct search *self = worker->search;
+    const uint64_t mine = next->fingerprint << 32 | (worker->number + 1);
+    for (uint64_t at = home_slot(self, next->fingerprint);;) {
+        uint64_t slot = atomic_load_explicit(&self->slot[at], memory_order_acquire);
+        if (slot == 0) {
+            struct visited *entry = search_state(self, worker->number);
+            *entry =
+                (struct visited){ next->fingerprint, next->parent, next->flags, next->bound_ticks };
+            if (atomic_compare_exchange_strong(&self->slot[at], &slot, mine)) {
+                return worker->number++;
+            }
+            *entry = (struct visited){ 0 }; /* another thread has just taken the slot */
+        }
+        const uint32_t number = (uint32_t)slot - 1;
+        const bool similar = slot >> 32 == mine >> 32;
+        if (similar && search_state(self, number)->fingerprint == next->fingerprint) return number;
+        if (++at == self->slots) at = 0;
+    }
+}
+
+/* ---- batches ----
+ *
+ * The table is larger than any cache.  So successors wait in a batch while their slots are
+ * fetched.  They are inserted in order: states get the same numbers as without a batch. */
+
+/* Inserts the batch and queues its new states, which are counted in *added.  False: no memory. */
+static bool insert_batch(struct worker *worker, uint64_t *added) {
+    struct search *self = worker->search;
+    const struct model *model = self->model;
+    const struct successor *next = worker->batch.next, *end = next + worker->batch.count;
+    for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
+        if (end - next > PREFETCH) {
+            const uint64_t ahead = next[PREFETCH].fingerprint;
+            const uint64_t slot = self->slot[home_slot(self, ahead)];
+            if (slot != 0 && slot >> 32 == (uint32_t)ahead) {
+                __builtin_prefetch(search_state(self, (uint32_t)slot - 1));
+            }
+        }
+        if (next->bytes == 0) {
+            if (!next->fault) search_state(self, next->parent)->flags |= STATE_LEAVES;
             continue;
         }
-        if (next->overflow) self->beyond_flights++;
-        else self->beyond_terms++;
-        if (!next->fault) store_entry(&self->search->store, number)->flags |= STATE_LEAVES;
+        if (worker->number == worker->numbers_end && !take_numbers(worker)) return false;
+        const uint32_t unused = worker->number, number = insert(worker, next);
+        if (number == unused) {
+            ++*added;
+            if (!enqueue(self, &worker->found, (struct record){ number, next->bytes }, state)) {
+                return false;
+            }
+            if (model->visit != NULL &&
+                !model->visit(model->context, state, number, self->level_depth)) {
+                return false;
+            }
+        }
+        if (!model->keep_edges || next->fault) continue;
+        struct edge *edge = blocks_append(self, &worker->edges, sizeof *edge);
+        if (edge == NULL) return false;
+        *edge = (struct edge){ next->parent, number, next->ticks };
     }
-    if (expander->violated) accuse(self, number, 0);
+    return true;
 }
 
-/* After each state: limits, and now and then the outside world. */
-static void look_up(struct search_thread *self) {
-    struct search *search = self->search;
-    const struct search_options *options = search->options;
-    /* a limit may be so low that one thread alone comes to it before it asks */
-    if (self->states + QUEUE_LENGTH >= options->states_max) insert_all(self);
-    if (self->states >= options->states_max) hit_limit(search, LIMIT_STATES);
-    if (++self->asked % ASK_EVERY != 0) return;
-    insert_all(self);
-    if (options->interrupted != NULL && options->interrupted()) hit_limit(search, LIMIT_INTERRUPT);
-    const uint64_t states = atomic_load_explicit(&search->store.used, memory_order_relaxed);
-    if (states >= options->states_max) hit_limit(search, LIMIT_STATES);
-    if (options->progress == NULL) return;
-    atomic_store(&options->progress->states, states);
-    atomic_fetch_add(&options->progress->transitions, self->transitions - self->shown);
-    self->shown = self->transitions;
-    if (self == &search->thread[0] && options->tick != NULL) options->tick(options->progress);
+/* Empties the batch, adds it to the statistics and checks the limits. */
+static void flush(struct worker *worker) {
+    struct search *self = worker->search;
+    const struct search_limits *limits = self->limits;
+    struct search_stats *stats = &self->stats;
+    struct successors *batch = &worker->batch;
+    uint64_t added = 0;
+    const bool inserted = insert_batch(worker, &added);
+
+    pthread_mutex_lock(&self->lock);
+    stats->states += added;
+    if (self->level_depth > 0) { /* no move leads to a start state */
+        stats->transitions += batch->count;
+        stats->beyond_terms += batch->beyond_terms;
+        stats->no_room += batch->no_room;
+    }
+    const size_t bytes = self->bytes + (self->model->bytes != NULL ? *self->model->bytes : 0);
+    if (bytes > stats->bytes) stats->bytes = bytes;
+    if (limits->interrupted != NULL && limits->interrupted()) reach_limit(self, LIMIT_INTERRUPT);
+    if (!inserted || bytes > limits->memory_max) reach_limit(self, LIMIT_MEMORY);
+    if (stats->states >= limits->states_max) reach_limit(self, LIMIT_STATES);
+    if (is_crowded(self)) self->crowded = true;
+    const struct search_stats now = *stats;
+    pthread_mutex_unlock(&self->lock);
+
+    const uint64_t states_left = limits->states_max - now.states;
+    worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
+    *batch = (struct successors){ .next = batch->next, .states = batch->states };
+    if (worker == self->worker && limits->progress != NULL) limits->progress(&now);
 }
 
-/* ---- one level ----------------------------------------------------------------------------- */
-
-/* Ends early when the search stops or the store is full. */
-static void expand_block(struct search_thread *self, struct block *block) {
-    struct search *search = self->search;
-    while (block->done < block->used && !atomic_load(&search->stop)) {
-        struct packed_state packed;
-        if (!has_room(search)) atomic_store(&search->full, true);
-        if (atomic_load_explicit(&search->full, memory_order_relaxed)) break;
-        memcpy(&packed, block->at + block->done, sizeof packed);
-        expand_one(self, packed.number, block->at + block->done + sizeof packed, packed.bytes);
-        block->done += (uint32_t)sizeof packed + packed.bytes;
-        look_up(self);
+/* Completes the successors that the model has added since the batch was `before`. */
+static void adopt(struct worker *worker, const struct successors *before, uint32_t parent) {
+    const struct search *self = worker->search;
+    const uint8_t *state = before->states + before->used;
+    struct successor *next = before->next + before->count;
+    for (const struct successor *end = before->next + worker->batch.count; next < end; next++) {
+        next->parent = parent;
+        next->fingerprint = search_fingerprint(state, next->bytes);
+        __builtin_prefetch((void *)(uintptr_t)&self->slot[home_slot(self, next->fingerprint)]);
+        state += next->bytes;
     }
-    insert_all(self);
+    if (worker->batch.count >= worker->batch_max) flush(worker);
+}
+
+/* ---- levels ---- */
+
+/* Keeps the lowest rank, then the lowest fingerprint: which thread comes first does not matter. */
+static void report_violation(struct search *self, uint32_t rank, uint32_t state) {
+    struct search_stats *stats = &self->stats;
+    pthread_mutex_lock(&self->lock);
+    bool better = stats->violation == 0 || rank < stats->violation;
+    if (rank == stats->violation) {
+        better = search_state(self, state)->fingerprint <
+                 search_state(self, stats->violating)->fingerprint;
+    }
+    if (better) {
+        stats->violation = rank;
+        stats->violating = state;
+    }
+    pthread_mutex_unlock(&self->lock);
+    if (!self->model->finish_level) self->stop = true;
+}
+
+/* Ends early when the search stops or the table must grow. */
+static void expand_block(struct worker *worker, struct block *block) {
+    struct search *self = worker->search;
+    const struct model *model = self->model;
+    struct successors *batch = &worker->batch;
+    while (block->done < block->used && !self->stop && !self->crowded) {
+        struct record record;
+        memcpy(&record, block->at + block->done, sizeof record);
+        const uint8_t *state = block->at + block->done + sizeof record;
+        block->done += (uint32_t)sizeof record + record.bytes;
+
+        batch->violation = 0;
+        const struct successors before = *batch;
+        const enum expansion expansion =
+            model->expand(model->context, state, record.bytes, self->threads == 1, batch);
+        if (expansion == EXPANDED) {
+            if (batch->violation != 0) report_violation(self, batch->violation, record.number);
+            adopt(worker, &before, record.number);
+            continue;
+        }
+        *batch = before;
+        if (expansion == EXPAND_ABORT) {
+            self->stop = true;
+        } else if (!enqueue(self, &worker->deferred, record, state)) {
+            pthread_mutex_lock(&self->lock);
+            reach_limit(self, LIMIT_MEMORY);
+            pthread_mutex_unlock(&self->lock);
+        }
+    }
+    flush(worker);
 }
 
 static void *work(void *argument) {
-    struct search_thread *self = argument;
-    struct search *search = self->search;
-    pthread_mutex_lock(&search->lock);
-    while (search->level != NULL && !atomic_load(&search->stop) && !atomic_load(&search->full)) {
-        struct block *block = search->level;
-        search->level = block->next;
-        if (bytes_used(search) > search->options->memory_max) hit_limit(search, LIMIT_MEMORY);
-        pthread_mutex_unlock(&search->lock);
-        expand_block(self, block);
-        pthread_mutex_lock(&search->lock);
-        struct block **list = block->done < block->used ? &search->level : &search->spare;
-        block->next = *list;
-        *list = block;
+    struct worker *worker = argument;
+    struct search *self = worker->search;
+    pthread_mutex_lock(&self->lock);
+    while (self->level.first != NULL && !self->stop && !self->crowded) {
+        struct block *block = blocks_take(&self->level);
+        pthread_mutex_unlock(&self->lock);
+        expand_block(worker, block);
+        pthread_mutex_lock(&self->lock);
+        struct blocks taken = { block, block };
+        if (block->done == block->used) {
+            blocks_join(&self->spare, &taken);
+        } else { /* back to the front */
+            blocks_join(&taken, &self->level);
+            self->level = taken;
+        }
     }
-    pthread_mutex_unlock(&search->lock);
+    pthread_mutex_unlock(&self->lock);
     return NULL;
 }
 
-/* What all threads have found is the next level, oldest first; false when that is nothing. */
-static bool next_level(struct search *self) {
-    for (int i = 0; i < self->jobs; i++) {
-        struct block *found = self->thread[i].found;
-        while (found != NULL) {
-            struct block *next = found->next;
-            found->next = self->level;
-            self->level = found;
-            found = next;
+/* If a thread cannot be started, the others do its work. */
+static void expand_level(struct search *self, int threads) {
+    self->threads = threads;
+    while (self->level.first != NULL && !self->stop) {
+        make_room(self);
+        struct worker *started = self->worker + 1;
+        while (started < self->worker + threads &&
+               pthread_create(&started->thread, NULL, work, started) == 0) {
+            started++;
         }
-        self->thread[i].found = NULL;
-    }
-    note_bytes(self, bytes_used(self));
-    return self->level != NULL;
-}
-
-static enum err run_threads(struct search *self) {
-    pthread_t thread[SEARCH_JOBS_MAX];
-    int started = 1; /* the first is the caller's */
-    while (started < self->jobs &&
-           pthread_create(&thread[started], NULL, work, &self->thread[started]) == 0) {
-        started++;
-    }
-    if (started < self->jobs) atomic_store(&self->stop, true);
-    work(&self->thread[0]);
-    for (int i = 1; i < started; i++) pthread_join(thread[i], NULL);
-    return started < self->jobs ? ERR_NO_THREAD : ERR_NONE;
-}
-
-static enum err run_level(struct search *self) {
-    enum err err = ERR_NONE;
-    while (self->level != NULL && !atomic_load(&self->stop)) {
-        atomic_store(&self->full, false);
-        err = run_threads(self);
-        if (atomic_load(&self->full) && !atomic_load(&self->stop)) grow(self);
-    }
-    return err;
-}
-
-/* ---- beginning and end ----------------------------------------------------------------------- */
-
-static void insert_starts(struct search *self, struct search_result *out) {
-    struct search_thread *thread = &self->thread[0];
-    out->starts = start_count(self->config);
-    REQUIRE(out->starts < STATE_NONE);
-    for (uint64_t i = 0; i < out->starts && !atomic_load(&self->stop); i++) {
-        if (!has_room(self)) {
-            insert_all(thread);
-            grow(self);
-        }
-        expand_start(&thread->expander, i);
-        const struct successor *start = &thread->expander.next[0];
-        if (thread->expander.violated) accuse(thread, STATE_NONE, i);
-        else if (start->bytes > 0) insert(thread, (uint32_t)i, start, STATE_START);
-        look_up(thread);
-    }
-    insert_all(thread);
-}
-
-static void add_up(const struct search *self, struct search_result *out) {
-    for (int i = 0; i < self->jobs; i++) {
-        const struct search_thread *thread = &self->thread[i];
-        out->states += thread->states;
-        out->transitions += thread->transitions;
-        out->beyond_terms += thread->beyond_terms;
-        out->beyond_flights += thread->beyond_flights;
-        out->edges += thread->edges.count;
+        work(self->worker);
+        while (--started > self->worker) pthread_join(started->thread, NULL);
     }
 }
 
-static void judge_liveness(struct search *self, struct search_result *out) {
-    struct graph_edges all[SEARCH_JOBS_MAX];
-    struct graph_answer answer;
-    const size_t bytes = bytes_used(self) + graph_bytes(store_numbers(&self->store), out->edges);
-    for (int i = 0; i < self->jobs; i++) all[i] = self->thread[i].edges;
-    /* the full range of terms is not meant as a bound: to leave it without a fault is a race */
-    const bool race = self->config->terms == TERMS_MAX;
-    if (bytes > self->options->memory_max ||
-        !graph_judge(&self->store, all, self->jobs, race, &answer)) {
-        hit_limit(self, LIMIT_MEMORY);
-        return;
+static void search(struct search *self) {
+    const struct model *model = self->model;
+    const int jobs = self->limits->jobs;
+    struct worker *first = self->worker;
+    self->threads = 1;
+    for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
+        const struct successors before = first->batch;
+        model->start(model->context, i, &first->batch);
+        before.next[before.count].flags |= STATE_START;
+        before.next[before.count].fault = true; /* no edge leads here */
+        adopt(first, &before, i);
+        if (self->crowded) make_room(self);
     }
-    note_bytes(self, bytes);
-    out->judged_liveness = true;
-    out->owed = answer.owed;
-    out->unsure = answer.unsure;
-    out->unowed = answer.unowed;
-    out->weakly_owed = answer.weak;
-    out->recovery_ticks_max = answer.ticks_max;
-    if (answer.worst != STATE_NONE) {
-        out->bound_ticks = store_entry(&self->store, answer.worst)->bound_ticks;
+    flush(first);
+
+    uint64_t expanded = 0;
+    while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
+        const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
+        expanded = self->stats.states;
+        self->stats.depth = self->level_depth++;
+        if (parallel && model->prepare != NULL && !model->prepare(model->context)) break;
+        for (int i = 0; i < jobs; i++) blocks_join(&self->level, &self->worker[i].found);
+        expand_level(self, parallel ? jobs : 1);
+        for (int i = 0; i < jobs; i++) blocks_join(&self->level, &self->worker[i].deferred);
+        expand_level(self, 1);
     }
-    if (answer.livelock || answer.late) {
-        out->violated = true;
-        path_livelock(&self->store, &self->thread[0].expander, &answer, out);
-    }
-    free(answer.way);
 }
 
-static enum err run(struct search *self, struct search_result *out) {
-    enum err err = ERR_NONE;
-    insert_starts(self, out);
-    for (bool more = next_level(self); more && !atomic_load(&self->stop);) {
-        err = run_level(self);
-        if (atomic_load(&self->stop)) break;
-        more = next_level(self);
-        out->depth += more;
-        if (self->options->progress != NULL) {
-            atomic_store(&self->options->progress->depth, out->depth);
-        }
-    }
-    add_up(self, out);
-    out->violated = self->violated;
-    if (self->violated) {
-        out->violation = self->violation;
-        path_find(&self->store, self->guilty.parent, self->guilty.start, self->guilty.move,
-                  &out->path);
-        out->depth++;
-    } else if (self->options->liveness && !atomic_load(&self->stop)) {
-        judge_liveness(self, out);
-    }
-    out->limit = (enum search_limit)atomic_load(&self->limit);
-    out->collisions = atomic_load(&self->store.collisions);
-    out->bytes = self->bytes_most;
-    return err;
-}
-
-static bool search_open(struct search *self, const struct explore_config *config,
-                        const struct search_options *options) {
-    self->config = config;
-    self->options = options;
-    self->jobs = options->jobs < 1 ? 1 : options->jobs;
-    if (self->jobs > SEARCH_JOBS_MAX) self->jobs = SEARCH_JOBS_MAX;
-    self->thread = calloc((size_t)self->jobs, sizeof *self->thread);
-    if (self->thread == NULL) return false;
-    for (int i = 0; i < self->jobs; i++) {
-        self->thread[i].search = self;
-        self->thread[i].expander.config = config;
-        self->thread[i].expander.liveness = options->liveness;
-    }
-    const uint64_t slots = options->slots != 0 ? options->slots : SLOTS_DEFAULT;
-    const uint64_t least = (uint64_t)self->jobs * 4 * MOVES_MAX; /* room for one step of all */
-    return store_open(&self->store, slots < least ? least : slots, options->exact);
-}
-
-static void search_close(struct search *self) {
-    blocks_free(self->level);
-    blocks_free(self->spare);
-    for (int i = 0; self->thread != NULL && i < self->jobs; i++) {
-        blocks_free(self->thread[i].found);
-        graph_edges_free(&self->thread[i].edges);
-    }
-    free(self->thread);
-    store_close(&self->store);
-}
-
-enum err search_run(const struct explore_config *config, const struct search_options *options,
-                    struct search_result *out, struct err_info *info) {
-    memset(out, 0, sizeof *out);
-    out->recovery_ticks_max = -1;
-    out->path.loop = -1;
-    struct text text = text_in(info->text, sizeof info->text);
+struct search *search_run(const struct model *model, const struct search_limits *limits,
+                          struct search_stats *stats) {
+    REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
     struct search *self = calloc(1, sizeof *self);
-    enum err err = ERR_NO_MEMORY;
-    if (self != NULL && search_open(self, config, options)) {
-        pthread_mutex_init(&self->lock, NULL);
-        err = run(self, out);
-        pthread_mutex_destroy(&self->lock);
+    if (self == NULL) return NULL;
+    pthread_mutex_init(&self->lock, NULL);
+    self->model = model;
+    self->limits = limits;
+    self->slots = FIRST_SLOTS;
+    self->slot = allocate_zeroed(self->slots, sizeof *self->slot);
+    self->bytes = sizeof *self + self->slots * sizeof *self->slot;
+    self->worker = calloc((size_t)limits->jobs, sizeof *self->worker);
+    bool ready = self->slot != NULL && self->worker != NULL;
+    const size_t room = BATCH + model->successors_max; /* most of it is never touched */
+    for (int i = 0; self->worker != NULL && i < limits->jobs; i++) {
+        struct worker *worker = &self->worker[i];
+        worker->search = self;
+        worker->batch.next = malloc(room * sizeof *worker->batch.next);
+        worker->batch.states = malloc(room * model->bytes_max);
+        ready = ready && worker->batch.next != NULL && worker->batch.states != NULL;
     }
-    if (err == ERR_NO_MEMORY) text_add(&text, "not enough memory to begin");
-    if (err == ERR_NO_THREAD) text_add(&text, "cannot start a thread; try --jobs 1");
-    if (self != NULL) search_close(self);
+
+    if (ready) search(self);
+
+    for (int i = 0; self->worker != NULL && i < limits->jobs; i++) {
+        struct worker *worker = &self->worker[i];
+        blocks_join(&self->edges, &worker->edges);
+        blocks_join(&self->spare, &worker->found);
+        blocks_join(&self->spare, &worker->deferred);
+        free(worker->batch.next);
+        free(worker->batch.states);
+    }
+    free(self->worker);
+    /* paths and liveness need only the entries */
+    free(self->slot);
+    self->bytes -= self->slots * sizeof *self->slot;
+    *stats = self->stats;
+    if (ready) return self;
+    search_close(self);
+    return NULL;
+}
+
+void search_close(struct search *self) {
+    if (self == NULL) return;
+    blocks_join(&self->spare, &self->level);
+    blocks_join(&self->spare, &self->edges);
+    while (self->spare.first != NULL) free(blocks_take(&self->spare));
+    for (int i = 0; i < CHUNKS_MAX && self->chunk[i] != NULL; i++) free(self->chunk[i]);
+    pthread_mutex_destroy(&self->lock);
     free(self);
-    return err;
+}
+
+bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
+    const struct visited *entry = search_state(self, state);
+    for (out->length = 0; (entry->flags & STATE_START) == 0; out->length++) {
+        entry = search_state(self, entry->parent);
+    }
+    out->start = entry->parent;
+    out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
+    if (out->fingerprint == NULL) return false;
+    for (uint32_t i = out->length; i-- > 0; state = entry->parent) {
+        entry = search_state(self, state);
+        out->fingerprint[i] = entry->fingerprint;
+    }
+    return true;
 }

@@ -1,215 +1,145 @@
-#include "explore/search_liveness.h"
-
+/* L1, judged on the graph of all states and fault-free moves.
+ *
+ * From every state that requires a leader, every fault-free path must reach a state from which
+ * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
+ * and the longest path through them is the recovery time. */
 #include <stdlib.h>
 #include <string.h>
 
-enum { BLOCK_EDGES = 1 << 15, TICKS_CAP = 60000 };
+#include "explore/search.h"
 
-/* ---- collecting -------------------------------------------------------------------- */
-
-struct graph_block {
-    struct graph_block *next;
-    uint32_t used;
-    struct {
-        uint32_t from, to;
-    } edge[BLOCK_EDGES];
-    uint8_t ticks[BLOCK_EDGES];
+enum { TICKS_MAX = 60000, LOOP_TRIES = 10000 };
+enum {
+    UNSTABLE = 1,  /* can reach a leaderless state */
+    CAN_LEAVE = 2, /* can leave the bounds */
+    SETTLED = 4,   /* unstable, and its longest path is known */
 };
 
-void graph_edges_free(struct graph_edges *self) {
-    for (struct graph_block *block = self->first; block != NULL;) {
-        struct graph_block *next = block->next;
-        free(block);
-        block = next;
-    }
-    memset(self, 0, sizeof *self);
-}
-
-bool graph_edges_add(struct graph_edges *self, uint32_t from, uint32_t to, uint8_t ticks) {
-    struct graph_block *block = self->last;
-    if (block == NULL || block->used == BLOCK_EDGES) {
-        block = malloc(sizeof *block);
-        if (block == NULL) return false;
-        block->next = NULL;
-        block->used = 0;
-        if (self->last == NULL) self->first = block;
-        else self->last->next = block;
-        self->last = block;
-        self->bytes += sizeof *block;
-    }
-    block->edge[block->used].from = from;
-    block->edge[block->used].to = to;
-    block->ticks[block->used++] = ticks;
-    self->count++;
-    return true;
-}
-
-/* ---- the graph, backwards ------------------------------------------------------------ */
-
-/* Type, name, how many, what. */
-#define GRAPH_ARRAYS(X)                                                                            \
-    X(uint64_t, first, states + 2) /* [state]: its first edge in the next two */                   \
-    X(uint32_t, from, edges + 1)   /* where the edge comes from */                                 \
-    X(uint8_t, ticks, edges + 1)                                                                   \
-    X(uint8_t, mark, states + 1)  /* bits below */                                                 \
-    X(uint16_t, way, states + 1)  /* ticks until agreement lasts, the longest */                   \
-    X(uint32_t, open, states + 1) /* ways on that are not settled yet */                           \
-    X(uint32_t, next, states + 1) /* where the longest way goes on */                              \
-    X(uint32_t, queue, states + 1)
-
+/* The edges, reversed.  All arrays but `from` and `ticks` are indexed by state. */
 struct graph {
-    const struct store *store;
-    const struct graph_edges *threads;
-    int thread_count;
+    const struct search *search;
     uint32_t states;
-#define X(type, name, count) type *name;
-    GRAPH_ARRAYS(X)
-#undef X
+    uint64_t *first; /* the edges into s are first[s] to first[s + 1] - 1 */
+    uint32_t *from;
+    uint8_t *ticks;
+    uint8_t *mark;
+    uint16_t *longest; /* ticks until agreement lasts */
+    uint32_t *next;    /* the next state on that path */
+    uint32_t *open;    /* successors that are not settled; later reused for visit marks */
+    uint32_t *queue;
 };
-enum { CAN_LOSE = 1, CAN_LEAVE = 2, SETTLED = 4, LOOP_TRIES = 10000 };
-
-size_t graph_bytes(uint64_t states, uint64_t edges) {
-    size_t bytes = 0;
-#define X(type, name, count) bytes += (size_t)(count) * sizeof(type);
-    GRAPH_ARRAYS(X)
-#undef X
-    return bytes;
-}
-
-static bool graph_make(struct graph *g, uint64_t edges) {
-    const uint64_t states = g->states;
-    bool made = true;
-#define X(type, name, count) made = (g->name = calloc(count, sizeof(type))) != NULL && made;
-    GRAPH_ARRAYS(X)
-#undef X
-    return made;
-}
-
-static void graph_free(struct graph *g) {
-#define X(type, name, count) free(g->name);
-    GRAPH_ARRAYS(X)
-#undef X
-}
-
-#define EACH_EDGE(g, block, i)                                                                     \
-    for (int each_ = 0; each_ < (g)->thread_count; each_++)                                        \
-        for (const struct graph_block *block = (g)->threads[each_].first; block != NULL;           \
-             block = block->next)                                                                  \
-            for (uint32_t i = 0; i < block->used; i++)
-
-static void graph_fill(struct graph *g) {
-    EACH_EDGE(g, block, i) g->first[block->edge[i].to + 2]++;
-    for (uint32_t s = 0; s < g->states; s++) g->first[s + 2] += g->first[s + 1];
-    EACH_EDGE(g, block, i) {
-        const uint64_t at = g->first[block->edge[i].to + 1]++;
-        g->from[at] = block->edge[i].from;
-        g->ticks[at] = block->ticks[i];
-    }
-}
-
-static bool is_state(const struct graph *g, uint32_t state) {
-    return store_entry(g->store, state)->fingerprint != 0;
-}
 
 static bool has_flag(const struct graph *g, uint32_t state, unsigned flag) {
-    return (store_entry(g->store, state)->flags & flag) != 0;
+    return (search_state(g->search, state)->flags & flag) != 0;
 }
 
-/* Mark all states from which one with the flag can be reached. */
-static void spread(struct graph *g, unsigned flag, uint8_t mark) {
+/* After settle(): does a path from it lead into a cycle of unstable states? */
+static bool is_unsettled(const struct graph *g, uint32_t state) {
+    return (g->mark[state] & (UNSTABLE | SETTLED)) == UNSTABLE;
+}
+
+/* A counting sort of the edges by their target. */
+static void reverse_edges(struct graph *g) {
+    for (const struct block *block = g->search->edges.first; block != NULL; block = block->next) {
+        for (uint32_t at = 0; at < block->used; at += sizeof(struct edge)) {
+            const struct edge *edge = (const struct edge *)(block->at + at);
+            g->first[edge->to + 2]++;
+            g->open[edge->from]++;
+        }
+    }
+    for (uint32_t s = 0; s < g->states; s++) g->first[s + 2] += g->first[s + 1];
+    for (const struct block *block = g->search->edges.first; block != NULL; block = block->next) {
+        for (uint32_t at = 0; at < block->used; at += sizeof(struct edge)) {
+            const struct edge *edge = (const struct edge *)(block->at + at);
+            const uint64_t e = g->first[edge->to + 1]++;
+            g->from[e] = edge->from;
+            g->ticks[e] = edge->ticks;
+        }
+    }
+}
+
+/* Marks every state from which one with the flag can be reached. */
+static void mark_backwards(struct graph *g, unsigned flag, uint8_t mark) {
     uint32_t head = 0, tail = 0;
     for (uint32_t s = 0; s < g->states; s++) {
-        if (!is_state(g, s) || !has_flag(g, s, flag)) continue;
+        if (!has_flag(g, s, flag)) continue;
         g->mark[s] |= mark;
         g->queue[tail++] = s;
     }
     while (head < tail) {
         const uint32_t s = g->queue[head++];
         for (uint64_t e = g->first[s]; e < g->first[s + 1]; e++) {
-            const uint32_t from = g->from[e];
-            if ((g->mark[from] & mark) != 0) continue;
-            g->mark[from] |= mark;
-            g->queue[tail++] = from;
+            if ((g->mark[g->from[e]] & mark) != 0) continue;
+            g->mark[g->from[e]] |= mark;
+            g->queue[tail++] = g->from[e];
         }
     }
 }
 
-static bool can_lose(const struct graph *g, uint32_t state) {
-    return (g->mark[state] & CAN_LOSE) != 0;
-}
-
-/* After settle(): does its way lead into a cycle? */
-static bool is_unsettled(const struct graph *g, uint32_t state) {
-    return can_lose(g, state) && (g->mark[state] & SETTLED) == 0;
-}
-
-/* A way on to `state` is known: its predecessors' ways are at least that long. */
-static void pass_on(struct graph *g, uint32_t state, uint32_t *tail) {
-    const bool lasting = !can_lose(g, state);
+/* The longest path from `state` is known: extend it to its unstable predecessors. */
+static void relax(struct graph *g, uint32_t state, uint32_t *tail) {
     for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
         const uint32_t from = g->from[e];
-        if (!can_lose(g, from)) continue;
-        const unsigned way = (lasting ? 0u : g->way[state]) + g->ticks[e];
-        if (way >= g->way[from] || g->next[from] == STATE_NONE) {
-            g->way[from] = (uint16_t)(way > TICKS_CAP ? TICKS_CAP : way);
+        if ((g->mark[from] & UNSTABLE) == 0) continue;
+        const unsigned ticks = (unsigned)g->longest[state] + g->ticks[e];
+        if (ticks >= g->longest[from]) {
+            g->longest[from] = (uint16_t)(ticks > TICKS_MAX ? TICKS_MAX : ticks);
             g->next[from] = state;
         }
-        if (--g->open[from] == 0) {
-            g->mark[from] |= SETTLED;
-            g->queue[(*tail)++] = from;
-        }
+        if (--g->open[from] > 0) continue;
+        g->mark[from] |= SETTLED;
+        g->queue[(*tail)++] = from;
     }
 }
 
-/* Longest ways, from the end backwards; what stays unsettled leads into a cycle. */
+/* Computes longest paths in reverse topological order. */
 static void settle(struct graph *g) {
     uint32_t head = 0, tail = 0;
-    EACH_EDGE(g, block, i) g->open[block->edge[i].from]++;
     for (uint32_t s = 0; s < g->states; s++) g->next[s] = STATE_NONE;
     for (uint32_t s = 0; s < g->states; s++) {
-        if (!is_state(g, s)) continue;
-        if (!can_lose(g, s)) {
-            pass_on(g, s, &tail);
-        } else if (g->open[s] == 0 && (g->mark[s] & SETTLED) == 0) {
-            g->mark[s] |= SETTLED; /* only beyond the bounds does it go on */
+        if ((g->mark[s] & UNSTABLE) == 0) {
+            relax(g, s, &tail);
+        } else if (g->open[s] == 0 && is_unsettled(g, s)) { /* all its moves leave the bounds */
+            g->mark[s] |= SETTLED;
             g->queue[tail++] = s;
         }
     }
-    while (head < tail) pass_on(g, g->queue[head++], &tail);
+    while (head < tail) relax(g, g->queue[head++], &tail);
 }
 
-/* ---- answering --------------------------------------------------------------------------- */
-
-static bool follow_way(struct graph *g, uint32_t state, struct graph_answer *answer) {
-    /* place in the way, by state: reuse the counters nobody needs any more */
-    memset(g->open, 0, ((size_t)g->states + 1) * sizeof *g->open);
-    uint32_t length = 0;
-    for (uint32_t s = state; s != STATE_NONE && g->open[s] == 0; s = g->next[s]) {
-        g->open[s] = ++length;
+/* Fills in the statistics.  Returns the state that exceeds its bound most (LIVELOCK_SLOW), or else
+ * the one with the longest recovery and, among those, the tightest bound. */
+static uint32_t find_slowest(const struct graph *g, struct explore_liveness *stats,
+                             struct livelock *out) {
+    uint32_t slowest = STATE_NONE;
+    int excess = 0, tightest = 0;
+    stats->no_quorum = g->search->stats.states;
+    for (uint32_t s = 0; s < g->states; s++) {
+        const bool unstable = (g->mark[s] & UNSTABLE) != 0;
+        stats->one_way += has_flag(g, s, STATE_ONE_WAY);
+        stats->leaderless += has_flag(g, s, STATE_LEADERLESS);
+        stats->no_quorum -= unstable || has_flag(g, s, STATE_AGREED);
+        if (!unstable) continue;
+        if ((g->mark[s] & CAN_LEAVE) != 0) {
+            stats->unsure++;
+            continue;
+        }
+        const int ticks = g->longest[s], bound = search_state(g->search, s)->bound_ticks;
+        if (ticks - bound > excess) {
+            excess = ticks - bound;
+            out->kind = LIVELOCK_SLOW;
+            slowest = s;
+        }
+        if (ticks < stats->ticks_max || (ticks == stats->ticks_max && bound >= tightest)) continue;
+        stats->ticks_max = ticks;
+        tightest = bound;
+        if (excess == 0) slowest = s;
     }
-    answer->way = malloc(((size_t)length + 1) * sizeof *answer->way);
-    if (answer->way == NULL) return false;
-    uint32_t s = state;
-    for (uint32_t i = 0; i < length; i++, s = g->next[s]) answer->way[i] = s;
-    answer->way_length = length;
-    answer->way_loop = length;
-    if (s == STATE_NONE) return true;
-    answer->way[answer->way_length++] = s;
-    answer->way_loop = g->open[s] - 1;
-    return true;
+    return slowest;
 }
 
-/* Any way on among the unsettled. */
-static void link_unsettled(struct graph *g) {
-    EACH_EDGE(g, block, i) {
-        const uint32_t from = block->edge[i].from, to = block->edge[i].to;
-        if (!is_unsettled(g, from)) continue;
-        if (is_unsettled(g, to)) g->next[from] = to;
-    }
-}
-
-/* Breadth first backwards from a state to itself, among the unsettled: afterwards next[] leads
- * along the shortest cycle.  `stamp` marks what this search has visited. */
+/* Searches backwards from a state to itself.  If that succeeds, next[] follows the shortest cycle.
+ * stamp: a number that no earlier call has used. */
 static bool close_loop(struct graph *g, uint32_t state, uint32_t stamp) {
     uint32_t head = 0, tail = 0;
     g->queue[tail++] = state;
@@ -227,85 +157,91 @@ static bool close_loop(struct graph *g, uint32_t state, uint32_t stamp) {
     return false;
 }
 
-/* The first state without a leader, so one near to the start, that comes back to itself. */
-static uint32_t find_loop(struct graph *g) {
-    uint32_t stamp = 0;
-    memset(g->open, 0, ((size_t)g->states + 1) * sizeof *g->open);
+/* Returns a state from which next[] leads into a cycle or out of the bounds, or STATE_NONE. */
+static uint32_t find_livelock(struct graph *g, bool races, struct livelock *out) {
+    uint32_t first = 0, stamp = 0;
+    for (; first < g->states; first++) {
+        if (is_unsettled(g, first) || (races && has_flag(g, first, STATE_LEAVES))) break;
+    }
+    if (first == g->states) return STATE_NONE;
+
+    /* the clearest example is a leaderless state near the start that returns to itself */
+    out->kind = LIVELOCK_LEADERLESS;
+    memset(g->open, 0, g->states * sizeof *g->open);
     for (uint32_t s = 0; s < g->states && stamp < LOOP_TRIES; s++) {
-        if (!is_state(g, s) || !is_unsettled(g, s) || !has_flag(g, s, STATE_OWED)) continue;
+        if (!is_unsettled(g, s) || !has_flag(g, s, STATE_LEADERLESS)) continue;
         if (close_loop(g, s, ++stamp)) return s;
     }
-    return STATE_NONE;
-}
-
-/* Of ways as long as each other the one with the least time counts. */
-static void find_worst(const struct graph *g, struct graph_answer *answer) {
-    int excess = 0, tightest = 0;
+    if (!is_unsettled(g, first)) {
+        out->kind = LIVELOCK_RACE;
+        g->next[first] = STATE_NONE;
+        return first;
+    }
+    out->kind = LIVELOCK_UNSTABLE;
     for (uint32_t s = 0; s < g->states; s++) {
-        if (!is_state(g, s)) continue;
-        if (has_flag(g, s, STATE_WEAK)) answer->weak++;
-        if (!can_lose(g, s)) {
-            answer->unowed += !has_flag(g, s, STATE_AGREED);
-            continue;
+        for (uint64_t e = g->first[s]; is_unsettled(g, s) && e < g->first[s + 1]; e++) {
+            g->next[g->from[e]] = s;
         }
-        if (has_flag(g, s, STATE_OWED)) answer->owed++;
-        if ((g->mark[s] & CAN_LEAVE) != 0) {
-            answer->unsure++;
-            continue;
-        }
-        const int way = g->way[s], bound = store_entry(g->store, s)->bound_ticks;
-        if (way > bound && way - bound > excess) {
-            excess = way - bound;
-            answer->late = true;
-            answer->worst = s;
-        }
-        if (way == 0 || way < answer->ticks_max) continue;
-        if (way == answer->ticks_max && bound >= tightest) continue;
-        answer->ticks_max = way;
-        tightest = bound;
-        if (!answer->late) answer->worst = s;
     }
+    return first;
 }
 
-/* The first state that leads into a cycle, or beyond the bounds. */
-static uint32_t find_livelock(const struct graph *g, bool beyond_is_livelock) {
-    for (uint32_t s = 0; s < g->states; s++) {
-        if (!is_state(g, s)) continue;
-        if (is_unsettled(g, s)) return s;
-        if (beyond_is_livelock && has_flag(g, s, STATE_LEAVES)) return s;
+/* The path to the state, and on along next[] until that ends or repeats.  False: out of memory. */
+static bool follow(struct graph *g, uint32_t state, struct livelock *out) {
+    struct search_path *path = &out->path;
+    if (!search_path(g->search, state, path)) return false;
+    out->calm = path->length;
+
+    uint32_t count = 0, end = state;
+    memset(g->open, 0, g->states * sizeof *g->open);
+    for (; end != STATE_NONE && g->open[end] == 0; end = g->next[end]) g->open[end] = ++count;
+    if (end != STATE_NONE) out->loop = (int)(out->calm + g->open[end] - 1);
+    const uint32_t steps = end == STATE_NONE ? count - 1 : count;
+
+    uint64_t *longer = realloc(path->fingerprint, (path->length + steps + 1) * sizeof *longer);
+    if (longer == NULL) return false;
+    path->fingerprint = longer;
+    for (uint32_t i = 0; i < steps; i++) {
+        state = g->next[state];
+        longer[path->length++] = search_state(g->search, state)->fingerprint;
     }
-    return STATE_NONE;
+    return true;
 }
 
-static bool answer_all(struct graph *g, bool beyond_is_livelock, struct graph_answer *answer) {
-    graph_fill(g);
-    spread(g, STATE_OWED, CAN_LOSE);
-    spread(g, STATE_LEAVES, CAN_LEAVE);
-    settle(g);
-    find_worst(g, answer);
-    const uint32_t stuck = find_livelock(g, beyond_is_livelock);
-    if (stuck != STATE_NONE) {
-        answer->livelock = true;
-        const uint32_t loop = find_loop(g);
-        answer->worst = loop != STATE_NONE ? loop : stuck;
-        answer->leaderless = loop != STATE_NONE;
-        if (loop == STATE_NONE && is_unsettled(g, stuck)) link_unsettled(g);
-        else if (loop == STATE_NONE) g->next[stuck] = STATE_NONE;
-        return follow_way(g, answer->worst, answer);
+void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
+                     struct livelock *out) {
+    struct graph g = { .search = self, .states = self->numbers };
+    const size_t states = (size_t)g.states + 2;
+    size_t edges = 0;
+    for (const struct block *block = self->edges.first; block != NULL; block = block->next) {
+        edges += block->used / sizeof(struct edge);
     }
-    return !answer->late || follow_way(g, answer->worst, answer);
-}
+    *out = (struct livelock){ .loop = -1 };
 
-bool graph_judge(const struct store *store, const struct graph_edges *all, int threads,
-                 bool beyond_is_livelock, struct graph_answer *answer) {
-    struct graph g = {
-        .store = store, .threads = all, .thread_count = threads, .states = store_numbers(store)
-    };
-    uint64_t edges = 0;
-    for (int i = 0; i < threads; i++) edges += all[i].count;
-    memset(answer, 0, sizeof *answer);
-    answer->worst = STATE_NONE;
-    const bool made = graph_make(&g, edges) && answer_all(&g, beyond_is_livelock, answer);
-    graph_free(&g);
-    return made;
+    /* one allocation, the widest elements first */
+    const uint64_t bytes = (uint64_t)states * (8 + 3 * 4 + 2 + 1) + (uint64_t)edges * (4 + 1);
+    if (self->bytes + bytes <= self->limits->memory_max) g.first = calloc(1, (size_t)bytes);
+    if (g.first == NULL) {
+        self->stats.limit = LIMIT_MEMORY;
+        return;
+    }
+    if (self->bytes + bytes > self->stats.bytes) self->stats.bytes = self->bytes + (size_t)bytes;
+    g.next = (uint32_t *)(g.first + states);
+    g.open = g.next + states;
+    g.queue = g.open + states;
+    g.from = g.queue + states;
+    g.longest = (uint16_t *)(g.from + edges);
+    g.mark = (uint8_t *)(g.longest + states);
+    g.ticks = g.mark + states;
+
+    reverse_edges(&g);
+    mark_backwards(&g, STATE_LEADERLESS, UNSTABLE);
+    mark_backwards(&g, STATE_LEAVES, CAN_LEAVE);
+    settle(&g);
+    const uint32_t slowest = find_slowest(&g, stats, out), stuck = find_livelock(&g, races, out);
+    const uint32_t worst = stuck != STATE_NONE ? stuck : slowest;
+    if (worst != STATE_NONE) stats->bound_ticks = search_state(self, worst)->bound_ticks;
+    stats->judged = out->kind == LIVELOCK_NONE || follow(&g, worst, out);
+    if (!stats->judged) self->stats.limit = LIMIT_MEMORY;
+    free(g.first);
 }

@@ -1,14 +1,6 @@
-/* Goal: what the explorer has explored is what simulator and threads run.  Method:
- * random walks on an unreduced state; the node shell does the same thing at the same
- * time, message by message; all nodes must stay equal. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
-#include "explore/normalize.h"
+/* What `check` explores is what the simulator and the threads run.  A random walk is made on a
+ * state without reductions, and a ring does the same, message by message.  All nodes must stay
+ * equal. */
 #include "explore_kit.h"
 
 enum { WALKS = 40, STEPS = 300, MESSAGES_MAX = 10000 };
@@ -72,7 +64,7 @@ static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
     case MOVE_DELIVER: ring_receive(&ring, &frames[explored.flight[move.a].id]); return;
     case MOVE_DOUBLE: duplicate(explored.flight[move.a].id); return;
     case MOVE_LOSE:
-    case MOVE_HOLD: return; /* the explored does not deliver it, or later */
+    case MOVE_HOLD: return; /* it is delivered later, or never */
     case MOVE_TIMER: ring_time(&ring, move.a); return;
     case MOVE_LIST: ring_update_list(&ring); return;
     case MOVE_TICK:
@@ -131,8 +123,8 @@ static void walk_both(struct kit kit, uint64_t seed) {
     struct move moves[MOVES_MAX];
     config.channel = CHANNEL_MAX; /* the ring itself has no bound */
     chooser_init(&chooser, seed);
-    start_make(&config, 0, &explored, &move_log);
-    explore_normalize(&explored);
+    explore_start(&explored, &config, 0, &move_log);
+    reduce_normalize(&explored);
     ring_init(&ring, &config.elect);
     ring.transport = carry;
     /* the clocks of a ring stand apart on purpose; a state's start together */
@@ -141,33 +133,29 @@ static void walk_both(struct kit kit, uint64_t seed) {
     for (uint8_t i = 0; i < kit.nodes; i++) ring_start(&ring, i);
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {
-        const int count = explore_moves(&explored, moves);
-        struct move move = moves[choose(&chooser, (uint32_t)count)];
-        if (move_is_fault(move) && choose(&chooser, 10) != 0) {
-            move = moves[0].kind == MOVE_TICK || !move_is_fault(moves[0]) ? moves[0] : move;
-        }
+        const struct move move = kit_pick(&chooser, moves, explore_moves(&explored, moves));
         /* a state keeps the list only where it counts */
         if (kit.policy != QUORUM_ACTIVE) {
             active_init(&ring.active, kit.nodes, &config.elect.timers, config.elect.broken);
         }
         mirror(move, kit.nodes, config.tick_us);
         explore_apply(&explored, move, &move_log);
-        explore_normalize(&explored);
+        reduce_normalize(&explored);
         /* the state forgets promises of the dead that are outlasted; the ring does not */
         assert_same_ring(&config);
     }
 }
 
-static void the_stage_and_the_shell_are_the_same_ring(void **state) {
+static void the_model_and_the_ring_stay_equal(void **state) {
     static const struct kit kits[] = {
-        { .nodes = 2, .policy = QUORUM_MAJORITY, .bound = { 3, 2, 2, 2, 2, 2, 2, 2 } },
-        { .nodes = 3, .policy = QUORUM_MAJORITY, .bound = { 4, 0, 4, 2, 3, 0, 0, 4 } },
-        { .nodes = 3, .policy = QUORUM_ACTIVE, .bound = { 6, 2, 2, 1, 1, 2, 2, 4 } },
-        { .nodes = 4, .policy = QUORUM_NONE, .bound = { 2, 1, 2, 1, 1, 2, 2, 2 } },
-        { .nodes = 5, .policy = QUORUM_MAJORITY, .bound = { 3, 1, 1, 1, 1, 1, 1, 2 } },
-        { .nodes = 3, .policy = QUORUM_ACTIVE, .bound = { 4 }, .broken = "hold-off" },
+        RING(2, MAJORITY, { 3, 2, 2, 2, 2, 2, 2, 2 }),
+        RING(3, MAJORITY, { 4, 0, 4, 2, 3, 0, 0, 4 }),
+        RING(3, ACTIVE, { 6, 2, 2, 1, 1, 2, 2, 4 }),
+        RING(4, NONE, { 2, 1, 2, 1, 1, 2, 2, 2 }),
+        RING(5, MAJORITY, { 3, 1, 1, 1, 1, 1, 1, 2 }),
+        RING(3, ACTIVE, { 4 }, .broken = { "hold-off" }),
     };
-    for (size_t k = 0; k < sizeof kits / sizeof kits[0]; k++) {
+    for (size_t k = 0; k < COUNT_OF(kits); k++) {
         struct kit kit = kits[k];
         kit.full = true;
         for (uint64_t seed = 1; seed <= WALKS; seed++) walk_both(kit, seed);
@@ -200,7 +188,7 @@ static void a_token_that_nobody_handed_on_is_forged(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_stage_and_the_shell_are_the_same_ring),
+        cmocka_unit_test(the_model_and_the_ring_stay_equal),
         cmocka_unit_test(a_token_that_nobody_handed_on_is_forged),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,16 +1,13 @@
-/* Goal: what the search of `check -- PROGRAM` rests on: which memories are the same, where a node
- * can die in its answer, which states stand for others, and how the way to a violation is told.
- * Method: nodes of a few lines of shell that give the same answer to whatever they are told. */
+/* What `check -- PROGRAM` rests on: which memories are equal, where a node can crash in its answer,
+ * and which states stand for others.  The nodes are a few lines of shell. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 
 #include <cmocka.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "program.h"
+#include "program/explorer.h"
 
 #define TO_US "{\"dest\":\"ringleader\",\"body\":"
 #define STATE(fields) "echo '" TO_US "{\"type\":\"state\",\"memory\":0" fields "}}'\n"
@@ -20,8 +17,7 @@
 #define NODE(answer) "while read -r line; do\n" answer "done"
 
 static struct launcher launcher;
-static struct trace_header header = { .engine = ENGINE_CHECK };
-static struct explorer explorer;
+static struct program_check check;
 
 static int open_launcher(void **state) {
     struct err_info info;
@@ -29,161 +25,96 @@ static int open_launcher(void **state) {
 }
 
 static int close_launcher(void **state) {
+    program_check_close(&check);
     launcher_close(&launcher);
     return 0;
 }
 
-static void open_nodes(const char *command, uint8_t nodes, uint8_t kills) {
-    const struct world_config config = {
-        .nodes = nodes, .kills = kills, .terms = 2, .channel = 2, .properties = UINT32_MAX
+/* With one kill.  Returns the cache of answers, which lasts until the next call. */
+static struct cache *explore(const char *command, uint8_t nodes, bool symmetry) {
+    const struct search_limits limits = { .jobs = 1, .states_max = 1000, .memory_max = SIZE_MAX };
+    struct err_info info;
+    program_check_close(&check);
+    check = (struct program_check){
+        .header = { .engine = ENGINE_CHECK,
+                    .elect = { .nodes = nodes, .programs = true },
+                    .ring = { 0, 1, 2 } },
+        .config = { .elect = { .nodes = nodes },
+                    .bound = { 1 },
+                    .terms = 2,
+                    .channel = 2,
+                    .properties = UINT32_MAX,
+                    .symmetry = symmetry },
     };
-    struct err_info info;
-    header.elect = (struct elect_config){ .nodes = nodes, .programs = true };
-    for (uint8_t i = 0; i < nodes; i++) header.ring[i] = i;
-    assert_int_equal(explorer_open(&explorer, &header, &config, command, &launcher, &info),
-                     ERR_NONE);
+    assert_int_equal(program_check_run(&check, command, &launcher, &limits, &info), ERR_NONE);
+    return &check.explorer->cache;
 }
 
-static const struct explored *explore(const char *command, uint8_t nodes, bool reduces) {
-    static struct explored result;
-    const struct explorer_limits limits = { .jobs = 1,
-                                            .states_max = 100000,
-                                            .memory_max = SIZE_MAX };
-    struct err_info info;
-    open_nodes(command, nodes, 1);
-    explorer.reduces = reduces;
-    assert_int_equal(explorer_run(&explorer, &limits, &info), ERR_NONE);
-    result = explorer.result;
-    return &result;
+static void the_order_of_keys_does_not_matter_but_that_of_a_list_does(void **state) {
+    struct cache *cache = explore(NODE(STATE()), 2, false);
+    const uint16_t one =
+        cache_value(cache, "{\"a\": [1, 2], \"b\": {\"x\": null, \"y\": \"\"}}", NULL);
+    assert_string_equal(cache->value[one], "{\"a\":[1,2],\"b\":{\"x\":null,\"y\":\"\"}}");
+    assert_int_equal(cache_value(cache, "{\"b\":{\"y\":\"\",\"x\":null},\"a\":[1,2]}", NULL), one);
+    assert_int_not_equal(cache_value(cache, "{\"a\":[2,1],\"b\":{\"x\":null,\"y\":\"\"}}", NULL),
+                         one);
+    assert_int_not_equal(cache_value(cache, "{\"a\":[1,2],\"b\":{\"y\":null,\"x\":\"\"}}", NULL),
+                         one);
+    assert_int_not_equal(cache_value(cache, "[]", NULL), cache_value(cache, "{}", NULL));
 }
 
-/* ---- words ------------------------------------------------------------------------------ */
-
-static void the_order_of_keys_does_not_matter_that_of_a_list_does(void **state) {
-    struct words words;
-    header.elect.nodes = 3;
-    words_init(&words, &header);
-    const uint16_t one = words_take(&words, "{\"a\": [1, 2], \"b\": {\"x\": null, \"y\": \"\"}}");
-    assert_int_not_equal(one, 0);
-    assert_int_equal(words_take(&words, "{\"b\":{\"y\":\"\",\"x\":null},\"a\":[1,2]}"), one);
-    assert_int_not_equal(words_take(&words, "{\"a\":[2,1],\"b\":{\"x\":null,\"y\":\"\"}}"), one);
-    assert_string_equal(words_get(&words, one), "{\"a\":[1,2],\"b\":{\"x\":null,\"y\":\"\"}}");
-    words_close(&words);
+static void a_string_is_renamed_if_it_is_a_name(void **state) {
+    static const uint8_t rename[NODES_MAX] = { 1, 2, 0 };
+    struct cache *cache = explore(NODE(STATE()), 3, false);
+    const uint16_t renamed = cache_value(cache, "{\"A\":[\"B\",\"AB\",\"D\"],\"C\":\"A\"}", rename);
+    assert_string_equal(cache->value[renamed], "{\"B\":[\"C\",\"AB\",\"D\"],\"A\":\"B\"}");
 }
 
-static void names_change_where_a_string_is_one(void **state) {
-    static const uint8_t to[NODES_MAX] = { 1, 2, 0 };
-    struct words words;
-    header.elect.nodes = 3;
-    words_init(&words, &header);
-    const uint16_t was = words_take(&words, "{\"A\":[\"B\",\"AB\",\"D\"],\"C\":\"A\"}");
-    const uint16_t is = words_rename(&words, was, to);
-    assert_int_equal(words_take(&words, "{\"A\":\"B\",\"B\":[\"C\",\"AB\",\"D\"]}"), is);
-    words_close(&words);
-}
-
-/* ---- answers ---------------------------------------------------------------------------- */
-
-/* What leaves before the store is done with it, or without; of what leaves after it any part. */
-static void a_node_can_die_between_any_two_things_it_does(void **state) {
-    static const struct {
-        int stores, sendings;
-    } expected[] = { { 1, 3 }, { 0, 1 }, { 1, 1 }, { 1, 2 }, { 1, 2 } };
-    open_nodes(NODE(SEND("B") STORE SEND("B") SEND("C") STATE()), 3, 1);
-    struct book *book = &explorer.book;
-    const uint32_t number = book_step(book, book_unborn(book, 0), INPUT_INIT + 1);
-    const struct step *step = &book->step[number];
-    assert_false(step->wrong);
-    assert_int_equal(step->upshots, sizeof expected / sizeof expected[0]);
-    for (uint32_t i = 0; i < step->upshots; i++) {
-        const struct upshot *upshot = &book->upshot[step->first + i];
-        assert_int_equal(upshot->stores, expected[i].stores);
-        assert_int_equal(upshot->sendings, expected[i].sendings);
-        assert_int_equal(book->local[upshot->local].alive, i == 0);
-        assert_int_equal(book->local[upshot->local].stored != 0, expected[i].stores > 0);
+/* The whole answer; the first message without and with the store; then either of the other two. */
+static void a_node_can_crash_between_any_two_things_it_does(void **state) {
+    static const uint64_t done[] = { 0xf, 0x1, 0x3, 0x7, 0xb };
+    struct cache *cache = explore(NODE(SEND("B") STORE SEND("B") SEND("C") STATE()), 3, false);
+    const struct step *step = &cache->step[cache_first_step(cache, 0)];
+    assert_int_equal(step->outcomes, COUNT_OF(done));
+    for (uint32_t i = 0; i < step->outcomes; i++) {
+        const struct local *after = &cache->local[step->outcome[i].local];
+        assert_int_equal(step->outcome[i].done, done[i]);
+        assert_int_equal(after->alive, i == 0);
+        assert_int_equal(after->stored != 0, (done[i] & 0x2) != 0);
     }
-    assert_int_equal(book_step(book, book_unborn(book, 0), INPUT_INIT + 1), number);
-    explorer_close(&explorer);
 }
 
-/* ---- states ----------------------------------------------------------------------------- */
-
-/* All alive, one of two dead, all alive again. */
-static void one_state_stands_for_all_that_differ_in_who_is_who(void **state) {
-    static const char quiet[] = NODE(STATE());
-    const struct explored *result = explore(quiet, 2, false);
-    assert_int_equal(result->states, 4);
-    assert_false(result->interchangeable);
-    explorer_close(&explorer);
-    result = explore(quiet, 2, true);
-    assert_int_equal(result->states, 3);
-    assert_true(result->interchangeable);
-    assert_false(result->led);
-    explorer_close(&explorer);
+/* Both alive, one of the two dead, both alive again. */
+static void one_state_stands_for_all_its_renamings(void **state) {
+    explore(NODE(STATE()), 2, false);
+    assert_int_equal(check.stats.states, 4);
+    explore(NODE(STATE()), 2, true);
+    assert_int_equal(check.stats.states, 3);
+    assert_true(check.symmetric);
 }
 
-static void who_answers_by_name_stands_for_nobody_else(void **state) {
-    const struct explored *result =
-        explore(NODE("case $line in *'\"dest\":\"A\"'*) " STORE " ;; esac\n" STATE()), 2, true);
-    assert_false(result->interchangeable);
-    assert_int_equal(result->states, 4);
-    explorer_close(&explorer);
+static void a_node_that_acts_on_its_name_stands_for_no_other(void **state) {
+    explore(NODE("case $line in *'\"dest\":\"A\"'*) " STORE " ;; esac\n" STATE()), 2, true);
+    assert_false(check.symmetric);
+    assert_int_equal(check.stats.states, 4);
 }
 
-static void what_is_missing_in_a_memory_is_found(void **state) {
-    const struct explored *result =
-        explore("n=0\n" NODE("n=$((n + 1)); case $line in *init*) n=0 ;; esac\n"
-                             "[ $n != 2 ] || " SEND("B") STATE(",\"wake_in_ms\":1")),
-                2, true);
-    assert_true(result->forgets);
-    assert_string_equal(result->gap.told, "\"wake\"");
-    explorer_close(&explorer);
-}
-
-/* ---- the way to a violation ----------------------------------------------------------------- */
-
-struct listener {
-    struct explorer_reader reader;
-    char heard[400];
-    struct text text;
-};
-
-static void hear(struct event_sink *sink, const struct event *event) {
-    struct listener *self = (struct listener *)sink;
-    text_add(&self->text, event_name(event->kind));
-    text_add_char(&self->text, ' ');
-}
-
-static void end_step(struct explorer_reader *reader, uint32_t number,
-                     const struct world_move *move) {
-    struct listener *self = (struct listener *)reader;
-    text_add(&self->text, "| ");
-}
-
-static void the_shortest_way_is_told_as_every_run_is(void **state) {
-    struct listener listener = { .reader = { .sink = { hear }, .step = end_step } };
-    listener.text = text_in(listener.heard, sizeof listener.heard);
-    const struct explored *result =
-        explore(NODE("case $line in *'\"life\":2'*) " STATE(",\"term\":0") " ;; *) " STATE(
-                    ",\"term\":1") " ;; esac\n"),
-                2, true);
-    assert_int_equal(result->broken, PROPERTY_S3);
-    assert_int_equal(result->length, 2);
-    assert_true(explorer_tell(&explorer, &listener.reader));
-    assert_string_equal(listener.heard,
-                        "start start role role | command stop | command start role | ");
-    explorer_close(&explorer);
+static void a_counter_that_is_not_in_the_memory_is_found(void **state) {
+    explore("n=0\n" NODE("n=$((n + 1)); case $line in *init*) n=0 ;; esac\n"
+                         "[ $n != 2 ] || " SEND("B") STATE(",\"wake_in_ms\":1")),
+            2, true);
+    assert_true(check.forgets);
+    assert_string_equal(check.gap.input, "\"wake\"");
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_order_of_keys_does_not_matter_that_of_a_list_does),
-        cmocka_unit_test(names_change_where_a_string_is_one),
-        cmocka_unit_test(a_node_can_die_between_any_two_things_it_does),
-        cmocka_unit_test(one_state_stands_for_all_that_differ_in_who_is_who),
-        cmocka_unit_test(who_answers_by_name_stands_for_nobody_else),
-        cmocka_unit_test(what_is_missing_in_a_memory_is_found),
-        cmocka_unit_test(the_shortest_way_is_told_as_every_run_is),
+        cmocka_unit_test(the_order_of_keys_does_not_matter_but_that_of_a_list_does),
+        cmocka_unit_test(a_string_is_renamed_if_it_is_a_name),
+        cmocka_unit_test(a_node_can_crash_between_any_two_things_it_does),
+        cmocka_unit_test(one_state_stands_for_all_its_renamings),
+        cmocka_unit_test(a_node_that_acts_on_its_name_stands_for_no_other),
+        cmocka_unit_test(a_counter_that_is_not_in_the_memory_is_found),
     };
     return cmocka_run_group_tests(tests, open_launcher, close_launcher);
 }
