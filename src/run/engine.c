@@ -129,20 +129,22 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
     return ERR_NONE;
 }
 
-static enum err open_cluster(struct engine *self, const struct trace_header *header) {
-    if (header->elect.system) return systems_open(header, &self->cluster, &self->info);
-    if (!header->elect.programs) return threads_open(header, &self->cluster, &self->info);
-    char command[PROGRAM_COMMAND_BYTES];
-    const enum err err = programs_prepare(header, command, &self->info);
-    if (err != ERR_NONE) return err;
-    return live_open(header, command, &programs_launcher, &self->cluster, &self->info);
-}
-
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
     *self = (struct engine){ .sink.put = enqueue };
-    const enum err err =
-        header->engine == ENGINE_SIM ? open_sim(self, header, clock) : open_cluster(self, header);
+    if (header->engine == ENGINE_SIM) return open_sim(self, header, clock);
+
+    enum err err;
+    if (header->elect.system) {
+        err = systems_open(header, &self->cluster, &self->info);
+    } else if (header->elect.programs) {
+        char command[PROGRAM_COMMAND_BYTES];
+        err = programs_prepare(header, command, &self->info);
+        if (err == ERR_NONE)
+            err = live_open(header, command, &programs_launcher, &self->cluster, &self->info);
+    } else {
+        err = threads_open(header, &self->cluster, &self->info);
+    }
     if (self->cluster != NULL) self->ring = self->cluster->ring;
     return err;
 }

@@ -60,16 +60,22 @@ static bool is_c(const struct builtin *program) {
     return strchr(program->name, '.') != NULL;
 }
 
+static bool is_python(const char *path) {
+    const char *ending = strrchr(path, '.');
+    return path[0] != '-' && ending != NULL && text_equal(ending, ".py");
+}
+
 static enum err check_file(const char *path, struct err_info *info) {
-    if (access(path, F_OK) != 0) return err_say(info, ERR_USAGE, "there is no file `%s`", path);
+    struct stat status;
+    if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
+        return err_say(info, ERR_USAGE, "there is no file `%s`", path);
     if (!is_executable(path))
         return err_say(info, ERR_USAGE,
                        "`%s` is not executable: chmod +x %s, or name what runs it (python3 %s)",
                        path, path, path);
 
     /* Without "#!" the shell would run a Python file as its own script. */
-    const char *ending = strrchr(path, '.');
-    FILE *file = ending != NULL && text_equal(ending, ".py") ? fopen(path, "re") : NULL;
+    FILE *file = is_python(path) ? fopen(path, "re") : NULL;
     if (file == NULL) return ERR_NONE;
     char begin[3];
     const bool shebang = fgets(begin, sizeof begin, file) != NULL && text_equal(begin, "#!");
@@ -92,7 +98,12 @@ enum err programs_find(const char *command, struct err_info *info) {
     }
     if (!program_name(command, word)) return ERR_NONE;
     if (strchr(word, '/') != NULL) return check_file(word, info);
-    if (programs_on_path(word)) return ERR_NONE;
+    if (programs_on_path(word)) { /* in `python3 raft.py` the script may be missing */
+        const char *script = strstr(command, word) + strlen(word);
+        const bool python = text_starts(word, "python") && program_name(script, word);
+        if (!python || !is_python(word) || access(word, F_OK) == 0) return ERR_NONE;
+        return err_say(info, ERR_USAGE, "there is no file `%s`", word);
+    }
     if (access(word, F_OK) == 0)
         return err_say(info, ERR_USAGE,
                        "there is no program `%s`; the file in this folder is `./%s`", word, word);
@@ -102,6 +113,10 @@ enum err programs_find(const char *command, struct err_info *info) {
     for (int i = 0; i < gallery_count + system_count && count < 40; i++)
         names[count++] = i < gallery_count ? gallery[i].name : systems[i - gallery_count].name;
     const char *near = text_nearest(word, names, (size_t)count);
+    for (int i = 0; i < system_count && near == NULL && strlen(word) > 4; i++) { /* postgres */
+        if (text_find(systems[i].title, strlen(systems[i].title), word) >= 0)
+            near = systems[i].name;
+    }
     if (near == NULL || text_equal(near, word))
         return err_say(info, ERR_USAGE, "there is no program `%s`", word);
     return err_say(info, ERR_USAGE, "there is no program `%s`; did you mean `%s`?%s", word, near,

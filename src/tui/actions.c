@@ -73,22 +73,13 @@ void actions_begin(struct dashboard *d) {
 void actions_note(struct dashboard *d, const char *line) {
     if (d->lesson.detour.branches == 0) d->actions.before_detour = d->actions.text.length;
     actions_add_now(d, &d->actions.text);
-    if (line != NULL) actions_add(&d->actions.text, line);
-}
-
-void actions_note_commands(struct dashboard *d, const struct command *commands, int count) {
-    actions_note(d, NULL);
-    for (int i = 0; i < count; i++) {
-        struct text line = text_local(ACTION_BYTES);
-        command_print(&commands[i], &line);
-        actions_add(&d->actions.text, line.at);
-    }
+    actions_add(&d->actions.text, line);
 }
 
 void actions_note_look(struct dashboard *d) {
     struct text *text = &d->actions.text, chosen = text_local(BESIDE_BYTES);
     const size_t before = text->length;
-    actions_note(d, NULL);
+    actions_note(d, "");
     const size_t timed = text->length;
     if (d->page != &main_page || d->actions.looked)
         actions_add(text, text_temp("view %s", d->page->name));
@@ -107,18 +98,11 @@ void actions_truncate(struct dashboard *d, size_t length) {
 
 /* ---- links ------------------------------------------------------------------------------ */
 
-/* "1-3fa2": the version, and a digest of the run and of the moment that is shown. */
-static struct short_text mark_of(const struct dashboard *d) {
+struct short_text link_mark(const struct dashboard *d) {
     struct short_text out;
     const uint32_t digest = digest_add(d->recorder->digest, d->now_us);
     (void)text_format(out.at, sizeof out.at, "%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
     return out;
-}
-
-bool link_check_mark(struct dashboard *d, const char *mark) {
-    if (mark == NULL || text_equal(mark, mark_of(d).at)) return true;
-    return answer_refuse(d,
-                         "not what its author saw: the link is cut, changed or of another version");
 }
 
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
@@ -133,8 +117,8 @@ static void add_option(struct text *out, const char *name, const char *value) {
     text_add_argument(out, value);
 }
 
-/* --do: all that was done, and then where the screen looks. */
-static void add_actions(const struct dashboard *d, struct text *out) {
+/* All that was done, and then where the screen looks. */
+static void add_do(const struct dashboard *d, struct text *out) {
     static char bytes[ACTIONS_BYTES + 4 * ACTION_BYTES];
     struct text lines = text_in(bytes, sizeof bytes);
     text_add(&lines, d->actions.bytes);
@@ -144,8 +128,9 @@ static void add_actions(const struct dashboard *d, struct text *out) {
     if (d->page->write_link != NULL) d->page->write_link(d, &lines);
     if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL)
         d->on_top[0]->write_link(d, &lines);
-    if (lines.length == timed && !d->playhead.past)
-        lines.length = d->actions.text.length; /* --at */
+
+    /* The time of the present alone is left to --at. */
+    if (lines.length == timed && !d->playhead.past) lines.length = d->actions.text.length;
     if (lines.length > 0 && bytes[lines.length - 1] == ' ') lines.length--;
     bytes[lines.length] = '\0';
     if (lines.length > 0) add_option(out, "do", bytes);
@@ -163,7 +148,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     settings.given |= 1u << SETTING_SEED;
     settings.given &= ~(1u << SETTING_ENGINE | 1u << SETTING_NAME);
     if (source != NULL) text_add_shell_word(out, source);
-    add_option(out, "mark", mark_of(d).at); /* early, so that it survives a link that is cut off */
+    /* The mark comes early, so that it survives when a link is cut off. */
+    add_option(out, "mark", link_mark(d).at);
     options_print_settings(&settings, out);
     if (source == NULL && written != NULL) add_option(out, "scenario", written);
     if (d->actions.world[0] != '\0') add_option(out, "beside", d->actions.world);
@@ -177,7 +163,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (d->projector) text_add(out, " --projector");
     if (d->readonly) text_add(out, " --readonly");
 
-    add_actions(d, out);
+    add_do(d, out);
     if (!d->playhead.past) add_option(out, "at", actions_time(d->present_us).at);
     options_print_program(&settings, out);
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))

@@ -95,7 +95,12 @@ bool branch_here(struct dashboard *d, const struct command *did) {
 bool act_on_ring(struct dashboard *d, const struct command *commands, int count) {
     const size_t noted = d->actions.text.length;
     const bool reading = is_reading(d), forks = !reading && d->playhead.past;
-    if (!d->lesson.keyed) actions_note_commands(d, commands, count); /* else the key was noted */
+    for (int i = 0; i < count && !d->lesson.keyed; i++) { /* a lesson has noted its key already */
+        struct text line = text_local(ACTION_BYTES);
+        command_print(&commands[i], &line);
+        if (i == 0) actions_note(d, line.at);
+        else actions_add(&d->actions.text, line.at);
+    }
     if (reading ? !lesson_before_act(d, commands, count) : forks && !branch_here(d, commands)) {
         actions_truncate(d, noted);
         return false;

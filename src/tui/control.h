@@ -257,6 +257,11 @@ void library_stop(struct dashboard *d);
 
 enum { NOTES_BYTES = 4096 };
 
+struct playlist {
+    bool finished;                     /* this ring's own scenario has reached its last page */
+    const struct scenario_line *noted; /* the page whose notes were written last; NULL */
+};
+
 /* The first lesson that is not done; -1: all are. */
 int playlist_next_lesson(void);
 /* "act 2 of 3", "lesson 2 of 9", or nothing. */
@@ -298,9 +303,8 @@ struct actions {
 
 /* Starts the list, once the second world is open. */
 void actions_begin(struct dashboard *d);
-/* Adds what is about to be done at the moment that is shown; NULL: only that moment. */
+/* Adds what is about to be done at the moment that is shown. */
 void actions_note(struct dashboard *d, const char *line);
-void actions_note_commands(struct dashboard *d, const struct command *commands, int count);
 /* Adds the page and the second world, which a lesson is about to adopt. */
 void actions_note_look(struct dashboard *d);
 void actions_truncate(struct dashboard *d, size_t length);
@@ -320,8 +324,8 @@ bool link_to_page(const struct dashboard *d);
 /* `:link`.  In a terminal, link_print() prints the last one when the program ends. */
 void key_link(struct dashboard *d, int code);
 void link_print(FILE *out);
-/* Is this the moment for which --mark was written? */
-bool link_check_mark(struct dashboard *d, const char *mark);
+/* For --mark, "1-3fa2": a version, and a digest of the run and of the moment that is shown. */
+struct short_text link_mark(const struct dashboard *d);
 
 struct seek {
     bool active;      /* on the way to the moment of --do and --at */

@@ -29,14 +29,13 @@ struct dashboard {
     struct seek seek;
     struct breakpoint breakpoint;
     struct lesson lesson;
+    struct playlist playlist;
     struct second_run *second; /* owned; NULL: there is one world */
     struct second_run *hidden; /* owned: a real second cluster that runs on while it is not shown */
     int64_t present_us;        /* cluster time now, wherever the screen is looking */
     bool up_to_date;           /* all that happened by then is in the history */
     bool live;                 /* false: a recording is shown */
     bool reading;              /* one of which more is still to be read */
-    int64_t opening_us; /* where it is to open when that is read; 0: before things go wrong; -1: it
-                           is open, or a key was faster */
     bool readonly, paused, ended;
     uint32_t speed_permille;      /* of the cluster's clock; 0: it follows the story */
     uint32_t past_speed_permille; /* the same of playing the past */
@@ -62,12 +61,9 @@ struct dashboard {
     bool ascii;
     enum theme theme;
     enum depth depth;
-    bool first_start; /* nobody has pressed a key yet: say what to try */
-    bool changed;     /* something to be shown has */
-    bool unpainted;   /* the terminal was not ready for the last frame */
-    int64_t real_us;  /* now */
-    int64_t opened_us, drawn_us;
-    int64_t taken_us;  /* of the last look at the engine */
+    bool first_start;  /* nobody has pressed a key yet: say what to try */
+    bool changed;      /* something to be shown has */
+    int64_t real_us;   /* now */
     int64_t played_us; /* up to which the past has been played */
 
     /* ---- the end, and what goes on beside the person */
@@ -76,11 +72,8 @@ struct dashboard {
     int code;
     struct next_run *next; /* this run, and what begins in its place */
     struct played played;
-    bool act_done;                     /* the last page of this ring's own scenario was reached */
-    const struct scenario_line *noted; /* the page whose notes were written last; NULL */
-    struct script *script;             /* keys from a file; NULL: none, or over */
-    struct cast *cast;                 /* NULL: nothing is recorded */
-    FILE *out;
+    struct script *script; /* keys from a file; NULL: none, or over */
+    struct cast *cast;     /* NULL: nothing is recorded */
 
     /* ---- from here on it stays when another run takes the place of this one */
     bool projector; /* for the last row of a hall */
@@ -135,10 +128,9 @@ void layout_of(const struct dashboard *d, struct layout *out);
 /* ---- what shared keys do (keys.c has their table); code: the key that was pressed */
 
 typedef void key_function(struct dashboard *d, int code);
-key_function key_pause, key_step, key_back, key_now, key_mark_before, key_mark_after;
-key_function key_faster, key_slower, key_automatic;
+key_function key_pause, key_step, key_jump, key_now, key_speed;
 key_function key_library, key_elections, key_worlds, key_worlds_choose, key_branches;
-key_function key_read_on, key_continue, key_act_again, key_act_before, key_act_next, key_act_first;
+key_function key_read_on, key_continue, key_act_again, key_playlist;
 key_function key_undo, key_save, key_picture, key_notes, key_quit;
 
 #endif

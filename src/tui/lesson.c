@@ -34,17 +34,6 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
     return true;
 }
 
-static void end_detour(struct dashboard *d) {
-    struct lesson *lesson = &d->lesson;
-    d->branches.branch[lesson->detour.home].played = d->played;
-    d->played.scenario = NULL;
-    if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
-    else actions_truncate(d, d->actions.before_detour);
-    branch_show(d, lesson->detour.home);
-    branches_drop(d, lesson->detour.branches);
-    lesson->detour.branches = 0;
-}
-
 bool lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
     const struct player *player = &d->session->player;
     if (d->playhead.past) return begin_detour(d, commands);
@@ -97,7 +86,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     } else if (d->playhead.past && !lesson->look.past) {
         text_add(out, "this is the past: Enter returns to the lesson");
     } else if (d->page != lesson->look.page || has_other_worlds(d)) {
-        text_add(out, "the page tells of another picture: Enter returns to it");
+        text_add(out, "the lesson is about another view: Enter returns to it");
     } else if (is_blocked(d, &page)) {
         text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
@@ -141,7 +130,16 @@ bool lesson_key(struct dashboard *d, int *code) {
     if (d->on_top_count > 0) return false;
     if (*code != CODE_ENTER || !lesson_off_track(d, &ignored)) return lesson_takes(d, code);
 
-    if (d->session->player.detour) end_detour(d);
+    if (d->session->player.detour) {
+        struct lesson *lesson = &d->lesson;
+        d->branches.branch[lesson->detour.home].played = d->played;
+        d->played.scenario = NULL;
+        if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
+        else actions_truncate(d, d->actions.before_detour);
+        branch_show(d, lesson->detour.home);
+        branches_drop(d, lesson->detour.branches);
+        lesson->detour.branches = 0;
+    }
     restore_look(d);
     if (page_of(d, &page) && is_blocked(d, &page)) set_paused(d, false);
     d->lesson.asked = SET_EMPTY;

@@ -41,13 +41,13 @@ bool library_play(struct dashboard *d, const char *name) {
 void library_stop(struct dashboard *d) {
     struct player_page page;
     if (!player_page(&d->session->player, d->present_us, &page)) {
-        answer_refuse(d, "nothing is played: L lists what could be");
+        answer_refuse(d, "no scenario is playing; L lists them");
         return;
     }
     actions_note(d, "stop");
     (void)session_play(d->session, NULL, NULL);
     lesson_follow(d); /* ends a detour and releases the clock before the next key */
-    answer_with(d, "it is ended; what it did stays, and L opens it again");
+    answer_with(d, "scenario stopped; what it did stays, and L opens it again");
 }
 
 /* ---- the menu of scenarios -------------------------------------------------------------- */
@@ -110,7 +110,7 @@ static void fill(struct menu *menu, const char *search) {
         if (at == 0 && !done && *search == '\0') at = menu->count - 1;
     }
     add_own_files(menu, search);
-    if (menu->count == 0) menu_add(menu, "nothing has this text", "")->kind = MENU_NOTE;
+    if (menu->count == 0) menu_add(menu, "no match", "")->kind = MENU_NOTE;
     menu->at = at > 0 ? at : menu->count > 1;
 }
 

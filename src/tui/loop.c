@@ -21,6 +21,13 @@ enum {
 };
 enum { KEYS_PER_TURN = 512, EVENTS_PER_TURN = 5000 };
 
+static struct {
+    int64_t opened_us, drawn_us,
+        taken_us;       /* real time: the start, the last frame, the last events */
+    bool unpainted;     /* the terminal was not ready for the last frame */
+    int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
+} loop;
+
 /* ---- events ----------------------------------------------------------------------------- */
 
 /* The session's sink: the history needs the state before the event. */
@@ -65,7 +72,7 @@ static bool take_event(struct dashboard *d) {
 }
 
 void take_events(struct dashboard *d) {
-    d->taken_us = d->real_us;
+    loop.taken_us = d->real_us;
     if (session_follows(d->session)) follow_logs(d);
     if (d->seek.active) engine_jump(&d->session->engine, d->seek.to_us);
     for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++) continue;
@@ -73,7 +80,7 @@ void take_events(struct dashboard *d) {
     /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
     const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
-        d->changed |= d->paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
+        d->changed |= d->paused || d->real_us - loop.drawn_us >= STILL_FRAME_US ||
                       view_any_travels(present_view(d), d->present_us);
     d->present_us = time_max(now_us, present_view(d)->state->now_us);
 
@@ -87,19 +94,19 @@ void take_events(struct dashboard *d) {
  * logs, or just before a violation.  It tries again while that is not read yet. */
 static void go_to_opening(struct dashboard *d) {
     const struct trace_header *header = &d->session->header;
-    const int64_t t_us = d->opening_us > 0 ? d->opening_us : header->logs.incident_us;
-    if (d->opening_us == 0 && !header->elect.logs) {
+    const int64_t t_us = loop.opening_us > 0 ? loop.opening_us : header->logs.incident_us;
+    if (loop.opening_us == 0 && !header->elect.logs) {
         if (!playhead_before_violation(&d->playhead)) return;
         answer_with(d, "the step before things go wrong: . steps forward, Space plays");
-    } else if (d->opening_us >= 0) {
+    } else if (loop.opening_us >= 0) {
         playhead_to(&d->playhead, t_us);
         if (d->reading && d->playhead.last_us <= t_us) return;
-        if (d->opening_us == 0 && t_us == TIME_NEVER)
+        if (loop.opening_us == 0 && t_us == TIME_NEVER)
             answer_with(d, "no incident: this is the end of the logs; , steps back");
-        else if (d->opening_us == 0)
+        else if (loop.opening_us == 0)
             answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
     }
-    d->opening_us = -1;
+    loop.opening_us = -1;
 }
 
 /* ---- keys and signals ------------------------------------------------------------------- */
@@ -132,7 +139,7 @@ static void take_keys(struct dashboard *d, int revents) {
         const enum term_answer answer = display_read(count == 0 ? revents : 0, &keys[count]);
         if (answer == TERM_LOST) end_by_signal(d, SIGHUP);
         if (answer != TERM_KEY) break;
-        d->opening_us = -1;
+        loop.opening_us = -1;
     }
     for (int i = 0; i < count && !d->over; i++) {
         key_press(d, &keys[i]);
@@ -143,13 +150,13 @@ static void take_keys(struct dashboard *d, int revents) {
 /* ---- frames ----------------------------------------------------------------------------- */
 
 static void draw(struct dashboard *d) {
-    if ((!d->changed && !d->unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US) return;
+    if ((!d->changed && !loop.unpainted) || d->real_us - loop.drawn_us < FRAME_MIN_US) return;
     display_size(&d->rows, &d->cols);
     const bool caught_up = worlds_follow(d);
     screen_draw(d);
-    d->unpainted = !display_draw(&d->cells);
-    d->drawn_us = clock_now_us();
-    if (d->cast != NULL) cast_frame(d->cast, &d->cells, d->theme, d->depth, d->drawn_us);
+    loop.unpainted = !display_draw(&d->cells);
+    loop.drawn_us = clock_now_us();
+    if (d->cast != NULL) cast_frame(d->cast, &d->cells, d->theme, d->depth, loop.drawn_us);
     d->changed = !caught_up;
 }
 
@@ -164,10 +171,10 @@ static int wait_ms(const struct dashboard *d) {
     if (d->reading || d->session->engine.behind || d->seek.active) return 0;
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
     int64_t due_us = answer_ends_us(d);
-    if (d->changed || d->unpainted) due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
+    if (d->changed || loop.unpainted) due_us = time_min(due_us, loop.drawn_us + FRAME_MIN_US);
     if (!d->ended && !d->playhead.recorded) { /* even paused: events of a step still come */
         const bool plays = !d->paused && d->session->player.count > 0;
-        due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
+        due_us = time_min(due_us, loop.taken_us + (plays ? SCENARIO_US : frame_us));
     }
     if (d->playhead.playing) due_us = time_min(due_us, d->played_us + frame_us);
     if (d->script != NULL) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
@@ -202,7 +209,7 @@ static void turn(struct dashboard *d) {
     playlist_follow(d);
 
     if (d->real_us >= answer_ends_us(d)) (void)answer_begin(d, false);
-    if (d->first_start && d->real_us - d->opened_us >= FIRST_START_US) {
+    if (d->first_start && d->real_us - loop.opened_us >= FIRST_START_US) {
         d->first_start = false;
         d->changed = true;
     }
@@ -216,6 +223,7 @@ static void turn(struct dashboard *d) {
 bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next) {
     const struct options *options = &next->options;
     memset(d, 0, offsetof(struct dashboard, projector));
+    memset(&loop, 0, sizeof loop);
     d->session = d->branches.branch[0].session = session;
     d->branches.count = 1;
     d->next = next;
@@ -251,10 +259,10 @@ static void open_recording(struct dashboard *d, int64_t at_us) {
     const bool logs = d->session->header.elect.logs;
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
     while (d->reading && (logs || clock_now_us() < until_us)) take_events(d);
-    d->opening_us = at_us;
+    loop.opening_us = at_us;
     playhead_to(&d->playhead, 0);
     go_to_opening(d);
-    d->playhead.playing = d->opening_us == 0 && !logs; /* until something goes wrong */
+    d->playhead.playing = loop.opening_us == 0 && !logs; /* until something goes wrong */
     d->answered_us = d->played_us = d->real_us = clock_now_us();
     show_moment(d);
 }
@@ -284,8 +292,8 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
 
     d->ascii = display.term.ascii || !display_is_unicode();
     display_size(&d->rows, &d->cols);
-    d->real_us = d->opened_us = clock_now_us();
-    d->drawn_us = d->real_us - FRAME_MIN_US;
+    d->real_us = loop.opened_us = clock_now_us();
+    loop.drawn_us = d->real_us - FRAME_MIN_US;
     d->changed = true;
     d->first_start = first && !d->session->recorded && !d->readonly && d->script == NULL &&
                      d->session->player.count == 0;

@@ -151,7 +151,7 @@ static int check_acts(struct next_run *self) {
         if (!prepare(&act)) {
             code = exit_code_worse(code, setup_say(&act.wrong));
             if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
-                (void)setup_refuse("that is about act %d, %s", i + 1, next_source(&act));
+                (void)setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
         }
         free(act.scenario);
     }
@@ -166,7 +166,7 @@ int next_first(struct next_run *self, const struct options *given) {
         return setup_refuse("--beside `%.100s`: %s", options_text(given, "beside"), error.message);
     if (!text_equal(given->command, "tui")) return EXIT_HOLDS;
     if (given->operand_count > 0 && options_has(given, "scenario"))
-        return setup_refuse("--scenario stands in the place of `%.100s`; --do acts on top of it",
+        return setup_refuse("give either --scenario or `%.100s`; --do adds commands to a scenario",
                             given->operands[0]);
     const int code = given->operand_count > 1 ? check_acts(self) : EXIT_HOLDS;
     if (code != EXIT_HOLDS) return code;

@@ -77,7 +77,7 @@ static bool is_on_last_page(const struct dashboard *d) {
 bool playlist_waits(const struct dashboard *d) {
     const struct place place = place_of(d);
     struct player_page page;
-    return place.at + 1 < place.count && (place.lecture || d->act_done) &&
+    return place.at + 1 < place.count && (place.lecture || d->playlist.finished) &&
            !player_page(&d->session->player, d->present_us, &page);
 }
 
@@ -123,20 +123,12 @@ bool playlist_enter(struct dashboard *d) {
     return false; /* the page is still to be turned */
 }
 
-void key_act_next(struct dashboard *d, int code) {
-    (void)code;
-    (void)begin_at(d, place_of(d).at + 1);
-}
-
-void key_act_before(struct dashboard *d, int code) {
+/* Home goes to the first, [ to the previous one, any other key to the next. */
+void key_playlist(struct dashboard *d, int code) {
     const struct place place = place_of(d);
-    (void)code;
-    (void)begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
-}
-
-void key_act_first(struct dashboard *d, int code) {
-    (void)code;
-    (void)begin_at(d, 0);
+    int at = code == CODE_HOME ? 0 : place.at + 1;
+    if (code == '[') at = place.at == 0 || place.aside ? place.at : place.at - 1;
+    (void)begin_at(d, at);
 }
 
 /* As on a music player: to the beginning of this one, and from there to the one before. */
@@ -145,21 +137,24 @@ void key_act_again(struct dashboard *d, int code) {
     const struct player *player = &d->session->player;
     const struct scenario *scenario = d->session->scenario;
     struct player_page page;
+    (void)code;
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
     if (player_page(player, d->present_us, &page)) under_way = page.line_count > 0 && page.step > 1;
 
     if (place.count > 0 && under_way) (void)begin_at(d, place.at);
-    else if (place.count > 0 || !is_reading(d)) key_act_before(d, code);
+    else if (place.count > 0 || !is_reading(d)) key_playlist(d, '[');
     else (void)next_again(d, NULL);
 }
 
 /* Enter, when no page has taken it. */
 void key_read_on(struct dashboard *d, int code) {
+    (void)code;
     if (playlist_waits(d)) {
-        key_act_next(d, code);
+        key_playlist(d, ']');
         return;
     }
-    answer_refuse(d, is_reading(d) ? "this continues when it is done" : "nothing waits for Enter");
+    answer_refuse(d, is_reading(d) ? "the lesson continues once this step is done"
+                                   : "nothing waits for Enter");
     d->answer_echo = true; /* it may not be true for long */
 }
 
@@ -233,8 +228,9 @@ static void write_notes(struct dashboard *d, const struct player_page *shown) {
     const struct pages at = find_pages(d);
     if (at.scenario == NULL) return;
     const struct scenario_line *line = at.scenario->line;
-    if (d->noted == &line[at.current] || (d->noted != NULL && shown == NULL)) return;
-    d->noted = &line[at.current];
+    if (d->playlist.noted == &line[at.current] || (d->playlist.noted != NULL && shown == NULL))
+        return;
+    d->playlist.noted = &line[at.current];
 
     struct text text = text_local(NOTES_BYTES);
     text_add(&text, OUTPUT_NOTES_BEGIN);
@@ -265,5 +261,5 @@ void playlist_follow(struct dashboard *d) {
     const bool own = d->played.scenario == NULL;
     const struct builtin *builtin = own ? place_of(d).builtin : builtin_find(d->played.name);
     if (builtin != NULL && !d->actions.borrowed) progress_add(builtin);
-    d->act_done |= own;
+    d->playlist.finished |= own;
 }

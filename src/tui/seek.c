@@ -25,7 +25,7 @@ static bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t
     *count = history_until(history, *t_us);
     const int64_t most = (int64_t)(*count - history_until(history, *t_us - 1));
     if (reader_starts(in, "-") && !reader_int(in, WANT_END, -most, 0, &less))
-        return reader_fail_with(in, "not so many events happened at that time");
+        return reader_fail_with(in, "fewer events happened at that time");
     *count -= (size_t)-less;
     return reader_end(in);
 }
@@ -73,7 +73,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
     } else if (text_equal(word, "return")) {
         page_home(d);
         if (!d->session->player.detour || !lesson_key(d, &(int){ CODE_ENTER }))
-            return reader_fail_with(in, "no lesson was left");
+            return reader_fail_with(in, "there is no lesson to return to");
     } else if (text_equal(word, "play")) {
         if (!reader_text(in, rest, TYPED_BYTES)) return reader_fail(in);
         if (!library_play(d, rest)) return reader_fail_with(in, d->answer);
@@ -108,12 +108,12 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
         return submit_batch(d, in) &&
                (prompt_expect(d, &statement) || reader_fail_with(in, d->answer));
     if (statement.kind != STATEMENT_COMMAND)
-        return reader_fail_with(in, "only a scenario says that: it belongs into --scenario");
+        return reader_fail_with(in, "only scenarios can do that: use --scenario");
 
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct whom whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(&statement, &whom, commands);
-    if (count == 0) return reader_fail_with(in, "at that time it names nobody");
+    if (count == 0) return reader_fail_with(in, "it matches no node at that time");
     if (batch_count + count > RECORDER_REPAIRS_MAX)
         return reader_fail_with(in, "too much for one instant: give it a time");
     for (int i = 0; i < count; i++) batch[batch_count++] = commands[i];
@@ -151,7 +151,7 @@ static bool must_wait(struct dashboard *d, struct reader *in) {
     d->seek.to_us =
         (relative ? d->present_us : 0) + timers_duration_us(&d->view->header.elect.timers, time);
     return d->seek.to_us >= d->present_us ||
-           reader_fail_with(in, "that time is over; `back` goes there");
+           reader_fail_with(in, "that time has passed; `back` goes there");
 }
 
 /* ---- the way there ---------------------------------------------------------------------- */
@@ -191,7 +191,7 @@ static void do_instant(struct dashboard *d) {
     } while (do_line(d, &in) && *d->seek.rest != '\0');
     if (submit_batch(d, &in) && !in.failed) return;
     seek_stop(d, true);
-    answer_refuse(d, "only this far: line %d of --do: %s", d->seek.lines, in.error.message);
+    answer_refuse(d, "stopped at line %d of --do: %s", d->seek.lines, in.error.message);
     d->answered_us += ERROR_US;
 }
 
@@ -212,7 +212,10 @@ static void step(struct dashboard *d) {
     } else {
         if (at_us != d->now_us) look_back(d, at_us, history_until(&d->playhead.history, at_us));
         seek_stop(d, options_has(given, "at"));
-        if (!link_check_mark(d, options_text(given, "mark"))) d->answered_us += ERROR_US;
+        if (!options_has(given, "mark") || text_equal(options_text(given, "mark"), link_mark(d).at))
+            return;
+        answer_refuse(d, "not what its author saw: the link is cut, changed or of another version");
+        d->answered_us += ERROR_US;
     }
 }
 

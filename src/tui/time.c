@@ -94,28 +94,21 @@ void speed_say(const struct dashboard *d, struct text *out) {
     text_add(out, "×");
 }
 
-static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
-                                   SPEED_MAX_PERMILLE };
-
-void key_faster(struct dashboard *d, int code) {
-    size_t i = 0;
-    (void)code;
-    while (i < COUNT_OF(speeds) && speeds[i] <= speed_now(d)) i++;
-    if (i < COUNT_OF(speeds)) set_speed(d, speeds[i]);
-    else answer_refuse(d, "10× is as fast as it goes");
-}
-
-void key_slower(struct dashboard *d, int code) {
-    size_t i = COUNT_OF(speeds);
-    (void)code;
-    while (i > 0 && speeds[i - 1] >= speed_now(d)) i--;
-    if (i > 0) set_speed(d, speeds[i - 1]);
-    else answer_refuse(d, "0.01× is as slow as it goes");
-}
-
-void key_automatic(struct dashboard *d, int code) {
-    (void)code;
-    set_speed(d, 0);
+/* + - = */
+void key_speed(struct dashboard *d, int code) {
+    static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
+                                       SPEED_MAX_PERMILLE };
+    const uint32_t now = speed_now(d);
+    uint32_t slower = 0, faster = 0;
+    for (size_t i = 0; i < COUNT_OF(speeds); i++) {
+        if (speeds[i] < now) slower = speeds[i];
+        if (speeds[i] > now && faster == 0) faster = speeds[i];
+    }
+    const uint32_t next = code == '+' ? faster : slower;
+    if (code == '=') set_speed(d, 0);
+    else if (next != 0) set_speed(d, next);
+    else
+        answer_refuse(d, code == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
 }
 
 /* ---- the playhead ----------------------------------------------------------------------- */
@@ -132,34 +125,21 @@ void go_to(struct dashboard *d, int64_t t_us) {
     show_moment(d);
 }
 
-static void jump(struct dashboard *d, enum jump to, bool forward) {
+/* , and . go by events; < and > or the arrows by marks. */
+void key_jump(struct dashboard *d, int code) {
+    const enum jump to = code == ',' || code == '.' ? JUMP_EVENT : JUMP_MARK;
+    const bool forward = code == '.' || code == '>' || code == CODE_RIGHT;
     const char *what = to == JUMP_MARK ? "mark" : "event";
-    const bool was_past = d->playhead.past;
     if (playhead_jump(&d->playhead, to, forward, d->present_us)) show_moment(d);
     else if (!forward)
         answer_refuse(d, "%s",
                       playhead_none_before(&d->playhead, text_temp("no earlier %s", what)));
-    else if (!was_past)
+    else if (!d->playhead.past)
         answer_refuse(d, "this is the present: nothing has happened after it; , goes back");
     else if (!d->playhead.recorded) answer_refuse(d, "no later %s yet; n returns to now", what);
     else
         answer_refuse(d, "no later %s%s", what,
-                      d->reading ? " so far: the file is still read" : "");
-}
-
-void key_back(struct dashboard *d, int code) {
-    (void)code;
-    jump(d, JUMP_EVENT, false);
-}
-
-void key_mark_before(struct dashboard *d, int code) {
-    (void)code;
-    jump(d, JUMP_MARK, false);
-}
-
-void key_mark_after(struct dashboard *d, int code) {
-    (void)code;
-    jump(d, JUMP_MARK, true);
+                      d->reading ? " so far: the file is still loading" : "");
 }
 
 void key_now(struct dashboard *d, int code) {
@@ -221,7 +201,7 @@ static int64_t step_us(const struct dashboard *d) {
 
 void key_step(struct dashboard *d, int code) {
     if (d->playhead.past) {
-        jump(d, JUMP_EVENT, true);
+        key_jump(d, '.');
     } else if (d->session->header.elect.system) {
         answer_refuse(d, "a real system has steps only in its past: , goes back");
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, code_name(code))) {

@@ -104,7 +104,6 @@ static int show_session(struct session *session, const char *warning) {
     if (!dashboard_open(&dashboard, session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     dashboard.script = options_has(options, "keys") ? &script : NULL;
     dashboard.cast = cast.file != NULL ? &cast : NULL;
-    dashboard.out = stdout;
     code = dashboard_run(&dashboard, at_us, warning);
     dashboard_close(&dashboard);
     return code;

@@ -156,7 +156,10 @@ static void write_keys(const struct key *key, struct writer *json) {
 /* Is it in the list behind "more"? */
 static bool is_listed(struct dashboard *d, const struct key *key) {
     static key_function *const of_lessons[] = {
-        key_read_on, key_act_again, key_act_before, key_act_next, key_act_first, key_notes,
+        key_read_on,
+        key_act_again,
+        key_playlist,
+        key_notes,
     };
     if (key->word == NULL && key->help == NULL) return false;
     if (key->press == key_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||

@@ -129,6 +129,10 @@ static void go_on(struct session *session, const struct history *parent) {
         enum engine_answer answer;
         while ((answer = session_next(session, false, &event)) != ENGINE_IDLE) {
             assert_int_equal(answer, ENGINE_EVENT);
+            if (event.kind == EVENT_VIOLATION &&
+                !property_is_liveness((enum property)event.property))
+                print_message("# %s: %s\n", property_name((enum property)event.property),
+                              event.text);
             if (parent != NULL && !is_parents(parent, number++)) parent = NULL;
         }
         sys_leap(50 * US_PER_MS * 1000);

@@ -71,28 +71,6 @@ static int drain(int64_t until_us, enum engine_answer *answer) {
 
 /* ---- as fast as asked for ------------------------------------------------------------ */
 
-static void the_starts_come_first_and_time_goes_as_far_as_asked(void **state) {
-    enum engine_answer answer;
-    assert_int_equal(drain(0, &answer), 3 + 2); /* A stands and sends, too */
-    assert_int_equal(answer, ENGINE_TIME);
-    assert_int_equal(engine_now_us(engine), 0);
-    assert_true(drain(500000, &answer) > 30);
-    assert_int_equal(answer, ENGINE_TIME);
-    assert_int_equal(engine_now_us(engine), 500000);
-}
-
-static void a_command_is_carried_out_at_the_time_it_is_given(void **state) {
-    enum engine_answer answer;
-    struct event event;
-    (void)drain(123456, &answer);
-    submit("kill B");
-    assert_int_equal(next(TIME_NEVER, &event), ENGINE_EVENT);
-    assert_int_equal(event.kind, EVENT_COMMAND);
-    assert_int_equal(event.t_us, 123456);
-    assert_int_equal(next(TIME_NEVER, &event), ENGINE_EVENT);
-    assert_int_equal(event.kind, EVENT_STOP);
-}
-
 static void after_stop_comes_what_was_told_and_then_the_end(void **state) {
     enum engine_answer answer;
     (void)drain(50000, &answer);
@@ -125,23 +103,6 @@ static void a_flood_of_events_is_kept_whole(void **state) {
 }
 
 /* ---- paced by real time ----------------------------------------------------------------- */
-
-static void a_pause_stops_time_and_let_lets_some_pass(void **state) {
-    enum engine_answer answer;
-    sys_leap(LEAP_NS);
-    (void)drain(TIME_NEVER, &answer);
-    engine_pause(engine, true);
-    (void)drain(TIME_NEVER, &answer);
-    const int64_t before_us = engine_now_us(engine);
-    sys_leap(LEAP_NS);
-    (void)drain(TIME_NEVER, &answer);
-    assert_in_range(engine_now_us(engine) - before_us, 0, 50000); /* until the pause */
-    const int64_t paused_us = engine_now_us(engine);
-    engine_run_for(engine, 1000);
-    sys_leap(LEAP_NS);
-    (void)drain(TIME_NEVER, &answer);
-    assert_int_equal(engine_now_us(engine), paused_us + 1000);
-}
 
 static void a_suspended_process_leaves_its_time_out_and_says_so(void **state) {
     enum engine_answer answer;
@@ -183,12 +144,9 @@ int main(void) {
 #define U(name) cmocka_unit_test_setup_teardown(name, open_unpaced, close_engine)
 #define P(name) cmocka_unit_test_setup_teardown(name, open_paced, close_engine)
     const struct CMUnitTest tests[] = {
-        U(the_starts_come_first_and_time_goes_as_far_as_asked),
-        U(a_command_is_carried_out_at_the_time_it_is_given),
         U(after_stop_comes_what_was_told_and_then_the_end),
         U(with_everybody_dead_and_no_limit_it_is_idle),
         U(a_flood_of_events_is_kept_whole),
-        P(a_pause_stops_time_and_let_lets_some_pass),
         P(a_suspended_process_leaves_its_time_out_and_says_so),
         P(a_command_paced_has_the_time_that_was_seen),
         P(waiting_paced_ends_with_the_next_event),

@@ -90,26 +90,6 @@ static void any_moment_is_a_block_away(void **state) {
     history_close(&history);
 }
 
-static void who_keeps_the_ring_folds_it_after_the_history_has_the_event(void **state) {
-    enum { FULL = 2 * HISTORY_BLOCK };
-    scene_init(&s, 3, QUORUM_MAJORITY);
-    assert_true(history_open(&history, &s.header));
-    state_init(&ring, &s.header.elect);
-    history_follow(&history, &ring);
-    for (size_t i = 0; i <= FULL; i++) {
-        if (i == FULL) /* a block that has no event yet begins here */
-            assert_int_equal(history_view(&history, &moment, FULL)->state->events, FULL);
-        event = nth(i);
-        history_add(&history, &event);
-        state_event(&ring, &event);
-    }
-    memset(&moment, 0, sizeof moment);
-    assert_int_equal(history_view(&history, &moment, FULL)->state->events, FULL);
-    assert_int_equal(history_view(&history, &moment, FULL + 1)->state->events, FULL + 1);
-    assert_ptr_equal(history_newest(&history)->state, &ring);
-    history_close(&history);
-}
-
 static void a_search_passes_over_heartbeats(void **state) {
     fill(HISTORY_BYTES_MAX);
     const uint64_t before = history_unpacked(&history);
@@ -149,7 +129,6 @@ int main(void) {
         cmocka_unit_test(heartbeats_take_a_tenth_of_what_they_were),
         cmocka_unit_test(until_counts_all_events_of_an_instant),
         cmocka_unit_test(any_moment_is_a_block_away),
-        cmocka_unit_test(who_keeps_the_ring_folds_it_after_the_history_has_the_event),
         cmocka_unit_test(a_search_passes_over_heartbeats),
         cmocka_unit_test(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was),
     };

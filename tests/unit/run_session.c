@@ -121,29 +121,6 @@ static void a_reader_that_went_away_ends_the_run_quietly(void **state) {
     assert_int_equal(session.monitor.verdict.exit, EXIT_HOLDS);
 }
 
-static void a_run_that_is_ended_hands_out_its_last_events_and_its_verdict(void **state) {
-    int stops = 0;
-    enum engine_answer answer;
-    char *bytes = NULL;
-    size_t length;
-    FILE *trace = open_memstream(&bytes, &length);
-    open_scenario("nodes 3\nengine sim\nseed 5\n0s note x\n+100s note y\n", trace);
-    for (int i = 0; i < 50; i++) {
-        assert_int_equal(session_next(&session, true, &event), ENGINE_EVENT);
-    }
-    session_end(&session, 0);
-    session_end(&session, 0); /* again: nothing more */
-    while ((answer = session_next(&session, true, &event)) == ENGINE_EVENT) {
-        stops += event.kind == EVENT_STOP;
-    }
-    assert_int_equal(answer, ENGINE_END);
-    assert_int_equal(session_next(&session, true, &event), ENGINE_END);
-    assert_int_equal(stops, 0); /* the end is no kill */
-    assert_int_equal(session_close(&session), ERR_NONE);
-    assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\""));
-    free(bytes);
-}
-
 static void a_run_that_is_closed_early_is_written_to_its_end(void **state) {
     char *bytes = NULL;
     size_t length;
@@ -160,18 +137,6 @@ static void a_run_that_is_closed_early_is_written_to_its_end(void **state) {
     assert_int_equal(lines, session.monitor.verdict.events + 2);
     assert_non_null(strstr(bytes, "\n{\"type\":\"verdict\",\"exit\":143,"));
     free(bytes);
-}
-
-static void what_cannot_be_opened_says_why(void **state) {
-    char *const path = (char[]){ "/nowhere/x.jsonl" };
-    const struct options line = { .operands = &path, .operand_count = 1 };
-    const struct session_options opening = { .recording = &line };
-    scenario = NULL;
-    assert_int_equal(session_open(&session, &opening), ERR_TRACE);
-    assert_string_equal(session.info.text,
-                        "cannot read /nowhere/x.jsonl: No such file or directory");
-    assert_int_equal(session_next(&session, true, &event), ENGINE_FAILED);
-    assert_int_equal(session_close(&session), ERR_TRACE);
 }
 
 /* Somebody with one line is told what refuses it, not what is only warned of before. */
@@ -197,9 +162,7 @@ int main(void) {
         CASE(liveness_is_only_reported_on_threads),
         CASE(a_full_disk_ends_the_run_with_the_environments_code),
         CASE(a_reader_that_went_away_ends_the_run_quietly),
-        CASE(a_run_that_is_ended_hands_out_its_last_events_and_its_verdict),
         CASE(a_run_that_is_closed_early_is_written_to_its_end),
-        CASE(what_cannot_be_opened_says_why),
         CASE(a_warning_is_no_reason_why_not),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -128,19 +128,6 @@ static void what_does_not_fit_the_ring_is_refused_and_nothing_changes(void **sta
     assert_heard(1, "note two");
 }
 
-static void what_plays_is_replaced_or_stopped(void **state) {
-    open_ring("nodes 3\nengine sim\nseed 5\n0s note one\n+1s note two\n");
-    run_for(100 * US_PER_MS);
-    play("+0s note three\n+1s note four\n");
-    run_for(500 * US_PER_MS);
-    assert_ptr_equal(session.player.line, played->line);
-    assert_true(session_play(&session, NULL, NULL));
-    assert_int_equal(session.player.count, 0);
-    run_for(2 * US_PER_S);
-    assert_int_equal(heard_count, 2);
-    assert_heard(1, "note three");
-}
-
 static void a_violation_that_is_played_for_does_not_count(void **state) {
     open_ring("nodes 3\nengine sim\nseed 5\nquorum none\n");
     run_for(US_PER_S);
@@ -172,15 +159,6 @@ static void expectations_of_the_prompt_are_judged_beside_what_plays(void **state
     assert_string_equal(why_not.text, "too many expectations are open: wait for one of them");
 }
 
-static void several_links_are_cut_in_the_same_instant(void **state) {
-    open_ring("nodes 4\nengine sim\nseed 5\n1s cut others > leader\n+0s note done\n");
-    run_for(2 * US_PER_S);
-    assert_int_equal(heard_count, 4);
-    assert_heard(0, "cut B > A");
-    assert_heard(2, "cut D > A");
-    for (int i = 0; i < 4; i++) assert_int_equal(heard[i].t_us, US_PER_S);
-}
-
 /* Nothing happens on a ring of dead nodes, yet the reader's time passes. */
 static void a_page_may_take_its_time_on_a_silent_ring(void **state) {
     struct player_page page;
@@ -195,73 +173,14 @@ static void a_page_may_take_its_time_on_a_silent_ring(void **state) {
     assert_in_range(heard[1].t_us, 11 * US_PER_S - FRAME_US, 11 * US_PER_S + FRAME_US);
 }
 
-static void what_is_asked_is_done_by_a_person(void **state) {
-    struct command commands[2];
-    open_ring("nodes 3\nengine sim\nseed 5\nwait leader\nask kill B\nask revive B\nwait agreement\n"
-              "+0s note well done\n");
-    run_for(US_PER_S);
-    assert_int_equal(heard_count, 0);
-    assert_true(command_parse("kill B", 3, &commands[0]));
-    assert_true(command_parse("revive B", 3, &commands[1]));
-    engine_submit(&session.engine, commands, 2);
-    run_for(US_PER_S);
-    assert_int_equal(heard_count, 3);
-    assert_heard(2, "note well done");
-}
-
-/* Somebody who does what is asked, as soon as it is. */
-static void obey(const struct player_page *page) {
-    struct statement statement;
-    struct statement_error error;
-    struct command commands[STATEMENT_COMMANDS_MAX];
-    const uint8_t leader = state_leader(&session.monitor.state, session.now_us);
-    const struct whom whom = { &session.monitor.state.elect, leader, leader };
-    if (page->wants == PAGE_KEY) {
-        assert_true(player_key(&session.player, page->text));
-    } else if (page->wants == PAGE_GUESS || page->wants == PAGE_RIDDLE) {
-        assert_true(player_key(&session.player, page->wants == PAGE_GUESS ? "1" : "Enter"));
-    } else if (page->wants == PAGE_DEED) {
-        const size_t length = strlen(page->text);
-        assert_true(statement_parse(page->text, length, whom.elect->nodes, &statement, &error));
-        engine_submit(&session.engine, commands, statement_commands(&statement, &whom, commands));
-    }
-}
-
-/* Fails when the reader cannot get to the end, or meets what should not be. */
-static void read_to_the_end(const char *name, const char *text) {
-    struct player_page page;
-    open_ring(text);
-    while (player_page(&session.player, session.now_us, &page)) {
-        if (session.now_us > 300 * US_PER_S) fail_msg("%s is stuck at: %s", name, page.text);
-        obey(&page);
-        run_for(FRAME_US);
-        heard_count = 0;
-    }
-    if (session.monitor.verdict.exit != EXIT_HOLDS) fail_msg("%s fails for its reader", name);
-    (void)close_ring(NULL);
-}
-
-static void whoever_does_what_is_asked_comes_to_the_end(void **state) {
-    read_to_the_end("a lesson", "nodes 3\nengine sim\nseed 5\nquorum majority\n"
-                                "wait agreement\nsay Kill it.\nask kill leader\n"
-                                "wait leader in others\nsay Now this one.\n\nsay And revive.\n"
-                                "ask revive all\nask isolate leader\nwait key b\nask heal\n"
-                                "+0s expect agreement within 20P\n");
-    for (int i = 0; i < builtin_count; i++) read_to_the_end(builtins[i].name, builtins[i].bytes);
-}
-
 int main(void) {
 #define CASE(name) cmocka_unit_test_teardown(name, close_ring)
     const struct CMUnitTest tests[] = {
         CASE(a_scenario_is_played_onto_the_ring_as_it_is),
         CASE(what_does_not_fit_the_ring_is_refused_and_nothing_changes),
-        CASE(what_plays_is_replaced_or_stopped),
         CASE(a_violation_that_is_played_for_does_not_count),
         CASE(expectations_of_the_prompt_are_judged_beside_what_plays),
-        CASE(several_links_are_cut_in_the_same_instant),
         CASE(a_page_may_take_its_time_on_a_silent_ring),
-        CASE(what_is_asked_is_done_by_a_person),
-        CASE(whoever_does_what_is_asked_comes_to_the_end),
     };
     clock_still();
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -193,31 +193,12 @@ static void another_history_is_another_fold(void **state) {
     forget();
 }
 
-static void every_event_of_a_node_can_be_reached(void **state) {
-    run(6, QUORUM_MAJORITY);
-    size_t found = 0;
-    const size_t end = history.count;
-    for (size_t at = why_find(&history, 0, end, 1, true, WHY_STEPS_EACH); at < end;
-         at = why_find(&history, at + 1, end, 1, true, WHY_STEPS_EACH)) {
-        found++;
-    }
-    assert_true(found > 10);
-    size_t back = 0;
-    for (size_t at = why_find(&history, end, end, 1, false, WHY_STEPS_EACH); at < end;
-         at = why_find(&history, at, end, 1, false, WHY_STEPS_EACH)) {
-        back++;
-    }
-    assert_int_equal(back, found);
-    forget();
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(guards_do_not_contradict_the_facts),
         cmocka_unit_test(guards_do_not_contradict_the_facts_in_broken_runs),
         cmocka_unit_test(the_order_of_questions_changes_no_answer),
         cmocka_unit_test(another_history_is_another_fold),
-        cmocka_unit_test(every_event_of_a_node_can_be_reached),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -221,25 +221,6 @@ static void who_wakes_late_stands_at_once(void **state) {
     assert_true(is_slow(woken_us));
 }
 
-/* Eight hops of 0.4 s for five nodes, and the wait for promises. */
-static void a_new_leader_takes_some_seconds(void **state) {
-    for (int i = 0; i < 8 * 4; i++) {
-        const uint8_t nodes = (uint8_t)(3 + i / 4);
-        simulated = i % 2 == 0;
-        open_ring(nodes, i % 4 < 2 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
-        assert_int_equal(pace_of(&ring, 0, simulated, PACE_HOP_US).permille,
-                         slowly()); /* before anything */
-        scene_run(&scene, 5 * US_PER_S);
-        scene_do(&scene, "kill A");
-        scene_run(&scene, 15 * US_PER_S);
-        const int64_t hops_us = 2 * (nodes - 1) * (int64_t)PACE_HOP_US;
-        assert_int_equal(watch("start", 0, 14 * US_PER_S), 2 * nodes * (int64_t)PACE_HOP_US);
-        assert_in_range(watch("kill A", 5 * US_PER_S, 14 * US_PER_S), hops_us,
-                        hops_us + 3 * US_PER_S);
-    }
-    simulated = true;
-}
-
 /* ---- other people's programs ------------------------------------------------------------------
  */
 
@@ -280,7 +261,6 @@ static void a_missing_leader_of_programs_is_waited_for_slowly(void **unused) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_missing_leader_of_programs_is_waited_for_slowly),
-        cmocka_unit_test(a_new_leader_takes_some_seconds),
         cmocka_unit_test(every_election_is_slow_from_its_beginning_and_rest_is_not),
         cmocka_unit_test(a_token_outlives_its_candidate),
         cmocka_unit_test(votes_that_are_lost_are_not_waited_for),

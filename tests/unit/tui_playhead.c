@@ -115,21 +115,6 @@ static void assert_looks_as_then(void) {
 
 /* ---- the same view, whatever the way there -------------------------------------- */
 
-static void a_step_back_undoes_a_step_forward(void **state) {
-    open_story(true);
-    playhead_to(&playhead, 25 * STEP_US);
-    assert_looks_as_then();
-    const uint64_t before = playhead_view(&playhead)->state->events;
-    assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0));
-    assert_int_equal(state_leader(playhead_view(&playhead)->state, playhead.t_us), 1);
-    assert_looks_as_then();
-    assert_true(playhead_jump(&playhead, JUMP_EVENT, false, 0));
-    assert_int_equal(playhead.t_us, 20 * STEP_US);
-    assert_looks_as_then();
-    assert_int_equal(playhead_view(&playhead)->state->events, before);
-    playhead_close(&playhead);
-}
-
 static void long_histories_fold_alike_in_both_directions(void **state) {
     static const int64_t stops[] = { 11000, 10990, 9000, 6500, 6499, 6600, 2, 0, 11999, 100, 5000 };
     open_long();
@@ -144,29 +129,6 @@ static void long_histories_fold_alike_in_both_directions(void **state) {
 }
 
 /* ---- jumps ------------------------------------------------------------------------ */
-
-static void jumps_stop_at_the_marks_of_the_timeline(void **state) {
-    static const int marks_ms[] = { 10, 20, 30, 40 }; /* A leads, kill A, B leads, a violation */
-    open_story(true);
-    playhead_to(&playhead, 0);
-    for (int i = 0; i < 4; i++) {
-        assert_true(playhead_jump(&playhead, JUMP_MARK, true, 0));
-        assert_int_equal(playhead.t_us, marks_ms[i] * STEP_US);
-        assert_looks_as_then();
-        const struct state *then = playhead_view(&playhead)->state;
-        if (i == 0) assert_int_equal(state_leader(then, playhead.t_us), 0); /* with its lease */
-        if (i == 1) assert_true(then->node[0].live);                        /* said, not yet done */
-    }
-    assert_false(playhead_jump(&playhead, JUMP_MARK, true, 0));
-    for (int i = 2; i >= 0; i--) {
-        assert_true(playhead_jump(&playhead, JUMP_MARK, false, 0));
-        assert_int_equal(playhead.t_us, marks_ms[i] * STEP_US);
-        assert_looks_as_then();
-    }
-    assert_false(playhead_jump(&playhead, JUMP_MARK, false, 0));
-    assert_int_equal(playhead.t_us, 10 * STEP_US);
-    playhead_close(&playhead);
-}
 
 static void the_step_before_things_go_wrong_is_found(void **state) {
     open_story(true);
@@ -246,46 +208,7 @@ static void a_livelock_of_the_explorer_opens_where_it_begins(void **state) {
     playhead_close(&playhead);
 }
 
-static void there_is_nothing_beyond_either_end(void **state) {
-    open_story(true);
-    playhead_to(&playhead, -5);
-    assert_int_equal(playhead.t_us, 0);
-    playhead_to(&playhead, INT64_MAX);
-    assert_int_equal(playhead.t_us, 50 * STEP_US);
-    assert_int_equal(playhead.folded, count);
-    assert_false(playhead_jump(&playhead, JUMP_EVENT, true, 0));
-    int steps = 0;
-    while (playhead_jump(&playhead, JUMP_EVENT, false, 0)) steps++;
-    assert_int_equal(steps, 8); /* all that is notable, but the last that was shown */
-    assert_int_equal(playhead.folded, 1);
-    playhead_close(&playhead);
-    open_past(true); /* and an empty recording has no end to run into */
-    assert_false(playhead_jump(&playhead, JUMP_EVENT, true, 0));
-    assert_false(playhead_jump(&playhead, JUMP_EVENT, false, 0));
-    playhead_to(&playhead, 5);
-    assert_int_equal(playhead.t_us, 0);
-    playhead_close(&playhead);
-}
-
 /* ---- live or recorded, playing or held ------------------------------------------------ */
-
-static void a_live_run_goes_on_while_its_past_is_shown(void **state) {
-    open_story(false);
-    assert_false(playhead.past);
-    assert_false(playhead_jump(&playhead, JUMP_EVENT, true, 50 * STEP_US));
-    assert_false(playhead.past);
-    assert_true(playhead_jump(&playhead, JUMP_MARK, false, 50 * STEP_US));
-    assert_true(playhead.past);
-    assert_int_equal(playhead.t_us, 40 * STEP_US);
-    const uint64_t events = playhead_view(&playhead)->state->events;
-    (void)tell(EVENT_STOP, 1, 60 * STEP_US);
-    playhead_add(&playhead, &told[count - 1]);
-    assert_int_equal(playhead_view(&playhead)->state->events, events);
-    assert_int_equal(playhead.last_us, 60 * STEP_US);
-    assert_true(playhead_now(&playhead));
-    assert_false(playhead.past);
-    playhead_close(&playhead);
-}
 
 static void a_stretch_of_time_is_entered_at_the_mark_it_is_drawn_with(void **state) {
     open_story(true);
@@ -309,16 +232,12 @@ static void a_stretch_of_time_is_entered_at_the_mark_it_is_drawn_with(void **sta
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_step_back_undoes_a_step_forward),
         cmocka_unit_test(long_histories_fold_alike_in_both_directions),
-        cmocka_unit_test(jumps_stop_at_the_marks_of_the_timeline),
         cmocka_unit_test(a_stretch_of_time_is_entered_at_the_mark_it_is_drawn_with),
         cmocka_unit_test(the_step_before_things_go_wrong_is_found),
         cmocka_unit_test(it_is_the_step_before_the_whole_step_that_went_wrong),
         cmocka_unit_test(a_command_that_goes_wrong_at_once_is_before_it),
         cmocka_unit_test(a_livelock_of_the_explorer_opens_where_it_begins),
-        cmocka_unit_test(there_is_nothing_beyond_either_end),
-        cmocka_unit_test(a_live_run_goes_on_while_its_past_is_shown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

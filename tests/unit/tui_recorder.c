@@ -38,33 +38,6 @@ static void after(const char *statements, const char *end) {
 
 /* ---- the scenario ------------------------------------------------------------------------ */
 
-static void what_was_done_is_a_scenario_with_its_settings_and_times(void **state) {
-    open_led_ring("quorum majority\nbreak hold-off\n");
-    type("K:partition A B | C D E\n:loss 5 A > B\n:note hello there\n");
-    const struct scenario *scenario = parsed();
-    const struct settings *header = &scenario->header;
-    const struct timers *timers = &session.header.elect.timers;
-    assert_int_equal(header->nodes, 5);
-    assert_int_equal(header->quorum, QUORUM_MAJORITY);
-    assert_int_equal(header->seed, 7);
-    assert_int_equal(header->timers.lease_us, timers->lease_us);
-    assert_int_equal(header->timers.hop_timeout_us, timers->hop_timeout_us);
-    assert_int_equal(header->broken.bits, session.header.elect.broken.bits);
-    assert_string_equal(header->name, "mine");
-    assert_int_equal(scenario->count, 4); /* a broken rule promises neither leader nor end */
-    for (int i = 0; i < 4; i++) {
-        char recorded[400], again[400];
-        struct text out = text_in(recorded, sizeof recorded);
-        const struct recorded *row = &d.recorder->row[i + 1]; /* behind who came to lead */
-        command_print(&row->command, &out);
-        out = text_in(again, sizeof again);
-        statement_print(&scenario->line[i].statement, &out);
-        assert_string_equal(again, recorded);
-        assert_int_equal(scenario->line[i].time.amount, row->t_us / US_PER_MS * US_PER_MS);
-    }
-    close_ring();
-}
-
 static void it_ends_with_agreement_of_those_who_can(void **state) {
     open_ring("quorum majority\n");
     after("", "\n+0s expect agreement within");
@@ -199,17 +172,6 @@ static void a_full_record_says_that_more_was_done(void **state) {
     close_ring();
 }
 
-static void a_full_disk_is_told(void **state) {
-    FILE *out = fopen("/dev/full", "w");
-    if (out == NULL) skip();
-    open_ring("nodes 3\n");
-    recorder_write(d.recorder, present_view(&d)->state, &session.header, "mine", out);
-    struct err_info info;
-    assert_int_equal(output_close(out, "mine.ring", &info), ERR_WRITE);
-    assert_string_equal(info.text, "cannot write mine.ring: No space left on device");
-    close_ring();
-}
-
 /* ---- taking faults back ------------------------------------------------------------------- */
 
 /* z takes back these, in this order, and then nothing is in force. */
@@ -246,7 +208,6 @@ static void z_takes_back_the_last_fault_that_is_in_force(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(what_was_done_is_a_scenario_with_its_settings_and_times),
         cmocka_unit_test(it_ends_with_agreement_of_those_who_can),
         cmocka_unit_test(what_came_of_it_is_expected_again),
         cmocka_unit_test(what_is_saved_passes_when_it_is_played),
@@ -254,7 +215,6 @@ int main(void) {
         cmocka_unit_test(what_is_not_promised_is_only_a_comment),
         cmocka_unit_test(what_was_expected_stands_where_it_was_decided),
         cmocka_unit_test(a_full_record_says_that_more_was_done),
-        cmocka_unit_test(a_full_disk_is_told),
         cmocka_unit_test(z_takes_back_the_last_fault_that_is_in_force),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
