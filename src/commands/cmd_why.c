@@ -72,7 +72,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_begin(out, NULL, '{');
         writer_put(out, "node", name_of(node));
         writer_put(out, "leads", state_leads(view->state, node, at_us));
-        why_stands(view, node, at_us, &why);
+        why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
         const size_t last = why_find(&history, end, end, node, false, WHY_STEPS_TURNS);
         if (last != end) {

@@ -187,7 +187,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
                       state_reaches(state, from, cursor_to) ? "cuts" : "restores", node_name(from),
                       node_name(cursor_to));
     } else if (row + 1 + nodes > rect.rows) { /* else the list below has this sentence */
-        why_stands(d->view, from, d->now_us, &why);
+        why_node(d->view, from, d->now_us, &why);
         text_add(&link, why.line[0].text);
     }
     row = draw_lines(cells, rect, row, STYLE_TITLE, link.at);
@@ -201,7 +201,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     const bool listed = row + nodes <= rect.rows;
     for (uint8_t i = 0; listed && i < nodes; i++, row++) {
         const enum node_status status = state_status(state, i, d->now_us);
-        why_stands(d->view, i, d->now_us, &why);
+        why_node(d->view, i, d->now_us, &why);
         (void)cells_text(cells, rect, row, 1, status_style(status), status_glyph(status));
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,
                       why.line[0].text);

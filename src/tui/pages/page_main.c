@@ -71,8 +71,8 @@ static void add_line(struct headline *self, const char *line) {
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
     const bool programs = state->elect.programs;
     const struct node_set leaders =
-        programs ? told_leaders(state, now_us) : state_leaders(state, now_us);
-    *lingers = programs && set_count(leaders) > 1 && told_is_late(state, leaders);
+        programs ? beliefs_leaders(state, now_us) : state_leaders(state, now_us);
+    *lingers = programs && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
     return leaders;
 }
 

@@ -32,7 +32,7 @@ static void ask_standing(struct dashboard *d, uint8_t node) {
     state.found = state.split = false;
     state.scroll.top = state.of_event.count = 0;
     state.of_event.rule = -1;
-    why_stands(d->view, node, d->now_us, &state.of_node);
+    why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, HEADING_BYTES, playhead_none_before(&d->playhead, none_yet));
 
     if (elect->logs) text_add(&question, "what do the logs say?");

@@ -216,7 +216,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     } else if (!view->header.elect.system) {
         add_unbroken(monitor, now_us, strip);
     } else if (writes_ready(&view->state->writes)) { /* never "safe": lost writes show up late */
-        const bool two = set_count(told_leaders(view->state, now_us)) > 1;
+        const bool two = set_count(beliefs_leaders(view->state, now_us)) > 1;
         strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
     }
 }

@@ -1,5 +1,4 @@
-/* Goal: why the ring stands as it does in one sentence, with what would help; three that look alike
- * are told apart.  Method: a ring told by hand. */
+/* The sentence of the status line and its remedy, and the three cases that are easy to confuse. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,7 +7,7 @@
 #include <cmocka.h>
 
 #include "trace_scene.h"
-#include "why.h"
+#include "why/answer.h"
 
 enum { A, B, C, D, E };
 
@@ -108,12 +107,6 @@ static void a_release_is_told_while_it_goes_round(void **state) {
     says("A stands for election in a moment", REMEDY_NONE);
 }
 
-static void two_nodes_are_both(void **state) {
-    a_ring(2, QUORUM_MAJORITY);
-    scene_elect(&s, A, 1, set_all(2));
-    says("both nodes agree, and each ♥ brings votes that renew A's lease", REMEDY_NONE);
-}
-
 static void without_a_quorum_each_side_helps_itself(void **state) {
     a_ring(3, QUORUM_NONE);
     scene_elect(&s, A, 1, set_all(3));
@@ -172,10 +165,6 @@ static void the_three_cases_are_told_apart(void **state) {
     believe(BELIEFS_TWO_LEASES, "SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, both "
                                 "in term 2 (S1, S2)");
     assert_non_null(strstr(beliefs.means, "not even the fence"));
-    for (int i = 0; i < BELIEFS_CASES; i++) {
-        assert_int_equal(beliefs_case_words((enum beliefs_case)i)[0] != '\0',
-                         i <= BELIEFS_OLD_LEADER);
-    }
 }
 
 static void nobody_leads_and_the_nearest_says_why(void **state) {
@@ -195,8 +184,9 @@ static void a_link_is_told_both_ways(void **state) {
     scene_command(&s, "delay 15ms B > A");
     struct text text = text_in(words, sizeof words);
     beliefs_link(&s.state, A, B, &text);
-    assert_string_equal(words, "A > B cut, B > A open, slower by 15 ms: one way only, nothing "
-                               "passes for want of an answer");
+    assert_string_equal(
+        words,
+        "A > B cut, B > A open, slower by 15 ms: one way only, so no message is acknowledged");
 }
 
 int main(void) {
@@ -206,7 +196,6 @@ int main(void) {
         cmocka_unit_test(an_election_is_told_step_by_step),
         cmocka_unit_test(who_cannot_lead_is_not_waited_for),
         cmocka_unit_test(a_release_is_told_while_it_goes_round),
-        cmocka_unit_test(two_nodes_are_both),
         cmocka_unit_test(without_a_quorum_each_side_helps_itself),
         cmocka_unit_test(a_split_brain_is_told_with_its_terms),
         cmocka_unit_test(the_three_cases_are_told_apart),

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "why.h"
+#include "why/answer.h"
 
 static const struct trace_header header = {
     .elect = { .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers = { .hop_us = 5000 } },
@@ -133,13 +133,13 @@ static void an_old_leader_that_has_not_heard_is_no_split_brain(void **state) {
     now_us += 200000;
     role(1, "candidate", 2);
     role(1, "leader", 2);
-    const struct node_set both = told_leaders(view.state, now_us);
+    const struct node_set both = beliefs_leaders(view.state, now_us);
     assert_int_equal(set_count(both), 2);
-    assert_true(told_is_late(view.state, both));
+    assert_true(beliefs_old_leaders_linger(view.state, both));
     summary("A does no harm: 1 of 3 nodes back it, too few to commit");
     told("cut: A | BC; B is a candidate; B leads term 2; two leaders");
     role(2, "leader", 2);
-    assert_false(told_is_late(view.state, told_leaders(view.state, now_us)));
+    assert_false(beliefs_old_leaders_linger(view.state, beliefs_leaders(view.state, now_us)));
 }
 
 static void an_old_leader_does_harm_until_a_majority_knows_the_new_term(void **state) {
@@ -165,7 +165,7 @@ static void who_is_stalled_leads_nobody_beside_another(void **state) {
     put(event_of(EVENT_STALL, 0));
     summary("A is stalled, and led when it froze");
     role(1, "leader", 2);
-    assert_true(set_equal(told_leaders(view.state, now_us), set_of(1)));
+    assert_true(set_equal(beliefs_leaders(view.state, now_us), set_of(1)));
 }
 
 static void an_end_is_one_beat(void **state) {
@@ -208,7 +208,7 @@ static void a_node_answers_in_its_own_words(void **state) {
     text_copy(looks.text, sizeof looks.text, "too quiet here");
     put(looks);
     now_us += 12000;
-    why_stands(&view, 2, now_us, &why);
+    why_node(&view, 2, now_us, &why);
     assert_string_equal(why.line[0].text, "C follows A");
     assert_string_equal(why.line[1].label, "role");
     assert_string_equal(why.line[1].text, "looking since 0.000 s");

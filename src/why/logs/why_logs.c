@@ -1,4 +1,5 @@
-#include "why.h"
+/* Answers for a run that is known from log files only. */
+#include "why/answer.h"
 
 /* ---- all members ----------------------------------------------------------------------------- */
 
@@ -12,18 +13,8 @@ static void add_since(const struct view *view, bool inferred, int64_t t_us, int6
     logs_add_time(&view->header.logs, t_us, 0, out);
 }
 
-static enum tone say_several(const struct view *view, const struct names *names,
-                             struct text line[3]) {
-    const struct node_set actors = logs_actors(&view->state->logs);
-    const bool proven = !set_is_empty(view->state->logs.two_act), two = set_count(actors) == 2;
-    text_addf(&line[0], "%s LEADERS%s", two ? "TWO" : "SEVERAL", proven ? "" : "?");
-    names_add(&line[1], names, actors);
-    text_addf(&line[2], "%s %s act", two ? "both" : "all", proven && two ? "can" : "may");
-    return proven ? TONE_BAD : TONE_WARN;
-}
-
-static enum tone say_one(const struct view *view, const struct names *names, int64_t now_us,
-                         struct text line[3]) {
+static enum tone describe_leader(const struct view *view, const struct names *names, int64_t now_us,
+                                 struct text line[3]) {
     const struct logs_state *logs = &view->state->logs;
     const uint8_t leader = set_first(logs_actors(logs));
     const uint8_t other = set_first(set_without(logs_claimants(logs), leader));
@@ -49,15 +40,6 @@ static enum tone say_one(const struct view *view, const struct names *names, int
     return TONE_WARN;
 }
 
-static void say_nobody(const struct view *view, const struct names *names, struct text *out) {
-    for (uint8_t node = 0; node < view->nodes; node++) {
-        if (view->state->logs.member[node].standing != MEMBER_ELECTED) continue;
-        text_addf(out, "☆ %s cannot act yet", names->of[node]);
-        return;
-    }
-    text_add(out, "no leader");
-}
-
 void logs_situation(const struct view *view, const struct names *names, int64_t now_us,
                     struct situation *out) {
     const struct logs_state *logs = &view->state->logs;
@@ -65,16 +47,24 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
     struct text line[3];
     for (int i = 0; i < 3; i++) line[i] = text_in(out->says[i], sizeof out->says[i]);
     out->tone = TONE_WARN;
-    if (actors > 0) {
-        out->tone =
-            actors > 1 ? say_several(view, names, line) : say_one(view, names, now_us, line);
+    if (actors > 1) {
+        const bool proven = !set_is_empty(logs->two_act), two = actors == 2;
+        text_addf(&line[0], "%s LEADERS%s", two ? "TWO" : "SEVERAL", proven ? "" : "?");
+        names_add(&line[1], names, logs_actors(logs));
+        text_addf(&line[2], "%s %s act", two ? "both" : "all", proven && two ? "can" : "may");
+        if (proven) out->tone = TONE_BAD;
+    } else if (actors == 1) {
+        out->tone = describe_leader(view, names, now_us, line);
     } else if (logs->outage_us == TIME_NEVER && !set_is_empty(logs_claimants(logs))) {
         text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
         text_add(&line[0], logs->accounted ? "no leader" : "leader unknown");
         if (!logs->accounted) text_add(&line[1], "the logs do not tell");
     } else {
-        say_nobody(view, names, &line[0]);
+        uint8_t node = 0;
+        while (node < view->nodes && logs->member[node].standing != MEMBER_ELECTED) node++;
+        if (node < view->nodes) text_addf(&line[0], "☆ %s cannot act yet", names->of[node]);
+        else text_add(&line[0], "no leader");
         text_add(&line[1], "this outage: ");
         duration_range_say(logs->outage, &line[1]);
         add_since(view, true, logs->outage_us, now_us, &line[2]);
@@ -161,11 +151,6 @@ void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool 
     text_add(out, " ago");
 }
 
-static void say_labelled(struct why *out, enum why_kind kind, const char *label, const char *text) {
-    why_say(out, kind, "%s", text);
-    out->line[out->count - 1].label = label;
-}
-
 void why_member(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static const char *const is[MEMBER_COUNT] = {
         [MEMBER_UNKNOWN] = "has a role that is unknown",
@@ -226,22 +211,6 @@ static const char *how_known(const struct event *event) {
     return how != NULL ? how : "from what the logs say before and after";
 }
 
-static void say_source(const struct trace_header *header, const struct names *names,
-                       const struct event *event, struct why *out) {
-    const struct logged *logged = &event->logged;
-    struct text text = text_local(WHY_TEXT_BYTES);
-    if (logged->text[0] == '\0') return;
-    text_addf(&text, "%s:%u", logged->file, event->line);
-    say_labelled(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", text.at);
-    say_labelled(out, WHY_IS_SOURCE, "line", logged->text);
-    if (logged->caused && event->from < header->elect.nodes)
-        why_say(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`", names->of[event->from],
-                event->word);
-    if (logged->shifted)
-        why_say(out, WHY_IS_NOTE, "the clock of its writer differs: times here are by that of %s",
-                names->of[header->logs.clock]);
-}
-
 void why_logged(const struct trace_header *header, const struct event *event, struct why *out) {
     struct names names;
     struct text text = text_local(WHY_TEXT_BYTES);
@@ -253,9 +222,22 @@ void why_logged(const struct trace_header *header, const struct event *event, st
         why_so(out, "broken by event %u: ask why of that", event->line);
         return;
     }
-    say_source(header, &names, event, out);
+    const struct logged *logged = &event->logged;
+    if (logged->text[0] != '\0') {
+        why_add(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", "%s:%u", logged->file,
+                event->line);
+        why_add(out, WHY_IS_SOURCE, "line", "%s", logged->text);
+        if (logged->caused && event->from < header->elect.nodes)
+            why_say(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`", names.of[event->from],
+                    event->word);
+        if (logged->shifted)
+            why_say(out, WHY_IS_NOTE,
+                    "the clock of its writer differs: times here are by that of %s",
+                    names.of[header->logs.clock]);
+    }
     const char *how = how_known(event);
-    if (how != NULL) say_labelled(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", how);
+    if (how != NULL)
+        why_add(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", "%s", how);
     text = text_in(text.at, text.bytes);
     if (event->count > 0) {
         logs_add_time(&header->logs, event->t_us + event->count * US_PER_MS, 0, &text);

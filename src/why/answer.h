@@ -1,0 +1,46 @@
+/* Building an answer line by line. */
+#ifndef WHY_ANSWER_H
+#define WHY_ANSWER_H
+
+#include "why.h"
+
+/* Adds a line, formatted as by text_addf().  label: NULL for that of its kind. */
+void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+#define why_say(out, kind, ...) why_add(out, kind, NULL, __VA_ARGS__)
+#define why_so(out, ...) why_say(out, WHY_IS_SO, __VA_ARGS__)
+#define why_if(out, ...) why_say(out, WHY_IS_WHAT_IF, __VA_ARGS__)
+#define why_see(out, ...) why_say(out, WHY_IS_SOURCE, __VA_ARGS__)
+#define why_fact(out, label, ...) why_add(out, WHY_IS_NOTE, label, __VA_ARGS__)
+/* A guard is the condition, worded as if it held, then a colon and the facts. */
+#define why_guard(out, held, ...) why_say(out, (held) ? WHY_IS_HELD : WHY_IS_FAILED, __VA_ARGS__)
+
+/* Names the rule of the protocol that fired, and where to read it. */
+void why_rule(enum protocol_rule rule, struct why *out);
+/* Call where `rule` makes a difference.  If the run breaks it, says so and returns true. */
+bool why_broken(const struct state *state, enum rule rule, struct why *out);
+/* Sorts the lines by kind. */
+void why_sort(struct why *out);
+
+/* Like why_names(). */
+const char *why_time(int64_t us);      /* "120 ms" */
+const char *why_ago(int64_t us);       /* "120 ms ago", "just now" */
+const char *why_countdown(int64_t us); /* as words_add_duration() */
+const char *why_term(uint32_t term);   /* as words_add_term() */
+/* "2 of 5": how many of the voters are in the set. */
+const char *why_votes(const struct state *state, struct node_set set);
+
+/* An event that follows from a decision of the built-in election. */
+void why_decision(const struct state *before, const struct why_case *about, struct why *out);
+/* Two of its guards, which also explain a node's status. */
+void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, bool held,
+                    struct why *out);
+void why_guard_quorum(const struct state *state, enum message_kind kind, struct node_set votes,
+                      bool held, struct why *out);
+
+/* why_node() for the built-in election, and for a program. */
+void why_election_node(const struct state *state, uint8_t node, int64_t now_us, struct why *out);
+void why_program_node(const struct state *state, const struct view_report *report, uint8_t node,
+                      int64_t now_us, struct why *out);
+
+#endif

@@ -1,0 +1,712 @@
+/* Decisions of the built-in election.  A table turns the reason in an event into the rule, its
+ * guards and what would have changed the outcome. */
+#include "why/answer.h"
+
+/* The message that a decision was about, as far as the events show it. */
+struct token {
+    enum message_kind kind;
+    uint8_t origin;
+    uint32_t term, need;
+    int64_t sent_us;       /* LEADER; TIME_PAST: unknown */
+    struct node_set votes; /* only if `known` */
+    bool known;
+};
+
+struct decision {
+    const struct state *state; /* before the step */
+    const struct state_node *n;
+    const struct timers *timers;
+    uint8_t node; /* who decides */
+    const char *name;
+    int64_t t_us;
+    struct token token;
+};
+
+/* ---- the table ------------------------------------------------------------------------------- */
+
+enum guard {
+    NO_GUARD,
+    IS_FOLLOWER,
+    IS_FREE,
+    HAS_QUORUM,
+    IS_CANDIDATE,
+    IS_BETTER,
+    HAS_WAITED,
+    HAS_TURN,
+    RING_ELECTED,
+    HAS_VOTED,
+    TERM_NOT_LOWER,
+    TERM_HIGHER,
+    IS_LEADING,
+    IN_TERM,
+    TERM_UNUSED,
+    IN_TIME,
+    IS_NEWEST,
+    TERM_NEEDED,
+    TERM_TAKEN,
+    BEAT_DUE,
+    BEAT_RETURNED,
+    LEASE_OVER,
+    LEASE_RENEWED,
+    TIMED_OUT,
+    PROMISE_COVERED,
+    HAS_RESIGNED,
+};
+
+/* The reason implies that a guard held (YES) or failed (NO), or leaves it to the state (LOOK). */
+enum outcome { LOOK, YES, NO };
+
+struct clause {
+    enum outcome outcome;
+    enum guard guard;
+};
+
+/* What-ifs with numbers in them. */
+enum { IF_BOUND = 1, IF_FREE = 2, IF_LATE = 4, IF_QUORUM = 8, IF_TERM = 16, IF_PROMISED = 32 };
+
+struct explanation {
+    struct clause clauses[6]; /* in the order in which the protocol tests them */
+    unsigned what_ifs;
+    const char *what_if;
+};
+
+#define IF_RING "around the ring, one node that can receive but not send would stop every message"
+#define IF_RULE_KEPT "with the rule kept it would not have voted"
+#define IF_OTHER_LEADER "only promises to the old leader end"
+
+/* clang-format off */
+#define STANDS {YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_WAITED}, {YES, HAS_TURN}
+#define OWN_TERM {YES, IS_LEADING}, {YES, IN_TERM}
+
+/* Why a node did something. */
+static const struct explanation by_reason[WHY_COUNT] = {
+    [WHY_TURN] = {{STANDS}, .what_ifs = IF_PROMISED},
+    [WHY_STOOD_IN_VAIN] = {{STANDS, {NO, RING_ELECTED}}, IF_PROMISED, IF_RING},
+    [WHY_TOKEN_HOME] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
+        .what_ifs = IF_BOUND | IF_QUORUM},
+    [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_BOUND},
+    [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
+        .what_if = "had it voted for another in a later term, it would not have voted for this one"},
+    [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}}, .what_ifs = IF_BOUND},
+    [WHY_ANY_TERM] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {NO, TERM_HIGHER}},
+        .what_if = IF_RULE_KEPT},
+    [WHY_SECOND_VOTE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
+        .what_if = IF_RULE_KEPT},
+    [WHY_BOUND] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
+    [WHY_LOW_TERM] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
+    [WHY_BETTER_LEADER] = {{{YES, IS_BETTER}},
+        .what_if = "with quorum active or majority, terms and promises decide, not letters"},
+    [WHY_QUORUM_SIGNED] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
+        .what_ifs = IF_LATE | IF_QUORUM},
+    [WHY_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
+        .what_if = "had nobody asked, it would stay in its term, and that node could never vote "
+                   "for it (--break need)"},
+    [WHY_TERM_SPENT] = {{{YES, TERM_TAKEN}},
+        .what_if = "had it led in that term, the resource would take its writes for another "
+                   "leader's, or refuse them all (--break granted-term)"},
+    [WHY_HEARTBEAT] = {{{YES, BEAT_DUE}}, .what_if = "a follower sends no heartbeat of its own"},
+    [WHY_NOT_HOME] = {{{YES, BEAT_DUE}, {NO, BEAT_RETURNED}}, .what_if = IF_RING},
+    [WHY_LEASE_ENDED] = {.clauses = {{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}},
+    [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
+        .what_if = "without this limit it would ask for votes forever (--break elected-timeout)"},
+    [WHY_RESIGNED] = {{{YES, IS_LEADING}},
+        .what_if = "killed instead, it would leave the others bound until their promises end"},
+    [WHY_GOES_FIRST] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
+        .what_if = "a node that has not resigned stops a worse candidate (--break stand-last)"},
+    [WHY_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, PROMISE_COVERED}},
+        .what_if = "a promise for a later term of the same leader would stay in force"},
+    [WHY_NOT_ITS_LEADER] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
+        .what_if = IF_OTHER_LEADER},
+};
+
+/* Why a node ignored a message: [reason][is it a heartbeat?] */
+static const struct explanation by_drop[DROP_COUNT][2] = {
+    [DROP_NOT_FREE][0] = {{{NO, IS_FREE}, {LOOK, IS_BETTER}}, .what_ifs = IF_FREE},
+    [DROP_WORSE][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
+        .what_if = "were it not on the ring, the candidacy would pass: a better candidate that is "
+                   "free to vote stands itself (rule 1)"},
+    [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
+        .what_if = "a follower that is free to vote would ask for votes now"},
+    [DROP_HOME_BOUND][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
+        .what_ifs = IF_FREE},
+    [DROP_GAVE_WAY][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, IS_CANDIDATE}},
+        .what_if = "had it come back before the better one passed, it would have counted"},
+    [DROP_NO_QUORUM][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, HAS_QUORUM}},
+        .what_ifs = IF_QUORUM},
+    [DROP_NO_QUORUM][1] = {{OWN_TERM, {NO, HAS_QUORUM}}, .what_ifs = IF_QUORUM},
+    [DROP_NOT_LEADING][1] = {{{NO, IS_LEADING}},
+        .what_if = "had it come back before it became a follower, it would have counted"},
+    [DROP_OTHER_TERM][1] = {{{YES, IS_LEADING}, {NO, IN_TERM}},
+        .what_if = "votes count for one term only, or two nodes could lead the same term"},
+    [DROP_SPENT_TERM][1] = {{OWN_TERM, {NO, TERM_UNUSED}},
+        .what_if = "had it counted, two leaders would write with one fencing token "
+                   "(--break granted-term)"},
+    [DROP_TOO_LATE][1] = {{OWN_TERM, {YES, HAS_QUORUM}, {NO, IN_TIME}}, .what_ifs = IF_LATE},
+    [DROP_OVERTAKEN][1] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}, {NO, IS_NEWEST}},
+        .what_if = "had it come back before the newer one, it would have renewed the lease"},
+};
+
+/* What a node tests when no event carries its reason: [message][is it the node's own?] */
+static const struct explanation by_message[MESSAGE_COUNT][2] = {
+    [MESSAGE_ELECTION][0] = {{{LOOK, IS_FREE}, {LOOK, IS_BETTER}},
+        .what_if = "a candidacy ends at a better candidate, or at a node that is not free to vote"},
+    [MESSAGE_ELECTION][1] = {{{LOOK, IS_FOLLOWER}, {LOOK, IS_FREE}, {LOOK, HAS_QUORUM}},
+        .what_ifs = IF_QUORUM},
+    [MESSAGE_LEADER][0] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {LOOK, TERM_HIGHER}},
+        .what_ifs = IF_TERM},
+    [MESSAGE_LEADER][1] = {{{LOOK, IS_LEADING}, {LOOK, IN_TERM}, {LOOK, HAS_QUORUM},
+        {LOOK, IN_TIME}}, .what_ifs = IF_QUORUM},
+    [MESSAGE_RELEASE][0] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
+        .what_if = IF_OTHER_LEADER},
+    [MESSAGE_RELEASE][1] = {
+        .what_if = "a node that it did not reach waits for its promise to end, as after a crash"},
+};
+/* clang-format on */
+
+/* Finds the explanation of an event, and names its rule. */
+static const struct explanation *look_up(const struct decision *d, const struct event *event,
+                                         struct why *out) {
+    const bool heartbeat = d->token.kind == MESSAGE_LEADER, own = d->token.origin == d->node;
+    if (event->kind == EVENT_DROP) {
+        why_rule(heartbeat ? PROTOCOL_HOME : PROTOCOL_ELECTION, out);
+        why_see(out, "ringleader list drops");
+        return &by_drop[event->reason][heartbeat];
+    }
+
+    /* A node that is asked directly and does not vote stays silent, so no event has its reason. */
+    enum reason why = event->why;
+    if (event->kind == EVENT_DELIVER && event->direct && !own)
+        why = d->t_us < d->n->promise_us ? WHY_BOUND : WHY_LOW_TERM;
+    if (by_reason[why].clauses[0].guard != NO_GUARD) {
+        const bool asks = event->kind == EVENT_SEND && event->direct && own;
+        why_rule(asks ? PROTOCOL_DIRECT : (enum protocol_rule)reason_table[why].rule, out);
+        return &by_reason[why];
+    }
+
+    if (heartbeat) why_rule(own ? PROTOCOL_HOME : PROTOCOL_SIGN, out);
+    else why_rule(d->token.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_ELECTION, out);
+    return &by_message[d->token.kind][own];
+}
+
+/* ---- guards ---------------------------------------------------------------------------------- */
+
+void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, bool held,
+                    struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const char *name = node_name(node), *whom = n->voted == node ? "itself" : node_name(n->voted);
+    const int64_t left_us = time_minus(n->promise_us, now_us);
+    /* the rule that its last promise came from: a revival, or a vote */
+    enum rule rule = n->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
+    if (n->beat_us == TIME_PAST) rule = RULE_ABSTAIN;
+
+    if (n->promise_us == TIME_PAST || n->voted == NODE_NONE) {
+        why_guard(out, held, "free to vote: %s has promised nobody its vote", name);
+    } else if (!held) {
+        why_guard(out, false, "free to vote: %s has promised its vote to %s for another %s", name,
+                  whom, why_time(left_us));
+    } else if (n->gave_up) {
+        why_guard(out, true, "free to vote: %s stepped down %s, which ended its promise to itself",
+                  name, why_ago(-left_us));
+    } else if (n->released_us != TIME_PAST) {
+        why_guard(out, true, "free to vote: %s resigned, which ended %s's promise %s", whom, name,
+                  why_ago(time_minus(now_us, n->released_us)));
+    } else if (rule_broken(state->elect.broken, rule)) {
+        why_guard(out, true, "free to vote: %s is not bound by its vote for %s (--break %s)", name,
+                  whom, rule_table[rule].name);
+    } else {
+        why_guard(out, true, "free to vote: %s's promise to %s ended %s", name, whom,
+                  why_ago(-left_us));
+    }
+}
+
+void why_guard_quorum(const struct state *state, enum message_kind kind, struct node_set votes,
+                      bool held, struct why *out) {
+    const char *what = kind == MESSAGE_ELECTION ? "passed on by a quorum" : "the votes of a quorum";
+    if (state->elect.policy == QUORUM_NONE) {
+        why_guard(out, true, "%s: with quorum none, votes are not counted", what);
+        return;
+    }
+    why_guard(out, held, "%s: %s (%s), %u needed", what, why_votes(state, votes),
+              why_names(set_and(votes, state_voters(state))), state_quorum_size(state));
+}
+
+/* Does the guard hold according to the state? */
+static bool is_true(const struct decision *d, enum guard guard) {
+    const struct token *token = &d->token;
+    switch ((int)guard) {
+    case IS_FOLLOWER: return d->n->role == ROLE_FOLLOWER;
+    case IS_FREE: return d->n->promise_us <= d->t_us;
+    case HAS_QUORUM: return state_is_quorum(d->state, token->votes);
+    case IS_BETTER: return token->origin < d->node;
+    case HAS_VOTED: return d->n->voted == token->origin;
+    case TERM_HIGHER: return token->term > d->n->term;
+    case IS_LEADING: return d->n->role != ROLE_FOLLOWER;
+    case IN_TERM: return token->term == d->n->term;
+    case IN_TIME: return time_minus(d->t_us, token->sent_us) < d->timers->lease_us;
+    case PROMISE_COVERED: return d->n->term <= token->term;
+    default: UNREACHABLE(); /* the reason decides all others */
+    }
+}
+
+/* The rule that, when broken, skips this guard; RULE_COUNT: none. */
+static enum rule rule_of(const struct decision *d, enum guard guard) {
+    const bool candidacy = d->token.kind == MESSAGE_ELECTION;
+    switch ((int)guard) {
+    case IS_FREE: return candidacy && d->token.origin != d->node ? RULE_FREE_TO_PASS : RULE_COUNT;
+    case HAS_QUORUM: return candidacy ? RULE_ELECTION_QUORUM : RULE_HOME_QUORUM;
+    case IS_BETTER: return RULE_EXTINCTION;
+    case IN_TERM: return RULE_HOME_TERM;
+    case IN_TIME: return RULE_LEASE_FROM_SEND;
+    case PROMISE_COVERED: return RULE_RELEASE_TERM;
+    default: return RULE_COUNT;
+    }
+}
+
+/* The guards of rules 1 to 3. */
+static void say_voting_guard(const struct decision *d, enum guard guard, bool held,
+                             struct why *out) {
+    const struct state_node *n = d->n;
+    const char *origin = node_name(d->token.origin);
+    const char *role = n->role == ROLE_ELECTED ? "asks for votes already" : "is leader";
+    const char *vote = n->voted == d->node ? "itself" : node_name(n->voted);
+    const bool directly = state_stands_directly(d->state, d->node);
+    switch ((int)guard) {
+    case IS_FOLLOWER:
+        why_guard(out, held, "a follower: %s %s", d->name,
+                  held ? "neither leads nor asks for votes" : role);
+        break;
+    case IS_FREE: why_guard_free(d->state, d->node, d->t_us, held, out); break;
+    case HAS_QUORUM:
+        if (d->token.known) why_guard_quorum(d->state, d->token.kind, d->token.votes, held, out);
+        break;
+    case IS_CANDIDATE:
+        why_guard(out, held, "a candidate: %s has let a better one pass, or voted, since it stood",
+                  d->name);
+        break;
+    case IS_BETTER:
+        why_guard(out, held, "a better candidate: %s comes %s %s (the earlier letter wins)", origin,
+                  d->token.origin < d->node ? "before" : "after", d->name);
+        break;
+    case HAS_WAITED:
+        if (n->gave_up) {
+            why_guard(out, held,
+                      "it has let others try: until its promise to itself would be over");
+        } else if (n->tried_us != TIME_PAST) {
+            why_guard(out, held,
+                      "E has passed since it or a better node stood: that was %s, E = %s",
+                      why_ago(time_minus(d->t_us, n->tried_us)), why_time(d->timers->stand_us));
+        }
+        break;
+    case HAS_TURN:
+        if (d->node == 0) break;
+        why_guard(
+            out, held, "its turn: as node number %u it has waited %s longer", d->node,
+            why_time(d->node * (directly ? d->timers->hop_timeout_us : d->timers->stagger_us)));
+        break;
+    case RING_ELECTED:
+        why_guard(out, held,
+                  "elected around the ring: a node has stood since %s last voted, and none leads",
+                  d->name);
+        break;
+    case HAS_VOTED:
+        if (n->voted == NODE_NONE)
+            why_guard(out, held, "voted for %s: %s has never voted", origin, d->name);
+        else
+            why_guard(out, held, "voted for %s: %s's vote of term %u is for %s", origin, d->name,
+                      n->term, vote);
+        break;
+    default:
+        why_guard(out, held, "%s: %u, %s's is %u",
+                  guard == TERM_HIGHER ? "a higher term" : "a term not lower", d->token.term,
+                  d->name, n->term);
+    }
+}
+
+/* The guards of rules 4 to 9. */
+static void say_leading_guard(const struct decision *d, enum guard guard, bool held,
+                              struct why *out) {
+    const struct state_node *n = d->n;
+    const struct token *token = &d->token;
+    const char *role = n->role == ROLE_LEADER ? "leads" : "asks for votes";
+    const char *lease = why_time(d->timers->lease_us);
+    switch ((int)guard) {
+    case IS_LEADING:
+        why_guard(out, held, "leading, or asking for votes: %s %s", d->name,
+                  held ? role : "has stepped down");
+        break;
+    case IN_TERM:
+        why_guard(out, held, "in its term: that is %u, %s's is %u", token->term, d->name, n->term);
+        break;
+    case TERM_UNUSED:
+        why_guard(out, held, "a new term: another node was granted %u or a later one", token->term);
+        break;
+    case IN_TIME:
+        if (!token->known || token->sent_us == TIME_PAST) break;
+        why_guard(out, held, "less than L since it was sent: that was %s, L = %s",
+                  why_ago(time_minus(d->t_us, token->sent_us)), lease);
+        break;
+    case IS_NEWEST:
+        why_guard(out, held, "the newest heartbeat: a newer one has renewed the lease until %s",
+                  why_clock(n->lease_us));
+        break;
+    case TERM_NEEDED:
+        why_guard(out, held,
+                  "a higher term is needed: a node free to vote asked for term %u, this is %u",
+                  token->need, n->term);
+        break;
+    case TERM_TAKEN:
+        why_guard(out, held, "a higher term is needed: another node was granted %u or a later one",
+                  n->term);
+        break;
+    case BEAT_DUE:
+        why_guard(out, held, "its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
+                  why_time(d->timers->heartbeat_us));
+        break;
+    case BEAT_RETURNED:
+        why_guard(out, held, "a quorum voted around the ring: not for the last heartbeat of %s",
+                  d->name);
+        break;
+    case LEASE_OVER:
+        if (n->lease_us == TIME_PAST) why_guard(out, held, "its lease is over: it had none");
+        else
+            why_guard(out, held, "its lease is over: it ran out %s",
+                      why_ago(time_minus(d->t_us, n->lease_us)));
+        break;
+    case LEASE_RENEWED:
+        if (n->lease_us == TIME_PAST) break;
+        why_guard(out, held, "renewed in time: the last renewal was %s",
+                  why_ago(time_minus(d->t_us, n->leased_us)));
+        why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
+               why_clock(n->lease_us), state_quorum_size(d->state),
+               set_count(state_voters(d->state)));
+        break;
+    case TIMED_OUT:
+        why_guard(out, held, "L has passed since it first asked for votes: that was %s, L = %s",
+                  why_ago(time_minus(d->t_us, n->changed_us)), lease);
+        break;
+    case PROMISE_COVERED:
+        why_guard(out, held, "a promise for term %u or an earlier one: %s's is for term %u",
+                  token->term, d->name, n->term);
+        break;
+    default:
+        why_guard(out, held, "it has resigned: %s has neither stood nor followed anybody since",
+                  d->name);
+    }
+}
+
+static void say_clause(const struct decision *d, struct clause clause, struct why *out) {
+    const enum guard guard = clause.guard;
+    const enum rule rule = rule_of(d, guard);
+    const bool skipped = rule != RULE_COUNT && rule_broken(d->state->elect.broken, rule);
+    const bool held = clause.outcome == LOOK || skipped ? is_true(d, guard) : clause.outcome == YES;
+    struct why_line *line = &out->line[out->count];
+    if (guard < IS_LEADING) say_voting_guard(d, guard, held, out);
+    else say_leading_guard(d, guard, held, out);
+    if (line == &out->line[out->count]) return; /* its numbers are unknown */
+
+    const bool usual =
+        guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
+    line->minor = clause.outcome == LOOK || (usual && held);
+    if (clause.outcome == YES && line->kind == WHY_IS_FAILED) (void)why_broken(d->state, rule, out);
+}
+
+/* ---- what would have changed it -------------------------------------------------------------- */
+
+/* Had the node been bound by a promise, or free of one. */
+static void say_if_promise(const struct decision *d, unsigned what_ifs, struct why *out) {
+    const struct state_node *n = d->n;
+    const bool heartbeat = d->token.kind != MESSAGE_ELECTION, own = d->token.origin == d->node;
+    const bool promised = n->promise_us != TIME_PAST && n->voted != NODE_NONE;
+    const int64_t free_us = time_minus(d->t_us, n->promise_us);
+    const char *promise = why_time(d->timers->promise_us);
+
+    if (what_ifs & IF_BOUND) {
+        const char *then = own ? "have ignored its own candidacy" : "have ignored the candidacy";
+        if (heartbeat) then = "not have voted for it";
+        if (promised && free_us <= d->timers->promise_us)
+            why_if(out, "had %s's promise to %s run %s longer, it would %s", d->name,
+                   n->voted == d->node ? "itself" : node_name(n->voted),
+                   why_time(time_plus(free_us, 1)), then);
+        else
+            why_if(out, "had %s promised another within the last P = %s, it would %s", d->name,
+                   promise, then);
+    }
+    if (what_ifs & IF_FREE) {
+        const char *left = why_time(time_minus(n->promise_us, d->t_us));
+        const char *then = own ? "ask for votes after such a candidacy" : "pass the candidacy on";
+        if (d->token.origin > d->node) then = "still stop it, being the better candidate";
+        if (heartbeat && d->token.term <= n->term)
+            why_if(out,
+                   "it would take both: a term above %u, and %s free to vote, which it is in %s",
+                   n->term, d->name, left);
+        else
+            why_if(out, "%s later %s would be free to vote, and would %s", left, d->name,
+                   heartbeat ? "have voted for it" : then);
+    }
+    /* One more heartbeat would have renewed the promise, but only for P. */
+    if (what_ifs & IF_PROMISED) {
+        if (promised && n->voted != d->node && free_us <= d->timers->stand_us &&
+            !rule_broken(d->state->elect.broken, RULE_PROMISE))
+            why_if(
+                out,
+                "had a heartbeat of %s come before %s, it would have promised again and not stood",
+                node_name(n->voted), why_clock(n->promise_us));
+        else
+            why_if(out, "had it promised its vote within the last P = %s, it would not have stood",
+                   promise);
+    }
+}
+
+/* Had the message been different. */
+static void say_if_token(const struct decision *d, unsigned what_ifs, struct why *out) {
+    const struct token *token = &d->token;
+    const struct rule_set broken = d->state->elect.broken;
+    if (what_ifs & IF_TERM)
+        why_if(out, "with term %u or later it would have got the vote",
+               d->n->term + (d->n->term < UINT32_MAX));
+    if (!token->known) return;
+
+    if ((what_ifs & IF_LATE) && token->sent_us != TIME_PAST &&
+        !rule_broken(broken, RULE_LEASE_FROM_SEND)) {
+        const int64_t left_us =
+            time_minus(d->timers->lease_us, time_minus(d->t_us, token->sent_us));
+        if (left_us > 0)
+            why_if(out, "had it come back %s later, the lease would have been over on arrival",
+                   why_time(left_us));
+        else
+            why_if(out, "had it come back %s sooner, %s would have the lease",
+                   why_time(time_plus(-left_us, 1)), d->name);
+    }
+    if ((what_ifs & IF_QUORUM) && d->state->elect.policy != QUORUM_NONE &&
+        !rule_broken(broken, rule_of(d, HAS_QUORUM))) {
+        const int spare = state_votes(d->state, token->votes) - state_quorum_size(d->state);
+        if (spare >= 0) why_if(out, "with %d fewer it would have been ignored", spare + 1);
+        else
+            why_if(out, "%d more of %s would have been enough", -spare,
+                   why_names(set_minus(state_voters(d->state), token->votes)));
+    }
+}
+
+/* ---- what follows from it -------------------------------------------------------------------- */
+
+static void follows_stand(const struct decision *d, struct why *out) {
+    const struct state *state = d->state;
+    if (d->n->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
+        (void)why_broken(state, RULE_DIRECTLY, out);
+    if (state_stands_directly(state, d->node))
+        why_so(out,
+               "the ring has elected nobody, so this time it asks the others directly (rule 8)");
+    if (rule_broken(state->elect.broken, RULE_ELECTION_QUORUM)) return;
+    why_so(out,
+           "once a quorum (%u of %u) has passed its candidacy on it asks for votes, in term %u",
+           state_quorum_size(state), set_count(state_voters(state)), d->n->term + 1);
+}
+
+static void follows_vote(const struct decision *d, const struct event *event, struct why *out) {
+    const char *left = why_time(time_minus(event->until_us, event->t_us));
+    const bool own = event->leader == event->node;
+    if (event->why == WHY_ANY_TERM) (void)why_broken(d->state, RULE_TERM_ORDER, out);
+    if (event->why == WHY_SECOND_VOTE) (void)why_broken(d->state, RULE_VOTE_ONCE, out);
+    if (event->until_us <= event->t_us) {
+        (void)why_broken(d->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
+        why_so(out, "it is free to vote for another at once");
+    } else if (own) {
+        why_so(out, "it promises itself its vote: it votes for nobody else for %s", left);
+        why_if(out, "without that promise it could vote in a higher term while it still leads "
+                    "(--break self-promise)");
+    } else {
+        why_so(out, "vote and term %u are stored, and it votes for nobody else for %s", event->term,
+               left);
+    }
+    (void)why_broken(d->state, RULE_LEASE_WITHIN_PROMISE, out);
+}
+
+static void follows_role(const struct decision *d, const struct event *event, struct why *out) {
+    const struct state *state = d->state;
+    switch ((int)event->why) {
+    case WHY_TOKEN_HOME:
+        why_so(out,
+               "it votes for itself in term %u, stored before it asks anybody; it leads only once "
+               "a quorum has voted",
+               event->term);
+        break;
+    case WHY_QUORUM_SIGNED:
+        why_so(out, "it leads from now on, with fencing token %u", event->term);
+        break;
+    case WHY_TERM_NEEDED:
+    case WHY_TERM_SPENT:
+        if (!why_broken(state, RULE_TERM_AT_ONCE, out))
+            why_so(out, "it asks for votes in term %u at once", event->term);
+        break;
+    case WHY_LEASE_ENDED:
+    case WHY_RESIGNED:
+    case WHY_NEVER_LED:
+        if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, d->node))
+            why_so(out, "it could not be renewed: %s can talk to %s, %u needed", d->name,
+                   why_votes(state, state_component(state, d->node)), state_quorum_size(state));
+        if (d->n->promise_us > d->t_us && !why_broken(state, RULE_RELEASE, out))
+            why_so(out,
+                   "it may vote for another at once, but stands no sooner than its promise to "
+                   "itself would have ended, in %s",
+                   why_time(time_minus(d->n->promise_us, d->t_us)));
+        break;
+    case WHY_BETTER_LEADER:
+        why_so(out, "quorum none: votes are not counted, so two may lead at once");
+        break;
+    default: why_so(out, "a node that votes for another stops leading");
+    }
+}
+
+static void follows_send(const struct decision *d, const struct event *event, struct why *out) {
+    const struct state *state = d->state;
+    const char *forwards = event->direct ? "sends it straight back" : "passes it on";
+    const bool own = event->origin == event->from, asks = event->need > d->n->term;
+    if (event->message == MESSAGE_RELEASE) {
+        why_so(out, "it frees every node from its promise to %s, for term %u or earlier",
+               node_name(event->origin), event->term);
+    } else if (own && event->direct) {
+        why_so(out, "it asks all the others directly, and those that can answer do");
+    } else if (own && event->message == MESSAGE_ELECTION) {
+        follows_stand(d, out);
+    } else if (own) {
+        why_so(out, "back by %s with %u of %u votes it is worth a lease until then",
+               why_clock(time_plus(event->sent_us, d->timers->lease_us)), state_quorum_size(state),
+               set_count(state_voters(state)));
+    } else if (event->message == MESSAGE_ELECTION) {
+        why_so(out, "it has no objection, and %s", forwards);
+        if (event->origin < event->from) (void)why_broken(state, RULE_GIVE_WAY, out);
+    } else if (set_has(event->signatures, event->from)) {
+        why_so(out, "it has voted for it, and %s", forwards);
+    } else {
+        why_so(out, "it does not vote for it, but still %s", forwards);
+        if (event->why == WHY_BOUND && asks) (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
+        if (event->why != WHY_BOUND && !why_broken(state, RULE_NEED, out) && asks)
+            why_so(out, "being free to vote it asks for term %u, in which it could", event->need);
+    }
+    if (event->direct) return;
+
+    /* the nodes that the message skips */
+    uint8_t node = event->from;
+    for (int hops = 1; hops < state->elect.nodes; hops++) {
+        node = state->elect.next[node];
+        if (node == event->to || node >= state->elect.nodes) break;
+        const bool listed = set_has(state->members, node) || state->elect.policy != QUORUM_ACTIVE;
+        why_so(out, "%s comes before it on the ring, but %s", node_name(node),
+               listed ? "did not answer (rule 7)" : "is off the active list");
+    }
+}
+
+static void say_consequences(const struct decision *d, const struct event *event, struct why *out) {
+    switch ((int)event->kind) {
+    case EVENT_STAND: follows_stand(d, out); break;
+    case EVENT_SIGN: follows_vote(d, event, out); break;
+    case EVENT_ROLE: follows_role(d, event, out); break;
+    case EVENT_SEND: follows_send(d, event, out); break;
+    case EVENT_FOLLOW:
+        why_so(out, "by its vote it acknowledges %s as leader of term %u", node_name(event->leader),
+               event->term);
+        break;
+    case EVENT_RELEASE: why_so(out, "it may vote for another at once, or stand itself"); break;
+    case EVENT_LEASE:
+        why_so(out, "it leads until %s, for another %s", why_clock(event->until_us),
+               why_time(time_minus(event->until_us, event->t_us)));
+        if (!why_broken(d->state, RULE_LEASE_FROM_SEND, out))
+            why_if(out, "L counts from the sending; counted from the arrival, the lease would "
+                        "outlast the promises it rests on (--break lease-from-send)");
+        (void)why_broken(d->state, RULE_GRANTED_TERM, out);
+        break;
+    case EVENT_DROP: why_so(out, "it ends here: %s", drop_table[event->reason].words); break;
+    default: /* a message arrived, and no event followed */
+        if (d->token.origin == d->node) {
+            why_so(out, "it ends here%s", event->direct ? "; other answers may still come" : "");
+            break;
+        }
+        why_so(out, event->direct ? "it does not answer" : "it goes no further");
+        if (d->t_us >= d->n->promise_us) (void)why_broken(d->state, RULE_NEED, out);
+    }
+}
+
+/* ---- the message ----------------------------------------------------------------------------- */
+
+static struct token token_as_sent(const struct state *state, const struct event *sent) {
+    struct token token = { .kind = sent->message,
+                           .origin = sent->origin,
+                           .term = sent->term,
+                           .need = sent->need,
+                           .sent_us = sent->message == MESSAGE_LEADER ? sent->sent_us : TIME_PAST,
+                           .votes = sent->signatures,
+                           .known = true };
+    /* direct answers are counted together */
+    for (int i = 0; i < state->flight_count; i++) {
+        if (state->flight[i].id == sent->id)
+            token.votes = set_or(token.votes, state_answers(state, &state->flight[i]));
+    }
+    return token;
+}
+
+static struct token find_token(const struct state *state, const struct why_case *about) {
+    const struct event *event = about->event, *sent = about->sent;
+    const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
+    if (event->kind == EVENT_SEND) return token_as_sent(state, event);
+    if (arrives && sent != NULL) return token_as_sent(state, sent);
+
+    /* What the event itself shows of it. */
+    struct token token = {
+        .kind = MESSAGE_LEADER, .origin = event->node, .term = event->term, .sent_us = TIME_PAST
+    };
+    if (arrives) {
+        token.kind = event->message;
+        token.origin = event->origin;
+    } else if (event->kind == EVENT_STAND || event->why == WHY_TOKEN_HOME) {
+        token.kind = MESSAGE_ELECTION;
+    } else if (event->why == WHY_SIGNED_ANOTHER) {
+        token.origin = about->answer != NULL ? about->answer->leader : NODE_NONE;
+    } else if (event->kind != EVENT_ROLE && event->kind != EVENT_LEASE) {
+        token.kind = event->kind == EVENT_RELEASE ? MESSAGE_RELEASE : MESSAGE_LEADER;
+        token.origin = event->leader;
+    }
+
+    const bool own = token.origin == event->node;
+    if (sent != NULL && sent->message == token.kind && own == (sent->origin == event->node)) {
+        token = token_as_sent(state, sent);
+    } else if (own && (about->cause == NULL || about->cause->kind == EVENT_STAND)) {
+        /* a node that is alone on the ring has its message back at once */
+        token.sent_us = event->t_us;
+        token.votes = set_of(event->node);
+        token.known = true;
+    }
+
+    if (event->why == WHY_TERM_NEEDED) token.need = event->term;
+    if (event->kind == EVENT_LEASE || event->why == WHY_NEVER_LED) {
+        token.votes =
+            event->kind == EVENT_LEASE ? event->signatures : state_signers(state, event->node);
+        token.known = true;
+    }
+    return token;
+}
+
+void why_decision(const struct state *before, const struct why_case *about, struct why *out) {
+    const struct event *event = about->event;
+    const struct event *outcome = about->answer != NULL ? about->answer : event;
+    /* not every trace gives a message's event a node */
+    uint8_t node = event->node;
+    if (event->kind == EVENT_SEND) node = event->from;
+    if (event->kind == EVENT_DELIVER) node = event->to;
+    const struct decision d = { .state = before,
+                                .n = &before->node[node],
+                                .timers = &before->elect.timers,
+                                .node = node,
+                                .name = node_name(node),
+                                .t_us = outcome->t_us,
+                                .token = find_token(before, about) };
+
+    const struct explanation *explanation = look_up(&d, outcome, out);
+    for (const struct clause *clause = explanation->clauses; clause->guard != NO_GUARD; clause++)
+        say_clause(&d, *clause, out);
+    say_if_promise(&d, explanation->what_ifs, out);
+    say_if_token(&d, explanation->what_ifs, out);
+    if (explanation->what_if != NULL) why_if(out, "%s", explanation->what_if);
+
+    if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_SIGN) why_so(out, "it votes for it");
+    say_consequences(&d, event->kind == EVENT_DELIVER ? outcome : event, out);
+}

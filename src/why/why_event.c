@@ -1,0 +1,480 @@
+/* Why an event happened.  The decisions of the built-in election are in decision.c; here are
+ * commands, the network, the lives of nodes, verdicts, and the events of programs. */
+#include "why/answer.h"
+
+#include <stdlib.h>
+
+/* The lines of an answer that need no numbers; any may be NULL. */
+struct fixed_lines {
+    const char *rule, *so, *what_if, *see;
+};
+
+static void say_fixed(const struct fixed_lines *lines, struct why *out) {
+    if (lines->rule != NULL) why_say(out, WHY_IS_RULE, "%s", lines->rule);
+    if (lines->so != NULL) why_so(out, "%s", lines->so);
+    if (lines->what_if != NULL) why_if(out, "%s", lines->what_if);
+    if (lines->see != NULL) why_see(out, "%s", lines->see);
+}
+
+/* ---- commands -------------------------------------------------------------------------------- */
+
+/* A command without a row here is explained by its help text alone. */
+static const struct fixed_lines by_command[COMMAND_COUNT] = {
+    [COMMAND_KILL] = { .what_if = "a stall would have kept its memory, and under quorum active "
+                                  "its place on the list" },
+    [COMMAND_REVIVE] = { .what_if = "left dead, it would be skipped" },
+    [COMMAND_STALL] = { .so = "its clock runs on; messages wait in its channel until that is full",
+                        .what_if = "a kill would lose promise and lease as well" },
+    [COMMAND_WAKE] = { .what_if = "left stalled, it would be skipped" },
+    [COMMAND_RESIGN] = { .what_if = "killed instead, it would leave the others bound until their "
+                                    "promises end" },
+    [COMMAND_PARTITION] = { .what_if = "`heal` (the key h) restores all links" },
+    [COMMAND_ISOLATE] = { .what_if = "`heal` (the key h) restores all links" },
+    [COMMAND_CUT] = { .so = "messages or their acknowledgements are lost, so each skips the other "
+                            "(rule 7)",
+                      .what_if = "`heal` (the key h) restores all links" },
+    [COMMAND_HEAL] = { .so = "messages get through again, and nodes that were skipped take part",
+                       .what_if = "without it, only a group with a quorum can have a leader" },
+};
+
+/* What a cut means for one of its sides. */
+static void say_side(const struct state *state, struct node_set side, struct why *out) {
+    if (set_is_empty(side)) return;
+    if (state->elect.policy == QUORUM_NONE) {
+        why_so(out, "%s: without a quorum rule each side may have a leader", why_names(side));
+        return;
+    }
+    const char *outlook = "no quorum, it can elect nobody";
+    if (state_is_quorum(state, side)) outlook = "can elect";
+    else if (!set_is_empty(set_and(side, state_leaders(state, state->now_us))))
+        outlook = "no quorum, its leader's lease will run out";
+    why_so(out, "%s: %s, %u needed: %s", why_names(side), why_votes(state, side),
+           state_quorum_size(state), outlook);
+}
+
+/* What a command means for one of the nodes that it names. */
+static void say_target(const struct state *state, enum command_kind kind, uint8_t node,
+                       struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const char *name = node_name(node), *promise = why_time(state->elect.timers.promise_us);
+    const bool leads = state_leads(state, node, state->now_us);
+    switch ((int)kind) {
+    case COMMAND_KILL:
+        if (!n->live) why_so(out, "%s is down already: nothing happens", name);
+        else if (!leads) why_so(out, "%s does not lead: messages simply skip it", name);
+        else
+            why_so(out, "%s leads: the others have promised it their votes, for P = %s at most",
+                   name, promise);
+        break;
+    case COMMAND_REVIVE:
+        if (n->live) why_so(out, "%s is alive: nothing happens", name);
+        else if (n->voted == NODE_NONE)
+            why_so(out, "%s has never voted: it is free to vote at once", name);
+        else
+            why_so(out, "%s has voted before: it votes for nobody else for P = %s (rule 0)", name,
+                   promise);
+        break;
+    case COMMAND_RESIGN:
+        if (leads && !n->stalled)
+            why_so(out, "%s leads: it gives up its lease and tells the ring (rule 9)", name);
+        else why_so(out, "%s does not lead, or is stalled: nothing happens", name);
+        break;
+    case COMMAND_ISOLATE: say_side(state, set_of(node), out); break;
+    default: break;
+    }
+}
+
+static void explain_command(const struct state *state, const struct command *command,
+                            struct why *out) {
+    if (command->kind >= COMMAND_COUNT) return;
+    const enum command_shape shape = command_info[command->kind].shape;
+    const char *word = command_word(command->kind);
+    why_so(out, "%s: %s", word, command_info[command->kind].help);
+    say_fixed(&by_command[command->kind], out);
+    if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT) why_if(out, "`%s 0` turns it off", word);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(command->who, node)) say_target(state, command->kind, node, out);
+    }
+
+    if (command->kind == COMMAND_ISOLATE) {
+        say_side(state, set_minus(state_connected(state), command->who), out);
+    } else if (command->kind == COMMAND_PARTITION) {
+        struct node_set rest = set_all(state->elect.nodes);
+        for (uint8_t i = 0; i < command->group_count && i < NODES_MAX; i++) {
+            say_side(state, set_and(command->group[i], rest), out);
+            rest = set_minus(rest, command->group[i]);
+        }
+        say_side(state, rest, out);
+    } else if (command->kind == COMMAND_DRIFT) {
+        const uint32_t ppm = (uint32_t)abs(command->drift_ppm), rho = state->elect.timers.drift_ppm;
+        why_guard(out, ppm <= rho, "within rho: %u ppm %s at %s, rho = %u ppm", ppm,
+                  command->drift_ppm < 0 ? "slow" : "fast", why_names(command->who), rho);
+        why_so(out, ppm <= rho ? "promises still outlast leases"
+                               : "a lease may outlast the promises it rests on (S5), and then two "
+                                 "may lead (S2)");
+        why_if(out, "with --drift %u the promise would be long enough for it", ppm);
+    }
+}
+
+/* ---- the network, and rule 7 ----------------------------------------------------------------- */
+
+static void explain_loss(const struct state *state, const struct why_case *about, struct why *out) {
+    const struct event *event = about->event;
+    const char *from = node_name(event->from), *to = node_name(event->to);
+    const bool ack = event->message == MESSAGE_HOPACK;
+    why_say(out, WHY_IS_RULE, "no rule: the channel lost it before the protocol saw it");
+    switch ((int)event->reason) {
+    case DROP_PARTITION:
+        why_guard(out, false, "the link is open: %s > %s is cut", from, to);
+        why_if(out, "`heal` (the key h) restores all links, `heal %s %s` this one", from, to);
+        break;
+    case DROP_DOWN:
+        why_guard(out, false, "the receiver is up: %s is down", to);
+        why_if(out, "`revive %s` (the key r) starts it from stable storage", to);
+        break;
+    case DROP_FULL:
+        why_guard(out, false, "the channel has room: that of %s is full", to);
+        why_if(out, "a receiver that is not stalled empties its channel");
+        break;
+    default:
+        why_guard(out, false, "delivered: it was lost at random on the link %s > %s", from, to);
+        why_if(out, "`loss 0` turns the fault off; the seed decides which are lost");
+    }
+    if (!ack && about->sent != NULL && about->sent->direct)
+        why_so(out, "nobody waits for it: the others were asked all at once (rule 8)");
+    else
+        why_so(out, "without an answer %s skips %s after TH = %s (rule 7)", ack ? to : from,
+               ack ? from : to, why_time(state->elect.timers.hop_timeout_us));
+    why_see(out, "ringleader list drops; ringleader list statements");
+}
+
+static void explain_skip(const struct state *state, const struct why_case *about, struct why *out) {
+    const uint8_t node = about->event->node, next = about->event->to;
+    const char *me = node_name(node), *to = node_name(next);
+    const int64_t timeout_us = state->elect.timers.hop_timeout_us;
+    const int64_t waited_us =
+        about->sent != NULL ? time_minus(about->event->t_us, about->sent->t_us) : 0;
+    why_rule(PROTOCOL_HOP, out);
+    why_guard(out, false, "answered: nothing came back from %s within TH = %s", to,
+              why_time(timeout_us));
+    if (waited_us >= 2 * timeout_us)
+        why_so(out, "nor within %s: it waits longer because other answers came late",
+               why_time(waited_us));
+    if (next >= state->elect.nodes) return;
+
+    if (!state->node[next].live)
+        why_so(out, "%s is down%s", to,
+               state->elect.policy == QUORUM_ACTIVE ? ", and still on the active list" : "");
+    else if (state->node[next].stalled) why_so(out, "%s is stalled: it reads nothing", to);
+    else if (!state_reaches(state, node, next))
+        why_so(out, "the link %s > %s is cut: the message is lost", me, to);
+    else if (!state_reaches(state, next, node))
+        why_so(out, "the link %s > %s is cut: its answer is lost", to, me);
+    else if (state->delay_us[node][next] > 0 || state->delay_us[next][node] > 0)
+        why_so(out, "the link is slow: %s there, %s back, beyond the hop's %s",
+               why_time(state->delay_us[node][next]), why_time(state->delay_us[next][node]),
+               why_time(state->elect.timers.hop_us));
+    else why_so(out, "%s runs and is reachable: message or answer was lost or late", to);
+    why_so(out, "the node after %s is tried; the next message tries %s again", to, to);
+    why_if(out, "without skipping, one silent node would stop every message (--break hop-skip)");
+}
+
+/* SEND, DELIVER and DROP. */
+static void explain_message(const struct state *state, const struct why_case *about,
+                            struct why *out) {
+    static const struct fixed_lines duplicate = {
+        "no rule: the fault `duplicate` doubled a message",
+        "a repeated vote counts once, and every copy ends at its origin",
+        "`duplicate 0` turns it off", "ringleader list statements: duplicate"
+    };
+    const struct event *event = about->event;
+    const char *from = node_name(event->from), *to = node_name(event->to);
+    const char *timeout = why_time(state->elect.timers.hop_timeout_us);
+    const bool sends = event->kind == EVENT_SEND, drops = event->kind == EVENT_DROP;
+    const bool skipped = about->cause != NULL && about->cause->kind == EVENT_SKIP;
+
+    if (drops && !drop_table[event->reason].arrived) {
+        explain_loss(state, about, out);
+    } else if (drops && event->reason == DROP_SUPERSEDED) {
+        why_rule(PROTOCOL_HOP, out);
+        why_guard(out, true, "a newer one: another %s of %s is to be sent from here",
+                  message_table[event->message].words, node_name(event->origin));
+        why_so(out, "one attempt per kind and origin: the older, unanswered one is given up");
+        why_if(out, "had its acknowledgement come first, both would have travelled on");
+    } else if (drops && (event->reason == DROP_UNANSWERED || event->message == MESSAGE_HOPACK)) {
+        why_rule(PROTOCOL_HOP, out);
+        why_guard(out, false, "somebody answered: nobody between %s and its origin %s did",
+                  node_name(event->node), node_name(event->origin));
+        why_if(out, "one answer within TH = %s would have carried it on", timeout);
+    } else if (sends && event->copy_of != 0) {
+        say_fixed(&duplicate, out);
+    } else if (event->message == MESSAGE_HOPACK) {
+        why_rule(PROTOCOL_HOP, out);
+        why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
+        why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout);
+    } else if (sends && (event->why == WHY_SILENCE || skipped)) {
+        const char *silent = skipped ? node_name(about->cause->to) : "the node before";
+        why_rule(PROTOCOL_HOP, out);
+        why_guard(out, false, "answered: %s did not within TH = %s, so the next one is tried",
+                  silent, timeout);
+        why_if(out, "had %s answered, the message would be past it by now", silent);
+    } else {
+        why_decision(state, about, out);
+    }
+}
+
+/* ---- other events of the built-in election --------------------------------------------------- */
+
+static const struct fixed_lines by_kind[EVENT_COUNT] = {
+    [EVENT_COMMAND] = { "none: somebody asked for this", .see = "ringleader list statements" },
+    [EVENT_STOP] = { "a statement, not the protocol: kill ends the node's thread", NULL,
+                     "a stalled node keeps its promise and its lease; a killed one forgets both, "
+                     "hence rule 0",
+                     "ringleader list statements: kill, revive" },
+    [EVENT_STALL] = { "a statement, not the protocol: the node freezes where it is",
+                      "its clock runs on: promise and lease run out while it sleeps",
+                      "had it been killed, its promise and lease would be forgotten",
+                      "ringleader list statements: stall" },
+    [EVENT_WAKE] = { "a statement, not the protocol: the node continues where it stopped",
+                     "rule 6 comes first in its next step: if its lease is over it steps down "
+                     "before it reads any message",
+                     "were a message read first, it could renew an expired lease while a new "
+                     "leader is in office",
+                     "ringleader list statements: wake" },
+    [EVENT_DUTY] = { "a leader's write: sent only if the lease runs at that very instant", NULL,
+                     "with its lease over it must not act: lease exclusivity (S2), fencing (S8)",
+                     "src/election/duty.c" },
+    [EVENT_WRITE] = { "the fence: the shared resource takes no write with a fencing token below "
+                      "the greatest it has seen",
+                      NULL,
+                      "without the fence, a leader that stalled between test and write would "
+                      "overwrite its successor's work",
+                      "ringleader list properties: fencing (S8); src/election/duty.c" },
+    [EVENT_LIST] = { "the active list: who counts under quorum active. A killed node leaves it, a "
+                     "revived one joins it",
+                     NULL,
+                     "were it always to change at once, a quorum of the old list and one of the "
+                     "new "
+                     "could have no node in common (--break hold-off)",
+                     "README: Quorum policies; src/election/active.c" },
+    [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
+    [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
+                                     "`ringleader check` finds no such case",
+                          .see = "ringleader list properties; tests/prove/README.md" },
+    [EVENT_CLOCK] = { "no rule: the whole process did not run (suspended, lid closed)",
+                      "that time is left out of the cluster's clock, so no lease runs out by it",
+                      "by the wall clock every lease and promise would have ended at once",
+                      "src/README.md: D6" },
+};
+
+static void explain_start(const struct state *state, const struct event *event, struct why *out) {
+    why_rule(PROTOCOL_START, out);
+    if (event->leader == NODE_NONE) {
+        why_guard(out, true, "no vote on stable storage: %s has never voted",
+                  node_name(event->node));
+        if (state->node[event->node].term > event->term)
+            (void)why_broken(state, RULE_STABLE_STORAGE, out);
+        why_so(out, "it is free to vote at once, in term %u, and stands by rule 1", event->term);
+        why_if(out, "had it ever voted, it would vote for nobody else for P = %s first",
+               why_time(state->elect.timers.promise_us));
+        return;
+    }
+    why_guard(out, true, "a vote on stable storage: for %s, in term %u",
+              event->leader == event->node ? "itself" : node_name(event->leader), event->term);
+    if (!why_broken(state, RULE_ABSTAIN, out))
+        why_so(out,
+               "a kill lost its promise, so it votes for nobody else for %s: whatever it had "
+               "promised is over by then",
+               why_time(time_minus(event->until_us, event->t_us)));
+    why_if(out, "without the wait it could vote for another while a leader still leads by its old "
+                "vote (--break abstain shows it)");
+}
+
+static void explain_list(const struct state *state, const struct event *event, struct why *out) {
+    const struct elect_config *elect = &state->elect;
+    const bool changed = event->version != state->version;
+    why_guard(out, changed,
+              changed ? "the list changes: version %u is now %s"
+                      : "the list changes: not yet, version %u stays %s",
+              event->version, why_names(event->members));
+    if (elect->policy != QUORUM_ACTIVE)
+        why_so(out, "it does not matter: the quorum of this run is %s", quorum_table[elect->policy].name);
+    else
+        why_so(out, "%u of %u votes are a quorum now",
+               quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
+    if (!set_is_empty(event->leaving))
+        why_so(out, "%s must wait: two changes lie L/(1-rho) = %s apart", why_names(event->leaving),
+               why_time(timers_hold_off_us(&elect->timers)));
+    if (!set_is_empty(event->joining))
+        why_so(out,
+               "%s joins P+H+R = %s after its revival, when it is free to vote and has voted for "
+               "the leader",
+               why_names(event->joining), why_time(timers_join_us(&elect->timers)));
+    (void)why_broken(state, RULE_HOLD_OFF, out);
+}
+
+static void explain_violation(const struct state *state, const struct event *event,
+                              struct why *out) {
+    if (event->property < PROPERTY_COUNT) {
+        const enum property property = (enum property)event->property;
+        const char *name = property_name(property), *title = property_info[property].title;
+        const char *head = text_temp("%s %s: ", name, title);
+        why_say(out, WHY_IS_RULE, "property %s, %s: %s", name, title, property_info[property].help);
+        why_guard(out, false, "%s holds: %s", name,
+                  event->text + (text_starts(event->text, head) ? strlen(head) : 0));
+    } else {
+        why_say(out, WHY_IS_RULE, "a property that this program does not know");
+    }
+    if (state->elect.policy == QUORUM_NONE)
+        why_say(out, WHY_IS_NOTE, "quorum none promises nothing: the textbook ring");
+    if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
+        why_say(out, WHY_IS_NOTE, "the timers of this run let a lease outlast its promises");
+}
+
+/* A trace may come from anywhere: does this ring have the nodes that the event is about? */
+static bool has_nodes(const struct state *state, const struct event *event) {
+    const uint8_t nodes = state->elect.nodes;
+    switch ((int)event->kind) {
+    case EVENT_LIST:
+    case EVENT_COMMAND:
+    case EVENT_EXPECT:
+    case EVENT_VIOLATION:
+    case EVENT_CLOCK: return true;
+    case EVENT_SEND:
+    case EVENT_DELIVER: return event->from < nodes && event->to < nodes && event->origin < nodes;
+    case EVENT_DROP:
+        return !drop_table[event->reason].arrived ||
+               (event->node < nodes && event->origin < nodes);
+    default: return event->node < nodes;
+    }
+}
+
+static void explain_election(const struct state *state, const struct why_case *about,
+                             struct why *out) {
+    const struct event *event = about->event;
+    if (!has_nodes(state, event)) {
+        why_say(out, WHY_IS_RULE, "the trace names a node that this ring does not have, or none");
+        why_see(out, "ringleader list events");
+        return;
+    }
+    const struct state_node *n = &state->node[event->node < NODES_MAX ? event->node : 0];
+    const int64_t lease_us = time_minus(n->lease_us, event->t_us);
+    say_fixed(&by_kind[event->kind], out);
+    switch ((int)event->kind) {
+    case EVENT_COMMAND: explain_command(state, &event->command, out); break;
+    case EVENT_SEND:
+    case EVENT_DELIVER:
+    case EVENT_DROP: explain_message(state, about, out); break;
+    case EVENT_SKIP: explain_skip(state, about, out); break;
+    case EVENT_START: explain_start(state, event, out); break;
+    case EVENT_LIST: explain_list(state, event, out); break;
+    case EVENT_VIOLATION: explain_violation(state, event, out); break;
+    case EVENT_EXPECT: why_guard(out, event->met, "true in time: %s", event->text); break;
+    case EVENT_STOP:
+        if (state_leads(state, event->node, event->t_us))
+            why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
+                   why_time(lease_us));
+        if (!why_broken(state, RULE_STABLE_STORAGE, out))
+            why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
+                   n->term, node_name(n->voted));
+        break;
+    case EVENT_DUTY:
+        if (lease_us <= 0) why_guard(out, false, "its lease runs: by the events, it is over");
+        else
+            why_guard(out, true, "its lease runs: in term %u, for another %s", event->term,
+                      why_time(lease_us));
+        break;
+    case EVENT_WRITE:
+        why_guard(out, event->accepted,
+                  "its number is high enough: it writes with %u, seen so far: %u", event->term,
+                  event->highest);
+        if (!event->accepted)
+            why_so(out, "a leader of a later term has written: this one is late, and does no harm");
+        break;
+    default:
+        if (by_kind[event->kind].rule != NULL) break;
+        if (event->why != WHY_CLOCK) {
+            why_decision(state, about, out);
+            break;
+        }
+        why_say(out, WHY_IS_RULE, "no rule: the rate of its clock has changed");
+        why_so(out, "its promise or lease is the same, but ends at another moment of cluster time");
+        why_see(out, "ringleader list statements: drift");
+    }
+}
+
+/* ---- programs and real systems --------------------------------------------------------------- */
+
+/* What an event of a real system means, or how it is known; NULL: nothing special. */
+static const char *meaning_in_system(const struct event *event) {
+    switch ((int)event->kind) {
+    case EVENT_ROLE:
+    case EVENT_LEASE:
+    case EVENT_FOLLOW:
+        return "the member is asked a few times a second, and this is its answer; its log may say "
+               "why";
+    case EVENT_STALL: return "all its processes are stopped; their clocks run on";
+    case EVENT_READY:
+        return "every member answers and one leads: scenarios and costs count from here";
+    case EVENT_CONFIRM:
+        return "clients got a yes for each; only a later read shows whether they last";
+    case EVENT_LOST: return "clients got a yes for each, and a later read did not find them";
+    case EVENT_READ: return "a confirmed write that is missing in such a read counts as gone";
+    case EVENT_SEND:
+    case EVENT_DELIVER:
+    case EVENT_DROP:
+        return event->routine ? "routine packets are sampled: about one a second on each link"
+                              : NULL;
+    case EVENT_VIOLATION:
+        if (event->property != PROPERTY_W1) return NULL;
+        return "clients got a yes for writes that a later read did not find. A common cause: a "
+               "leader confirms before a majority has the write, and is then replaced";
+    default: return NULL;
+    }
+}
+
+/* A program's rules are unknown, so this shows the input that it responded to. */
+static void explain_program(const struct state *state, const struct why_case *about,
+                            struct why *out) {
+    const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
+    const char *meaning = state->elect.system ? meaning_in_system(event) : NULL;
+    const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
+    if (meaning != NULL) why_so(out, "%s", meaning);
+
+    if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
+        why_fact(out, "answers", "the wake that it had asked for");
+    if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
+        why_fact(out, "answers", "%s from %s%s%s", cause->word, node_name(cause->from),
+                 sent != NULL ? ": " : "", sent != NULL ? sent->text : "");
+    const struct event *message = event->kind == EVENT_SEND ? event : NULL;
+    if (arrives) message = sent;
+    if (message != NULL && message->text[0] != '\0') why_fact(out, "body", "%s", message->text);
+
+    if (event->kind == EVENT_HANG)
+        why_so(out, "it hears and says nothing until its disk is freed; a kill loses the value");
+    if (event->kind == EVENT_COMMAND && event->command.kind < COMMAND_COUNT)
+        why_so(out, "%s", command_means(&event->command));
+}
+
+void why_event(const struct state *before, const struct why_case *about, struct why *out) {
+    const struct event *event = about->event;
+    const bool violation = event->kind == EVENT_VIOLATION;
+    struct text says = text_local(WHY_TEXT_BYTES);
+    *out = (struct why){ .rule = -1 };
+    event_say_broken(event, before->elect.broken, &says);
+    why_say(out, WHY_IS_SAYS, "%s", says.at);
+    if (before->elect.programs) explain_program(before, about, out);
+    else explain_election(before, about, out);
+    if (violation && event->line > 0)
+        why_so(out, "broken by event %u of the trace: ask why of that", event->line);
+
+    /* Rules that are switched off and may have to do with it, unless they are named already. */
+    for (unsigned i = 0; i < RULE_COUNT; i++) {
+        const enum rule rule = (enum rule)i;
+        const bool related = violation || (out->rule >= 0 && rule_table[rule].number == out->rule);
+        if (related && rule_broken(before->elect.broken, rule) && !rule_broken(out->broken, rule))
+            why_say(out, WHY_IS_NOTE, "this run breaks a rule on purpose (--break %s): %s",
+                    rule_table[rule].name, rule_table[rule].change);
+    }
+    why_sort(out);
+}

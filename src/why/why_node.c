@@ -1,0 +1,258 @@
+/* Why a node leads, or what it still lacks. */
+#include "why/answer.h"
+
+/* ---- the built-in election ------------------------------------------------------------------- */
+
+static void guard_reach(const struct state *state, uint8_t node, struct why *out) {
+    const struct node_set reach = set_and(state_component(state, node), state_voters(state));
+    if (state->elect.policy == QUORUM_NONE) return;
+    why_guard(out, state_reaches_quorum(state, node),
+              "a quorum in reach: it can talk to %s (%s), %u needed", why_votes(state, reach),
+              why_names(reach), state_quorum_size(state));
+}
+
+static void explain_down(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const char *name = node_name(node);
+    why_guard(out, false, "running: %s %s", name, n->started ? "is down" : "has not started");
+    if (!n->started) {
+        why_say(out, WHY_IS_SAYS, "%s does not lead: it waits for the common start", name);
+        why_if(out, "once all are ready the clock leaves 0 and all start at once");
+        return;
+    }
+    why_say(out, WHY_IS_SAYS, "%s does not lead: it went down %s", name,
+            why_ago(time_minus(now_us, n->changed_us)));
+    why_so(out, "on its stable storage: term %u, its vote for %s", n->term, node_name(n->voted));
+    if (n->voted == NODE_NONE)
+        why_if(out, "`revive %s` (the key r): it has never voted and is free to vote at once",
+               name);
+    else
+        why_if(out, "`revive %s` (the key r): it then votes for nobody else for P = %s (rule 0)",
+               name, why_time(state->elect.timers.promise_us));
+}
+
+static void explain_stalled(const struct state *state, uint8_t node, int64_t now_us,
+                            struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const char *name = node_name(node);
+    const bool leads = state_leads(state, node, now_us);
+    if (leads)
+        why_say(out, WHY_IS_SAYS,
+                "%s still leads in term %u, though stalled: its lease runs for another %s", name,
+                n->lease_term, why_time(time_minus(n->lease_us, now_us)));
+    else
+        why_say(out, WHY_IS_SAYS, "%s does not lead: it was stalled %s", name,
+                why_ago(time_minus(now_us, n->changed_us)));
+    why_guard(out, false, "running: %s is stalled", name);
+    if (n->role == ROLE_LEADER)
+        why_guard(out, leads, "its lease runs: %s",
+                  leads ? "even while it sleeps, so nobody else can lead" : "it is over");
+    why_guard_free(state, node, now_us, now_us >= n->promise_us, out);
+    why_if(out, "`wake %s` (the key s): rule 6 comes first, then the messages that wait", name);
+}
+
+/* A node that calls itself leader, with or without a valid lease. */
+static void explain_leader(const struct state *state, uint8_t node, int64_t now_us,
+                           struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const int64_t left_us = time_minus(n->lease_us, now_us);
+    const struct node_set rivals = set_without(state_leaders(state, now_us), node);
+    if (!state_leads(state, node, now_us)) {
+        why_say(out, WHY_IS_SAYS, "%s does not lead: its lease of term %u ran out %s",
+                node_name(node), n->term, why_ago(time_minus(now_us, n->lease_us)));
+        why_guard(out, false, "its lease runs: it ended at %s", why_clock(n->lease_us));
+        guard_reach(state, node, out);
+        why_so(out, "it still calls itself leader, but cannot act: each write checks the lease "
+                    "first. It steps down in its next step (rule 6)");
+        why_if(out, "a heartbeat back before %s would have renewed it", why_clock(n->lease_us));
+        return;
+    }
+    why_say(out, WHY_IS_SAYS, "%s leads in term %u for another %s, by the votes of %s",
+            node_name(node), n->lease_term, why_time(left_us), why_names(n->signatures));
+    why_guard(out, true, "its lease runs: until %s", why_clock(n->lease_us));
+    why_guard_quorum(state, MESSAGE_LEADER, n->signatures, state_is_quorum(state, n->signatures),
+                     out);
+    guard_reach(state, node, out);
+    if (!set_is_empty(rivals))
+        why_guard(out, false, "the only leader: %s holds a lease, too (S2)", why_names(rivals));
+    why_if(out, "no quorum voted again within %s: it would step down (rule 6)", why_time(left_us));
+}
+
+static void explain_elected(const struct state *state, uint8_t node, int64_t now_us,
+                            struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const struct node_set votes = state_signers(state, node);
+    const int64_t until_us = time_plus(n->changed_us, state->elect.timers.lease_us);
+    if (state_lease_pending(state, node)) {
+        why_say(out, WHY_IS_SAYS, "%s does not lead yet: its lease comes with this very step",
+                node_name(node));
+        return;
+    }
+    why_say(out, WHY_IS_SAYS,
+            "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
+            node_name(node), n->term, why_votes(state, votes), state_quorum_size(state));
+    why_guard(out, true, "asking for votes: its candidacy came back %s",
+              why_ago(time_minus(now_us, n->changed_us)));
+    why_guard_quorum(state, MESSAGE_LEADER, votes, state_is_quorum(state, votes), out);
+    why_guard(out, false, "its heartbeat is back: not with enough votes yet");
+    guard_reach(state, node, out);
+    why_if(out, "no heartbeat comes back with a quorum: it gives up in %s (rule 6)",
+           why_time(time_minus(until_us, now_us)));
+}
+
+static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
+                              struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
+    const bool has_chance =
+        state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_ELECTION_QUORUM);
+    why_say(out, WHY_IS_SAYS, "%s does not lead yet: it stands for election, for %s so far",
+            node_name(node), why_time(time_minus(now_us, n->stood_us)));
+    why_guard_free(state, node, now_us, now_us >= n->promise_us, out);
+    guard_reach(state, node, out);
+    why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
+              why_time(state->elect.timers.ring_us));
+    if (best < node)
+        why_so(out,
+               "%s is the better candidate: if free to vote it ends this candidacy (rule 2), and "
+               "stands itself",
+               node_name(best));
+    why_if(out, "%s %s %s in %s (rule 1)",
+           has_chance ? "it does not come back:" : "back without a quorum it is ignored;",
+           node_name(node),
+           state_stands_directly(state, node) ? "asks the others directly" : "stands again",
+           why_time(time_minus(state_stands_us(state, node), now_us)));
+}
+
+static void explain_follower(const struct state *state, uint8_t node, int64_t now_us,
+                             struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const uint8_t leader = state_acknowledged(state, node, now_us);
+    const char *name = node_name(node), *left = why_time(time_minus(n->promise_us, now_us));
+    const bool bound = now_us < n->promise_us, reach = state_reaches_quorum(state, node);
+    const int64_t stands_us = time_minus(state_stands_us(state, node), now_us);
+
+    if (bound && leader != NODE_NONE)
+        why_say(
+            out, WHY_IS_SAYS,
+            "%s does not lead: it has promised its vote to %s, leader of term %u, for another %s",
+            name, node_name(leader), n->follows_term, left);
+    else if (!reach)
+        why_say(out, WHY_IS_SAYS, "%s does not lead: no quorum, %s reachable, %u needed", name,
+                why_votes(state, state_component(state, node)), state_quorum_size(state));
+    else if (bound && n->voted == node)
+        why_say(out, WHY_IS_SAYS,
+                "%s does not lead: it has promised its vote to itself for another %s", name, left);
+    else if (bound)
+        why_say(out, WHY_IS_SAYS,
+                "%s does not lead: its vote may still be promised to %s, from before it died, for "
+                "another %s",
+                name, node_name(n->voted), left);
+    else if (n->tried_us != TIME_PAST && stands_us > 0)
+        why_say(out, WHY_IS_SAYS,
+                "%s does not lead yet: it is free to vote, and lets others try before it stands, "
+                "in %s (rule 1)",
+                name, why_time(stands_us));
+    else
+        why_say(out, WHY_IS_SAYS,
+                "%s does not lead yet: it is free to vote, and stands in a moment (rule 1)", name);
+
+    why_guard(out, true, "running: %s is neither down nor stalled", name);
+    why_guard_free(state, node, now_us, !bound, out);
+    guard_reach(state, node, out);
+    why_guard(out, false, "a candidate: it does not stand for election");
+    if (bound && leader != NODE_NONE && leader != node &&
+        !rule_broken(state->elect.broken, RULE_PROMISE))
+        why_so(out, "each heartbeat of %s renews the promise: P = %s", node_name(leader),
+               why_time(state->elect.timers.promise_us));
+
+    if (bound)
+        why_if(
+            out,
+            "without another heartbeat of %s it would be free to vote in %s, and stand (rule 1)%s",
+            node_name(n->voted), left, reach ? "" : ", but find no quorum");
+    else if (reach) why_if(out, "it would vote for the first node that asks");
+    else why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
+}
+
+void why_election_node(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
+    *out = (struct why){ .rule = -1 };
+    switch (state_status(state, node, now_us)) {
+    case STATUS_DOWN: explain_down(state, node, now_us, out); break;
+    case STATUS_STALLED: explain_stalled(state, node, now_us, out); break;
+    case STATUS_LEADER:
+    case STATUS_LAPSED: explain_leader(state, node, now_us, out); break;
+    case STATUS_ELECTED: explain_elected(state, node, now_us, out); break;
+    case STATUS_STANDING: explain_candidate(state, node, now_us, out); break;
+    case STATUS_FOLLOWER: explain_follower(state, node, now_us, out); break;
+    case STATUS_COUNT: UNREACHABLE();
+    }
+    why_sort(out);
+}
+
+/* ---- programs -------------------------------------------------------------------------------- */
+
+/* Its status, and then what it has reported. */
+void why_program_node(const struct state *state, const struct view_report *report, uint8_t node,
+                      int64_t now_us, struct why *out) {
+    const struct state_node *n = &state->node[node];
+    const uint8_t leader = n->follows == node ? NODE_NONE : n->follows;
+    const char *status = text_temp("follows %s", node_name(leader));
+    switch ((int)state_status(state, node, now_us)) {
+    case STATUS_DOWN: status = n->started ? "is down" : "has not started"; break;
+    case STATUS_STALLED: status = n->hung ? "waits for its disk" : "is stalled"; break;
+    case STATUS_LEADER: status = "leads"; break;
+    case STATUS_LAPSED: status = "leads nobody: its lease is over"; break;
+    case STATUS_ELECTED: status = "wants to lead"; break;
+    default: break;
+    }
+    *out = (struct why){ .rule = -1 };
+    if (n->term == TERM_NONE) why_say(out, WHY_IS_SAYS, "%s %s", node_name(node), status);
+    else why_say(out, WHY_IS_SAYS, "%s %s, term %s", node_name(node), status, why_term(n->term));
+    if (!n->started) return;
+
+    if (report->role[0] != '\0')
+        why_fact(out, "role", "%s %s %s", report->role, n->live ? "since" : "until",
+                 why_clock(n->changed_us));
+    if (report->why[0] != '\0') why_fact(out, "why", "%s", report->why);
+    if (report->follows_us != TIME_PAST && n->live)
+        why_fact(out, "follows", "%s since %s", n->follows == node ? "itself" : node_name(leader),
+                 why_clock(report->follows_us));
+    if (set_has(state->hung_disks, node)) why_fact(out, "disk", "hangs");
+    if (state->elect.clients)
+        why_fact(out, "writes", "%s confirmed, %s found gone",
+                 short_count(state->writes.node[node].confirmed).at,
+                 short_count(state->writes.node[node].gone).at);
+
+    const struct node_set rivals = set_without(beliefs_leaders(state, now_us), node);
+    if (state->elect.system && state_leads(state, node, now_us) && !set_is_empty(rivals))
+        why_so(out,
+               "it leads along with %s: an old leader goes on until it learns of a new "
+               "one, or gives up. What it confirms until then may be lost",
+               why_names(rivals));
+    /* in a real system only a few heartbeats have events */
+    if (!state->elect.system && leader != NODE_NONE && (n->live || n->beat_us != TIME_PAST))
+        why_fact(out, "heard it", "%s",
+                 n->beat_us == TIME_PAST ? "never; another node told it"
+                                         : why_ago(time_minus(now_us, n->beat_us)));
+    if (n->live && n->role == ROLE_LEADER && n->lease_us != TIME_NEVER)
+        why_fact(out, "lease", "until %s", why_clock(n->lease_us));
+    if (report->woken_us != TIME_PAST)
+        why_fact(out, "woken", "%s, as it had asked",
+                 why_ago(time_minus(now_us, report->woken_us)));
+    if (report->stored_us != TIME_PAST)
+        why_fact(out, "stored", "%s, %s", report->stored,
+                 why_ago(time_minus(now_us, report->stored_us)));
+    if (report->error_us != TIME_PAST)
+        why_fact(out, "error", "%s, %s", report->error,
+                 why_ago(time_minus(now_us, report->error_us)));
+}
+
+void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+    const struct elect_config *elect = &view->header.elect;
+    REQUIRE(node < elect->nodes);
+    if (elect->logs) why_member(view, node, now_us, out);
+    else if (elect->programs)
+        why_program_node(view->state, &view->reported[node], node, now_us, out);
+    else why_election_node(view->state, node, now_us, out);
+}
