@@ -402,7 +402,7 @@ static void mark_all(struct grading *self) {
     const int first_step = exercise->step_count > 0; /* a file without steps is step 0 */
     for (enum criterion i = 0; i < CRITERION_COUNT; i++)
         self->mark[i] =
-            (struct mark){ criterion_word(i), criterion_title(i), exercise->points[i].step,
+            (struct mark){ criterion_words[i], criterion_titles[i], exercise->points[i].step,
                            .points = points_count(&exercise->points[i]) };
     for (int step = first_step; step <= exercise->step_count; step++)
         steps[step] = (struct mark){ "scenario",
@@ -588,7 +588,7 @@ static int grade_main(const struct options *line) {
 static void list_criteria(struct manual *out) {
     manual_head(out, "PROPERTY, as in `points 5 sweep`");
     for (enum criterion i = 0; i < CRITERION_COUNT; i++)
-        manual_row(out, criterion_word(i), criterion_title(i));
+        manual_row(out, criterion_words[i], criterion_titles[i]);
 }
 
 const struct subcommand cmd_grade = {

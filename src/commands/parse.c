@@ -30,7 +30,7 @@ const struct option_row log_options[] = {
 };
 
 static const struct option_row setting_options[] = {
-#define X(symbol, field, word, letter, argument, help)                                             \
+#define X(symbol, member, type, word, letter, argument, help)                                      \
     [SETTING_##symbol] = { word, argument, help, TAKES_SETTING, letter, .min = SETTING_##symbol },
     SETTINGS(X)
 #undef X

@@ -1,155 +1,248 @@
-#include "scenario.h"
+/* Conditions: their syntax, whether they hold, and why not. */
+#include "scenario/language.h"
 
-#include <string.h>
-
-enum { WHOSE, AMONG }; /* the WHOs of a condition */
-
-/* What a judge may look at. */
-struct query {
-    const struct condition *condition;
-    const struct condition_watch *watch;
-    const struct state *state;
-    int64_t now_us;
-    struct node_set who, among; /* whom they mean now; all, where none are given */
-    int64_t again_us;           /* for the judge to set: time alone may change its answer then.
-                                   What state_next_change() knows need not be here */
+/* What follows the words of a condition. */
+enum shape {
+    TAKES_NOTHING,
+    TAKES_LEADER,   /* [WHO] [in WHO...] */
+    TAKES_GROUP,    /* [in WHO...] */
+    TAKES_ROLE,     /* WHO ROLE */
+    TAKES_TERM,     /* [WHO >=] K */
+    TAKES_LIMIT,    /* < D */
+    TAKES_PROPERTY, /* [PROPERTY] */
+    TAKES_DURATION, /* D */
 };
 
-/* ---- judges ----------------------------------------------------------------------------- */
-
-static struct node_set leaders(const struct query *q) {
-    return set_and(q->among, state_leaders(q->state, q->now_us));
-}
-
-static bool somebody_leads(struct query *q) {
-    return !set_is_empty(set_and(leaders(q), q->who));
-}
-
-static bool nobody_leads(struct query *q) {
-    return set_is_empty(leaders(q)) && !set_is_empty(q->among);
-}
-
-/* Nor does a word that means nobody yet. */
-static bool none_leads(struct query *q) {
-    return set_is_empty(leaders(q));
-}
-
-static bool all_agree(struct query *q) {
-    const uint8_t leader = state_leader(q->state, q->now_us);
-    if (leader != NODE_NONE && !set_is_empty(state_silent(q->state, q->now_us)))
-        q->again_us = state_announced_us(q->state, leader);
-    return state_agreed(q->state, q->among, q->now_us) != NODE_NONE;
-}
-
-static bool leader_stays(struct query *q) {
-    const uint8_t leader = q->watch->leader;
-    return leader != NODE_NONE && state_leads(q->state, leader, q->now_us);
-}
-
-static enum node_status status_of(const struct state *state, uint8_t node, int64_t now_us) {
-    /* the common start: everybody is there before the clock leaves 0 */
-    return state->node[node].started ? state_status(state, node, now_us) : STATUS_FOLLOWER;
-}
-
-static bool all_have_role(struct query *q) {
-    static const int statuses[] = {
-#define X(symbol, word, statuses) [CONDITION_ROLE_##symbol] = statuses,
-        CONDITION_ROLE_WORDS(X)
-#undef X
-    };
-    for (uint8_t node = 0; node < q->state->elect.nodes; node++) {
-        const enum node_status status = status_of(q->state, node, q->now_us);
-        if (set_has(q->who, node) && (statuses[q->condition->role] >> status & 1) == 0)
-            return false;
-    }
-    return !set_is_empty(q->who);
-}
-
-static bool is_given(const struct condition *self, int i) {
-    return self->said.who[i] != 0 || !set_is_empty(i == WHOSE ? self->who : self->among);
-}
-
-static bool term_is_reached(struct query *q) {
-    struct node_set reached = SET_EMPTY;
-    for (uint8_t node = 0; node < q->state->elect.nodes; node++) {
-        const uint32_t term = term_number(q->state->node[node].term);
-        if (term != TERM_NONE && term >= q->condition->term) reached = set_with(reached, node);
-    }
-    reached = set_and(q->who, reached);
-    return !set_is_empty(reached) && (!is_given(q->condition, WHOSE) || set_equal(reached, q->who));
-}
-
-static bool lease_runs_out(struct query *q) {
-    const int64_t limit_us = timers_duration_us(&q->state->elect.timers, q->condition->limit);
-    for (uint8_t node = 0; node < q->state->elect.nodes; node++) {
-        const int64_t lease_us = q->state->node[node].lease_us;
-        if (lease_us == TIME_PAST || lease_us == TIME_NEVER) continue;
-        if (lease_us - q->now_us < limit_us) return true;
-        const int64_t below_us = lease_us - limit_us + 1;
-        if (below_us < q->again_us) q->again_us = below_us;
-    }
-    return false;
-}
-
-static bool is_violated(struct query *q) {
-    for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
-        const bool asked = q->condition->property == i || q->condition->property == PROPERTY_COUNT;
-        if (asked && q->state->broken[i] > q->watch->broken[i]) return true;
-    }
-    return false;
-}
-
-static bool write_is_refused(struct query *q) {
-    return q->state->refused > q->watch->refused;
-}
-
-static bool is_read_back(const struct condition_watch *watch, const struct state *state) {
-    return state->writes.checked_us >= watch->begun_us;
-}
-
-static bool nothing_is_lost(struct query *q) {
-    return is_read_back(q->watch, q->state) && q->state->writes.gone == 0;
-}
-
-/* Of the outages that count, the longest so far, the last of which may go on. */
-static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
-                                    int64_t now_us) {
-    const struct availability spent = state_availability(state, now_us);
-    struct outage open = spent.last;
-    if (state->elect.clients) return state_write_outage(state, watch->outages_from_us, now_us);
-    if (!set_is_empty(spent.leaders)) return watch->outage;
-    if (open.from_us < watch->outages_from_us) open.from_us = watch->outages_from_us;
-    open.length_us = now_us - open.from_us;
-    return open.length_us > watch->outage.length_us ? open : watch->outage;
-}
-
-/* While nobody can act, it may yet become too long. */
-static bool outage_is_over(struct query *q) {
-    const struct availability spent = state_availability(q->state, q->now_us);
-    const int64_t limit_us = timers_duration_us(&q->state->elect.timers, q->condition->limit);
-    const int64_t from_us =
-        spent.since_us > q->watch->outages_from_us ? spent.since_us : q->watch->outages_from_us;
-    if (q->state->elect.clients) {
-        q->again_us = q->now_us + WRITES_GAP_US;
-        return is_read_back(q->watch, q->state) &&
-               longest_outage(q->watch, q->state, q->now_us).length_us < limit_us;
-    }
-    if (set_is_empty(spent.leaders)) q->again_us = time_plus(from_us, limit_us);
-    return !set_is_empty(spent.leaders) && q->watch->outage.length_us < limit_us;
-}
+#define HELP "CONDITION: " /* for the list of statements; condition_help() skips it */
 
 static const struct {
     const char *words, *syntax, *help;
-    enum condition_shape shape;
-    bool (*judge)(struct query *q);
+    enum shape shape;
+    bool expect_only;
 } rows[CONDITION_COUNT] = {
-#define X(symbol, words, shape, judge, syntax, help)                                               \
-    [CONDITION_##symbol] = { words, syntax, help, CONDITION_##shape, judge },
-    CONDITIONS(X)
-#undef X
+    [CONDITION_LEADER] = { "leader", "leader [WHO] [in WHO...]",
+                           HELP "some node (of WHO; among WHO...) leads: holds an unexpired lease",
+                           TAKES_LEADER, false },
+    [CONDITION_NO_LEADER] = { "no leader", "no leader [in WHO...]",
+                              HELP "nobody (among WHO...) leads", TAKES_GROUP, false },
+    [CONDITION_AGREEMENT] = { "agreement", "agreement [in WHO...]",
+                              HELP "every live, un-stalled node (among WHO...) acknowledges the "
+                                   "same leader, who leads",
+                              TAKES_GROUP, false },
+    [CONDITION_STABLE] = { "stable", "stable for D",
+                           HELP
+                           "someone leads, and keeps leading without its lease ever lapsing, for D",
+                           TAKES_NOTHING, false },
+    [CONDITION_ROLE] = { "role", "role WHO ROLE",
+                         HELP "each of WHO is follower, candidate (standing or elected), leader, "
+                              "down, stalled",
+                         TAKES_ROLE, false },
+    [CONDITION_TERM] = { "term", "term [WHO >=] K",
+                         HELP "some node, or each of WHO, has reached term K", TAKES_TERM, false },
+    [CONDITION_LEASE] = { "lease", "lease < D", HELP "a leader's lease lasts less than D",
+                          TAKES_LIMIT, false },
+    [CONDITION_VIOLATION] = { "violation", "violation [PROPERTY]",
+                              HELP "the property (or any) is violated; a run that expects it does "
+                                   "not fail",
+                              TAKES_PROPERTY, false },
+    [CONDITION_WRITE_REFUSED] = { "write refused", "write refused",
+                                  HELP "a write is refused for its fencing token, after the line "
+                                       "before was carried out",
+                                  TAKES_NOTHING, false },
+    [CONDITION_OUTAGE] = { "outage below", "outage below D",
+                           HELP "nobody could act for less than D at a time, since the last such "
+                                "line or the start",
+                           TAKES_DURATION, true },
+    [CONDITION_NEVER] = { "never leader", "never leader [in WHO...]",
+                          HELP "nobody (of WHO...) leads until the run ends, or `for D`; the lines "
+                               "below go on meanwhile",
+                          TAKES_GROUP, true },
+    [CONDITION_KEPT] = { "nothing lost", "nothing lost",
+                         HELP "a real system's clients read back all that it has confirmed; by "
+                              "default within 20P",
+                         TAKES_NOTHING, true },
 };
 
-/* ---- watching --------------------------------------------------------------------------- */
+static const struct {
+    const char *word;
+    unsigned statuses; /* a bit per enum node_status */
+} roles[] = {
+    { "follower", 1u << STATUS_FOLLOWER },
+    { "standing", 1u << STATUS_STANDING },
+    { "elected", 1u << STATUS_ELECTED },
+    { "leader", 1u << STATUS_LEADER },
+    { "down", 1u << STATUS_DOWN },
+    { "stalled", 1u << STATUS_STALLED },
+    { "candidate", 1u << STATUS_STANDING | 1u << STATUS_ELECTED },
+};
+
+enum { WHO, AMONG }; /* indexes into a condition's `words` */
+
+static bool is_given(const struct condition *self, int i) {
+    return self->words.who[i] != 0 || !set_is_empty(i == WHO ? self->who : self->among);
+}
+
+static bool asks_for(const struct condition *self, enum node_status status) {
+    return self->kind == CONDITION_ROLE && roles[self->role].statuses == 1u << status;
+}
+
+void condition_describe(enum condition_kind kind, const char **syntax, const char **help) {
+    *syntax = rows[kind].syntax;
+    *help = rows[kind].help;
+}
+
+bool condition_help(int i, const char **words, const char **syntax, const char **help) {
+    if (i + 1 >= CONDITION_COUNT) return false;
+    *words = rows[i + 1].words;
+    *syntax = rows[i + 1].syntax;
+    *help = rows[i + 1].help + strlen(HELP);
+    return true;
+}
+
+uint32_t condition_expected(const struct condition *self) {
+    if (self->kind != CONDITION_VIOLATION) return 0;
+    return self->property == PROPERTY_COUNT ? (1u << PROPERTY_COUNT) - 1 : 1u << self->property;
+}
+
+struct node_set condition_may_end(const struct condition *self) {
+    if (!asks_for(self, STATUS_DOWN)) return SET_EMPTY;
+    return (self->words.who[WHO] >> WHO_ALL & 1) != 0 ? set_all(NODES_MAX) : self->who;
+}
+
+bool condition_needs_read(const struct condition *self, const struct state *state) {
+    return state->elect.clients && (self->kind == CONDITION_KEPT || self->kind == CONDITION_OUTAGE);
+}
+
+const char *condition_unsuitable(const struct condition *self, const struct elect_config *nodes) {
+    if (!nodes->programs) return NULL;
+    if (self->kind == CONDITION_WRITE_REFUSED)
+        return "only leaders of the built-in election write to a shared resource; the nodes run "
+               "programs";
+    if (asks_for(self, STATUS_STANDING))
+        return "a program that stands for election is a `candidate`";
+    if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
+        property_applies(self->property, nodes))
+        return NULL;
+    if (nodes->system) return "this property is not judged in real systems";
+    return "this property is judged only in the built-in election; the nodes run programs";
+}
+
+/* ---- reading and printing -------------------------------------------------------------------- */
+
+/* Names, or a single word: a second `leader` would be the role. */
+static bool read_who(struct reader *in, bool several, struct condition *out) {
+    uint8_t node;
+    out->words.column[WHO] = (uint16_t)reader_column(in);
+    while ((several || set_is_empty(out->who)) && reader_node(in, &node))
+        out->who = set_with(out->who, node);
+    if (!set_is_empty(out->who)) return true;
+    const int who = reader_choice(in, who_words, WHO_COUNT);
+    if (who >= 0) out->words.who[WHO] = (uint8_t)(1u << who);
+    return who >= 0;
+}
+
+static bool read_arguments(struct reader *in, struct condition *out) {
+    int64_t term;
+    switch (rows[out->kind].shape) {
+    case TAKES_NOTHING: return true;
+    case TAKES_LEADER: (void)read_who(in, false, out); /* fall through */
+    case TAKES_GROUP:
+        if (!reader_word(in, "in")) return true;
+        in->named = SET_EMPTY; /* `leader A in A B` is fine */
+        return who_read(in, AMONG, &out->words, &out->among);
+    case TAKES_ROLE:
+        if (!read_who(in, true, out)) return false;
+        for (out->role = 0; out->role < (int)COUNT_OF(roles); out->role++) {
+            if (reader_word(in, roles[out->role].word)) return true;
+        }
+        return false;
+    case TAKES_TERM:
+        if (read_who(in, true, out) && !reader_word(in, ">=")) return false;
+        if (!reader_int(in, WANT_TERM, 1, UINT32_MAX, &term)) return false;
+        out->term = (uint32_t)term;
+        return true;
+    case TAKES_LIMIT: return reader_word(in, "<") && reader_counted(in, &out->limit);
+    case TAKES_PROPERTY:
+        while (out->property < PROPERTY_COUNT && !reader_word(in, property_name(out->property)))
+            out->property++;
+        return true;
+    case TAKES_DURATION: return reader_counted(in, &out->limit);
+    }
+    UNREACHABLE();
+}
+
+/* `for D` or `within D`. */
+static bool read_span(struct reader *in, bool within, struct condition *out) {
+    if (out->kind == CONDITION_OUTAGE) return true;
+    if (out->kind == CONDITION_KEPT) {
+        out->span = (struct duration){ 20000, DURATION_PROMISE };
+        return !reader_word(in, "within") || reader_counted(in, &out->span);
+    }
+    if (out->kind == CONDITION_NEVER) {
+        out->lasting = true;
+        if (!reader_word(in, "for")) return true;
+        return reader_counted(in, &out->span) &&
+               (out->span.amount > 0 || reader_fail_with(in, "expected a time longer than 0"));
+    }
+    if (!within && reader_is(in, "within"))
+        return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
+
+    const bool stable = out->kind == CONDITION_STABLE;
+    if (within && !stable && reader_word(in, "within")) return reader_counted(in, &out->span);
+    out->lasting = reader_word(in, "for");
+    return out->lasting ? reader_counted(in, &out->span) : !within && !stable;
+}
+
+bool condition_read(struct reader *in, bool within, struct condition *out) {
+    memset(out, 0, sizeof *out);
+    for (unsigned kind = 1; kind < CONDITION_COUNT; kind++) {
+        if ((rows[kind].expect_only && !within) || !reader_word(in, rows[kind].words)) continue;
+        out->kind = (enum condition_kind)kind;
+        return (read_arguments(in, out) && read_span(in, within, out)) || reader_fail(in);
+    }
+    /* `A leads` is the same as `leader A` */
+    uint8_t node;
+    if (in->end - in->at != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
+        return reader_fail(in);
+    out->kind = CONDITION_LEADER;
+    out->who = set_of(node);
+    return read_span(in, within, out) || reader_fail(in);
+}
+
+bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
+                     struct statement_error *error) {
+    struct reader in;
+    struct statement statement = { .kind = STATEMENT_WAIT };
+    reader_init(&in, text, strlen(text), nodes);
+    const bool read = condition_read(&in, false, &statement.condition) && reader_end(&in);
+    *out = statement.condition;
+    *error = in.error;
+    return read && statement_check(&statement, nodes, error);
+}
+
+void condition_print(const struct condition *self, struct text *out) {
+    const enum shape shape = rows[self->kind].shape;
+    text_add(out, rows[self->kind].words);
+    who_print(self->who, self->words.who[WHO], out);
+    if (is_given(self, AMONG)) {
+        text_add(out, " in");
+        who_print(self->among, self->words.who[AMONG], out);
+    }
+    if (shape == TAKES_ROLE) text_addf(out, " %s", roles[self->role].word);
+    if (shape == TAKES_TERM) text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
+    if (shape == TAKES_PROPERTY && self->property != PROPERTY_COUNT)
+        text_addf(out, " %s", property_name(self->property));
+    if (shape == TAKES_LIMIT || shape == TAKES_DURATION) {
+        text_add(out, shape == TAKES_LIMIT ? " < " : " ");
+        text_add_counted(out, self->limit);
+    }
+    if (self->lasting && !condition_is_endless(self)) {
+        text_add(out, " for ");
+        text_add_counted(out, self->span);
+    }
+}
+
+/* ---- watching -------------------------------------------------------------------------------- */
 
 void condition_watch(struct condition_watch *self, const struct state *state) {
     *self = (struct condition_watch){ .first = NODE_NONE,
@@ -159,76 +252,147 @@ void condition_watch(struct condition_watch *self, const struct state *state) {
     condition_next(self);
 }
 
-void condition_event(struct condition_watch *self, const struct state *state) {
-    struct outage last = state->availability.last;
-    const int64_t before_us = self->outages_from_us - last.from_us;
-    if (before_us > 0) {
-        last.from_us += before_us;
-        last.length_us -= before_us;
-    }
-    if (last.length_us > self->outage.length_us) self->outage = last;
-}
-
-void condition_forget_outages(struct condition_watch *self, int64_t now_us) {
-    self->outages_from_us = now_us;
-    self->outage = (struct outage){ 0 };
-}
-
 void condition_next(struct condition_watch *self) {
     self->leader = NODE_NONE;
     self->since_us = self->again_us = self->begun_us = TIME_NEVER;
 }
 
-void condition_fix(struct condition_watch *self, const struct unresolved *said,
+void condition_event(struct condition_watch *self, const struct state *state) {
+    struct outage last = state->availability.last;
+    const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
+    last.from_us += too_early_us;
+    last.length_us -= too_early_us;
+    if (last.length_us > self->outage.length_us) self->outage = last;
+}
+
+void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
+    self->outages_from_us = from_us;
+    self->outage = (struct outage){ 0 };
+}
+
+void condition_pin(struct condition_watch *self, const struct unresolved *words,
                    const struct state *state, int64_t now_us) {
     for (int i = 0; i < NODES_MAX && self->first == NODE_NONE; i++) {
-        if ((said->who[i] & ~(1u << WHO_ALL)) == 0) continue;
-        self->first = state_leader(state, now_us);
-        return;
+        if ((words->who[i] & ~(1u << WHO_ALL)) != 0) self->first = state_leader(state, now_us);
     }
 }
 
-static struct node_set meant(const struct condition *self, int i,
-                             const struct condition_watch *watch, const struct state *state,
-                             int64_t now_us) {
-    const struct whom whom = { &state->elect, state_leader(state, now_us), watch->first };
+/* The nodes that WHO or AMONG stands for now; all, if it is not given. */
+static struct node_set resolve(const struct condition *self, int i,
+                               const struct condition_watch *watch, const struct state *state,
+                               int64_t now_us) {
     if (!is_given(self, i)) return set_all(state->elect.nodes);
-    return set_or(i == WHOSE ? self->who : self->among, whom_nodes(&whom, self->said.who[i]));
+    const struct whom whom = { &state->elect, state_leader(state, now_us), watch->first };
+    return set_or(i == WHO ? self->who : self->among, whom_nodes(&whom, self->words.who[i]));
 }
 
-static bool is_so(struct condition_watch *self, const struct condition *condition,
+/* Before the common start a node counts as a follower, not as down. */
+static enum node_status status_of(const struct state *state, uint8_t node, int64_t now_us) {
+    return state->node[node].started ? state_status(state, node, now_us) : STATUS_FOLLOWER;
+}
+
+static bool is_read_back(const struct condition_watch *watch, const struct state *state) {
+    return state->writes.checked_us >= watch->begun_us;
+}
+
+/* The longest of the outages that count, including one that still goes on. */
+static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
+                                    int64_t now_us) {
+    if (state->elect.clients) return state_write_outage(state, watch->outages_from_us, now_us);
+    const struct availability availability = state_availability(state, now_us);
+    if (!set_is_empty(availability.leaders)) return watch->outage;
+    struct outage open = availability.last;
+    open.from_us = time_max(open.from_us, watch->outages_from_us);
+    open.length_us = now_us - open.from_us;
+    return open.length_us > watch->outage.length_us ? open : watch->outage;
+}
+
+/* Does it hold now?  Sets watch->again_us if time alone may change that at a moment that
+ * state_next_change() does not know. */
+static bool holds(const struct condition *self, struct condition_watch *watch,
                   const struct state *state, int64_t now_us) {
-    struct query question = {
-        .condition = condition,
-        .watch = self,
-        .state = state,
-        .now_us = now_us,
-        .who = meant(condition, WHOSE, self, state, now_us),
-        .among = meant(condition, AMONG, self, state, now_us),
-        .again_us = TIME_NEVER,
-    };
-    REQUIRE(condition->kind != CONDITION_NONE && condition->kind < CONDITION_COUNT);
-    const bool so = rows[condition->kind].judge(&question);
-    self->again_us = question.again_us;
-    return so;
+    const struct node_set who = resolve(self, WHO, watch, state, now_us);
+    const struct node_set among = resolve(self, AMONG, watch, state, now_us);
+    const struct node_set leaders = set_and(among, state_leaders(state, now_us));
+    const int64_t limit_us = timers_duration_us(&state->elect.timers, self->limit);
+    struct node_set found = SET_EMPTY;
+    watch->again_us = TIME_NEVER;
+
+    switch (self->kind) {
+    case CONDITION_LEADER: return !set_is_empty(set_and(leaders, who));
+    case CONDITION_NO_LEADER: return set_is_empty(leaders) && !set_is_empty(among);
+    case CONDITION_NEVER: return set_is_empty(leaders); /* also while its words mean nobody */
+    case CONDITION_STABLE:
+        return watch->leader != NODE_NONE && state_leads(state, watch->leader, now_us);
+    case CONDITION_AGREEMENT: {
+        const uint8_t leader = state_leader(state, now_us);
+        if (leader != NODE_NONE && !set_is_empty(state_silent(state, now_us)))
+            watch->again_us = state_announced_us(state, leader);
+        return state_agreed(state, among, now_us) != NODE_NONE;
+    }
+    case CONDITION_ROLE:
+        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+            const bool has_role = roles[self->role].statuses >> status_of(state, node, now_us) & 1u;
+            if (set_has(who, node) && !has_role) return false;
+        }
+        return !set_is_empty(who);
+    case CONDITION_TERM:
+        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+            const uint32_t term = term_number(state->node[node].term);
+            if (set_has(who, node) && term != TERM_NONE && term >= self->term)
+                found = set_with(found, node);
+        }
+        return !set_is_empty(found) && (!is_given(self, WHO) || set_equal(found, who));
+    case CONDITION_LEASE:
+        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+            const int64_t lease_us = state->node[node].lease_us;
+            if (lease_us == TIME_PAST || lease_us == TIME_NEVER) continue;
+            if (lease_us - now_us < limit_us) return true;
+            watch->again_us = time_min(watch->again_us, lease_us - limit_us + 1);
+        }
+        return false;
+    case CONDITION_VIOLATION:
+        for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
+            if ((condition_expected(self) >> i & 1u) && state->broken[i] > watch->broken[i])
+                return true;
+        }
+        return false;
+    case CONDITION_WRITE_REFUSED: return state->refused > watch->refused;
+    case CONDITION_KEPT: return is_read_back(watch, state) && state->writes.gone == 0;
+    case CONDITION_OUTAGE: {
+        if (state->elect.clients) {
+            watch->again_us = now_us + WRITES_GAP_US;
+            return is_read_back(watch, state) &&
+                   longest_outage(watch, state, now_us).length_us < limit_us;
+        }
+        const struct availability current = state_availability(state, now_us);
+        if (!set_is_empty(current.leaders)) return watch->outage.length_us < limit_us;
+        /* the outage goes on, and may yet become too long */
+        watch->again_us = time_plus(time_max(current.since_us, watch->outages_from_us), limit_us);
+        return false;
+    }
+    case CONDITION_NONE:
+    case CONDITION_COUNT: break;
+    }
+    UNREACHABLE();
 }
 
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
-    const int64_t span_us = timers_duration_us(&state->elect.timers, condition->span);
-    const int64_t lasts_us = condition_is_endless(condition) ? TIME_NEVER
-                             : condition->lasting            ? span_us
-                                                             : 0;
-    condition_fix(self, &condition->said, state, now_us);
+    int64_t for_us =
+        condition->lasting ? timers_duration_us(&state->elect.timers, condition->span) : 0;
+    if (condition_is_endless(condition)) for_us = TIME_NEVER;
+    condition_pin(self, &condition->words, state, now_us);
     if (self->begun_us == TIME_NEVER) self->begun_us = now_us;
-    int64_t true_us = time_plus(self->since_us, lasts_us); /* as long as it was so until now */
-    if (self->since_us == TIME_NEVER || !is_so(self, condition, state, now_us)) {
+
+    int64_t true_us = time_plus(self->since_us, for_us); /* it has held until now */
+    if (self->since_us == TIME_NEVER || !holds(condition, self, state, now_us)) {
         self->leader = state_leader(state, now_us);
-        self->since_us = is_so(self, condition, state, now_us) ? now_us : TIME_NEVER;
-        if (true_us > now_us) true_us = time_plus(self->since_us, lasts_us);
+        self->since_us = holds(condition, self, state, now_us) ? now_us : TIME_NEVER;
+        if (true_us > now_us) true_us = time_plus(self->since_us, for_us);
     }
     if (true_us <= now_us) return true_us;
-    if (true_us < self->again_us) self->again_us = true_us;
+    self->again_us = time_min(self->again_us, true_us);
     return TIME_NEVER;
 }
 
@@ -236,71 +400,57 @@ bool condition_is_lost(const struct condition_watch *self, const struct conditio
                        const struct state *state, int64_t now_us) {
     if (condition->kind == CONDITION_KEPT)
         return is_read_back(self, state) && state->writes.gone > 0;
-    if (condition->kind != CONDITION_OUTAGE) return false;
-    return longest_outage(self, state, now_us).length_us >=
-           timers_duration_us(&state->elect.timers, condition->limit);
+    return condition->kind == CONDITION_OUTAGE &&
+           longest_outage(self, state, now_us).length_us >=
+               timers_duration_us(&state->elect.timers, condition->limit);
 }
 
 int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
                            int64_t now_us) {
     const int64_t change_us = state_next_change(state, now_us);
-    return self->again_us > now_us && self->again_us < change_us ? self->again_us : change_us;
+    return self->again_us > now_us ? time_min(self->again_us, change_us) : change_us;
 }
 
-/* ---- why not? ------------------------------------------------------------------------------ */
+/* ---- why not? -------------------------------------------------------------------------------- */
 
-static void say_leaders(const struct state *state, int64_t now_us, struct text *out) {
-    bool any = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!state_leads(state, node, now_us)) continue;
-        text_addf(out, "%s%s leads", any ? ", " : "", node_name(node));
-        if (state->node[node].lease_term != TERM_NONE) {
-            text_addf(out, " in term %s", short_term(state->node[node].lease_term).at);
-        }
-        any = true;
-    }
-    if (!any) text_add(out, "nobody leads");
-}
-
-static void say_dissent(const struct state *state, struct node_set group, int64_t now_us,
-                        struct text *out) {
-    const uint8_t leader = state_leader(state, now_us);
-    struct node_set set = set_and(group, state_awake(state));
-    if (set_is_empty(set)) text_add(out, "; nobody who is asked runs");
-    if (leader == NODE_NONE) return;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (state_acknowledged(state, node, now_us) == leader) set = set_without(set, node);
-    }
-    set = set_minus(set, state_silent(state, now_us));
-    if (set_is_empty(set)) return;
-    text_add(out, "; not acknowledged by ");
-    text_add_set(out, set, " ");
-}
-
-void condition_remark(const struct condition *self, const struct condition_watch *watch,
-                      const struct state *state, int64_t now_us, struct text *out) {
-    if (self->kind != CONDITION_AGREEMENT) return;
-    const struct node_set among = meant(self, AMONG, watch, state, now_us);
+static void explain_agreement(struct node_set among, bool met, const struct state *state,
+                              int64_t now_us, struct text *out) {
     const struct node_set silent = set_and(among, state_silent(state, now_us));
-    const struct node_set others =
-        set_minus(set_and(among, state_awake(state)), state_leaders(state, now_us));
-    if (set_is_empty(silent)) return;
-    if (set_equal(silent, others)) text_add(out, " (no node tells whom it follows)");
-    else
-        text_addf(out, " (not asked, as they never tell whom they follow: %s)",
-                  short_set(silent).at);
+    const uint8_t leader = state_leader(state, now_us);
+    struct node_set asked = set_and(among, state_awake(state));
+    if (met) {
+        if (set_is_empty(silent)) return;
+        if (set_equal(silent, set_minus(asked, state_leaders(state, now_us))))
+            text_add(out, " (no node tells whom it follows)");
+        else
+            text_addf(out, " (not asked, as they never tell whom they follow: %s)",
+                      short_set(silent).at);
+        return;
+    }
+    if (set_is_empty(asked)) text_add(out, "; nobody who is asked runs");
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(silent, node) || state_acknowledged(state, node, now_us) == leader)
+            asked = set_without(asked, node);
+    }
+    if (leader != NODE_NONE && !set_is_empty(asked))
+        text_addf(out, "; not acknowledged by %s", short_set(asked).at);
 }
 
-/* Without the states of those asked for, people would have to guess why. */
-void condition_explain(const struct condition *self, const struct condition_watch *watch,
+void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out) {
-    const enum condition_shape shape = rows[self->kind].shape;
-    const struct node_set set = meant(self, WHOSE, watch, state, now_us);
-    text_add(out, " (");
-    say_leaders(state, now_us, out);
-    if (self->kind == CONDITION_AGREEMENT) {
-        say_dissent(state, meant(self, AMONG, watch, state, now_us), now_us, out);
+    const struct node_set who = resolve(self, WHO, watch, state, now_us);
+    const struct node_set leaders = state_leaders(state, now_us);
+    if (!met) text_add(out, set_is_empty(leaders) ? " (nobody leads" : " (");
+    for (uint8_t node = 0; node < state->elect.nodes && !met; node++) {
+        const uint32_t term = state->node[node].lease_term;
+        if (!set_has(leaders, node)) continue;
+        text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
+        if (term != TERM_NONE) text_addf(out, " in term %s", short_term(term).at);
     }
+    if (self->kind == CONDITION_AGREEMENT)
+        explain_agreement(resolve(self, AMONG, watch, state, now_us), met, state, now_us, out);
+    if (met) return;
+
     if (condition_needs_read(self, state)) {
         text_add(out, is_read_back(watch, state) ? "; " : "; not read back: ");
         writes_say(&state->writes, out);
@@ -312,179 +462,16 @@ void condition_explain(const struct condition *self, const struct condition_watc
     }
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct state_node *n = &state->node[node];
-        if (self->kind == CONDITION_LEASE && state_leads(state, node, now_us) &&
-            n->lease_us != TIME_NEVER) {
+        const char *name = node_name(node);
+        if (!set_has(who, node)) continue;
+        if (self->kind == CONDITION_LEASE && set_has(leaders, node) && n->lease_us != TIME_NEVER)
             text_addf(out, "; its lease lasts %s", short_time(n->lease_us - now_us).at);
-        }
-        if (!set_has(set, node)) continue;
-        if (shape == CONDITION_ROLES) {
-            text_addf(out, "; %s is %s", node_name(node),
-                      status_word(status_of(state, node, now_us)));
-        } else if (shape == CONDITION_TERMS && n->term == TERM_NONE) {
-            text_addf(out, "; %s tells no term", node_name(node));
-        } else if (shape == CONDITION_TERMS) {
-            text_addf(out, "; %s is in term %s", node_name(node), short_term(n->term).at);
-        }
+        else if (self->kind == CONDITION_ROLE)
+            text_addf(out, "; %s is %s", name, status_word(status_of(state, node, now_us)));
+        else if (self->kind == CONDITION_TERM && n->term == TERM_NONE)
+            text_addf(out, "; %s tells no term", name);
+        else if (self->kind == CONDITION_TERM)
+            text_addf(out, "; %s is in term %s", name, short_term(n->term).at);
     }
     text_add_char(out, ')');
-}
-
-uint32_t condition_expected(const struct condition *self) {
-    if (self->kind != CONDITION_VIOLATION) return 0;
-    return self->property == PROPERTY_COUNT ? (1u << PROPERTY_COUNT) - 1 : 1u << self->property;
-}
-
-struct node_set condition_may_end(const struct condition *self) {
-    if (self->kind != CONDITION_ROLE || self->role != CONDITION_ROLE_DOWN) return SET_EMPTY;
-    return (self->said.who[WHOSE] >> WHO_ALL & 1) != 0 ? set_all(NODES_MAX) : self->who;
-}
-
-/* ---- reading ------------------------------------------------------------------------------- */
-
-static const char *const role_words[] = {
-#define X(symbol, word, statuses) [CONDITION_ROLE_##symbol] = word,
-    CONDITION_ROLE_WORDS(X)
-#undef X
-};
-
-static const char *const properties[] = {
-#define X(symbol, name, title, breach, help) [PROPERTY_##symbol] = name,
-    PROPERTIES(X)
-#undef X
-};
-
-/* One node, or if `several` some; or one word: behind it `leader` is a role. */
-static bool read_who(struct reader *in, bool several, struct condition *out) {
-    uint8_t node;
-    out->said.column[WHOSE] = (uint16_t)reader_column(in);
-    if (several) out->who = reader_nodes(in);
-    else if (reader_node(in, &node)) out->who = set_of(node);
-    for (unsigned who = 0; who < WHO_COUNT && !is_given(out, WHOSE); who++) {
-        if (reader_word(in, who_words[who])) out->said.who[WHOSE] = (uint8_t)(1u << who);
-    }
-    return is_given(out, WHOSE);
-}
-
-static bool read_among(struct reader *in, struct condition *out) {
-    if (!reader_word(in, "in")) return true;
-    in->named = SET_EMPTY; /* `leader A in A B` is fine */
-    return who_read(in, AMONG, &out->said, &out->among) || reader_fail(in);
-}
-
-/* What stands behind the words. */
-static bool read_rest(struct reader *in, struct condition *out) {
-    int64_t term;
-    int choice;
-    switch (rows[out->kind].shape) {
-    case CONDITION_PLAIN: return true;
-    case CONDITION_LEADS: (void)read_who(in, false, out); return read_among(in, out);
-    case CONDITION_GROUP: return read_among(in, out);
-    case CONDITION_ROLES:
-        if (!read_who(in, true, out)) return reader_fail(in);
-        choice = reader_choice(in, role_words, CONDITION_ROLE_COUNT);
-        out->role = (enum condition_role)choice;
-        return choice >= 0 || reader_fail(in);
-    case CONDITION_TERMS:
-        if ((read_who(in, true, out) && !reader_word(in, ">=")) ||
-            !reader_int(in, WANT_TERM, 1, UINT32_MAX, &term))
-            return reader_fail(in);
-        out->term = (uint32_t)term;
-        return true;
-    case CONDITION_LIMIT:
-        return (reader_word(in, "<") && reader_counted(in, &out->limit)) || reader_fail(in);
-    case CONDITION_PROPERTY:
-        choice = reader_choice(in, properties, PROPERTY_COUNT);
-        out->property = choice >= 0 ? (enum property)choice : PROPERTY_COUNT;
-        return true;
-    case CONDITION_OUTAGES: return reader_counted(in, &out->limit) || reader_fail(in);
-    }
-    UNREACHABLE();
-}
-
-/* How long it must be so, or may take to become so. */
-static bool read_span(struct reader *in, bool within, struct condition *out) {
-    const bool stable = out->kind == CONDITION_STABLE;
-    if (out->kind == CONDITION_OUTAGE) return true;
-    if (out->kind == CONDITION_KEPT) {
-        out->span = (struct duration){ 20000, DURATION_PROMISE };
-        return !reader_word(in, "within") || reader_counted(in, &out->span) || reader_fail(in);
-    }
-    if (out->kind == CONDITION_NEVER) {
-        out->lasting = true;
-        if (!reader_word(in, "for")) return true;
-        if (!reader_counted(in, &out->span)) return reader_fail(in);
-        return out->span.amount > 0 || reader_fail_with(in, "expected a time longer than 0");
-    }
-    if (!within && reader_is(in, "within"))
-        return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
-    if (!within || stable || !reader_word(in, "within")) {
-        out->lasting = reader_word(in, "for");
-        if (!out->lasting) return (!within && !stable) || reader_fail(in);
-    }
-    return reader_counted(in, &out->span) || reader_fail(in);
-}
-
-bool condition_read(struct reader *in, bool within, struct condition *out) {
-    uint8_t node;
-    memset(out, 0, sizeof *out);
-    for (unsigned kind = 1; kind < CONDITION_COUNT; kind++) {
-        /* only `expect` looks back, or has a `never` */
-        if ((kind == CONDITION_OUTAGE || kind == CONDITION_NEVER || kind == CONDITION_KEPT) &&
-            !within)
-            continue;
-        if (!reader_word(in, rows[kind].words)) continue;
-        out->kind = (enum condition_kind)kind;
-        return read_rest(in, out) && read_span(in, within, out);
-    }
-    /* `A leads` is the same as `leader A` */
-    if (in->end - in->at != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
-        return reader_fail(in);
-    out->kind = CONDITION_LEADER;
-    out->who = set_of(node);
-    return read_span(in, within, out);
-}
-
-bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
-                     struct statement_error *error) {
-    struct reader reader;
-    struct statement statement = { .kind = STATEMENT_WAIT };
-    reader_init(&reader, text, strlen(text), nodes);
-    const bool read = condition_read(&reader, false, &statement.condition) && reader_end(&reader);
-    *out = statement.condition;
-    *error = reader.error;
-    return read && statement_check(&statement, nodes, error);
-}
-
-void condition_print(const struct condition *self, struct text *out) {
-    const enum condition_shape shape = rows[self->kind].shape;
-    text_add(out, rows[self->kind].words);
-    who_print(self->who, self->said.who[WHOSE], out);
-    if (is_given(self, AMONG)) {
-        text_add(out, " in");
-        who_print(self->among, self->said.who[AMONG], out);
-    }
-    if (shape == CONDITION_ROLES) text_addf(out, " %s", role_words[self->role]);
-    if (shape == CONDITION_TERMS)
-        text_addf(out, is_given(self, WHOSE) ? " >= %u" : " %u", self->term);
-    if (shape == CONDITION_LIMIT) {
-        text_add(out, " < ");
-        text_add_counted(out, self->limit);
-    }
-    if (shape == CONDITION_OUTAGES) {
-        text_add_char(out, ' ');
-        text_add_counted(out, self->limit);
-    }
-    if (shape == CONDITION_PROPERTY && self->property != PROPERTY_COUNT)
-        text_addf(out, " %s", properties[self->property]);
-    if (!self->lasting || condition_is_endless(self)) return;
-    text_add(out, " for ");
-    text_add_counted(out, self->span);
-}
-
-bool condition_help(int i, const char **words, const char **syntax, const char **help) {
-    if (i + 1 >= CONDITION_COUNT) return false;
-    *words = rows[i + 1].words;
-    *syntax = rows[i + 1].syntax;
-    *help = rows[i + 1].help;
-    return true;
 }

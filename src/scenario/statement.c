@@ -1,237 +1,352 @@
-#include "scenario.h"
+/* One statement: reading, checking, printing, resolving and completing it. */
+#include "scenario/language.h"
 
-#include <string.h>
+static const char *const words[STATEMENT_KIND_COUNT] = {
+    [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
+    [STATEMENT_WAIT] = "wait",     [STATEMENT_KEY] = "wait key",  [STATEMENT_CHOICE] = "choice",
+    [STATEMENT_ANSWER] = "answer", [STATEMENT_RIDDLE] = "riddle", [STATEMENT_PAUSE] = "pause",
+    [STATEMENT_SLOW] = "slow",     [STATEMENT_END] = "end",
+};
 
-static const char *const reader_words[] = {
-#define X(symbol, word, syntax, help) [STATEMENT_##symbol] = word,
-    READER_STATEMENTS(X)
+/* Syntax and help; the conditions are listed between these two tables. */
+static const char *const statements[][2] = {
+#define X(word, hangs, syntax, help) { syntax, help },
+    DISK_VERBS(X)
 #undef X
+        { "expect CONDITION within D", "fails unless the condition becomes true within D" },
+    { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
+    { "expect outage below D",
+      "fails if nobody could act for D; while nobody can, it waits for the answer" },
+    { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter" },
+    { "ask COMMAND", "the reader does this; `run` does it by itself" },
+    { "wait CONDITION [for D]",
+      "waits until the condition is true, or has been for D; never fails" },
+    { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it" },
+    { "choice TEXT",
+      "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number" },
+    { "answer N", "the N-th choice of the last question was right" },
+    { "riddle CONDITION",
+      "the reader tries to make this true; the solution follows, up to an `expect` of the same" },
+    { "pause", "on this page the clock stands while the reader is waited for" },
+    { "slow N", "on this page the clock runs at least N times slower" },
+    { "end", "the scenario ends here; not needed after the last line" },
+};
+static const char *const other_syntax[][2] = {
+#define X(symbol, word, help) { word, "WHO: " help },
+    WHO_WORDS(X)
+#undef X
+        { "built-in STATEMENT", "programs are not held to this line" },
+    { "needs WHAT", "only for the built-in election, which has it" },
+    { "suits WHOM", "for which programs it is; said when one fails" },
+    { "speaker TEXT", "a note on the page above it, which the audience does not see" },
+    { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
+    { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
+    { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh ring" },
+    { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
+    { "2P, 0.5H, 1TH ...",
+      "DUR, D: multiples of a timer: d TH H L P E (list timers), R (a round)" },
 };
 
 bool statement_help(int i, const char **syntax, const char **help) {
-    const struct {
-        const char *syntax, *help;
-    } all[] = {
-#define X(symbol, word, shape, syntax, help) { syntax, help },
-        COMMANDS(X)
-#undef X
-#define X(symbol, word, syntax, help) { syntax, help },
-            DISK_VERBS(X) EXPECT_STATEMENTS(X) READER_STATEMENTS(X)
-#undef X
-#define X(symbol, words, shape, judge, syntax, help) { syntax, "CONDITION: " help },
-                CONDITIONS(X)
-#undef X
-#define X(symbol, word, help) { word, "WHO: " help },
-                    WHO_WORDS(X)
-#undef X
-                        { "built-in STATEMENT", "programs are not held to this line" },
-        { "needs WHAT", "only for the built-in election, which has it" },
-        { "suits WHOM", "for which programs it is; said when one fails" },
-        { "speaker TEXT", "a note on the page above it, which the audience does not see" },
-        { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
-        { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
-        { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh ring" },
-        { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
-        { "2P, 0.5H, 1TH ...",
-          "DUR, D: multiples of a timer: d TH H L P E (list timers), R (a round)" },
+    enum {
+        CONDITIONS_AT = COMMAND_COUNT + COUNT_OF(statements),
+        OTHERS_AT = CONDITIONS_AT + CONDITION_COUNT - 1,
     };
-    if (i >= (int)(sizeof all / sizeof all[0])) return false;
-    *syntax = all[i].syntax;
-    *help = all[i].help;
+    if (i >= OTHERS_AT + (int)COUNT_OF(other_syntax)) return false;
+    if (i < COMMAND_COUNT) {
+        *syntax = command_info[i].syntax;
+        *help = command_info[i].help;
+    } else if (i >= CONDITIONS_AT && i < OTHERS_AT) {
+        condition_describe((enum condition_kind)(i - CONDITIONS_AT + 1), syntax, help);
+    } else {
+        const char *const *row =
+            i < CONDITIONS_AT ? statements[i - COMMAND_COUNT] : other_syntax[i - OTHERS_AT];
+        *syntax = row[0];
+        *help = row[1];
+    }
     return true;
 }
 
-/* ---- statements --------------------------------------------------------------------- */
-
-static bool read_text(struct reader *in, struct statement *out) {
-    return reader_text(in, out->command.note, sizeof out->command.note) ? true : reader_fail(in);
-}
-
-static bool read_key(struct reader *in, struct statement *out) {
-    static const char enter[] = "Enter";
-    out->kind = STATEMENT_KEY;
-    if (reader_more(in)) return read_text(in, out);
-    memcpy(out->command.note, enter, sizeof enter);
-    return true;
-}
-
-static bool read_number(struct reader *in, enum want want, int most, struct statement *out) {
-    int64_t number;
-    if (!reader_int(in, want, 1, most, &number)) return reader_fail(in);
-    out->number = (int)number;
-    return true;
-}
-
-static bool read_for_reader(struct reader *in, enum statement_kind kind, struct statement *out) {
-    out->kind = kind;
-    switch (kind) {
-    case STATEMENT_SAY: return !reader_more(in) || read_text(in, out);
-    case STATEMENT_ASK: return command_read(in, &out->command, &out->said) || reader_fail(in);
-    case STATEMENT_WAIT:
-        return reader_word(in, "key") ? read_key(in, out)
-                                      : condition_read(in, false, &out->condition);
-    case STATEMENT_CHOICE: return read_text(in, out);
-    case STATEMENT_ANSWER: return read_number(in, WANT_CHOICE, CHOICES_MAX, out);
-    case STATEMENT_RIDDLE: return condition_read(in, false, &out->condition);
-    case STATEMENT_SLOW: return read_number(in, WANT_FACTOR, 100, out);
-    case STATEMENT_PAUSE:
-    case STATEMENT_END: return true;
-    case STATEMENT_KEY: /* begins with `wait` */
-    case STATEMENT_COMMAND:
-    case STATEMENT_EXPECT:
-    case STATEMENT_KIND_COUNT: break;
-    }
-    UNREACHABLE();
-}
-
-static bool read_any(struct reader *in, struct statement *out) {
-    if (command_read(in, &out->command, &out->said)) return true;
-    if (reader_word(in, "expect")) {
-        out->kind = STATEMENT_EXPECT;
-        return condition_read(in, true, &out->condition);
-    }
-    for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
-        if (kind == STATEMENT_KEY || !reader_word(in, reader_words[kind])) continue;
-        return read_for_reader(in, (enum statement_kind)kind, out);
-    }
-    if (reader_is(in, "until"))
-        return reader_fail_with(in, "`until` stops the dashboard's clock; a scenario has `wait`");
-    return reader_fail(in);
-}
-
-bool statement_needs_no_time(const struct reader *reader) {
-    for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
-        if (reader_is(reader, reader_words[kind])) return true;
-    }
+bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...) {
+    struct text message = text_in(error->message, sizeof error->message);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&message, format, arguments);
+    va_end(arguments);
+    error->column = column;
     return false;
 }
 
-bool statement_read(struct reader *reader, struct statement *out) {
+/* ---- reading and printing -------------------------------------------------------------------- */
+
+static bool read_arguments(struct reader *in, struct statement *out) {
+    char *text = out->command.note;
+    int64_t number = 0;
+    bool read = true;
+    switch ((int)out->kind) {
+    case STATEMENT_EXPECT: return condition_read(in, true, &out->condition);
+    case STATEMENT_SAY: return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
+    case STATEMENT_ASK: return command_read(in, &out->command, &out->words);
+    case STATEMENT_WAIT:
+        if (!reader_word(in, "key")) return condition_read(in, false, &out->condition);
+        out->kind = STATEMENT_KEY;
+        if (reader_more(in)) return reader_text(in, text, NOTE_BYTES);
+        text_copy(text, NOTE_BYTES, "Enter");
+        return true;
+    case STATEMENT_CHOICE: return reader_text(in, text, NOTE_BYTES);
+    case STATEMENT_RIDDLE: return condition_read(in, false, &out->condition);
+    case STATEMENT_ANSWER: read = reader_int(in, WANT_CHOICE, 1, CHOICES_MAX, &number); break;
+    case STATEMENT_SLOW: read = reader_int(in, WANT_FACTOR, 1, 100, &number); break;
+    default: break;
+    }
+    out->number = (int)number;
+    return read;
+}
+
+bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
-    if (!read_any(reader, out) || !reader_end(reader)) return false;
-    memcpy(out->name_column, reader->column, sizeof out->name_column);
-    return true;
+    bool read = command_read(in, &out->command, &out->words);
+    for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
+        if (kind == STATEMENT_KEY || !reader_word(in, words[kind])) continue;
+        out->kind = (enum statement_kind)kind;
+        read = read_arguments(in, out) || reader_fail(in);
+    }
+    if (!read && reader_is(in, "until"))
+        return reader_fail_with(in, "`until` stops the dashboard's clock; a scenario has `wait`");
+    memcpy(out->name_column, in->column, sizeof out->name_column);
+    return read ? reader_end(in) : reader_fail(in);
+}
+
+bool statement_needs_no_time(const struct reader *in) {
+    for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
+        if (reader_is(in, words[kind])) return true;
+    }
+    return false;
 }
 
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
                      struct statement_error *error) {
-    struct reader reader;
-    reader_init(&reader, text, length, nodes);
-    if (statement_read(&reader, out)) return statement_check(out, nodes, error);
-    *error = reader.error;
+    struct reader in;
+    reader_init(&in, text, length, nodes);
+    if (statement_read(&in, out)) return statement_check(out, nodes, error);
+    *error = in.error;
     return false;
 }
 
-/* ---- printing ----------------------------------------------------------------------- */
-
 void statement_print(const struct statement *self, struct text *out) {
-    switch (self->kind) {
-    case STATEMENT_COMMAND: command_print_unresolved(&self->command, &self->said, out); return;
-    case STATEMENT_EXPECT:
-        text_add(out, "expect ");
-        condition_print(&self->condition, out);
-        if (self->condition.lasting || self->condition.kind == CONDITION_OUTAGE) return;
-        text_add(out, " within ");
-        text_add_counted(out, self->condition.span);
+    const struct condition *condition = &self->condition;
+    if (self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK) {
+        if (self->kind == STATEMENT_ASK) text_add(out, "ask ");
+        command_print_unresolved(&self->command, &self->words, out);
         return;
-    case STATEMENT_SAY:
-    case STATEMENT_CHOICE:
-        text_addf(out, "%s%s", reader_words[self->kind], self->command.note[0] == '\0' ? "" : " ");
-        text_add(out, self->command.note);
-        return;
-    case STATEMENT_ASK:
-        text_add(out, "ask ");
-        command_print_unresolved(&self->command, &self->said, out);
-        return;
-    case STATEMENT_WAIT:
-    case STATEMENT_RIDDLE:
-        text_addf(out, "%s ", reader_words[self->kind]);
-        condition_print(&self->condition, out);
-        return;
-    case STATEMENT_KEY:
-        text_add(out, "wait key ");
-        text_add(out, self->command.note);
-        return;
-    case STATEMENT_ANSWER:
-    case STATEMENT_SLOW: text_addf(out, "%s %d", reader_words[self->kind], self->number); return;
-    case STATEMENT_PAUSE:
-    case STATEMENT_END: text_add(out, reader_words[self->kind]); return;
-    case STATEMENT_KIND_COUNT: break;
     }
-    UNREACHABLE();
+    text_add(out, words[self->kind]);
+    if (self->number > 0) text_addf(out, " %d", self->number);
+    if (self->command.note[0] != '\0' || condition->kind != CONDITION_NONE) text_add_char(out, ' ');
+    text_add(out, self->command.note);
+    if (condition->kind != CONDITION_NONE) condition_print(condition, out);
+    if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
+        condition->kind != CONDITION_OUTAGE) {
+        text_add(out, " within ");
+        text_add_counted(out, condition->span);
+    }
 }
 
-/* ---- completion --------------------------------------------------------------------- */
+/* ---- from words to nodes --------------------------------------------------------------------- */
+
+static bool has(uint8_t said, enum who who) {
+    return (said >> who & 1u) != 0;
+}
+
+struct node_set whom_nodes(const struct whom *self, uint8_t said) {
+    const uint8_t nodes = self->elect->nodes, minority = (nodes - 1) / 2;
+    struct node_set found = has(said, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
+    if (has(said, WHO_LEADER) && self->leader != NODE_NONE) found = set_with(found, self->leader);
+    uint8_t node = self->first;
+    for (int place = 0; place < nodes && node != NODE_NONE; place++) {
+        if ((has(said, WHO_NEXT) && place == 1) || (has(said, WHO_OTHERS) && place > 0) ||
+            has(said, place < minority ? WHO_MINORITY : WHO_MAJORITY))
+            found = set_with(found, node);
+        node = self->elect->next[node];
+    }
+    return found;
+}
+
+/* One command per link, or per pair of nodes if it acts in both directions. */
+static int resolve_links(const struct command *command, const uint8_t said[2],
+                         const struct whom *whom, struct command *out) {
+    const struct node_set from =
+        command->x != NODE_NONE ? set_of(command->x) : whom_nodes(whom, said[0]);
+    const struct node_set to =
+        command->y != NODE_NONE ? set_of(command->y) : whom_nodes(whom, said[1]);
+    const enum command_shape shape = command_info[command->kind].shape;
+    const bool both_ways = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
+    int count = 0;
+    for (uint8_t x = 0; x < NODES_MAX; x++) {
+        for (uint8_t y = 0; y < NODES_MAX; y++) {
+            if (x == y || !set_has(from, x) || !set_has(to, y)) continue;
+            if (both_ways && y < x && set_has(from, y) && set_has(to, x)) continue;
+            out[count] = *command;
+            out[count].x = x;
+            out[count++].y = y;
+        }
+    }
+    return count;
+}
+
+int statement_commands(const struct statement *self, const struct whom *whom,
+                       struct command out[STATEMENT_COMMANDS_MAX]) {
+    const uint8_t *said = self->words.who;
+    REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
+    for (int i = 0; i < NODES_MAX; i++) {
+        const bool pinned = (said[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
+        if (has(said[i], WHO_LEADER) && whom->leader == NODE_NONE) return 0;
+        if (pinned && whom->first == NODE_NONE) return 0;
+    }
+
+    struct command command = self->command;
+    if (self->words.delay.unit != DURATION_US)
+        command.delay_us = timers_duration_us(&whom->elect->timers, self->words.delay);
+    if (command_affects_links(command.kind) && (said[0] != 0 || said[1] != 0))
+        return resolve_links(&command, said, whom, out);
+    if (command.group_count == 0) command.who = set_or(command.who, whom_nodes(whom, said[0]));
+
+    /* A node belongs to the group that names it, or else to the first whose word includes it. */
+    struct node_set taken = SET_EMPTY;
+    for (uint8_t i = 0; i < command.group_count; i++) taken = set_or(taken, command.group[i]);
+    for (uint8_t i = 0; i < command.group_count; i++) {
+        command.group[i] = set_or(command.group[i], set_minus(whom_nodes(whom, said[i]), taken));
+        taken = set_or(taken, command.group[i]);
+        if (set_is_empty(command.group[i])) return 0;
+    }
+    *out = command;
+    return 1;
+}
+
+/* ---- checking -------------------------------------------------------------------------------- */
+
+bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error) {
+    const uint16_t *column = self->name_column;
+    uint8_t leftmost = NODE_NONE;
+    for (uint8_t node = nodes; node < NODES_MAX; node++) {
+        if (column[node] > 0 && (leftmost == NODE_NONE || column[node] < column[leftmost]))
+            leftmost = node;
+    }
+    if (leftmost != NODE_NONE)
+        return statement_fail(error, column[leftmost], NO_SUCH_NODE, node_name(leftmost),
+                              node_name(nodes - 1));
+
+    /* Does a word mean nobody?  That does not depend on who leads, so take A. */
+    struct elect_config ring = { .nodes = nodes };
+    for (uint8_t node = 0; node < nodes; node++) ring.next[node] = (node + 1) % nodes;
+    const struct whom whom = { .elect = &ring, .leader = NODE_NONE, .first = 0 };
+    const struct condition *condition = &self->condition;
+    const bool is_command = condition->kind == CONDITION_NONE;
+    const struct unresolved *said = is_command ? &self->words : &condition->words;
+    struct node_set taken = SET_EMPTY;
+    for (int i = 0; i < NODES_MAX; i++) {
+        const struct node_set meant = whom_nodes(&whom, said->who[i]);
+        struct node_set named = i == 0 ? condition->who : condition->among;
+        if (is_command) named = set_or(self->command.who, self->command.group[i]);
+        if (said->who[i] != 0 && !has(said->who[i], WHO_LEADER) && set_is_empty(named)) {
+            if (set_is_empty(meant))
+                return statement_fail(error, said->column[i],
+                                      "`minority` is nobody in a ring of %u nodes", nodes);
+            if (set_is_empty(set_minus(meant, taken)))
+                return statement_fail(
+                    error, said->column[i],
+                    "nobody is left for this group: all are in the groups before it");
+        }
+        if (self->command.group_count > 0) taken = set_or(taken, meant);
+    }
+    return true;
+}
+
+/* A command that is not named here applies to every kind of node. */
+static const char *unsuitable(const struct statement *self, const struct elect_config *nodes) {
+    const enum command_kind kind = self->command.kind;
+    const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
+                        condition_expected(&self->condition) == 1u << PROPERTY_W1;
+    if (nodes->system) {
+        if (writes && !nodes->clients) return "nobody writes: give --client COMMAND";
+        if (kind == COMMAND_DRIFT) return "a real system lives by the clock of this machine";
+        if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || self->command.midway)
+            return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
+                   "exec`";
+    } else if (writes || kind == COMMAND_SHUTDOWN) {
+        return "this is for real systems (ringleader help systems)";
+    } else if (nodes->programs) {
+        if (kind == COMMAND_STALL && self->command.midway)
+            return "only the built-in election has a duty to be frozen in; the nodes run programs";
+    } else if (kind == COMMAND_TELL) {
+        return "the built-in election hears no such messages; `resign` asks a leader to hand over";
+    } else if (kind == COMMAND_DISK) {
+        return "the disks of the built-in election always work; those of programs can fail";
+    }
+    return condition_unsuitable(&self->condition, nodes);
+}
+
+bool statement_suits(const struct statement *self, const struct elect_config *nodes,
+                     struct statement_error *error) {
+    const char *problem = unsuitable(self, nodes);
+    return problem == NULL || statement_fail(error, 1, "%s", problem);
+}
+
+/* ---- completion: parse up to the word at the cursor, and offer what the reader wanted there ----
+ */
 
 void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor) {
-    const size_t typed = cursor - self->start;
-    if (strlen(word) < typed || memcmp(word, text + self->start, typed) != 0) return;
-    if (self->count < CANDIDATES_MAX) self->word[self->count++] = word;
+    if (self->count < CANDIDATES_MAX &&
+        strncmp(word, text + self->start, cursor - self->start) == 0)
+        self->word[self->count++] = word;
 }
 
-/* Where the word at the cursor begins. */
-static size_t word_begin(const char *text, size_t cursor, const char *between) {
-    size_t start = cursor;
-    while (start > 0) {
-        for (const char *at = between; *at != '\0'; at++) {
-            if (text[start - 1] == *at) return start;
-        }
-        start--;
-    }
-    return start;
+static size_t word_start(const char *text, size_t cursor, const char *separators) {
+    while (cursor > 0 && strchr(separators, text[cursor - 1]) == NULL) cursor--;
+    return cursor;
 }
 
-/* What the reader of the text up to out->start has asked for there. */
-static void offer_wanted(const struct reader *reader, const char *text, size_t cursor,
+static void offer_wanted(const struct reader *in, const char *text, size_t cursor,
                          struct candidates *out) {
-    if (reader_more(reader) || (reader->failed && reader->wanted_count == 0)) return;
-    for (int i = 0; i < reader->wanted_count; i++) {
-        if (reader->want[i] == WANT_WORD) {
-            candidates_offer(out, reader->word[i], text, cursor);
-        } else if (reader->want[i] == WANT_NODE) {
-            for (uint8_t node = 0; node < reader->nodes; node++) {
-                if (set_has(reader->named, node)) continue;
-                candidates_offer(out, node_name(node), text, cursor);
-            }
+    if (reader_more(in) || (in->failed && in->wanted_count == 0)) return;
+    for (int i = 0; i < in->wanted_count; i++) {
+        if (in->want[i] == WANT_WORD) candidates_offer(out, in->word[i], text, cursor);
+        for (uint8_t node = 0; node < in->nodes && in->want[i] == WANT_NODE; node++) {
+            if (!set_has(in->named, node)) candidates_offer(out, node_name(node), text, cursor);
         }
     }
     struct text hint = text_in(out->hint, sizeof out->hint);
-    reader_say_wanted(reader, &hint);
+    reader_say_wanted(in, &hint);
 }
 
 void statement_complete(const char *text, size_t length, size_t cursor, uint8_t nodes,
                         struct candidates *out) {
-    struct reader reader;
+    struct reader in;
     struct statement statement;
     REQUIRE(cursor <= length);
-    memset(out, 0, sizeof *out);
-    out->start = word_begin(text, cursor, " \t|>");
-    for (size_t i = 0; i < out->start; i++) {
-        if (text[i] == '#') return;
-    }
-    reader_init(&reader, text, out->start, nodes);
-    (void)statement_read(&reader, &statement);
-    offer_wanted(&reader, text, cursor, out);
+    *out = (struct candidates){ .start = word_start(text, cursor, " \t|>") };
+    if (memchr(text, '#', out->start) != NULL) return;
+    reader_init(&in, text, out->start, nodes);
+    (void)statement_read(&in, &statement);
+    offer_wanted(&in, text, cursor, out);
 }
 
 void condition_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out) {
-    struct reader reader;
+    struct reader in;
     struct condition condition;
-    memset(out, 0, sizeof *out);
-    out->start = word_begin(text, cursor, " \t>");
-    reader_init(&reader, text, out->start, nodes);
-    if (condition_read(&reader, false, &condition)) (void)reader_end(&reader);
-    offer_wanted(&reader, text, cursor, out);
+    *out = (struct candidates){ .start = word_start(text, cursor, " \t>") };
+    reader_init(&in, text, out->start, nodes);
+    if (condition_read(&in, false, &condition)) (void)reader_end(&in);
+    offer_wanted(&in, text, cursor, out);
 }
 
 void settings_complete(const char *text, size_t cursor, struct candidates *out) {
-    struct reader reader;
+    struct reader in;
     struct settings settings;
-    const size_t from = word_begin(text, cursor, ",");
-    memset(out, 0, sizeof *out);
-    out->start = word_begin(text, cursor, " ,=+");
+    const size_t from = word_start(text, cursor, ",");
+    *out = (struct candidates){ .start = word_start(text, cursor, " ,=+") };
     settings_init(&settings);
-    reader_init(&reader, text + from, out->start - from, NODES_MAX);
-    (void)settings_read(&settings, &reader, 1);
-    offer_wanted(&reader, text, cursor, out);
+    reader_init(&in, text + from, out->start - from, NODES_MAX);
+    (void)settings_read(&settings, &in, 1);
+    offer_wanted(&in, text, cursor, out);
 }

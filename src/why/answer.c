@@ -43,7 +43,8 @@ void why_rule(enum protocol_rule rule, struct why *out) {
 bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     if (!rule_broken(state->elect.broken, rule)) return false;
     if (!rule_broken(out->broken, rule))
-        why_say(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name, rule_table[rule].change);
+        why_say(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
+                rule_table[rule].change);
     out->broken = rule_break(out->broken, rule);
     return true;
 }

@@ -86,7 +86,7 @@ static const struct explanation by_reason[WHY_COUNT] = {
         .what_ifs = IF_BOUND | IF_QUORUM},
     [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_BOUND},
     [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
-        .what_if = "had it voted for another in a later term, it would not have voted for this one"},
+        .what_if = "had it voted for another in a later term, it would have refused this one"},
     [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}}, .what_ifs = IF_BOUND},
     [WHY_ANY_TERM] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {NO, TERM_HIGHER}},
         .what_if = IF_RULE_KEPT},

@@ -106,7 +106,8 @@ static void explain_command(const struct state *state, const struct command *com
         }
         say_side(state, rest, out);
     } else if (command->kind == COMMAND_DRIFT) {
-        const uint32_t ppm = (uint32_t)abs(command->drift_ppm), rho = state->elect.timers.drift_ppm;
+        const unsigned ppm = (unsigned)abs(command->drift_ppm);
+        const unsigned rho = (unsigned)state->elect.timers.drift_ppm;
         why_guard(out, ppm <= rho, "within rho: %u ppm %s at %s, rho = %u ppm", ppm,
                   command->drift_ppm < 0 ? "slow" : "fast", why_names(command->who), rho);
         why_so(out, ppm <= rho ? "promises still outlast leases"
@@ -298,7 +299,8 @@ static void explain_list(const struct state *state, const struct event *event, s
                       : "the list changes: not yet, version %u stays %s",
               event->version, why_names(event->members));
     if (elect->policy != QUORUM_ACTIVE)
-        why_so(out, "it does not matter: the quorum of this run is %s", quorum_table[elect->policy].name);
+        why_so(out, "it does not matter: the quorum of this run is %s",
+               quorum_table[elect->policy].name);
     else
         why_so(out, "%u of %u votes are a quorum now",
                quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
@@ -343,8 +345,7 @@ static bool has_nodes(const struct state *state, const struct event *event) {
     case EVENT_SEND:
     case EVENT_DELIVER: return event->from < nodes && event->to < nodes && event->origin < nodes;
     case EVENT_DROP:
-        return !drop_table[event->reason].arrived ||
-               (event->node < nodes && event->origin < nodes);
+        return !drop_table[event->reason].arrived || (event->node < nodes && event->origin < nodes);
     default: return event->node < nodes;
     }
 }
@@ -374,7 +375,8 @@ static void explain_election(const struct state *state, const struct why_case *a
         if (state_leads(state, event->node, event->t_us))
             why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
                    why_time(lease_us));
-        if (!why_broken(state, RULE_STABLE_STORAGE, out))
+        if (why_broken(state, RULE_STABLE_STORAGE, out)) why_so(out, "all that it knew is lost");
+        else
             why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
                    n->term, node_name(n->voted));
         break;
@@ -399,6 +401,8 @@ static void explain_election(const struct state *state, const struct why_case *a
         }
         why_say(out, WHY_IS_RULE, "no rule: the rate of its clock has changed");
         why_so(out, "its promise or lease is the same, but ends at another moment of cluster time");
+        why_if(out, "beyond rho = %d ppm leases may outlast promises",
+               (int)state->elect.timers.drift_ppm);
         why_see(out, "ringleader list statements: drift");
     }
 }

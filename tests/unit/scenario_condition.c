@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario.h"
+#include "scenario/language.h"
 
 enum { NODES = 5 };
 

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario.h"
+#include "scenario/language.h"
 
 /* Timers of these runs: L = P = 100 ms, E = 50 ms, R = 10 ms, so `leader` is
  * waited for L+P+E+4R = 290 ms. */

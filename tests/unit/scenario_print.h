@@ -3,7 +3,7 @@
 #ifndef UNIT_SCENARIO_PRINT_H
 #define UNIT_SCENARIO_PRINT_H
 
-#include "scenario.h"
+#include "scenario/language.h"
 
 static inline void print_line(const struct scenario_line *line, struct text *out) {
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;

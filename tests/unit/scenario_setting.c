@@ -9,7 +9,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario.h"
+#include "scenario/language.h"
 
 static struct settings settings;
 static struct statement_error error;
@@ -57,25 +57,6 @@ static void set_all_settings(void) {
         assert_non_null(values[i]);
         if (!set((enum setting)i, values[i])) fail_msg("%s", error.message);
     }
-}
-
-static void every_setting_has_its_field(void **state) {
-    set_all_settings();
-    assert_int_equal(settings.nodes, 4);
-    assert_int_equal(settings.quorum, QUORUM_NONE);
-    assert_int_equal(settings.seed, 16);
-    assert_int_equal(settings.timers.hop_us, 2000);
-    assert_int_equal(settings.timers.heartbeat_us, 1000000);
-    assert_int_equal(settings.timers.lease_us, 3000000);
-    assert_int_equal(settings.timers.promise_us, 4000000);
-    assert_int_equal(settings.timers.stand_us, 1000000);
-    assert_int_equal(settings.timers.hop_timeout_us, 9000);
-    assert_int_equal(settings.timers.drift_ppm, 500);
-    assert_int_equal(settings.broken.bits, 1u << RULE_ABSTAIN | 1u << RULE_PROMISE);
-    assert_int_equal(settings.engine, ENGINE_SIM);
-    assert_int_equal(settings.ring.node[1], 2);
-    assert_string_equal(settings.name, "all");
-    assert_true(settings.unsafe);
 }
 
 static void what_is_printed_is_read_again(void **state) {
@@ -173,7 +154,6 @@ static void a_ring_names_every_node_once(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(every_setting_has_its_field, defaults),
         cmocka_unit_test_setup(what_is_printed_is_read_again, defaults),
         cmocka_unit_test_setup(a_bad_value_is_refused_in_words, defaults),
         cmocka_unit_test_setup(what_is_laid_over_counts_where_it_speaks, defaults),

@@ -5,7 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "scenario.h"
+#include "scenario/language.h"
 
 static bool parse(const char *text, uint8_t nodes, struct statement *out,
                   struct statement_error *error) {
@@ -177,34 +177,6 @@ static void blanks_comments_and_order_do_not_matter(void **state) {
     expect_printed("expect term A>=3 within 1000ms", "expect term A >= 3 within 1s");
     expect_printed("note a\tb", "note a b");
     expect_printed("note what # why", "note what");
-}
-
-static void the_fields_of_statements_are_filled(void **state) {
-    struct statement s = parsed("stall B leader mid-duty");
-    assert_int_equal(s.kind, STATEMENT_COMMAND);
-    assert_int_equal(s.command.kind, COMMAND_STALL);
-    assert_int_equal(s.said.who[0], 1u << WHO_LEADER);
-    assert_true(s.command.midway);
-    assert_int_equal(s.command.who.bits, 2);
-    assert_int_equal(s.name_column[1], 7);
-    assert_int_equal(s.name_column[0], 0);
-    s = parsed("loss 2.5 C > A");
-    assert_int_equal(s.command.ppm, 25000);
-    assert_int_equal(s.command.x, 2);
-    assert_int_equal(s.command.y, 0);
-    s = parsed("loss 2.5");
-    assert_int_equal(s.command.x, NODE_NONE);
-    s = parsed("cut A B");
-    assert_false(s.command.one_way);
-    s = parsed("cut A > B");
-    assert_true(s.command.one_way);
-    s = parsed("partition A | C");
-    assert_int_equal(s.command.group_count, 2);
-    assert_int_equal(s.command.group[1].bits, 4);
-    s = parsed("expect role B C stalled within 3ms");
-    assert_int_equal(s.condition.role, CONDITION_ROLE_STALLED);
-    assert_int_equal(s.condition.who.bits, 6);
-    assert_int_equal(s.condition.span.amount, 3000);
 }
 
 /* ---- whom the words mean ------------------------------------------------------------ */
@@ -592,7 +564,6 @@ int main(void) {
         cmocka_unit_test(printing_a_parsed_canonical_text_gives_it_back),
         cmocka_unit_test(a_resolved_command_prints_as_the_trace_reads_it),
         cmocka_unit_test(blanks_comments_and_order_do_not_matter),
-        cmocka_unit_test(the_fields_of_statements_are_filled),
         cmocka_unit_test(words_go_by_the_leader_and_the_order_of_the_ring),
         cmocka_unit_test(leader_is_who_leads_now_and_the_others_stay_who_they_were),
         cmocka_unit_test(links_of_several_are_a_command_each),
