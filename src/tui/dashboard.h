@@ -1,8 +1,8 @@
-/* tui/dashboard.h - all that the dashboard knows: the run, what of it is shown, what is open.
+/* tui/dashboard.h - what all parts of the dashboard share: the run, and what is shown of it.
  *
- * Pages read it and draw (tui/pages/pages.h), keys change it (tui/keys.h), the frame loop turns
- * between both (tui/loop.c).  How the ring stands is asked of `view`, a fold of events: nothing
- * here reads a node's memory.  Several MB: there is one, and one thread uses it.
+ * Pages draw it (pages/pages.h), keys change it (keys.c), and the frame loop alternates between the
+ * two (loop.c).  A page's own state is in its file.  The cluster's state comes from `view`, which
+ * is computed from events: nothing here reads a node's memory.  Several MB; one thread uses it.
  */
 #ifndef TUI_DASHBOARD_H
 #define TUI_DASHBOARD_H
@@ -19,7 +19,7 @@ enum { ANSWER_BYTES = 200 };
 struct page; /* tui/pages/pages.h */
 
 struct dashboard {
-    struct event_sink sink; /* the session that is shown tells here */
+    struct event_sink sink; /* receives the events of the session; must be first */
     /* ---- the run */
     struct session *session;   /* the branch that is shown */
     struct playhead playhead;  /* all events so far, and where among them the screen is */
@@ -35,15 +35,15 @@ struct dashboard {
     int64_t present_us;        /* cluster time now, wherever the screen is looking */
     bool up_to_date;           /* all that happened by then is in the history */
     bool live;                 /* false: a recording is shown */
-    bool reading;              /* one of which more is still to be read */
+    bool reading;              /* the recording is not fully read yet */
     bool readonly, paused, ended;
-    uint32_t speed_permille;      /* of the cluster's clock; 0: it follows the story */
-    uint32_t past_speed_permille; /* the same of playing the past */
-    struct pace pace;             /* as the engine was told */
+    uint32_t speed_permille;      /* of the cluster's clock; 0: automatic */
+    uint32_t past_speed_permille; /* the same for playing the past */
+    struct pace pace;             /* as last given to the engine */
 
-    /* ---- what of it is shown */
+    /* ---- what is shown */
     const struct view *view;      /* the present, or the past at the playhead */
-    int64_t now_us;               /* the cluster time of that */
+    int64_t now_us;               /* its cluster time */
     const struct page *page;      /* the full page */
     const struct page *on_top[4]; /* sheets and dialogs, the last one on top */
     int on_top_count;
@@ -52,7 +52,7 @@ struct dashboard {
     /* ---- the answer to the last key, for some seconds */
     char answer[ANSWER_BYTES]; /* "" for none */
     bool answer_bad;
-    bool answer_echo; /* only repeats what was asked for: gone soon, and less than a warning */
+    bool answer_echo; /* it only repeats the command: shown briefly, and any warning replaces it */
     int64_t answered_us;
 
     /* ---- the screen; times are real time */
@@ -61,26 +61,26 @@ struct dashboard {
     bool ascii;
     enum theme theme;
     enum depth depth;
-    bool first_start;  /* nobody has pressed a key yet: say what to try */
-    bool changed;      /* something to be shown has */
+    bool first_start;  /* no key was pressed yet: suggest some */
+    bool changed;      /* the screen must be drawn again */
     int64_t real_us;   /* now */
     int64_t played_us; /* up to which the past has been played */
 
-    /* ---- the end, and what goes on beside the person */
+    /* ---- ending, and what runs besides the keyboard */
     bool over;
     bool suspending; /* ^Z: give the terminal back and stop */
     int code;
-    struct next_run *next; /* this run, and what begins in its place */
+    struct next_run *next; /* this run, and the one that replaces it */
     struct played played;
     struct script *script; /* keys from a file; NULL: none, or over */
     struct cast *cast;     /* NULL: nothing is recorded */
 
-    /* ---- from here on it stays when another run takes the place of this one */
-    bool projector; /* for the last row of a hall */
+    /* ---- from here on, members are kept when another run begins */
+    bool projector; /* large and bright, for a lecture hall */
     bool rehearsal; /* the speaker's notes are on the screen */
 };
 
-/* How all stands now, wherever the screen is looking. */
+/* The present, even while the screen shows the past. */
 static inline const struct view *present_view(const struct dashboard *d) {
     return history_newest(&d->playhead.history);
 }
@@ -89,7 +89,7 @@ static inline const struct state_node *selected_node(const struct dashboard *d) 
     return &d->view->state->node[d->selected];
 }
 
-/* Only a key would move what is shown. */
+/* True if only a key would move the time that is shown. */
 static inline bool time_stands(const struct dashboard *d) {
     return d->playhead.past ? !d->playhead.playing : !d->live || d->paused || d->ended;
 }
@@ -102,27 +102,27 @@ void answer_with(struct dashboard *d, const char *format, ...)
 /* Returns false. */
 bool answer_refuse(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* The same, but empty: the caller may fill the text. */
+/* Clears the answer and returns it for the caller to fill. */
 struct text answer_begin(struct dashboard *d, bool bad);
 
 /* ---- the ring */
 
 /* May a key act on the ring?  If not, the answer says why. */
 bool may_act(struct dashboard *d);
-/* A command of this kind that names nobody yet. */
+/* A command of this kind that names no node yet. */
 struct command command_of(enum command_kind kind);
-/* Why no key can act on the ring here; NULL: it can.  In the past that is why no branch begins. */
+/* Why no key can act on the ring here; NULL: it can.  In the past, acting needs a branch. */
 const char *why_not_act(const struct dashboard *d);
 const char *why_no_branch(const struct dashboard *d);
 
-/* The playhead has moved, or the present: what is shown is another moment. */
+/* Updates `view` and `now_us` after the playhead or the present has moved. */
 void show_moment(struct dashboard *d);
 /* Cluster time of the newest event, or of the present. */
 int64_t newest_us(const struct dashboard *d);
-/* Events that are folded into what is shown. */
+/* The number of events up to the time that is shown. */
 size_t shown_events(const struct dashboard *d);
 
-/* Where everything is. */
+/* The rows of the screen at its current size. */
 void layout_of(const struct dashboard *d, struct layout *out);
 
 /* ---- what shared keys do (keys.c has their table); code: the key that was pressed */
