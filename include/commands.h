@@ -3,7 +3,7 @@
  * To add a command, write src/commands/cmd_NAME.c, which defines `cmd_NAME`, and add one line to
  * SUBCOMMANDS.  Parsing, --help, the man page and shell completions follow from that.  A command
  * reads its options with options_has() and its kin (run.h), and prints with a writer (io.h).
- * cmd_why.c is a short example.
+ * cmd_replay.c shows how to read a trace, and cmd_why.c how to use a writer.
  */
 #ifndef COMMANDS_H
 #define COMMANDS_H

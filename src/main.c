@@ -15,22 +15,6 @@
 #include "systems.h"
 #include "tui.h"
 
-/* With 0, 1 or 2 closed the first pipe would become stdin or stdout and our text
- * would end up on the ring. */
-static void open_standard_descriptors(void) {
-    for (int fd = 0; fd <= 2; fd++) {
-        if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF) continue;
-        if (open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY) != fd) _exit(EXIT_ENVIRONMENT);
-    }
-}
-
-/* A reader that went away and a file that may not grow are errors of write(). */
-static void let_writing_fail(void) {
-    const struct sigaction action = { .sa_handler = SIG_IGN };
-    sigaction(SIGPIPE, &action, NULL);
-    sigaction(SIGXFSZ, &action, NULL);
-}
-
 /* An assertion failed: restore the terminal, say so.  Async-signal-safe. */
 static void on_require_failed(const char *text) {
     static const char advice[] =
@@ -46,14 +30,22 @@ int main(int argc, char **argv) {
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0) member_main();
-    open_standard_descriptors();
+    /* With 0, 1 or 2 closed, the first pipe would take its place and our text would go to a node.
+     */
+    for (int fd = 0; fd <= 2; fd++) {
+        if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF) continue;
+        if (open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY) != fd) return EXIT_ENVIRONMENT;
+    }
     /* All our text is UTF-8, and its width must not depend on the user's locale. */
     if (setlocale(LC_CTYPE, "C.UTF-8") == NULL) setlocale(LC_CTYPE, "");
     if (getenv("COMP_LINE") != NULL) { /* a shell asks what can stand there */
         return (int)completion_answer(getenv("COMP_LINE"));
     }
     require_on_failure = on_require_failed;
-    let_writing_fail();
+    /* A closed pipe and a limit on file size are to be errors of write(). */
+    const struct sigaction ignore = { .sa_handler = SIG_IGN };
+    sigaction(SIGPIPE, &ignore, NULL);
+    sigaction(SIGXFSZ, &ignore, NULL);
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     const int code = subcommand_run(&options);

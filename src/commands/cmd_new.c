@@ -1,16 +1,14 @@
-/* `new`: a node's program to begin with, or a copy of a scenario or of a real system's file. */
+/* `new`: a node program to start from, or a copy of a scenario or of a real system's file. */
 #include <errno.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "commands.h"
 
-/* Where the text says NAME, it is the file's. */
-static void put(FILE *out, const struct builtin *program, const char *path) {
-    static const char name[] = "NAME";
-    const char *at = program->bytes;
+/* The template names its own file as NAME. */
+static void print_template(FILE *out, const char *path) {
+    const char *at = gallery_find("new")->bytes;
     struct text whole = text_local(16000);
-    for (const char *next; (next = strstr(at, name)) != NULL; at = next + strlen(name)) {
+    for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
         text_add_n(&whole, at, (size_t)(next - at));
         text_add_argument(&whole, path);
     }
@@ -18,49 +16,44 @@ static void put(FILE *out, const struct builtin *program, const char *path) {
     print_lines(out, whole.at);
 }
 
-/* The built-in scenario that a file of this name is a copy of; NULL: none. */
-static const struct builtin *scenario_named(const char *path, const char *end) {
-    const char *slash = strrchr(path, '/'), *base = slash != NULL ? slash + 1 : path;
-    struct text name = text_local(NAME_BYTES);
-    if (end == NULL || strcmp(end, ".ring") != 0) return NULL;
-    text_add_n(&name, base, (size_t)(end - base));
-    return builtin_find(name.at);
-}
-
-static int new_main(const struct options *options) {
-    const char *path = options->operands[0], *end = strrchr(path, '.');
-    const struct builtin *program = gallery_find("new");
-    const struct builtin *system = system_find(options->settings.programs.command);
-    const struct builtin *scenario = system == NULL ? scenario_named(path, end) : NULL;
+static int new_main(const struct options *line) {
+    const char *path = line->operands[0], *slash = strrchr(path, '/');
+    const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');
+    const struct builtin *original = system_find(line->settings.programs.command);
+    const bool is_scenario = original == NULL && dot != NULL && text_equal(dot, ".ring");
+    struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
     struct err_info info;
-    if (options->program != NULL && system == NULL)
-        return setup_refuse("new: behind -- stands the system to copy (ringleader list systems)");
-    if (scenario == NULL && system == NULL && end != NULL && strcmp(end, ".ring") == 0) {
-        return setup_refuse("new: `%.100s`: a copy of a built-in scenario has its name "
-                            "(ringleader list scenarios)",
-                            path);
-    }
-    if (scenario == NULL && (end == NULL || strcmp(end, ".py") != 0)) {
+    if (line->program != NULL && original == NULL)
+        return setup_refuse("new: after -- comes the system to copy (ringleader list systems)");
+    if (is_scenario) {
+        text_add_n(&name, base, (size_t)(dot - base));
+        original = builtin_find(name.at);
+        if (original == NULL)
+            return setup_refuse("new: `%.100s`: a copy of a built-in scenario has its name "
+                                "(ringleader list scenarios)",
+                                path);
+    } else if (dot == NULL || !text_equal(dot, ".py")) {
         return setup_refuse("new: `%.100s`: what it writes is Python: ringleader new NAME.py (any "
                             "language will do: ringleader help nodes)",
                             path);
     }
+
     FILE *out = output_new(path, false, &info);
     if (out == NULL) return setup_fail(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
-    if (system != NULL) print_lines(out, system->bytes);
-    else if (scenario != NULL) print_lines(out, scenario->bytes);
-    else put(out, program, path);
+    if (original != NULL) print_lines(out, original->bytes);
+    else print_template(out, path);
     const enum err err = output_close(out, path, &info);
-    if (err != ERR_NONE || scenario != NULL) return setup_fail(err, &info);
+    if (err != ERR_NONE || is_scenario) return setup_fail(err, &info);
+
     (void)chmod(path, 0755);
-    if (system != NULL) {
-        print_command(stdout,
-                      path[0] == '/' ? "watch it: ringleader -- " : "watch it: ringleader -- ./",
-                      path);
-        return EXIT_HOLDS;
-    }
-    print_command(stdout, "watch it: ringleader -n 3 -- python3 ", path);
-    print_command(stdout, "test it:  ringleader run leader-dies --engine sim -- python3 ", path);
+    text_add_shell_word(&quoted, path);
+    if (original != NULL)
+        print(stdout, "watch it: ringleader -- %s%s\n", path[0] == '/' ? "" : "./", quoted.at);
+    else
+        print(stdout,
+              "watch it: ringleader -n 3 -- python3 %s\n"
+              "test it:  ringleader run leader-dies --engine sim -- python3 %s\n",
+              quoted.at, quoted.at);
     return EXIT_HOLDS;
 }
 

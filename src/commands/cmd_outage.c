@@ -3,25 +3,23 @@
 
 #include "commands.h"
 
-/* ---- JSON ------------------------------------------------------------------------------------ */
-
-static void put_time(struct writer *json, const char *key, int64_t t_us) {
+static void put_time(struct writer *out, const char *key, int64_t t_us) {
     struct text text = text_local(40);
     calendar_add_date(&text, t_us, true);
     text_add(&text, "T");
     calendar_add_time(&text, t_us, 3);
     text_add(&text, "Z");
-    writer_put(json, key, text.at);
+    writer_put(out, key, text.at);
 }
 
 /* KEY is the best guess, KEY_earliest and KEY_latest what is sure. */
-static void put_span(struct writer *json, const char *key, struct span span, int64_t t_us) {
+static void put_span(struct writer *out, const char *key, struct span span, int64_t t_us) {
     struct text earliest = text_local(32), latest = text_local(32);
     text_addf(&earliest, "%s_earliest", key);
     text_addf(&latest, "%s_latest", key);
-    put_time(json, key, t_us);
-    put_time(json, earliest.at, span.from_us);
-    put_time(json, latest.at, span.to_us + US_PER_MS - 1);
+    put_time(out, key, t_us);
+    put_time(out, earliest.at, span.from_us);
+    put_time(out, latest.at, span.to_us + US_PER_MS - 1);
 }
 
 static int64_t best_guess_us(struct span span) {
@@ -29,166 +27,156 @@ static int64_t best_guess_us(struct span span) {
 }
 
 /* Where their ranges overlap, the guesses are still in order. */
-static void put_from_until(struct writer *json, struct span from, struct span until) {
+static void put_from_until(struct writer *out, struct span from, struct span until) {
     const int64_t from_us = best_guess_us(from) < until.to_us ? best_guess_us(from) : until.to_us;
-    put_span(json, "from", from, from_us);
-    put_span(json, "until", until, best_guess_us(until) > from_us ? best_guess_us(until) : from_us);
+    put_span(out, "from", from, from_us);
+    put_span(out, "until", until, best_guess_us(until) > from_us ? best_guess_us(until) : from_us);
 }
 
 /* To the millisecond: 2.301. */
-static void put_seconds(struct writer *json, const char *key, int64_t us) {
+static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const int64_t ms = us / US_PER_MS;
     struct text digits = text_local(32);
     if (ms < 0) text_add_char(&digits, '-');
     text_add_decimal(&digits, ms < 0 ? -ms : ms, 1000);
-    writer_literal(json, key, digits.at, NULL);
+    writer_literal(out, key, digits.at, NULL);
 }
 
-static void put_length(struct writer *json, struct length length) {
-    put_seconds(json, "least_s", length.least_us);
-    put_seconds(json, "most_s", length.most_us + US_PER_MS - 1);
-    writer_bool(json, "assumes_clocks_agree", length.assumed, NULL);
+static void put_length(struct writer *out, struct length length) {
+    put_seconds(out, "least_s", length.least_us);
+    put_seconds(out, "most_s", length.most_us + US_PER_MS - 1);
+    writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
 }
 
-static void put_line(struct writer *json, const char *key, const struct entry *entry) {
+static void put_line(struct writer *out, const char *key, const struct entry *entry) {
     if (entry == NULL) return;
-    writer_begin(json, key, '{');
-    writer_put(json, "file", entry->log->path);
-    writer_put(json, "line", entry->fact->line_no);
-    writer_put(json, "text", entry->fact->text);
-    writer_end(json);
+    writer_begin(out, key, '{');
+    writer_put(out, "file", entry->log->path);
+    writer_put(out, "line", entry->fact->line_no);
+    writer_put(out, "text", entry->fact->text);
+    writer_end(out);
 }
 
-static void put_leaders(struct writer *json, const struct account *account) {
-    writer_begin(json, "leaders", '[');
+static void put_leaders(struct writer *out, const struct account *account) {
+    writer_begin(out, "leaders", '[');
     for (size_t i = 0; i < account->reign_count; i++) {
         const struct reign *reign = &account->reigns[i];
-        writer_begin(json, NULL, '{');
-        writer_string(json, "node", account->member[reign->member].name, NULL);
-        if (reign->term != FACT_NO_TERM) writer_put(json, "term", reign->term);
-        put_from_until(json, reign->from, reign->until);
-        put_time(json, "said_until", reign->said.to_us);
-        writer_put(json, "ended", ending_name(reign->ending));
-        writer_bool(json, "inferred", ending_is_inferred(reign->ending), NULL);
-        writer_bool(json, "led_before", reign->before, NULL);
-        writer_bool(json, "went_on", reign->again, NULL);
-        writer_bool(json, "hearsay", reign->hearsay, NULL);
-        put_line(json, "first_line", reign->began);
-        put_line(json, "last_line", reign->ended);
-        writer_end(json);
+        writer_begin(out, NULL, '{');
+        writer_put(out, "node", account->member[reign->member].name);
+        if (reign->term != FACT_NO_TERM) writer_put(out, "term", reign->term);
+        put_from_until(out, reign->from, reign->until);
+        put_time(out, "said_until", reign->said.to_us);
+        writer_put(out, "ended", ending_name(reign->ending));
+        writer_bool(out, "inferred", ending_is_inferred(reign->ending), NULL);
+        writer_bool(out, "led_before", reign->before, NULL);
+        writer_bool(out, "went_on", reign->again, NULL);
+        writer_bool(out, "hearsay", reign->hearsay, NULL);
+        put_line(out, "first_line", reign->began);
+        put_line(out, "last_line", reign->ended);
+        writer_end(out);
     }
-    writer_end(json);
+    writer_end(out);
 }
 
-static void put_outages(struct writer *json, const struct account *account) {
-    writer_begin(json, "outages", '[');
+static void put_outages(struct writer *out, const struct account *account) {
+    writer_begin(out, "outages", '[');
     for (size_t i = 0; i < account->gap_count; i++) {
         const struct gap *gap = &account->gaps[i];
-        writer_begin(json, NULL, '{');
-        put_from_until(json, gap->from, gap->until);
-        put_length(json, gap->length);
-        writer_bool(json, "one_side", gap->one_side, NULL);
-        writer_bool(json, "open", gap->before == NULL || gap->after == NULL, NULL);
-        writer_end(json);
+        writer_begin(out, NULL, '{');
+        put_from_until(out, gap->from, gap->until);
+        put_length(out, gap->length);
+        writer_bool(out, "one_side", gap->one_side, NULL);
+        writer_bool(out, "open", gap->before == NULL || gap->after == NULL, NULL);
+        writer_end(out);
     }
-    writer_end(json);
+    writer_end(out);
 }
 
-static void put_two_leaders(struct writer *json, const struct account *account) {
-    writer_begin(json, "two_leaders", '[');
+static void put_two_leaders(struct writer *out, const struct account *account) {
+    writer_begin(out, "two_leaders", '[');
     for (size_t i = 0; i < account->overlap_count; i++) {
         const struct overlap *overlap = &account->overlaps[i];
-        writer_begin(json, NULL, '{');
-        writer_begin(json, "nodes", '[');
-        writer_string(json, NULL, account->member[overlap->older->member].name, NULL);
-        writer_string(json, NULL, account->member[overlap->newer->member].name, NULL);
-        writer_end(json);
-        put_from_until(json, overlap->from, overlap->until);
-        put_length(json, overlap->length);
-        writer_bool(json, "can_have_acted", overlap->can_have_acted, NULL);
-        writer_bool(json, "proven", overlap->proven, NULL);
-        writer_end(json);
+        writer_begin(out, NULL, '{');
+        writer_begin(out, "nodes", '[');
+        writer_put(out, NULL, account->member[overlap->older->member].name);
+        writer_put(out, NULL, account->member[overlap->newer->member].name);
+        writer_end(out);
+        put_from_until(out, overlap->from, overlap->until);
+        put_length(out, overlap->length);
+        writer_bool(out, "can_have_acted", overlap->can_have_acted, NULL);
+        writer_bool(out, "proven", overlap->proven, NULL);
+        writer_end(out);
     }
-    writer_end(json);
+    writer_end(out);
 }
 
 /* A clock of which nothing is known gets no number. */
-static void put_clocks(struct writer *json, const struct account *account) {
-    writer_begin(json, "clocks", '[');
+static void put_clocks(struct writer *out, const struct account *account) {
+    writer_begin(out, "clocks", '[');
     for (const struct member *member = account->member; member < account->member + account->members;
          member++) {
         if (!member->has_log || member_within_us(member) == TIME_NEVER) continue;
-        writer_begin(json, NULL, '{');
-        writer_string(json, "node", member->name, NULL);
-        put_seconds(json, "ahead_s", member->ahead_us);
-        put_seconds(json, "within_s",
+        writer_begin(out, NULL, '{');
+        writer_put(out, "node", member->name);
+        put_seconds(out, "ahead_s", member->ahead_us);
+        put_seconds(out, "within_s",
                     member_within_us(member) +
                         (member_within_us(member) > 0 ? 2 * US_PER_MS - 1 : 0));
-        if (member->jump_us != 0) put_seconds(json, "jumped_s", member->jump_us);
-        if (member->jump_us != 0) put_time(json, "jumped_near", member->jumped_us);
-        writer_end(json);
+        if (member->jump_us != 0) put_seconds(out, "jumped_s", member->jump_us);
+        if (member->jump_us != 0) put_time(out, "jumped_near", member->jumped_us);
+        writer_end(out);
     }
-    writer_end(json);
-    writer_begin(json, "clocks_unknown", '[');
+    writer_end(out);
+    writer_begin(out, "clocks_unknown", '[');
     for (const struct member *member = account->member; member < account->member + account->members;
          member++) {
         if (member->has_log && member_within_us(member) == TIME_NEVER)
-            writer_string(json, NULL, member->name, NULL);
+            writer_put(out, NULL, member->name);
     }
-    writer_end(json);
-    writer_bool(json, "assumes_clocks_agree", account_assumes_clocks(account), NULL);
+    writer_end(out);
+    writer_bool(out, "assumes_clocks_agree", account_assumes_clocks(account), NULL);
 }
 
-struct json_listener {
-    struct listener listener;
-    struct writer json;
+/* Takes the lines of the story. */
+struct line_writer {
+    struct listener listener; /* first, so that put_story_line() finds the rest */
+    struct writer writer;
 };
 
-static void hear_as_json(struct listener *listener, const char *line) {
-    writer_put(&((struct json_listener *)listener)->json, NULL, line); /* its first member */
+static void put_story_line(struct listener *listener, const char *line) {
+    writer_show(&((struct line_writer *)listener)->writer, NULL, line, "%s\n");
 }
 
-static void print_json(const struct account *account, bool all) {
-    struct json_listener out = { { hear_as_json }, { .out = stdout, .json = true } };
-    struct writer *json = &out.json;
-    writer_begin(json, NULL, '{');
-    writer_string(json, "system", account->system->name, NULL);
-    writer_put(json, "group", account->group);
-    put_time(json, "from", account->logs.from_us);
-    put_time(json, "until", account->logs.to_us);
-    writer_bool(json, "zone_known", account->zoned, NULL);
-    writer_bool(json, "year_known", account->dated, NULL);
-    put_leaders(json, account);
-    put_outages(json, account);
-    put_two_leaders(json, account);
-    put_clocks(json, account);
-    writer_begin(json, "lines", '{');
-    writer_put(json, "read", account->facts->lines);
-    writer_put(json, "understood", account_lines(account));
-    writer_put(json, "without_time", account->facts->unstamped);
-    writer_put(json, "damaged", account->facts->damaged);
-    writer_end(json);
-    writer_begin(json, "story", '[');
-    account_tell(account, all, &out.listener);
-    writer_end(json);
-    writer_begin(json, "limits", '[');
-    account_tell_limits(account, &out.listener);
-    writer_end(json);
-    writer_end(json);
-}
-
-/* ---- words ----------------------------------------------------------------------------------- */
-
-static void hear_as_text(struct listener *listener, const char *line) {
-    (void)listener;
-    print(stdout, "%s\n", line);
-}
-
-static void print_story(const struct account *account, bool all) {
-    struct listener out = { hear_as_text };
-    account_tell(account, all, &out);
-    print(stdout, "\n");
-    account_tell_limits(account, &out);
+/* The text has only the story and its limits. */
+static void put_account(const struct account *account, const struct options *options) {
+    struct line_writer lines = { { put_story_line },
+                                 { .out = stdout, .json = options_json(options) } };
+    struct writer *out = &lines.writer;
+    writer_begin(out, NULL, '{');
+    writer_put(out, "system", account->system->name);
+    writer_put(out, "group", account->group);
+    put_time(out, "from", account->logs.from_us);
+    put_time(out, "until", account->logs.to_us);
+    writer_bool(out, "zone_known", account->zoned, NULL);
+    writer_bool(out, "year_known", account->dated, NULL);
+    put_leaders(out, account);
+    put_outages(out, account);
+    put_two_leaders(out, account);
+    put_clocks(out, account);
+    writer_begin(out, "lines", '{');
+    writer_put(out, "read", account->facts->lines);
+    writer_put(out, "understood", account_lines(account));
+    writer_put(out, "without_time", account->facts->unstamped);
+    writer_put(out, "damaged", account->facts->damaged);
+    writer_end(out);
+    writer_begin(out, "story", '[');
+    account_tell(account, options_has(options, "all"), &lines.listener);
+    writer_end(out);
+    writer_text(out, "\n");
+    writer_begin(out, "limits", '[');
+    account_tell_limits(account, &lines.listener);
+    writer_end(out);
+    writer_end(out);
 }
 
 static enum err explain(const struct options *options, struct err_info *info) {
@@ -221,7 +209,6 @@ static enum err write_trace(struct recording *recording, const struct options *o
 static int outage_main(const struct options *options) {
     static struct recording recording;
     const char *trace = options_text(options, "trace");
-    const bool all = options_has(options, "all");
     struct err_info info = { "" };
     if (options_has(options, "explain")) return setup_fail(explain(options, &info), &info);
     if (options->operand_count == 0)
@@ -230,7 +217,7 @@ static int outage_main(const struct options *options) {
     enum err err = recording_take_logs(&recording, options, &info);
     if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
-        (options_json(options) ? print_json : print_story)(recording.account, all);
+        put_account(recording.account, options);
     recording_close(&recording);
     return setup_fail(err, &info);
 }

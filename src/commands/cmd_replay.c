@@ -22,7 +22,6 @@ static int print_events(const struct options *line) {
     narrator_header(&narrator, &recording.header);
     while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == ENGINE_EVENT) {
         narrator_event(&narrator, &event);
-        output_note(stdout);
         violated |= event.kind == EVENT_VIOLATION && !event.expected;
     }
     recording_close(&recording);

@@ -2,9 +2,6 @@
  *
  * Each fault gets a fresh cluster: systems remember an earlier one for minutes. */
 
-#include <string.h>
-#include <time.h>
-
 #include "commands.h"
 #include "systems.h"
 
@@ -169,77 +166,58 @@ static const char *last_leader(const struct row *row) {
     return set_has(leaders, row->old) ? "old" : set_has(leaders, row->next) ? "next" : "other";
 }
 
-static void print_seconds(int64_t us) {
-    if (us == TIME_NEVER || us < 50 * US_PER_MS) print(stdout, "%7s", us == TIME_NEVER ? "-" : "0");
-    else print(stdout, "%7.1f", (double)us / US_PER_S);
+/* In the text it is a column of seconds, or is left out. */
+static void put_duration(struct writer *out, const char *key, int64_t us, bool in_text) {
+    writer_time(out, key, us, NULL);
+    if (!in_text) return;
+    if (us == TIME_NEVER || us < 50 * US_PER_MS)
+        writer_text(out, "%7s", us == TIME_NEVER ? "-" : "0");
+    else writer_text(out, "%7.1f", (double)us / US_PER_S);
 }
 
-static void print_row(const char *name, const struct row *row, bool clients) {
-    print(stdout, "%-12s", name);
-    print_seconds(row->next_us);
-    for (int phase = DURING; phase < OVER; phase++) {
-        print_seconds(row->figure_us[phase][clients ? NO_WRITES : NO_LEADER]);
-        print_seconds(row->figure_us[phase][TWO_LEAD]);
-        print_seconds(row->figure_us[phase][TWO_WRITE]);
-    }
-    print(stdout, "%7s%8s\n", last_leader(row),
-          row->read_back || row->gone > 0 ? short_count(row->gone).at : "-");
-    if (row->remark[0] != '\0') print(stdout, "             %s\n", row->remark);
-}
-
-static void put_us(struct writer *out, const char *key, int64_t us) {
-    if (us == TIME_NEVER) writer_string(out, key, NULL, NULL);
-    else writer_put(out, key, us);
-}
-
-static void put_row(struct writer *out, const char *name, const struct row *row) {
-    static const char *const keys[] = { "no_writes_us", "two_leaders_us", "two_writers_us",
-                                        "no_leader_us" };
+static void put_row(struct writer *out, const char *name, const struct row *row, bool clients) {
     writer_begin(out, NULL, '{');
-    writer_put(out, "fault", name);
-    put_us(out, "next_leader_us", row->next_us);
+    writer_show(out, "fault", name, "%-12s");
+    put_duration(out, "next_leader_us", row->next_us, true);
     for (int phase = DURING; phase < OVER; phase++) {
+        const int64_t *figure_us = row->figure_us[phase];
         writer_begin(out, phase == DURING ? "during" : "after", '{');
-        for (int i = 0; i < FIGURE_COUNT; i++) put_us(out, keys[i], row->figure_us[phase][i]);
+        put_duration(out, "no_writes_us", figure_us[NO_WRITES], clients);
+        put_duration(out, "no_leader_us", figure_us[NO_LEADER], !clients);
+        put_duration(out, "two_leaders_us", figure_us[TWO_LEAD], true);
+        put_duration(out, "two_writers_us", figure_us[TWO_WRITE], true);
         writer_end(out);
     }
-    writer_put(out, "leader", last_leader(row));
+    writer_show(out, "leader", last_leader(row), "%7s");
     writer_put(out, "confirmed", row->confirmed);
     writer_put(out, "gone", row->gone);
     writer_put(out, "read_back", row->read_back);
-    writer_string(out, "remark", row->remark, NULL);
+    writer_text(out, "%8s\n", row->read_back || row->gone > 0 ? short_count(row->gone).at : "-");
+    writer_show(out, "remark", row->remark, row->remark[0] != '\0' ? "             %s\n" : NULL);
     writer_end(out);
 }
 
-/* json: NULL for text. */
-static void begin_table(const struct trace_header *header, int64_t lasts_us, struct writer *json) {
+static void begin_table(struct writer *out, const struct trace_header *header, int64_t lasts_us) {
     const char *none = header->elect.clients ? "writes" : "leader";
-    const time_t now = time(NULL);
-    struct text system = text_local(100);
-    char date[16] = "";
-    struct tm day;
-    if (gmtime_r(&now, &day) != NULL) (void)strftime(date, sizeof date, "%Y-%m-%d", &day);
-    if (json != NULL) {
-        writer_begin(json, NULL, '{');
-        writer_put(json, "version", program_version);
-        writer_string(json, "date", date, NULL);
-        writer_string(json, "program", header->programs.command, NULL);
-        writer_string(json, "system", header->programs.system, NULL);
-        writer_string(json, "timeouts", header->programs.timeouts, NULL);
-        writer_put(json, "nodes", header->elect.nodes);
-        writer_put(json, "fault_us", lasts_us);
-        writer_begin(json, "faults", '[');
-        return;
-    }
+    struct text system = text_local(100), date = text_local(16);
     header_add_system(header, &system);
-    print(stdout, "%s%s%s\n%d nodes, %s; each fault lasts %s; times in seconds\n",
-          header->programs.command, system.length > 0 ? ": " : "", system.at, header->elect.nodes,
-          date, short_seconds(lasts_us).at);
-    print(stdout,
-          "             ---- during the fault ----- -------- after it ---------\n"
-          "               next     no    two    two     no    two    two    who  writes\n"
-          "             leader %s   lead  write %s   lead  write  leads    gone\n",
-          none, none);
+    calendar_add_date(&date, clock_of_day_us(), true);
+    writer_begin(out, NULL, '{');
+    writer_put(out, "version", program_version);
+    writer_show(out, "program", header->programs.command, "%s");
+    writer_put(out, "system", header->programs.system);
+    writer_put(out, "timeouts", header->programs.timeouts);
+    if (system.length > 0) writer_text(out, ": %s", system.at);
+    writer_show(out, "nodes", header->elect.nodes, "\n%s nodes, ");
+    writer_show(out, "date", date.at, "%s; ");
+    writer_put(out, "fault_us", lasts_us);
+    writer_text(out,
+                "each fault lasts %s; times in seconds\n"
+                "             ---- during the fault ----- -------- after it ---------\n"
+                "               next     no    two    two     no    two    two    who  writes\n"
+                "             leader %s   lead  write %s   lead  write  leads    gone\n",
+                short_seconds(lasts_us).at, none, none);
+    writer_begin(out, "faults", '[');
 }
 
 /* ---- all of it -------------------------------------------------------------------------- */
@@ -251,7 +229,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
     struct complaints wrong;
     if (options->operand_count > 0 && options->program != NULL)
         return setup_refuse(
-            "survey: the system stands before its options: ringleader survey -- %.60s OPTION...",
+            "survey: the system comes before its options: ringleader survey -- %.60s OPTION...",
             options->operands[0]);
     if (options->operand_count > 0)
         (void)settings_set_program(&settings, options->operands[0], &error);
@@ -268,8 +246,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
 
 static int survey_main(const struct options *options) {
     const uint64_t chosen = options_number(options, "only", UINT64_MAX);
-    struct writer *json =
-        options_json(options) ? &(struct writer){ .out = stdout, .json = true } : NULL;
+    struct writer out = { .out = stdout, .json = options_json(options) };
     struct trace_header header = { .seed = 0 };
     struct err_info info;
     struct row row;
@@ -282,17 +259,16 @@ static int survey_main(const struct options *options) {
     const int64_t lasts_us =
         options_us(options, "for", header.programs.failover_us + 15 * US_PER_S);
     signals_install();
-    begin_table(&header, lasts_us, json);
+    begin_table(&out, &header, lasts_us);
     for (int i = 0; i < FAULT_COUNT && fflush(stdout) == 0; i++) {
         if ((chosen >> i & 1) == 0) continue;
         code = exit_code_worse(code, play(options, &header, &faults[i], lasts_us, &row));
         if (row.phase != OVER) break;
-        if (json != NULL) put_row(json, faults[i].name, &row);
-        else print_row(faults[i].name, &row, header.elect.clients);
+        put_row(&out, faults[i].name, &row, header.elect.clients);
     }
     output_note(stdout);
-    if (json != NULL) writer_end(json);
-    if (json != NULL) writer_end(json);
+    writer_end(&out);
+    writer_end(&out);
     return code;
 }
 

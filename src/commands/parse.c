@@ -62,7 +62,8 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
     return count;
 }
 
-const struct option_row *subcommand_option(const struct subcommand *self, const char *name) {
+/* NULL: the command has no option of this name. */
+static const struct option_row *find_option(const struct subcommand *self, const char *name) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(self, rows);
     for (int i = 0; i < count; i++) {
@@ -204,8 +205,8 @@ enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 /* Is `name` an option of other commands only?  getopt may have taken it for an abbreviation. */
 static bool is_foreign(const struct subcommand *command, const char *name) {
     const struct subcommand *const *other = subcommands;
-    while (*other != NULL && subcommand_option(*other, name) == NULL) other++;
-    return *other != NULL && subcommand_option(command, name) == NULL;
+    while (*other != NULL && find_option(*other, name) == NULL) other++;
+    return *other != NULL && find_option(command, name) == NULL;
 }
 
 static enum err take_options(struct options *self, const struct subcommand *command, int argc,
@@ -239,7 +240,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
             return err_say(info, ERR_USAGE, "%s does not belong to `%s` (ringleader %s --help)",
                            typed.at, command->name, command->name);
         if (answer == ':') return err_say(info, ERR_USAGE, "`%s` needs a value", typed.at);
-        if (bad && subcommand_option(command, typed.at + 2) != NULL)
+        if (bad && find_option(command, typed.at + 2) != NULL)
             return err_say(info, ERR_USAGE, "`%s` takes no value", typed.at);
         if (bad)
             return err_say(info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)",
@@ -255,21 +256,6 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     return ERR_NONE;
 }
 
-/* `-- ./start.sh --state ./state.sh`: a program may have an option of that name, too, but hardly
- * one that takes the path of another program. */
-static bool take_late_command(struct options *self, const char *option, const char *command) {
-    const enum setting setting = text_equal(option, "--state") ? SETTING_STATE : SETTING_CLIENT;
-    struct text path = text_local(PATH_MAX);
-    struct statement_error error;
-    struct stat file;
-    text_add_n(&path, command, strcspn(command, " "));
-    return text_starts(option, "--") && text_equal(option + 2, setting_options[setting].name) &&
-           (subcommand_find(self->command)->settings >> setting & 1) != 0 &&
-           strchr(path.at, '/') != NULL && stat(path.at, &file) == 0 && S_ISREG(file.st_mode) &&
-           access(path.at, X_OK) == 0 &&
-           settings_set(&self->settings, setting, command, strlen(command), &error);
-}
-
 /* The words after `--` are what each node runs; they are taken off *argc. */
 static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
     struct text command = text_local(PROGRAM_BYTES + 1);
@@ -279,10 +265,6 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
     if (dashes >= *argc) return ERR_NONE;
     self->program = argv + dashes + 1;
     for (int i = dashes + 1; i < *argc; i++) {
-        if (i + 1 < *argc && take_late_command(self, argv[i], argv[i + 1])) {
-            i++;
-            continue;
-        }
         if (i > dashes + 1) text_add_char(&command, ' ');
         text_add_argument(&command, argv[i]);
     }

@@ -4,7 +4,7 @@
 
 const char *program_version = "ringleader";
 
-/* Room for the longest path, of nothing but controls. */
+/* Enough for the longest path, even if all its characters are escaped. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
 
 void print(FILE *out, const char *format, ...) {
@@ -22,21 +22,10 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
     if (text.cut) fputs("...\n", out);
 }
 
-static void put_command(FILE *out, const char *command, const char *path) {
-    char buffer[PRINTED_BYTES_MAX];
-    struct text word = text_in(buffer, sizeof buffer);
-    text_add_shell_word(&word, path);
-    print(out, "%s%s", command, buffer);
-}
-
-void print_command(FILE *out, const char *command, const char *path) {
-    put_command(out, command, path);
-    fputc('\n', out);
-}
-
 void print_again(FILE *out, const char *command, const char *path) {
-    put_command(out, command, path);
-    print(out, VERSION_COMMENT "\n", program_version);
+    struct text word = text_local(PRINTED_BYTES_MAX);
+    text_add_shell_word(&word, path);
+    print(out, "%s%s" VERSION_COMMENT "\n", command, word.at, program_version);
 }
 
 size_t print_character(FILE *out, const char *string) {

@@ -13,9 +13,10 @@
 static const struct {
     const char *name, *begins;
 } kinds[] = {
-#define X(symbol, name, begins) [OUTPUT_##symbol] = { name, begins },
-    OUTPUT_KINDS(X)
-#undef X
+    [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
+    [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
+    [OUTPUT_FOUND] = { "scenario that a sweep wrote", "# found by a sweep: " },
+    [OUTPUT_NOTES] = { "file of speaker's notes", OUTPUT_NOTES_BEGIN },
 };
 
 static enum err refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
@@ -32,44 +33,28 @@ static bool is_same(const char *path, const struct stat *status) {
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
 
-/* Does the command read it, or write something else to it? */
-static bool is_in_use(const struct options *line, enum output_kind kind,
-                      const struct stat *status) {
-    for (int i = 0; i < line->operand_count; i++) {
-        if (is_same(line->operands[i], status)) return true;
-    }
-    return is_same(options_text(line, "keys"), status) ||
-           (kind != OUTPUT_TRACE && is_same(options_text(line, "trace"), status));
-}
-
-static bool begins_with(const char *path, const char *beginning) {
-    char bytes[40];
-    const size_t length = strlen(beginning);
-    const int file = open(path, O_RDONLY | O_CLOEXEC);
-    if (file < 0) return false;
-    const bool same =
-        read(file, bytes, length) == (ssize_t)length && memcmp(bytes, beginning, length) == 0;
-    close(file);
-    return same;
-}
-
 enum err output_check(const struct options *line, const char *path, enum output_kind kind,
                       struct err_info *info) {
     struct stat status;
-    char reason[160];
-    if (strcmp(path, "-") == 0 || stat(path, &status) != 0 || !S_ISREG(status.st_mode)) {
+    if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
-    }
-    if (is_in_use(line, kind, &status)) {
+    bool in_use = is_same(options_text(line, "keys"), &status) ||
+                  (kind != OUTPUT_TRACE && is_same(options_text(line, "trace"), &status));
+    for (int i = 0; i < line->operand_count; i++) in_use |= is_same(line->operands[i], &status);
+    if (in_use)
         return refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
-    }
-    if (status.st_size == 0 || options_has(line, "force") ||
-        begins_with(path, kinds[kind].begins)) {
-        return ERR_NONE;
-    }
-    snprintf(reason, sizeof reason, "it exists and is no %s; name another file, or add --force",
-             kinds[kind].name);
-    return refuse(path, ERR_USAGE, reason, info);
+    if (status.st_size == 0 || options_has(line, "force")) return ERR_NONE;
+
+    char head[40] = "";
+    const int file = open(path, O_RDONLY | O_CLOEXEC);
+    const bool same_kind =
+        file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
+    if (file >= 0) close(file);
+    if (same_kind) return ERR_NONE;
+    return refuse(
+        path, ERR_USAGE,
+        text_temp("it exists and is no %s; name another file, or add --force", kinds[kind].name),
+        info);
 }
 
 /* ---- files --------------------------------------------------------------------------- */
@@ -82,39 +67,26 @@ FILE *output_open(const struct options *line, const char *path, enum output_kind
     return file;
 }
 
-/* The folder of `path`, opened step by step; *path becomes the name in it.  -1: errno, which is
- * EXDEV for a way that leads out. */
-static int open_folder_below(const char **path) {
-    int folder = open(".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    for (const char *slash; folder >= 0 && (slash = strchr(*path, '/')) != NULL;) {
-        char name[256];
-        const int length = snprintf(name, sizeof name, "%.*s", (int)(slash - *path), *path);
-        int next = -1;
-        if (length >= (int)sizeof name) errno = ENAMETOOLONG;
-        else if (length == 0 || strcmp(name, "..") == 0) errno = EXDEV;
-        else next = openat(folder, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-        const int error = errno;
-        close(folder);
-        errno = error;
-        folder = next;
-        *path = slash + 1;
+/* Does every folder on the path lie below the working directory, and is none of them a link? */
+static bool stays_below(const char *path) {
+    for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
+        struct text folder = text_local(PATH_MAX);
+        struct stat status;
+        text_add_n(&folder, path, (size_t)(slash - path));
+        if (slash == name || text_starts(name, "../")) return false;
+        if (lstat(folder.at, &status) == 0 && !S_ISDIR(status.st_mode)) return false;
     }
-    return folder;
+    return true;
 }
 
 FILE *output_new(const char *path, bool below, struct err_info *info) {
-    const char *name = path;
-    const int folder = below ? open_folder_below(&name) : AT_FDCWD;
-    const int flags = O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC;
-    const int fd = folder == -1 ? -1 : openat(folder, name, flags, 0666);
-    FILE *file = fd < 0 ? NULL : fdopen(fd, "w");
-    const char *reason = strerror(errno);
-    if (file == NULL && errno == EEXIST) reason = "it exists already";
-    if (folder == -1 && (errno == EXDEV || errno == ELOOP || errno == ENOTDIR))
-        reason = "a script writes only below the folder it was started in, and through no links";
-    if (folder >= 0) close(folder);
-    if (file != NULL) return file;
-    if (fd >= 0) close(fd);
+    const char *reason =
+        "a script writes only below the folder it was started in, and through no links";
+    if (!below || stays_below(path)) {
+        FILE *file = fopen(path, "wxe"); /* x: it fails on anything that exists, also on a link */
+        if (file != NULL) return file;
+        reason = errno == EEXIST ? "it exists already" : strerror(errno);
+    }
     (void)refuse(path, ERR_WRITE, reason, info);
     return NULL;
 }
