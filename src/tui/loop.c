@@ -123,10 +123,9 @@ static void suspend(struct dashboard *d) {
     d->suspending = false;
     if (pauses) set_paused(d, true);
     display_suspend();
-    guard_stop_process();
     if (pauses) set_paused(d, false);
 
-    const int signal = guard_take().ending;
+    const int signal = display_take_signals().ending;
     end_by_signal(d, signal);
     if (signal == 0) display_resume(); /* else the terminal is no longer ours */
     d->changed = true;
@@ -188,7 +187,7 @@ static void turn(struct dashboard *d) {
     display_wait(wait_ms(d), &keys);
     d->real_us = clock_now_us();
 
-    const struct guard_news signals = guard_take();
+    const struct display_signals signals = display_take_signals();
     if (signals.ending != 0) end_by_signal(d, signals.ending);
     else if (signals.stop) suspend(d);
     else if (signals.continued) display_resume();
@@ -271,9 +270,9 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
     const struct options *options = &d->next->options;
     const bool no_terminal = options_has(options, "no-terminal"), first = d->next->number == 1;
     const struct display_options display = {
-        .term = { .ascii = options_has(options, "ascii"),
-                  .no_color = d->depth == DEPTH_MONO,
-                  .theme = d->theme },
+        .ascii = options_has(options, "ascii"),
+        .no_color = d->depth == DEPTH_MONO,
+        .theme = d->theme,
         .no_terminal = no_terminal,
         .rows = (int)options_second(options, "size", no_terminal ? 24 : 0),
         .cols = (int)options_number(options, "size", no_terminal ? 80 : 0),
@@ -282,15 +281,15 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
     if (!d->live) open_recording(d, at_us);
     if (d->session->err != ERR_NONE) return EXIT_HOLDS;
 
-    enum err err = guard_open(&info);
-    end_by_signal(d, signals_pending()); /* it came before the guard's handlers */
+    enum err err = display_catch_signals(&info);
+    end_by_signal(d, signals_pending()); /* it came before the display's handlers */
     if (err == ERR_NONE && !d->over) err = display_open(&display, &info);
     if (err != ERR_NONE || d->over) {
-        guard_close();
+        display_release_signals();
         return d->over ? d->code : setup_fail(err, &info);
     }
 
-    d->ascii = display.term.ascii || !display_is_unicode();
+    d->ascii = display.ascii || !display_is_unicode();
     display_size(&d->rows, &d->cols);
     d->real_us = loop.opened_us = clock_now_us();
     loop.drawn_us = d->real_us - FRAME_MIN_US;
@@ -307,9 +306,10 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
     draw(d);
 
     while (!d->over) turn(d);
-    end_by_signal(d, guard_take().ending); /* it may have failed a write before it was seen */
+    end_by_signal(
+        d, display_take_signals().ending); /* it may have failed a write before it was seen */
     display_close();
     script_report(d, stderr);
-    guard_close();
+    display_release_signals();
     return d->code;
 }

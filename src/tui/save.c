@@ -1,15 +1,12 @@
-#include "tui/save.h"
-
+/* Saving the run as a scenario and the screen as a picture, and the `snapshot` command.  Saving
+ * never overwrites a file and never leaves half of one. */
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 
-/* ---- a new file ------------------------------------------------------------------------- */
-
-/* A person may write anywhere, a script may not. */
+/* A script may write only below the working directory. */
 static FILE *open_new(struct dashboard *d, const char *path) {
     struct err_info info;
     FILE *file = output_new(path, d->script != NULL, &info);
@@ -20,12 +17,12 @@ static FILE *open_new(struct dashboard *d, const char *path) {
 static bool close_new(struct dashboard *d, FILE *file, const char *path) {
     struct err_info info;
     if (output_close(file, path, &info) == ERR_NONE) return true;
-    unlink(path); /* half of it is worth nothing */
+    unlink(path);
     return answer_refuse(d, "%s", info.text);
 }
 
-/* The path, with the ending if it has none; "ringleader-20261217-162400.ring" for "". */
-static void name_file(const char *path, const char *ending, char *out, size_t bytes) {
+/* Adds the extension if the path has none; "" becomes "ringleader-20261217-162400.ring". */
+static void name_file(const char *path, const char *extension, char *out, size_t bytes) {
     const time_t now = time(NULL);
     struct tm local;
     char date[40];
@@ -37,28 +34,21 @@ static void name_file(const char *path, const char *ending, char *out, size_t by
         text_add(&text, date);
     }
     text_add(&text, path);
-    if (!ends) text_add(&text, ending);
-}
-
-/* ---- the scenario -------------------------------------------------------------------------- */
-
-/* The name in a scenario is one word: the file's without folder and ending. */
-static void name_scenario(const char *path, char name[NAME_BYTES]) {
-    const char *base = strrchr(path, '/');
-    base = base == NULL ? path : base + 1;
-    size_t length = strcspn(base, " \t#");
-    if (length > 5 && strncmp(base + length - 5, ".ring", 5) == 0) length -= 5;
-    if (length >= NAME_BYTES) length = NAME_BYTES - 1;
-    memcpy(name, base, length);
-    name[length] = '\0';
-    if (length == 0) memcpy(name, "recorded", sizeof "recorded");
+    if (!ends) text_add(&text, extension);
 }
 
 bool save_scenario(struct dashboard *d, const char *path) {
     const struct trace_header *header = &d->session->header;
     char file[TYPED_BYTES + 40], name[NAME_BYTES];
     name_file(path, ".ring", file, sizeof file);
-    name_scenario(file, name);
+
+    /* The scenario's name is one word: that of the file without folder and extension. */
+    const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
+    size_t length = strcspn(base, " \t#");
+    if (length > 5 && strncmp(base + length - 5, ".ring", 5) == 0) length -= 5;
+    if (length == 0) text_copy(name, sizeof name, "recorded");
+    else text_copy(name, length < sizeof name ? length + 1 : sizeof name, base);
+
     FILE *out = open_new(d, file);
     if (out == NULL) return false;
     recorder_write(d->recorder, present_view(d)->state, header, name, out);
@@ -74,8 +64,6 @@ void key_save(struct dashboard *d, int code) {
     (void)code;
     if (!link_to_page(d)) (void)save_scenario(d, "");
 }
-
-/* ---- the screen ----------------------------------------------------------------------------- */
 
 bool save_screen(struct dashboard *d, const char *path) {
     char file[TYPED_BYTES + 40];
@@ -96,4 +84,56 @@ bool save_screen(struct dashboard *d, const char *path) {
 void key_picture(struct dashboard *d, int code) {
     (void)code;
     (void)save_screen(d, "");
+}
+
+/* ---- `snapshot`: one screen of a trace, without a terminal ---- */
+
+/* Reads the whole trace and goes to that time.  False: the session has the error. */
+static bool read_until(struct dashboard *d, int64_t at_us, FILE *errors) {
+    struct session *session = d->session;
+    d->playhead.history.bytes_max = SIZE_MAX;
+    while (d->reading) take_events(d);
+    if (session->err == ERR_NONE && d->playhead.folds.no_memory)
+        session->err = err_say(&session->info, ERR_NO_MEMORY, "out of memory");
+    if (session->err != ERR_NONE) return false;
+    if (session->info.text[0] != '\0') print(errors, "ringleader: %s\n", session->info.text);
+    const int64_t last_us = d->playhead.last_us;
+    if (at_us == TIME_NEVER) at_us = last_us;
+    playhead_to(&d->playhead,
+                recording_until(&session->header, last_us, at_us, "snapshot", errors));
+    show_moment(d);
+    return true;
+}
+
+static void write_snapshot(struct dashboard *d, const struct options *options, FILE *out) {
+    d->playhead.past = false; /* show it as the present */
+    (void)answer_begin(d, false);
+    d->rows = (int)options_second(options, "size", 24);
+    d->cols = (int)options_number(options, "size", 80);
+    d->ascii = options_has(options, "ascii");
+    (void)page_open_named(d, view_names[options_number(options, "view", 0)]);
+    screen_draw(d);
+    picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
+                  d->theme, d->depth, out);
+}
+
+int snapshot_main(const struct options *options, FILE *out, FILE *errors) {
+    static struct dashboard dashboard;
+    static struct session session;
+    const struct session_options opening = { .recording = options, .interactive = true };
+    static struct next_run next;
+    next = (struct next_run){ .given = options, .options = *options, .number = 1 };
+    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+    int64_t at_us = TIME_NEVER;
+    struct err_info info = { "" };
+    if (options_moment(options, "at", &session.header, &at_us, &info) != ERR_NONE) {
+        (void)session_close(&session);
+        return setup_fail(ERR_USAGE, &info);
+    }
+    if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    const bool shows = read_until(&dashboard, at_us, errors);
+    if (shows) write_snapshot(&dashboard, options, out);
+    dashboard_close(&dashboard);
+    (void)session_close(&session);
+    return shows ? EXIT_HOLDS : setup_fail(session.err, &session.info);
 }

@@ -92,7 +92,7 @@ static int show_session(struct session *session, const char *warning) {
     struct err_info info;
     int64_t at_us = 0;
     if (reads_stdin(options) && !options_has(options, "no-terminal"))
-        tty_as_stdin(); /* the recording has its own descriptor by now */
+        display_reopen_stdin(); /* the recording has its own descriptor by now */
     int code = check_beside(&session->header);
     if (code == EXIT_HOLDS)
         code = setup_fail(options_moment(options, "at", &session->header, &at_us, &info), &info);

@@ -19,8 +19,8 @@ static bool prefers(const char *what) {
 
 enum err display_open(const struct display_options *options, struct err_info *info) {
     (void)info;
-    ascii = options->term.ascii;
-    if (!opened) theme_chosen = options->term.theme != THEME_DARK; /* then it is remembered */
+    ascii = options->ascii;
+    if (!opened) theme_chosen = options->theme != THEME_DARK; /* then it is remembered */
     opened = true;
     return ERR_NONE;
 }
@@ -146,19 +146,18 @@ void display_close(void) {}
 void display_redraw(void) {}
 void display_suspend(void) {}
 void display_resume(void) {}
-void guard_close(void) {}
-void guard_stop_process(void) {}
-void tty_as_stdin(void) {}
+void display_release_signals(void) {}
+void display_reopen_stdin(void) {}
 
 void display_resize(int rows, int cols) {
     (void)rows, (void)cols;
 }
 
-enum err guard_open(struct err_info *info) {
+enum err display_catch_signals(struct err_info *info) {
     (void)info;
     return ERR_NONE;
 }
 
-struct guard_news guard_take(void) {
-    return (struct guard_news){ 0 };
+struct display_signals display_take_signals(void) {
+    return (struct display_signals){ 0 };
 }

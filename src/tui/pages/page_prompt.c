@@ -1,7 +1,6 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
 #include "tui/config.h"
 #include "tui/pages/pages.h"
-#include "tui/save.h"
 #include "tui/terminal/display.h"
 
 enum { HISTORY_MAX = 50 };

@@ -249,6 +249,13 @@ key_function key_select;
 /* The same from any node.  False: there is no such node, and the answer says so. */
 bool key_to_node(struct dashboard *d, int code, uint8_t *node);
 
+/* ==== Saving (save.c).  The path "" stands for a new name with date and time.  The answer gives
+ * the name or, on false, the error. */
+
+bool save_scenario(struct dashboard *d, const char *path);
+/* The extension chooses the format: .svg, .ans or .txt. */
+bool save_screen(struct dashboard *d, const char *path);
+
 /* ==== Pasted text (paste.c) */
 
 /* Takes the key if it is part of a paste: into the line being typed, or nowhere. */

@@ -106,7 +106,7 @@ static enum err start_curses(int pipe_out, struct err_info *info) {
         return err_say(info, ERR_NO_TERMINAL,
                        "TERM=%.60s cannot place text on the screen" OTHER_TERM, name);
     }
-    const int colours = chosen.term.no_color ? 0 : tigetnum((char[]){ "colors" });
+    const int colours = chosen.no_color ? 0 : tigetnum((char[]){ "colors" });
     depth = colours >= 256 ? DEPTH_256 : DEPTH_8;
     if (colours < 8) depth = DEPTH_MONO;
     prepare_keys();
@@ -164,10 +164,6 @@ void display_close(void) {
     curses_output = NULL;
 }
 
-void display_suspend(void) {
-    tui_restore_terminal();
-}
-
 void display_resume(void) {
     if (screen != NULL) tty_take(enter_sequence);
     empty_reads = 0;
@@ -182,7 +178,7 @@ bool display_has_terminal(void) {
 
 /* The user's locale decides; if that is not installed, its name. */
 bool display_is_unicode(void) {
-    if (chosen.term.ascii || chosen.no_terminal) return !chosen.term.ascii;
+    if (chosen.ascii || chosen.no_terminal) return !chosen.ascii;
     const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
     if (locale != (locale_t)0) {
         const bool utf8 = strcmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
@@ -214,7 +210,7 @@ bool display_link(const char *line) {
 /* ---- drawing ---- */
 
 void display_theme(enum theme theme) {
-    chosen.term.theme = theme;
+    chosen.theme = theme;
 }
 
 void display_resize(int rows, int cols) {
@@ -242,7 +238,7 @@ void display_size(int *rows, int *cols) {
 bool display_draw(const struct cells *cells) {
     if (screen == NULL) return true;
     if (!tty_write()) return false;
-    ansi_update(&shown, cells, size.ws_row, size.ws_col, chosen.term.theme, depth, &tty_queue);
+    ansi_update(&shown, cells, size.ws_row, size.ws_col, chosen.theme, depth, &tty_queue);
     tty_write();
     return true;
 }

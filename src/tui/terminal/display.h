@@ -61,8 +61,8 @@ int code_by_name(const char *name, size_t length);
  * Handlers only write to a pipe, which wakes display_wait().  Those of fatal signals restore the
  * terminal and raise the signal again. */
 
-/* The signals that came since the last guard_take(). */
-struct guard_news {
+/* The signals that came since the last display_take_signals(). */
+struct display_signals {
     int ending;     /* the first that ends the program, or 0 */
     bool stop;      /* SIGTSTP */
     bool continued; /* SIGCONT: another program may have used the terminal */
@@ -71,23 +71,21 @@ struct guard_news {
 
 /* Call it before display_open(), so that curses installs no handlers.  Ignored signals (nohup) stay
  * ignored.  Fails with ERR_NO_FD. */
-enum err guard_open(struct err_info *info);
-void guard_close(void);
-struct guard_news guard_take(void);
-/* Stops the process as SIGTSTP does by default, and returns after SIGCONT. */
-void guard_stop_process(void);
+enum err display_catch_signals(struct err_info *info);
+void display_release_signals(void);
+struct display_signals display_take_signals(void);
+/* Gives the terminal back and stops the process as SIGTSTP does; returns after SIGCONT. */
+void display_suspend(void);
 
 /* If stdin is a pipe or a file that is no longer needed, replaces it by the terminal of stdout. */
-void tty_as_stdin(void);
+void display_reopen_stdin(void);
 
 /* ---- the display (display.c) ---- */
 
 struct display_options {
-    struct {
-        bool ascii; /* even if the locale is UTF-8 */
-        bool no_color;
-        enum theme theme;
-    } term;
+    bool ascii; /* even if the locale is UTF-8 */
+    bool no_color;
+    enum theme theme;
     bool no_terminal;
     int rows, cols; /* to draw at; 0: the terminal's size */
 };
@@ -96,8 +94,7 @@ struct display_options {
  * ERR_NO_TERMINAL and advice if it is unusable, and then leaves it untouched. */
 enum err display_open(const struct display_options *options, struct err_info *info);
 void display_close(void);
-/* Gives the terminal back for a while, and takes it again. */
-void display_suspend(void);
+/* Takes the terminal again after a stop. */
 void display_resume(void);
 
 bool display_has_terminal(void);

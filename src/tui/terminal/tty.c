@@ -38,7 +38,7 @@ static int reopen_stdout(int flags) {
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
 }
 
-void tty_as_stdin(void) {
+void display_reopen_stdin(void) {
     const int fd = isatty(STDIN_FILENO) ? -1 : reopen_stdout(O_RDWR);
     if (fd < 0) return;
     (void)dup2(fd, STDIN_FILENO);
@@ -153,7 +153,7 @@ static void on_fatal_signal(int number) {
 }
 
 /* Every signal that would end the process gets a handler, real-time signals included. */
-enum err guard_open(struct err_info *info) {
+enum err display_catch_signals(struct err_info *info) {
     REQUIRE(signal_pipe[0] < 0);
     if (pipe2(signal_pipe, O_CLOEXEC | O_NONBLOCK) != 0)
         return err_say(info, ERR_NO_FD, "cannot open a pipe: %s", strerror(errno));
@@ -187,7 +187,7 @@ enum err guard_open(struct err_info *info) {
     return ERR_NONE;
 }
 
-void guard_close(void) {
+void display_release_signals(void) {
     if (signal_pipe[0] < 0) return;
     for (int number = 1; number < NSIG; number++) {
         struct sigaction now;
@@ -200,20 +200,21 @@ void guard_close(void) {
     signal_pipe[0] = signal_pipe[1] = -1;
 }
 
-struct guard_news guard_take(void) {
-    struct guard_news news = { 0 };
+struct display_signals display_take_signals(void) {
+    struct display_signals signals = { 0 };
     for (unsigned char number; read(signal_pipe[0], &number, 1) == 1;) {
-        if (number == SIGTSTP) news.stop = true;
-        else if (number == SIGCONT) news.continued = true;
-        else if (number == SIGWINCH) news.resized = true;
-        else if (news.ending == 0) news.ending = number;
+        if (number == SIGTSTP) signals.stop = true;
+        else if (number == SIGCONT) signals.continued = true;
+        else if (number == SIGWINCH) signals.resized = true;
+        else if (signals.ending == 0) signals.ending = number;
     }
-    return news;
+    return signals;
 }
 
-void guard_stop_process(void) {
+void display_suspend(void) {
     struct sigaction standard = { .sa_handler = SIG_DFL }, ours;
     sigset_t stop, mask;
+    tui_restore_terminal();
     sigemptyset(&standard.sa_mask);
     sigemptyset(&stop);
     sigaddset(&stop, SIGTSTP);
