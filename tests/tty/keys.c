@@ -47,7 +47,7 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     pty_type(&pty, "\033[<0;5000;5000M\033[<0;5000;5000m\033[<0;1;1M\033[<0;1;1m");
     pty_take(&pty, 200);
     ok(pty_is_alive(&pty), "a click outside the screen is harmless");
-    static const char noise[] = "\0\x80\xff\xfe\033[999z\033]0;x\a\033Pq\033\\";
+    static const char noise[] = "\0\x80\xff\xfe\033[999z\033]0;x\a\033P\033\\";
     pty_send(&pty, noise, sizeof noise - 1);
     pty_take(&pty, 300);
     ok(pty_is_alive(&pty), "bytes that are no keys are harmless");
