@@ -22,6 +22,14 @@ async function tried(source, button, page) {
 }
 
 await claims({
+  async 'wide and joined letters keep to their columns'() {
+    const page = await open(linkTo(`me.role = name === 'A' ? '跟随者' : 'تابع هنا'; function receive() {}`));
+    await shows(page, /跟随者[^]*تابع هنا/);
+    const widthOf = async (words) =>
+      (await page.locator('#screen span', { hasText: words }).first().boundingBox()).width;
+    assert.ok(Math.abs(await widthOf('跟随者') / 6 - await widthOf('تابع هنا') / 8) < 0.1);
+  },
+
   async 'the example runs, passes test and check, and the hint breaks it'() {
     const page = await open('#code');
     await shows(page, /election.js[^]*candidate/);
