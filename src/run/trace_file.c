@@ -293,6 +293,7 @@ struct account_options recording_options(const struct options *line) {
  *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
 static enum err read_operands(struct recording *self, const struct options *line,
                               bool empty_is_trace, const char **trace, struct err_info *info) {
+    REQUIRE(line->operand_count > 0);
     memset(self, 0, sizeof *self);
     *trace = empty_is_trace ? line->operands[0] : NULL;
     for (int i = 0; i < line->operand_count; i++) {

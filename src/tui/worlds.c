@@ -51,6 +51,16 @@ bool worlds_follow(struct dashboard *d) {
     return true;
 }
 
+/* After a restart with the second world's quorum or program, both would be the same. */
+static bool equals_first(const struct dashboard *d, const struct settings *over) {
+    const struct trace_header *first = &d->session->header;
+    if (d->next->number == 1 || first->elect.system) return false;
+    if (over->given == 1u << SETTING_PROGRAM)
+        return text_equal(over->programs.command, first->programs.command);
+    return over->given == 1u << SETTING_QUORUM && !first->elect.programs &&
+           over->quorum == first->elect.policy;
+}
+
 void key_worlds(struct dashboard *d, int code) {
     const struct elect_config *first = &d->session->header.elect;
     struct second_run *shown = d->second;
@@ -61,7 +71,7 @@ void key_worlds(struct dashboard *d, int code) {
             answer_with(d, "the second cluster runs on, unseen; :beside off stops it");
     } else if (shown != NULL) {
         worlds_close(d);
-    } else if (d->next->second.given != 0) {
+    } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         (void)worlds_open(d, &d->next->second);
     } else if (first->system) {
         key_worlds_choose(d, code);
