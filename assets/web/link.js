@@ -1,5 +1,5 @@
-// A link is a situation: what follows # is a command line of the dashboard (src/tui/actions.c writes
-// it).  It is a stranger's, so it may only set up a ring and say what is shown.
+// A link is a situation: what follows # is a command line of the dashboard (src/tui/actions.c
+// writes it).  It is a stranger's, so it may only set up a ring and say what is shown.
 import { begin } from './dashboard.js';
 import { isEmbedded } from './input.js';
 import { notice } from './told.js';
