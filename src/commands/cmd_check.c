@@ -381,8 +381,8 @@ static void print_what_holds(const struct check *self, FILE *out) {
     }
     if (!liveness->judged) return;
     print(out,
-          "liveness: wherever there must be a leader, without further faults, to agreement that "
-          "lasts; %" PRIu64 " states have none yet\n"
+          "liveness: without further faults, a leader emerges and stays wherever one is required; "
+          "%" PRIu64 " states have none yet\n"
           "          at most %d ticks, L1 allows %d\n",
           liveness->leaderless, liveness->ticks_max, liveness->bound_ticks);
     if (liveness->one_way > 0) {
@@ -393,13 +393,14 @@ static void print_what_holds(const struct check *self, FILE *out) {
     }
     if (liveness->no_quorum > 0) {
         print(out,
-              "          nothing is owed in %" PRIu64 " states: no quorum is up of nodes that "
-              "reach each other\n",
+              "          no leader is required in %" PRIu64
+              " states: no quorum is up and connected\n",
               liveness->no_quorum);
     }
     if (liveness->unsure > 0) {
         print(out,
-              "          not judged: %" PRIu64 " states from which a way leads beyond the bounds\n",
+              "          not judged: %" PRIu64
+              " states from which a path leads beyond the bounds\n",
               liveness->unsure);
     }
 }
@@ -412,7 +413,7 @@ static void print_caveats(const struct check *self, FILE *out) {
           states * states / 0x1p65);
     if (self->programs) {
         if (self->program.symmetric) {
-            fputs("left out as unable to matter: which node is which; all answer alike\n", out);
+            fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
         }
         print(out, "not explored: messages %sovertaken, chance (`seed` is always 0)%s",
               c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "",
@@ -425,7 +426,7 @@ static void print_caveats(const struct check *self, FILE *out) {
         return;
     }
 
-    fputs("left out as unable to matter: ", out);
+    fputs("reductions: ", out);
     for (int i = 0, listed = 0; i < REDUCTION_COUNT; i++) {
         if ((c->reductions >> i & 1) == 0) continue;
         print(out, "%s%s", listed++ > 0 ? ", " : "", reduction_names[i]);

@@ -136,7 +136,7 @@ static void print_shortened(const struct check *check, FILE *out) {
     }
     if (path->race) text_add(&changes, ", the first rounds of the race of terms");
     if (changes.length > 0) changes.at[0] = ':';
-    print(out, "shortened from %d steps to %d%s (--no-shorten tells it as found)\n",
+    print(out, "shortened from %d steps to %d%s (--no-shorten shows it as found)\n",
           check->steps_found, path->length, changes.at);
 }
 

@@ -113,7 +113,14 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
     at = put(at, term_of(p, elect->stable.term) << 4 | (elect->stable.voted & NIBBLE_NONE));
     at = put_left(at, free ? 0 : elect->promise_us - now_us);
     if (!up) return at;
-    if (stood) at = put_left(at, elect_stand_deadline(elect, config) - now_us);
+    if (stood) {
+        /* If a RELEASE may end its promise early, the wait must not include the promise. */
+        const bool releases =
+            !free && elect->stable.voted != elect->me && p->config->bound[BOUND_RESIGNS] > 0;
+        const int64_t longer_us =
+            releases ? elect->promise_us - elect->stood_us - config->timers.stand_us : 0;
+        at = put_left(at, elect_stand_deadline(elect, config) - time_max(0, longer_us) - now_us);
+    }
     at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
     if (node->holds_write) at = put(at, term_of(p, node->write_term));
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);

@@ -65,7 +65,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
 
     if (move.kind == MOVE_TICK || move.kind == MOVE_TICK_LATE) text_add(heading, "time passes");
     if (move.kind == MOVE_TICK_LATE) text_add(heading, ", a message is still held back");
-    if (move.kind == MOVE_TIMER) text_addf(heading, "%s's time has come", node_name(move.a));
+    if (move.kind == MOVE_TIMER) text_addf(heading, "%s's timer fires", node_name(move.a));
     if (move.kind == MOVE_LIST) text_add(heading, "the active list changes");
     if (self->log.count > 0 && self->log.event[0].kind == EVENT_COMMAND) {
         text_add(heading, "--- ");
