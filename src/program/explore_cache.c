@@ -20,7 +20,7 @@ uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
     const struct index old = *index;
     const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
-    if (2 * (old.count + 1) > size) {
+    if (old.entry == NULL || 2 * (old.count + 1) > size) {
         const uint32_t larger = size == 0 ? FIRST_ENTRIES : 2 * size;
         struct index_entry *entry = calloc(larger, sizeof *entry);
         if (entry == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);

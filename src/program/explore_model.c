@@ -424,6 +424,7 @@ struct symmetry {
 
 void symmetry_open(struct explorer *self) {
     const int nodes = self->nodes;
+    REQUIRE(nodes >= NODES_MIN && nodes <= EXPLORE_NODES_MAX);
     size_t count = 1, tuples = 1;
     for (int i = 1; i <= nodes; i++) {
         count *= (size_t)i;

@@ -118,7 +118,7 @@ void cache_close(struct cache *self);
  * each node, whose names are replaced accordingly; or NULL. */
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename);
 uint16_t cache_local(struct cache *self, const struct local *local);
-uint16_t cache_killed(struct cache *self, uint16_t local);
+uint16_t cache_killed(struct cache *self, uint16_t number);
 
 static inline uint32_t cache_lookup(const struct cache *self, uint16_t local, uint32_t input) {
     return index_find(&self->step_index, (uint64_t)local << 32 | input);
