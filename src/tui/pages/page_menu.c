@@ -152,8 +152,9 @@ static void move(struct dashboard *d, int code) {
 
 static void choose_row(struct dashboard *d, int code) {
     (void)code;
+    if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE) return;
     page_home(d);
-    if (menu->at < menu->count && menu->row[menu->at].kind == MENU_CHOICE) state.on_choice(d, menu);
+    state.on_choice(d, menu);
 }
 
 static bool click(struct dashboard *d, struct click what) {

@@ -102,12 +102,14 @@ static bool is_on_menu(const struct dashboard *d) {
     return d->on_top[d->on_top_count - 2] == &menu_page;
 }
 
-/* The key goes to the sheet below; Enter only to a menu, and it ends the search. */
+/* The key goes to the sheet below.  But Enter goes only to a menu; elsewhere it ends the typing. */
 static void pass_down(struct dashboard *d, int code) {
-    const bool passes = code != CODE_ENTER || is_on_menu(d);
+    const bool ends = code == CODE_ENTER && !is_on_menu(d);
     page_close(d);
-    if (passes) key_find(d, code)->press(d, code);
-    if (code != CODE_ENTER) page_open(d, &search_page);
+    if (ends) return;
+    const struct page *sheet = page_on_top(d);
+    key_find(d, code)->press(d, code);
+    if (page_on_top(d) == sheet) page_open(d, &search_page);
 }
 
 static const struct key keys[] = {
