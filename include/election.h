@@ -320,7 +320,7 @@ struct message {
       "too few voted for it in time")                                                              \
     X(TURN, 1, "free, and its turn to stand", "free to vote, and its turn to stand")               \
     X(STOOD_IN_VAIN, 1, "free, its turn, and somebody has stood in vain since it last signed",     \
-      "free to vote, its turn, and somebody has stood in vain since it last voted")                \
+      "free to vote, its turn, and a candidacy has failed since it last voted")                    \
     X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
     X(NOT_HOME, 8, "its last LEADER token did not come home with a quorum",                        \
       "its last heartbeat did not bring the votes of a quorum")                                    \
@@ -337,7 +337,7 @@ struct message {
       "no vote: free, but the term is not higher")                                                 \
     X(SILENCE, 7, "the node before did not answer", "the node before did not answer")              \
     X(CLOCK, 5, "told anew: the rate of its clock has changed",                                    \
-      "told anew: the rate of its clock has changed")                                              \
+      "restated: the rate of its clock has changed")                                               \
     X(RESIGNED, 9, "it was asked to resign", "it was asked to resign")                             \
     X(GOES_FIRST, 9, "free, and it has resigned: any candidate goes first",                        \
       "free to vote, and it has resigned: any candidate goes first")                               \

@@ -244,7 +244,7 @@ struct host_node {
     bool has_reported;         /* has ever sent a `state` … */
     bool has_memory, wakes;    /* … with `memory`; with a time to wake it */
     bool names_leader, silent; /* … with `leader`; its last ROLE event said that it has not */
-    struct reported standing;
+    struct reported reported;
     char why[64];
     char *memory;                          /* JSON, owned, or NULL */
     int64_t wake_local_us, lease_local_us; /* or TIME_NEVER */

@@ -1088,7 +1088,7 @@ bool state_isolated(const struct state *self, uint8_t node);
  * renew it); if both were confirmed, the leader that is left after healing keeps the write of its
  * own side, and the other is gone.
  *
- * The shared resource of election/duty.c is something else: it sees only what leaders write to it.
+ * The shared resource of election/elect.c is something else: it sees only what leaders write to it.
  * Real systems have real clients (trace/writes.c).  Pure; plain data, all zero before the first
  * cut.
  */

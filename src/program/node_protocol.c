@@ -141,16 +141,16 @@ static const char *read_field(const struct trace_header *header, unsigned field,
         return read_word(value, out->role) ? NULL : "\"follower\", \"candidate\" or \"leader\"";
     case STATE_HAS_TERM:
         if (read_term(header, value, &out->term)) return NULL;
-        return type == JSON_LIST ? "[number, name], with one of " : "an integer from 0 on";
+        return type == JSON_LIST ? "[number, name], with one of " : "an integer of 0 or more";
     case STATE_HAS_LEADER:
         out->leader = read_node(header, value);
         return type == JSON_NULL || out->leader != NODE_NONE ? NULL : "null or one of ";
     case STATE_HAS_WAKE:
         out->wake_us = is_time ? ms * US_PER_MS : TIME_NEVER;
-        return is_time || type == JSON_NULL ? NULL : "an integer from 1 on, or null";
+        return is_time || type == JSON_NULL ? NULL : "an integer of 1 or more, or null";
     case STATE_HAS_LEASE:
         out->lease_us = ms * US_PER_MS;
-        return is_time ? NULL : "an integer from 1 on";
+        return is_time ? NULL : "an integer of 1 or more";
     case STATE_HAS_WHY: out->why = value; return type == JSON_STRING ? NULL : "a string";
     default: out->memory = value; return NULL;
     }
@@ -211,7 +211,7 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
         const char *nearest = text_nearest(out->type, types, COUNT_OF(types));
         if (nearest == NULL && program_is_for_maelstrom(header)) return; /* a reply to a client */
-        text_addf(wrong, "\"%s\" is no message to ringleader; ",
+        text_addf(wrong, "\"%s\" is not a message that ringleader knows; ",
                   excerpt(out->type, strlen(out->type)).at);
         if (nearest != NULL) text_addf(wrong, "did you mean \"%s\"?", nearest);
         else text_add(wrong, "expected init_ok, state or store");
@@ -225,20 +225,20 @@ static void refuse_json(const char *line, size_t length, size_t at_byte, struct 
                          rest = excerpt(line + at_byte, length - at_byte);
     if (line[strspn(line, " ")] != '{') {
         text_addf(wrong,
-                  "is no message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; what is "
-                  "for people belongs on stderr",
+                  "is not a message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; print "
+                  "debug output to stderr",
                   all.at);
     } else if (at_byte >= length) {
         text_addf(wrong, "ends in the middle: `%s`", all.at);
     } else if (text_character(line + at_byte, length - at_byte) == 0) {
-        text_addf(wrong, "is no UTF-8 here: `%s`", rest.at);
+        text_addf(wrong, "is not UTF-8 here: `%s`", rest.at);
     } else if (line[at_byte] == '\'') {
         text_addf(wrong,
-                  "is no JSON: `%s`; strings stand in double quotes (Python: "
+                  "is not JSON: `%s`; strings need double quotes (Python: "
                   "print(json.dumps(...)))",
                   all.at);
     } else {
-        text_addf(wrong, "is no JSON from here on: `%s`", rest.at);
+        text_addf(wrong, "is not JSON from here on: `%s`", rest.at);
     }
 }
 
@@ -250,7 +250,7 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
     for (size_t i = 0; i < COUNT_OF(services) && program_is_for_maelstrom(header); i++) {
         if (text_equal(name, services[i])) return; /* Maelstrom has it: no mistake */
     }
-    text_addf(wrong, "sends to `%s`, which is no node; ", excerpt(name, strlen(name)).at);
+    text_addf(wrong, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).at);
     if (text_nearest(name, (const char *const[]){ "ringleader" }, 1) != NULL)
         text_add(wrong, "did you mean `ringleader`? ");
     for (uint8_t node = 0; node < header->elect.nodes; node++) {

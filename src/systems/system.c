@@ -32,7 +32,7 @@ struct system_node {
     int64_t disk_us; /* as in struct disk; it outlasts a life */
 };
 
-/* The journal's lock guards all that changes. */
+/* The cluster's lock guards all that changes. */
 struct system {
     struct cluster base;
     struct host host; /* processes, roles, and frames under way, as of programs */
@@ -150,7 +150,7 @@ static uint8_t node_called(const struct system *self, char *word) {
 static struct node_set with_role(const struct system *self, const char *role) {
     struct node_set set = SET_EMPTY;
     for (uint8_t id = 0; id < nodes_of(self); id++) {
-        const bool has = role == NULL || text_equal(self->host.node[id].standing.role, role);
+        const bool has = role == NULL || text_equal(self->host.node[id].reported.role, role);
         if (has && ring_runs(&self->host.sim.ring, id)) set = set_with(set, id);
     }
     return set;
@@ -158,8 +158,8 @@ static struct node_set with_role(const struct system *self, const char *role) {
 
 static void on_state(struct system *self, uint8_t id, const char *line) {
     struct host_node *node = &self->host.node[id];
-    const bool led = reported_leads(&node->standing),
-               started = !text_equal(node->standing.role, starting);
+    const bool led = reported_leads(&node->reported),
+               started = !text_equal(node->reported.role, starting);
     struct parsed_line state = { .fields = STATE_HAS_ROLE };
     char role[64] = "", term[24] = "", leader[24] = "";
     uint64_t number;
@@ -264,7 +264,7 @@ static void look_at_start(struct system *self) {
     text_addf(&text, "the cluster has not started after %s:", short_seconds(self->start_us).at);
     for (uint8_t id = 0; id < nodes_of(self); id++)
         text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
-                  self->host.node[id].standing.role);
+                  self->host.node[id].reported.role);
     text_add(&text, writes ? "" : "; no client says `yes`");
     add_log(self, 0, &text);
     host_error(&self->host, NODE_NONE, false, text.at);

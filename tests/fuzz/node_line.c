@@ -1,4 +1,4 @@
-/* tests/fuzz/spoken.c - any bytes as a line that a node's program wrote.
+/* tests/fuzz/parsed.c - any bytes as a line that a node's program wrote.
  *
  * What is refused is refused in words that are safe to show; what is understood points into the
  * line and holds only nodes that there are.  The answer depends on the line alone.
@@ -33,24 +33,24 @@ static void check_words(const struct text *wrong) {
 }
 
 static void try_line(const struct trace_header *header, const char *line, size_t size) {
-    struct parsed_line spoken, again;
+    struct parsed_line parsed, again;
     /* its node's name, and "N1 program: ", stand before it */
     struct text wrong = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
-    const bool good = program_parse(header, line, size, &spoken, &wrong);
+    const bool good = program_parse(header, line, size, &parsed, &wrong);
     must(good == program_parse(header, line, size, &again, &same), "once so, once so");
     must(text_equal(wrong.at, same.at), "other words");
-    must(good == (wrong.length == 0) || spoken.kind == PARSED_UNKNOWN, "nothing is said of it");
+    must(good == (wrong.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
     check_words(&wrong);
-    check_value(spoken.body, line, size);
-    check_value(spoken.why, line, size);
-    check_value(spoken.memory, line, size);
-    if (spoken.kind == PARSED_MESSAGE) must(spoken.to < header->elect.nodes, "to nobody");
-    if (spoken.kind == PARSED_UNKNOWN) must(spoken.to == NODE_NONE, "to somebody");
-    if ((spoken.fields & STATE_HAS_LEADER) != 0) {
-        must(spoken.leader == NODE_NONE || spoken.leader < header->elect.nodes, "nobody leads");
+    check_value(parsed.body, line, size);
+    check_value(parsed.why, line, size);
+    check_value(parsed.memory, line, size);
+    if (parsed.kind == PARSED_MESSAGE) must(parsed.to < header->elect.nodes, "to nobody");
+    if (parsed.kind == PARSED_UNKNOWN) must(parsed.to == NODE_NONE, "to somebody");
+    if ((parsed.fields & STATE_HAS_LEADER) != 0) {
+        must(parsed.leader == NODE_NONE || parsed.leader < header->elect.nodes, "nobody leads");
     }
-    if ((spoken.fields & STATE_HAS_WAKE) != 0) must(spoken.wake_us > 0, "woken in the past");
-    if ((spoken.fields & STATE_HAS_LEASE) != 0) must(spoken.lease_us > 0, "leads in the past");
+    if ((parsed.fields & STATE_HAS_WAKE) != 0) must(parsed.wake_us > 0, "woken in the past");
+    if ((parsed.fields & STATE_HAS_LEASE) != 0) must(parsed.lease_us > 0, "leads in the past");
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

@@ -20,11 +20,11 @@ static int begin(void **state) {
 /* What A claims with these fields of its `state`. */
 static unsigned say(const char *fields) {
     char line[200];
-    struct parsed_line spoken;
+    struct parsed_line parsed;
     struct text text = text_in(line, sizeof line), wrong = text_local(EVENT_TEXT_BYTES);
     text_addf(&text, "{\"dest\":\"ringleader\",\"body\":{\"type\":\"state\"%s}}", fields);
-    assert_true(program_parse(&header, line, text.length, &spoken, &wrong));
-    return reported_update(&node, 0, &spoken);
+    assert_true(program_parse(&header, line, text.length, &parsed, &wrong));
+    return reported_update(&node, 0, &parsed);
 }
 
 static void a_field_that_is_left_out_keeps_its_value(void **state) {

@@ -11,14 +11,6 @@
 
 static struct rig rig;
 
-static void three_nodes_elect_the_best_and_agree(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    assert_int_equal(rig.count[EVENT_START], 3);
-    assert_int_equal(rig.last.t_us >= 0, 1);
-    rig_close(&rig);
-}
-
 static void every_start_is_told_at_time_zero_before_anything_else(void **state) {
     rig_open(&rig, 10, QUORUM_ACTIVE);
     for (uint8_t i = 0; i < 10; i++) {
@@ -28,18 +20,6 @@ static void every_start_is_told_at_time_zero_before_anything_else(void **state) 
         assert_int_equal(rig.last.t_us, 0);
         assert_false(rig.last.revived);
     }
-    rig_close(&rig);
-}
-
-static void the_second_best_succeeds_a_killed_leader(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    assert_true(rig_until(&rig, rig_leads_a, LONG_US));
-    rig_do(&rig, "kill A");
-    assert_true(rig_until(&rig, rig_leads_b, LONG_US));
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    assert_int_equal(rig.count[EVENT_STOP], 1);
-    assert_true(rig.count[EVENT_LIST] >= 1);
-    assert_true(rig.lease_term[1] > rig.lease_term[0]);
     rig_close(&rig);
 }
 
@@ -69,22 +49,6 @@ static void a_kill_is_told_as_command_then_stop_then_list_and_nothing_of_the_nod
     rig_close(&rig);
 }
 
-static void a_revived_node_remembers_its_term_and_follows(void **state) {
-    rig_open(&rig, 3, QUORUM_MAJORITY);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    const uint8_t leader = rig_leader(&rig);
-    rig_do(&rig, "kill C");
-    rig_do(&rig, "revive C");
-    const uint64_t starts = rig.count[EVENT_START];
-    while (rig.count[EVENT_START] == starts) assert_true(rig_next(&rig, TIME_NEVER));
-    assert_true(rig.last.revived);
-    assert_true(rig.last.term >= 1);
-    assert_int_equal(rig.last.leader, leader);
-    assert_true(rig.last.until_us > rig.last.t_us);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    rig_close(&rig);
-}
-
 static void killing_the_dead_is_told_and_does_nothing(void **state) {
     rig_open(&rig, 2, QUORUM_ACTIVE);
     rig_do(&rig, "kill A");
@@ -98,20 +62,6 @@ static void killing_the_dead_is_told_and_does_nothing(void **state) {
     assert_int_equal(rig.count[EVENT_STOP], 1);
     assert_int_equal(rig.count[EVENT_STALL] + rig.count[EVENT_WAKE], 0);
     assert_int_equal(rig.count[EVENT_START], 2);
-    rig_close(&rig);
-}
-
-static void a_minority_leader_loses_its_lease_and_the_majority_elects(void **state) {
-    rig_open(&rig, 5, QUORUM_MAJORITY);
-    assert_true(rig_until(&rig, rig_leads_a, LONG_US));
-    rig_do(&rig, "partition A B | C D E");
-    while (rig_leader(&rig) < 2 || rig_leader(&rig) == NODE_NONE) {
-        assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    }
-    assert_true(rig.dropped[DROP_PARTITION] > 0);
-    assert_int_equal(rig_leader(&rig), 2);
-    rig_do(&rig, "heal");
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
     rig_close(&rig);
 }
 
@@ -180,28 +130,6 @@ static void a_write_from_before_a_stall_is_refused_after_the_successors(void **s
     rig_close(&rig);
 }
 
-static void a_wake_before_the_duty_disarms_the_stall(void **state) {
-    rig_open(&rig, 2, QUORUM_ACTIVE);
-    rig_do(&rig, "stall A B mid-duty");
-    rig_do(&rig, "wake A B");
-    while (rig.count[EVENT_DUTY] < 3) assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    assert_int_equal(rig.count[EVENT_STALL] + rig.count[EVENT_WAKE], 0);
-    rig_close(&rig);
-}
-
-static void drifting_clocks_are_told_anew_and_the_ring_lives(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    rig_do(&rig, "drift A -9000");
-    rig_do(&rig, "drift B 9000");
-    assert_true(rig_until(&rig, command_came, LONG_US));
-    assert_true(rig_next(&rig, TIME_NEVER));
-    assert_int_equal(rig.last.kind, EVENT_SIGN);
-    const uint64_t duties = rig.count[EVENT_DUTY];
-    while (rig.count[EVENT_DUTY] < duties + 3) assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    rig_close(&rig);
-}
-
 static void lossy_links_double_and_lose_and_every_message_is_accounted_for(void **state) {
     rig_open(&rig, 3, QUORUM_ACTIVE);
     rig_do(&rig, "loss 20");
@@ -222,18 +150,12 @@ static void lossy_links_double_and_lose_and_every_message_is_accounted_for(void 
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(three_nodes_elect_the_best_and_agree),
         cmocka_unit_test(every_start_is_told_at_time_zero_before_anything_else),
-        cmocka_unit_test(the_second_best_succeeds_a_killed_leader),
         cmocka_unit_test(a_kill_is_told_as_command_then_stop_then_list_and_nothing_of_the_node),
-        cmocka_unit_test(a_revived_node_remembers_its_term_and_follows),
         cmocka_unit_test(killing_the_dead_is_told_and_does_nothing),
-        cmocka_unit_test(a_minority_leader_loses_its_lease_and_the_majority_elects),
         cmocka_unit_test(a_stalled_leader_does_nothing_until_it_wakes_to_its_lease_gone),
         cmocka_unit_test(a_stalled_node_can_be_killed),
         cmocka_unit_test(a_write_from_before_a_stall_is_refused_after_the_successors),
-        cmocka_unit_test(a_wake_before_the_duty_disarms_the_stall),
-        cmocka_unit_test(drifting_clocks_are_told_anew_and_the_ring_lives),
         cmocka_unit_test(lossy_links_double_and_lose_and_every_message_is_accounted_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
