@@ -1,7 +1,7 @@
 /* Waiting for a program's answer in virtual time. */
 #include <stdlib.h>
 
-#include "program.h"
+#include "program/host.h"
 
 #define LOOK_NS (100 * NS_PER_MS) /* between two looks at the size of its stderr */
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */

@@ -6,7 +6,7 @@
 #ifndef PROGRAM_EXPLORER_H
 #define PROGRAM_EXPLORER_H
 
-#include "program.h"
+#include "program/host.h"
 
 /* ==== A hash table from fingerprints to numbers; both are above 0.  Zeroed: empty. */
 

@@ -1,7 +1,7 @@
 /* The lines to and from a node's program: assets/manual/nodes.md. */
 #include <strings.h>
 
-#include "program.h"
+#include "program/host.h"
 
 enum { SHOWN_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
 

@@ -7,7 +7,7 @@
  */
 #include <stdlib.h>
 
-#include "program.h"
+#include "program/host.h"
 
 enum { PROBE_LINES = 5 };
 

@@ -13,7 +13,7 @@
 extern char **environ;
 #endif
 
-#include "program.h"
+#include "program/host.h"
 
 enum {
     READ_BYTES = 16 * 1024,

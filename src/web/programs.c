@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "program.h"
+#include "program/host.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"

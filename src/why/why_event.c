@@ -244,20 +244,20 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                      "ringleader list statements: wake" },
     [EVENT_DUTY] = { "a leader's write: sent only if the lease runs at that very instant", NULL,
                      "with its lease over it must not act: lease exclusivity (S2), fencing (S8)",
-                     "src/election/duty.c" },
+                     "src/election/elect.c" },
     [EVENT_WRITE] = { "the fence: the shared resource takes no write with a fencing token below "
                       "the greatest it has seen",
                       NULL,
                       "without the fence, a leader that stalled between test and write would "
                       "overwrite its successor's work",
-                      "ringleader list properties: fencing (S8); src/election/duty.c" },
+                      "ringleader list properties: fencing (S8); src/election/elect.c" },
     [EVENT_LIST] = { "the active list: who counts under quorum active. A killed node leaves it, a "
                      "revived one joins it",
                      NULL,
                      "were it always to change at once, a quorum of the old list and one of the "
                      "new "
                      "could have no node in common (--break hold-off)",
-                     "README: Quorum policies; src/election/active.c" },
+                     "README: Quorum policies; src/election/quorum.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
     [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
                                      "`ringleader check` finds no such case",

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "program.h"
+#include "program/host.h"
 
 static void check(const char *log, const char *last, const char *reason) {
     struct text text = text_local(300), end = text_local(300);

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "program.h"
+#include "program/host.h"
 
 static const struct trace_header header = { .elect = { .nodes = 3, .programs = true } };
 static struct reported node;
