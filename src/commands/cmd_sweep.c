@@ -439,10 +439,12 @@ static void watch(struct work *work, bool shows_progress, int64_t from_us) {
     if (shown_us > from_us) fputs("\r\033[K", stderr);
 }
 
-/* The lock is held.  After an error, those that have started find no work. */
-static void start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
+/* Returns their number.  The lock is held.  After an error, those that have started find no work.
+ */
+static int start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
     const int jobs = options_jobs(work->line, JOBS_MAX);
-    while (work->running < jobs && (uint64_t)work->running < work->end) {
+    int count = 0;
+    while (count < jobs && (uint64_t)count < work->end) {
         struct worker *worker = calloc(1, sizeof *worker);
         if (worker != NULL) {
             worker->sink.put = write_event;
@@ -451,7 +453,7 @@ static void start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
             worker->trial.play = play_programs;
         }
         if (worker != NULL && sys_thread(&worker->thread, work_through_seeds, worker)) {
-            workers[work->running++] = worker;
+            workers[count++] = worker;
             continue;
         }
         work->err = err_say(&work->info, ERR_NO_THREAD,
@@ -459,6 +461,8 @@ static void start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
         work->end = 0;
         free(worker);
     }
+    work->running = count;
+    return count;
 }
 
 enum err sweep_run(struct sweep_sum *sum, const struct options *line, struct err_info *info) {
@@ -472,8 +476,7 @@ enum err sweep_run(struct sweep_sum *sum, const struct options *line, struct err
     work.end = sweep_seed_count(&sum->request);
 
     pthread_mutex_lock(&work.lock);
-    start_workers(&work, workers);
-    const int count = work.running;
+    const int count = start_workers(&work, workers);
     pthread_mutex_unlock(&work.lock);
     watch(&work, shows_progress, from_us);
     for (int i = 0; i < count; i++) {
