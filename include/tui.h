@@ -33,8 +33,9 @@ extern char view_help[VIEW_HELP_BYTES];
 
 /* `tui` and `replay`. */
 int tui_main(const struct options *options);
-/* `snapshot TRACE`: one screen of a recorded run, without a terminal; what went wrong on `talk`. */
-int snapshot_main(const struct options *options, FILE *out, FILE *talk);
+/* `snapshot TRACE`: one screen of a recorded run, without a terminal; what went wrong on `errors`.
+ */
+int snapshot_main(const struct options *options, FILE *out, FILE *errors);
 /* The table of keys, and the language of --keys, for help and the man page. */
 void keys_list(struct manual *out);
 void script_help(struct manual *out);

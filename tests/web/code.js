@@ -23,7 +23,11 @@ async function tried(source, button, page) {
 
 await claims({
   async 'wide and joined letters keep to their columns'() {
-    const page = await open(linkTo(`me.role = name === 'A' ? '跟随者' : 'تابع هنا'; function receive() {}`));
+    const page = await open(linkTo(`store(name === 'A' ? '跟随者' : 'تابع هنا'); function receive() {}`));
+    await press(page, 'Run this code');
+    await shows(page, /no leader for [1-9]/);
+    await page.focus('#screen');
+    for (const key of 'k2k') await page.keyboard.press(key);
     await shows(page, /跟随者[^]*تابع هنا/);
     const widthOf = async (words) =>
       (await page.locator('#screen span', { hasText: words }).first().boundingBox()).width;
