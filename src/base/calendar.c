@@ -1,3 +1,4 @@
+/* Dates and times of day, without time zones or locales. */
 #include "base.h"
 
 static bool is_leap(int year) {

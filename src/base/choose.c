@@ -1,3 +1,4 @@
+/* Seeded random numbers. */
 #include "base.h"
 
 uint64_t choose_splitmix64(uint64_t *state) {

@@ -1,4 +1,8 @@
+/* JSON, checked once and then read in place. */
 #include "base.h"
+
+#include <ctype.h>
+#include <stdlib.h>
 
 static bool is_blank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
@@ -8,13 +12,7 @@ static bool is_digit(char c) {
     return c >= '0' && c <= '9';
 }
 
-static int hex_digit(char c) {
-    if (is_digit(c)) return c - '0';
-    const char lower = (char)(c | 0x20);
-    return lower >= 'a' && lower <= 'f' ? lower - 'a' + 10 : -1;
-}
-
-/* ---- checking: what is wrong, or the end, is at `at` when a function answers false ---------- */
+/* ---- checking: on failure `at` is at the offending byte, or at the end ---------------------- */
 
 struct scan {
     const char *at, *end;
@@ -41,15 +39,6 @@ static bool check_digits(struct scan *s) {
     return s->at > first;
 }
 
-static bool check_number(struct scan *s) {
-    (void)take(s, '-');
-    if (!take(s, '0') && !check_digits(s)) return false;
-    if (take(s, '.') && !check_digits(s)) return false;
-    if (!take(s, 'e') && !take(s, 'E')) return true;
-    if (!take(s, '+')) (void)take(s, '-');
-    return check_digits(s);
-}
-
 static bool check_escape(struct scan *s) {
     s->at++;
     if (!take(s, 'u')) {
@@ -59,7 +48,7 @@ static bool check_escape(struct scan *s) {
         return false;
     }
     for (int i = 0; i < 4; i++, s->at++) {
-        if (s->at == s->end || hex_digit(*s->at) < 0) return false;
+        if (s->at == s->end || !isxdigit((unsigned char)*s->at)) return false;
     }
     return true;
 }
@@ -112,8 +101,14 @@ static bool check_value(struct scan *s, int depth) {
     case 't': return check_word(s, "true");
     case 'f': return check_word(s, "false");
     case 'n': return check_word(s, "null");
-    default: return check_number(s);
+    default: break;
     }
+    (void)take(s, '-');
+    if (!take(s, '0') && !check_digits(s)) return false;
+    if (take(s, '.') && !check_digits(s)) return false;
+    if (!take(s, 'e') && !take(s, 'E')) return true;
+    if (!take(s, '+')) (void)take(s, '-');
+    return check_digits(s);
 }
 
 bool json_check(const char *text, size_t length, size_t *wrong) {
@@ -128,7 +123,7 @@ bool json_check(const char *text, size_t length, size_t *wrong) {
 
 /* ---- reading what was checked ---------------------------------------------------------------- */
 
-static const char *behind_blanks(const char *at) {
+static const char *after_blanks(const char *at) {
     while (is_blank(*at)) at++;
     return at;
 }
@@ -160,7 +155,7 @@ static const char *end_of_string(const char *at) {
     return at + 1;
 }
 
-/* Of a value within a list or an object: something stands behind it. */
+/* The value must be inside a list or an object, so that something follows it. */
 static const char *end_of(const char *at) {
     int depth = 0;
     if (*at == '"') return end_of_string(at);
@@ -182,16 +177,16 @@ static const char *end_of(const char *at) {
 
 /* Between two calls *at is a comma or the closing bracket. */
 bool json_next(const char **at, struct json_member *out) {
-    const char *next = behind_blanks(*at);
+    const char *next = after_blanks(*at);
     if (*next == '}' || *next == ']') return false;
-    next = behind_blanks(next + 1);
+    next = after_blanks(next + 1);
     if (*next == '}' || *next == ']') return false;
     *out = (struct json_member){ .value = next };
     if (*next == '"') {
-        const char *colon = behind_blanks(end_of_string(next));
-        if (*colon == ':') *out = (struct json_member){ next, behind_blanks(colon + 1) };
+        const char *colon = after_blanks(end_of_string(next));
+        if (*colon == ':') *out = (struct json_member){ next, after_blanks(colon + 1) };
     }
-    *at = behind_blanks(end_of(out->value));
+    *at = after_blanks(end_of(out->value));
     return true;
 }
 
@@ -200,9 +195,8 @@ bool json_integer(const char *integer, int64_t *out) {
 }
 
 static uint32_t hex_number(const char *digits) {
-    uint32_t value = 0;
-    for (int i = 0; i < 4; i++) value = value << 4 | (uint32_t)hex_digit(digits[i]);
-    return value;
+    const char copy[5] = { digits[0], digits[1], digits[2], digits[3] };
+    return (uint32_t)strtoul(copy, NULL, 16);
 }
 
 static size_t encode(uint32_t character, char out[4]) {
@@ -216,7 +210,7 @@ static size_t encode(uint32_t character, char out[4]) {
     return size;
 }
 
-/* *at is behind "\u". */
+/* *at follows "\u". */
 static uint32_t take_character(const char **at) {
     uint32_t character = hex_number(*at);
     *at += 4;
@@ -238,11 +232,8 @@ static size_t take_bytes(const char **at, char out[4]) {
     if (out[0] != '\\') return 1;
     out[0] = *(*at)++;
     if (out[0] == 'u') return encode(take_character(at), out);
-    for (size_t i = 0; escaped[i] != '\0'; i++) {
-        if (out[0] != escaped[i]) continue;
-        out[0] = meant[i];
-        break;
-    }
+    const char *letter = strchr(escaped, out[0]);
+    if (letter != NULL) out[0] = meant[letter - escaped];
     return 1;
 }
 
@@ -268,16 +259,12 @@ bool json_string_is(const char *string, const char *word) {
     return *word == '\0';
 }
 
-static char lower_case(char c) {
-    return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
-}
-
 bool json_name_is(const char *string, const char *word) {
     for (const char *at = string + 1;; at++, word++) {
         while (*at == '_') at++;
         while (*word == '_') word++;
         if (*at == '"' || *word == '\0') return *at == '"' && *word == '\0';
-        if (lower_case(*at) != lower_case(*word)) return false;
+        if (tolower((unsigned char)*at) != tolower((unsigned char)*word)) return false;
     }
 }
 

@@ -1,6 +1,8 @@
+/* Bounded text: building it, making it safe to show, and parsing numbers from it. */
 #define _XOPEN_SOURCE 700 /* for wcwidth() */
 #include "base.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <wchar.h>
@@ -12,15 +14,17 @@ struct text text_in(char *buffer, size_t bytes) {
 }
 
 void text_add_n(struct text *self, const char *string, size_t length) {
-    for (size_t i = 0; i < length; i++) text_add_char(self, string[i]);
+    if (self->cut || length >= self->bytes - self->length) {
+        for (size_t i = 0; i < length; i++) text_add_char(self, string[i]);
+        return;
+    }
+    if (length > 0) memmove(self->at + self->length, string, length);
+    self->length += length;
+    self->at[self->length] = '\0';
 }
 
 void text_add(struct text *self, const char *string) {
     text_add_n(self, string, strlen(string));
-}
-
-static bool is_continuation(char c) {
-    return ((unsigned char)c & 0xC0u) == 0x80u;
 }
 
 /* A character that does not fit is left out as a whole, and so is all that comes after. */
@@ -30,8 +34,8 @@ void text_add_char(struct text *self, char c) {
         self->at[self->length] = '\0';
         return;
     }
-    if (!self->cut && is_continuation(c)) {
-        while (self->length > 0 && is_continuation(self->at[self->length - 1])) self->length--;
+    if (!self->cut && text_is_continuation(c)) {
+        while (self->length > 0 && text_is_continuation(self->at[self->length - 1])) self->length--;
         if (self->length > 0) self->length--;
         self->at[self->length] = '\0';
     }
@@ -54,13 +58,13 @@ bool text_is_hidden(uint32_t code) {
         { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb },   /* byte order mark, annotations */
         { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* no characters, tags */
     };
-    for (size_t i = 0; i < sizeof hidden / sizeof hidden[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(hidden); i++) {
         if (code >= hidden[i][0] && code <= hidden[i][1]) return true;
     }
     return false;
 }
 
-/* The first character's number; what is no UTF-8 is U+FFFD, and hidden as well. */
+/* The first code point.  A byte that is not UTF-8 counts as a hidden U+FFFD. */
 static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
     *bytes = text_character(string, SIZE_MAX);
     const uint32_t code = *bytes > 0 ? text_code(string, *bytes) : 0xfffd;
@@ -89,25 +93,20 @@ size_t text_add_visible(struct text *self, const char *string) {
     return bytes;
 }
 
-static bool has_hidden(const char *string) {
-    bool hidden = false;
-    for (size_t bytes; *string != '\0' && !hidden; string += bytes)
-        (void)next_code(string, &bytes, &hidden);
-    return hidden;
-}
-
-static bool is_plain(char c) { /* to a shell, wherever it stands */
-    const char small = (char)(c | 0x20);
-    if ((small >= 'a' && small <= 'z') || (c >= '+' && c <= ':')) return true;
-    return c == '%' || c == '=' || c == '@' || c == '_';
+static bool needs_quotes(const char *word) {
+    for (; *word != '\0'; word++) {
+        if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL) return true;
+    }
+    return false;
 }
 
 void text_add_shell_word(struct text *self, const char *word) {
-    const bool escapes = has_hidden(word);
-    bool quotes = false;
-    for (const char *at = word; *at != '\0'; at++) quotes |= !is_plain(*at);
+    bool escapes = false; /* $'...' is needed */
+    for (size_t at = 0, bytes; word[at] != '\0' && !escapes; at += bytes)
+        (void)next_code(word + at, &bytes, &escapes);
+    const bool quotes = escapes || needs_quotes(word);
     if (word[0] == '-' && word[1] != '\0') text_add(self, "./"); /* or it is an option */
-    text_add(self, escapes ? "$'" : quotes ? "'" : "");
+    if (quotes) text_add(self, escapes ? "$'" : "'");
     for (size_t bytes; *word != '\0'; word += bytes) {
         bool hidden;
         (void)next_code(word, &bytes, &hidden);
@@ -122,8 +121,7 @@ void text_add_shell_word(struct text *self, const char *word) {
 }
 
 void text_add_argument(struct text *self, const char *argument) {
-    bool quotes = *argument == '\0';
-    for (const char *at = argument; *at != '\0'; at++) quotes |= !is_plain(*at);
+    const bool quotes = *argument == '\0' || needs_quotes(argument);
     if (quotes) text_add_char(self, '\'');
     for (; *argument != '\0'; argument++) {
         if (*argument == '\'') text_add(self, "'\\''");
@@ -277,32 +275,54 @@ void text_add_separator(struct text *self, int index, int count, const char *las
     if (index > 0) text_add(self, index + 1 == count ? last : ", ");
 }
 
+struct short_text short_set(struct node_set set) {
+    struct short_text out = { "nobody" };
+    if (set_is_empty(set)) return out;
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_set(&text, set, " ");
+    return out;
+}
+
+struct short_text short_names(struct node_set set) {
+    struct short_text out = { "nobody" };
+    if (set_is_empty(set)) return out;
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_names(&text, set);
+    return out;
+}
+
 void text_add_names(struct text *self, struct node_set set) {
-    for (int node = 0, index = 0; node < NODES_MAX; node++) {
-        if (!set_has(set, (uint8_t)node)) continue;
+    for (uint8_t node = 0, index = 0; node < NODES_MAX; node++) {
+        if (!set_has(set, node)) continue;
         text_add_separator(self, index++, set_count(set), " and ");
-        text_add_char(self, node_letter((uint8_t)node));
+        text_add_char(self, node_letter(node));
     }
 }
+
+/* The first rows are in the order of enum duration_unit. */
+static const struct {
+    const char *name;
+    int64_t scale;
+    enum duration_unit unit;
+} units[] = {
+    { "us", 1, DURATION_US },
+    { "d", 1000, DURATION_HOP },
+    { "TH", 1000, DURATION_HOP_TIMEOUT },
+    { "H", 1000, DURATION_HEARTBEAT },
+    { "L", 1000, DURATION_LEASE },
+    { "P", 1000, DURATION_PROMISE },
+    { "E", 1000, DURATION_STAND },
+    { "R", 1000, DURATION_RING },
+    { "ms", US_PER_MS, DURATION_US },
+    { "s", US_PER_S, DURATION_US },
+    { "m", 60 * US_PER_S, DURATION_US },
+};
 
 void text_add_duration(struct text *self, int64_t us) {
-    if (us % US_PER_S == 0) {
-        text_add_int(self, us / US_PER_S);
-        text_add(self, "s");
-    } else if (us % US_PER_MS == 0) {
-        text_add_int(self, us / US_PER_MS);
-        text_add(self, "ms");
-    } else {
-        text_add_int(self, us);
-        text_add(self, "us");
-    }
+    if (us % US_PER_S == 0) text_addf(self, "%llds", (long long)(us / US_PER_S));
+    else if (us % US_PER_MS == 0) text_addf(self, "%lldms", (long long)(us / US_PER_MS));
+    else text_addf(self, "%lldus", (long long)us);
 }
-
-static const char *const unit_words[] = {
-#define X(symbol, word) [DURATION_##symbol] = word,
-    DURATION_UNITS(X)
-#undef X
-};
 
 void text_add_counted(struct text *self, struct duration duration) {
     if (duration.unit == DURATION_US) {
@@ -310,32 +330,7 @@ void text_add_counted(struct text *self, struct duration duration) {
         return;
     }
     text_add_decimal(self, duration.amount, 1000);
-    text_add(self, unit_words[duration.unit]);
-}
-
-void text_add_time(struct text *self, int64_t us) {
-    if (us == TIME_PAST || us == TIME_NEVER) {
-        text_add(self, "-");
-        return;
-    }
-    const int64_t size = us < 0 ? -us : us;
-    const long whole = (long)(size / US_PER_S), ms = (long)(size / US_PER_MS);
-    if (us < 0) text_add_char(self, '-');
-    if (whole > 0) text_addf(self, "%ld.%02d s", whole, (int)(size % US_PER_S / 10000));
-    else if (ms >= 10) text_addf(self, "%ld ms", ms);
-    else text_addf(self, "%ld.%d ms", ms, (int)(size % US_PER_MS / 100));
-}
-
-const char *node_name(uint8_t node) {
-    static const char names[NODES_MAX][2] = { "A", "B", "C", "D", "E", "F", "G", "H", "I", "J" };
-    return node < NODES_MAX ? names[node] : "nobody";
-}
-
-struct short_text short_time(int64_t us) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_time(&text, us);
-    return out;
+    text_add(self, units[duration.unit].name);
 }
 
 struct short_text short_duration(int64_t us) {
@@ -345,21 +340,28 @@ struct short_text short_duration(int64_t us) {
     return out;
 }
 
-struct short_text short_names(struct node_set set) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_names(&text, set);
-    if (set_is_empty(set)) text_add(&text, "nobody");
+struct short_text short_time(int64_t us) {
+    struct short_text out = { "-" };
+    if (us == TIME_PAST || us == TIME_NEVER) return out;
+    const char *sign = us < 0 ? "-" : "";
+    const long long size = llabs(us), ms = size / US_PER_MS;
+    if (ms >= 1000)
+        text_format(out.at, sizeof out.at, "%s%lld.%02lld s", sign, ms / 1000, ms % 1000 / 10);
+    else if (ms >= 10) text_format(out.at, sizeof out.at, "%s%lld ms", sign, ms);
+    else text_format(out.at, sizeof out.at, "%s%lld.%lld ms", sign, ms, size % 1000 / 100);
     return out;
 }
 
-struct short_text short_set(struct node_set set) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_set(&text, set, " ");
-    if (set_is_empty(set)) text_add(&text, "nobody");
-    return out;
+void text_add_time(struct text *self, int64_t us) {
+    text_add(self, short_time(us).at);
 }
+
+const char *node_name(uint8_t node) {
+    static const char names[NODES_MAX][2] = { "A", "B", "C", "D", "E", "F", "G", "H", "I", "J" };
+    return node < NODES_MAX ? names[node] : "nobody";
+}
+
+/* ---- reading --------------------------------------------------------------------------------- */
 
 /* RFC 3629: no overlong forms, no surrogates, nothing above U+10FFFF. */
 size_t text_character(const char *string, size_t length) {
@@ -382,26 +384,16 @@ uint32_t text_code(const char *character, size_t bytes) {
     return code;
 }
 
-static char lower(char c) {
-    return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
-}
-
 int text_find(const char *text, size_t bytes, const char *part) {
     const size_t length = strlen(part);
     for (size_t at = 0; at + length <= bytes; at++) {
         size_t same = 0;
-        while (same < length && lower(text[at + same]) == lower(part[same])) same++;
+        while (same < length &&
+               tolower((unsigned char)text[at + same]) == tolower((unsigned char)part[same]))
+            same++;
         if (same == length) return (int)at;
     }
     return -1;
-}
-
-static int digit_value(char c, unsigned base) {
-    int value = -1;
-    if (c >= '0' && c <= '9') value = c - '0';
-    else if (c >= 'a' && c <= 'f') value = c - 'a' + 10;
-    else if (c >= 'A' && c <= 'F') value = c - 'A' + 10;
-    return value >= 0 && (unsigned)value < base ? value : -1;
 }
 
 bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
@@ -414,8 +406,9 @@ bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
     if (at == length) return false;
     uint64_t value = 0;
     for (; at < length; at++) {
-        const int digit = digit_value(string[at], base);
-        if (digit < 0) return false;
+        const int c = tolower((unsigned char)string[at]);
+        if (base == 16 ? !isxdigit(c) : !isdigit(c)) return false;
+        const int digit = isdigit(c) ? c - '0' : c - 'a' + 10;
         if (value > (UINT64_MAX - (uint64_t)digit) / base) return false;
         value = value * base + (uint64_t)digit;
     }
@@ -432,73 +425,51 @@ bool text_parse_int(const char *string, size_t length, int64_t *out) {
     return true;
 }
 
-/* digits[.digits] times scale, rounded down; stops at the first other byte.
- * Returns the bytes read, 0 when there is no number or it overflows. */
-static size_t parse_scaled(const char *string, size_t length, int64_t scale, int64_t *out) {
-    const int64_t limit = INT64_MAX / 2;
-    int64_t whole = 0, part = 0, weight = scale;
-    size_t at = 0, digits = 0;
-    for (; at < length && digit_value(string[at], 10) >= 0; at++, digits++) {
-        const int64_t digit = digit_value(string[at], 10);
-        if (whole > (limit / scale - digit) / 10) return 0;
-        whole = whole * 10 + digit;
+/* Parses digits[.digits] and multiplies by scale, rounding down. */
+static bool parse_scaled(const char *string, size_t length, int64_t scale, int64_t *out) {
+    const int64_t limit = INT64_MAX / 2 / scale;
+    int64_t whole = 0, fraction = 0, weight = scale;
+    bool point = false;
+    for (size_t at = 0; at < length; at++) {
+        const int digit = string[at] - '0';
+        if (string[at] == '.' && !point) point = true;
+        else if (digit < 0 || digit > 9 || (!point && whole > (limit - digit) / 10)) return false;
+        else if (point) fraction += (weight /= 10) * digit;
+        else whole = whole * 10 + digit;
     }
-    if (at < length && string[at] == '.') {
-        for (at++; at < length && digit_value(string[at], 10) >= 0; at++, digits++) {
-            weight /= 10;
-            part += weight * digit_value(string[at], 10);
-        }
-    }
-    if (digits == 0) return 0;
-    *out = whole * scale + part;
-    return at;
-}
-
-bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
-    static const struct {
-        const char *name;
-        int64_t us;
-    } units[] = { { "us", 1 }, { "ms", US_PER_MS }, { "s", US_PER_S }, { "m", 60 * US_PER_S } };
-    if (length == 1 && string[0] == '0') {
-        *out_us = 0;
-        return true;
-    }
-    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        const size_t unit_length = strlen(units[i].name);
-        if (length <= unit_length) continue;
-        const size_t number_length = length - unit_length;
-        if (memcmp(string + number_length, units[i].name, unit_length) != 0) continue;
-        int64_t value;
-        if (parse_scaled(string, number_length, units[i].us, &value) != number_length) continue;
-        *out_us = value;
-        return true;
-    }
-    return false;
+    *out = whole * scale + fraction;
+    return length > (point ? 1 : 0);
 }
 
 bool text_parse_counted(const char *string, size_t length, struct duration *out) {
-    int64_t amount;
-    if (text_parse_duration(string, length, &amount)) {
-        *out = (struct duration){ .amount = amount };
+    if (length == 1 && string[0] == '0') {
+        *out = (struct duration){ 0 };
         return true;
     }
-    for (unsigned unit = DURATION_US + 1; unit < DURATION_UNIT_COUNT; unit++) {
-        const size_t number = length - strlen(unit_words[unit]);
-        if (length < number || memcmp(string + number, unit_words[unit], length - number) != 0) {
-            continue;
+    for (size_t i = 0; i < COUNT_OF(units); i++) {
+        const size_t suffix = strlen(units[i].name);
+        int64_t amount;
+        if (length > suffix && memcmp(string + length - suffix, units[i].name, suffix) == 0 &&
+            parse_scaled(string, length - suffix, units[i].scale, &amount)) {
+            *out = (struct duration){ amount, units[i].unit };
+            return true;
         }
-        if (parse_scaled(string, number, 1000, &amount) != number || number == 0) continue;
-        *out = (struct duration){ .amount = amount, .unit = (enum duration_unit)unit };
-        return true;
     }
     return false;
+}
+
+bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
+    struct duration duration;
+    if (!text_parse_counted(string, length, &duration) || duration.unit != DURATION_US)
+        return false;
+    *out_us = duration.amount;
+    return true;
 }
 
 bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
     if (length > 0 && string[length - 1] == '%') length--;
     int64_t value;
-    if (length == 0 || parse_scaled(string, length, 10000, &value) != length) return false;
-    if (value > PPM_PER_ONE) return false;
+    if (!parse_scaled(string, length, 10000, &value) || value > PPM_PER_ONE) return false;
     *out_ppm = (uint32_t)value;
     return true;
 }

@@ -52,38 +52,6 @@ static void say_side(const struct state *state, struct node_set side, struct why
            state_quorum_size(state), outlook);
 }
 
-/* What a command means for one of the nodes that it names. */
-static void say_target(const struct state *state, enum command_kind kind, uint8_t node,
-                       struct why *out) {
-    const struct state_node *n = &state->node[node];
-    const char *name = node_name(node), *promise = why_time(state->elect.timers.promise_us);
-    const bool leads = state_leads(state, node, state->now_us);
-    switch ((int)kind) {
-    case COMMAND_KILL:
-        if (!n->live) why_so(out, "%s is down already: nothing happens", name);
-        else if (!leads) why_so(out, "%s does not lead: messages simply skip it", name);
-        else
-            why_so(out, "%s leads: the others have promised it their votes, for P = %s at most",
-                   name, promise);
-        break;
-    case COMMAND_REVIVE:
-        if (n->live) why_so(out, "%s is alive: nothing happens", name);
-        else if (n->voted == NODE_NONE)
-            why_so(out, "%s has never voted: it is free to vote at once", name);
-        else
-            why_so(out, "%s has voted before: it votes for nobody else for P = %s (rule 0)", name,
-                   promise);
-        break;
-    case COMMAND_RESIGN:
-        if (leads && !n->stalled)
-            why_so(out, "%s leads: it gives up its lease and tells the ring (rule 9)", name);
-        else why_so(out, "%s does not lead, or is stalled: nothing happens", name);
-        break;
-    case COMMAND_ISOLATE: say_side(state, set_of(node), out); break;
-    default: break;
-    }
-}
-
 static void explain_command(const struct state *state, const struct command *command,
                             struct why *out) {
     if (command->kind >= COMMAND_COUNT) return;
@@ -92,11 +60,11 @@ static void explain_command(const struct state *state, const struct command *com
     why_so(out, "%s: %s", word, command_info[command->kind].help);
     say_fixed(&by_command[command->kind], out);
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT) why_if(out, "`%s 0` turns it off", word);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(command->who, node)) say_target(state, command->kind, node, out);
-    }
 
     if (command->kind == COMMAND_ISOLATE) {
+        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+            if (set_has(command->who, node)) say_side(state, set_of(node), out);
+        }
         say_side(state, set_minus(state_connected(state), command->who), out);
     } else if (command->kind == COMMAND_PARTITION) {
         struct node_set rest = set_all(state->elect.nodes);

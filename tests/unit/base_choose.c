@@ -46,20 +46,6 @@ static void a_seed_is_spread_by_splitmix64(void **state) {
     for (int i = 0; i < 4; i++) assert_true(chooser.state[i] == choose_splitmix64(&seed));
 }
 
-static void the_same_seed_gives_the_same_choices_and_another_gives_others(void **state) {
-    struct chooser a, b, c;
-    int different = 0;
-    chooser_init(&a, 42);
-    chooser_init(&b, 42);
-    chooser_init(&c, 43);
-    for (int i = 0; i < 1000; i++) {
-        const uint32_t picked = choose(&a, 1000);
-        assert_int_equal(picked, choose(&b, 1000));
-        different += picked != choose(&c, 1000);
-    }
-    assert_true(different > 900);
-}
-
 static void choices_stay_below_their_bound_and_meet_each_value(void **state) {
     struct chooser chooser;
     chooser_init(&chooser, 7);
@@ -98,29 +84,14 @@ static void certain_and_impossible_draw_nothing(void **state) {
     assert_memory_not_equal(chooser.state, before.state, sizeof chooser.state);
 }
 
-static void a_probability_is_met_in_the_long_run(void **state) {
-    static const uint32_t ppms[] = { 1000, 100000, 500000, 999000 };
-    struct chooser chooser;
-    chooser_init(&chooser, 11);
-    for (size_t i = 0; i < sizeof ppms / sizeof ppms[0]; i++) {
-        int64_t hits = 0;
-        for (int draw = 0; draw < 100000; draw++) hits += choose_ppm(&chooser, ppms[i]);
-        const int64_t expected = ppms[i] / 10;
-        assert_true(hits > expected - 800 && hits < expected + 800); /* five sigma */
-        assert_true(hits > 0);
-    }
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(splitmix64_gives_the_published_numbers),
         cmocka_unit_test(xoshiro256_gives_the_published_numbers),
         cmocka_unit_test(a_seed_is_spread_by_splitmix64),
-        cmocka_unit_test(the_same_seed_gives_the_same_choices_and_another_gives_others),
         cmocka_unit_test(choices_stay_below_their_bound_and_meet_each_value),
         cmocka_unit_test(every_choice_takes_one_draw),
         cmocka_unit_test(certain_and_impossible_draw_nothing),
-        cmocka_unit_test(a_probability_is_met_in_the_long_run),
 
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

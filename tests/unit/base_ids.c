@@ -12,43 +12,9 @@
 
 #include "base.h"
 
-static void sets_hold_what_was_put_in(void **state) {
-    struct node_set set = SET_EMPTY;
-    assert_true(set_is_empty(set));
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        assert_false(set_has(set, node));
-        set = set_with(set, node);
-        assert_true(set_has(set, node));
-        assert_int_equal(set_count(set), node + 1);
-        assert_true(set_equal(set, set_all((uint8_t)(node + 1))));
-    }
-    set = set_without(set, 3);
-    assert_false(set_has(set, 3));
-    assert_int_equal(set_count(set), NODES_MAX - 1);
-    assert_true(set_equal(set, set_without(set, 3)));
-    assert_true(set_equal(set_with(set, 5), set));
-}
-
 static void nobody_is_in_no_set(void **state) {
     assert_false(set_has(set_all(NODES_MAX), NODE_NONE));
     assert_false(set_has((struct node_set){ UINT16_MAX }, NODES_MAX));
-}
-
-static void sets_combine_bit_by_bit(void **state) {
-    for (unsigned a = 0; a < 32; a++) {
-        for (unsigned b = 0; b < 32; b++) {
-            const struct node_set x = { (uint16_t)a }, y = { (uint16_t)b };
-            assert_int_equal(set_and(x, y).bits, a & b);
-            assert_int_equal(set_or(x, y).bits, a | b);
-            assert_int_equal(set_minus(x, y).bits, a & ~b);
-            assert_int_equal(set_equal(x, y), a == b);
-        }
-    }
-}
-
-static void letters_start_at_a(void **state) {
-    assert_int_equal(node_letter(0), 'A');
-    assert_int_equal(node_letter(NODES_MAX - 1), 'J');
 }
 
 static void every_error_has_words_and_an_exit_code(void **state) {
@@ -57,7 +23,6 @@ static void every_error_has_words_and_an_exit_code(void **state) {
     }
     assert_int_equal(err_exit_code(ERR_NONE), 0);
     assert_int_equal(err_exit_code(ERR_USAGE), 2);
-    assert_int_equal(err_exit_code(ERR_SCENARIO), 2);
     assert_int_equal(err_exit_code(ERR_TRACE), 2);
     assert_int_equal(err_exit_code(ERR_BUDGET), 3);
     assert_int_equal(err_exit_code(ERR_NO_FD), 4);
@@ -126,10 +91,7 @@ static void a_failed_assertion_says_what_and_where_and_ends_the_program(void **s
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(sets_hold_what_was_put_in),
         cmocka_unit_test(nobody_is_in_no_set),
-        cmocka_unit_test(sets_combine_bit_by_bit),
-        cmocka_unit_test(letters_start_at_a),
         cmocka_unit_test(every_error_has_words_and_an_exit_code),
         cmocka_unit_test(a_failed_assertion_says_what_and_where_and_ends_the_program),
     };

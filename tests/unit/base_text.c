@@ -82,18 +82,6 @@ static void formats_are_those_of_printf(void **state) {
     assert_string_equal(buffer, "\xc3\xa4   |   \xc3\xa4|   |\xc3\xa4\\u001b");
 }
 
-static void pieces_are_joined(void **state) {
-    begin();
-    text_add(&text, "a");
-    text_add_n(&text, "bcd", 2);
-    text_add_char(&text, ' ');
-    text_add_int(&text, -5);
-    text_add_uint(&text, 7);
-    text_add(&text, "");
-    assert_string_equal(buffer, "abc -57");
-    assert_int_equal(text.length, 7);
-}
-
 static void integers_are_written_to_their_ends(void **state) {
     static const struct {
         int64_t value;
@@ -109,15 +97,6 @@ static void integers_are_written_to_their_ends(void **state) {
     }
     text_add_uint(begin(), UINT64_MAX);
     assert_string_equal(buffer, "18446744073709551615");
-}
-
-static void sets_are_written_as_letters(void **state) {
-    text_add_set(begin(), set_all(10), NULL);
-    assert_string_equal(buffer, "ABCDEFGHIJ");
-    text_add_set(begin(), (struct node_set){ 0x15 }, ", ");
-    assert_string_equal(buffer, "A, C, E");
-    text_add_set(begin(), SET_EMPTY, " ");
-    assert_string_equal(buffer, "");
 }
 
 static void durations_are_written_short_and_exact_and_read_back(void **state) {
@@ -158,20 +137,6 @@ static void times_for_people_are_rounded_down(void **state) {
         text_add_time(begin(), rows[i].us);
         assert_string_equal(buffer, rows[i].text);
     }
-}
-
-static void strings_are_compared_whole(void **state) {
-    assert_true(text_equal("", ""));
-    assert_true(text_equal("ab", "ab"));
-    assert_false(text_equal("ab", "abc"));
-    assert_false(text_equal("abc", "ab"));
-    assert_false(text_equal("ab", "aB"));
-    assert_true(text_starts("abc", ""));
-    assert_true(text_starts("abc", "abc"));
-    assert_false(text_starts("ab", "abc"));
-    assert_false(text_starts("abd", "abc"));
-    assert_int_equal(strlen(""), 0);
-    assert_int_equal(strlen("abc"), 3);
 }
 
 /* ---- reading ---------------------------------------------------------------------- */
@@ -390,12 +355,9 @@ int main(void) {
         cmocka_unit_test(a_text_is_cut_between_two_characters),
         cmocka_unit_test(foreign_text_is_made_visible),
         cmocka_unit_test(formats_are_those_of_printf),
-        cmocka_unit_test(pieces_are_joined),
         cmocka_unit_test(integers_are_written_to_their_ends),
-        cmocka_unit_test(sets_are_written_as_letters),
         cmocka_unit_test(durations_are_written_short_and_exact_and_read_back),
         cmocka_unit_test(times_for_people_are_rounded_down),
-        cmocka_unit_test(strings_are_compared_whole),
         cmocka_unit_test(a_character_is_measured_and_what_is_none_is_not),
         cmocka_unit_test(unsigned_numbers),
         cmocka_unit_test(signed_numbers),

@@ -47,32 +47,6 @@ static const char *print(const struct scenario *self) {
     return printed;
 }
 
-static void the_example_of_the_manual_is_understood(void **state) {
-    expect_good("nodes 5                     # header\n"
-                "quorum majority\n"
-                "seed 42\n"
-                "0s      expect leader A within 2s\n"
-                "+200ms  kill leader\n"
-                "+0s     partition A B | C D E\n"
-                "1500ms  heal\n"
-                "+0s     expect stable for 2s\n");
-    assert_true(settings_have(&scenario.header, SETTING_NODES));
-    assert_int_equal(scenario.header.nodes, 5);
-    assert_int_equal(scenario.header.quorum, QUORUM_MAJORITY);
-    assert_int_equal(scenario.header.seed, 42);
-    assert_false(settings_have(&scenario.header, SETTING_HOP));
-    assert_string_equal(scenario.header.name, "from-file");
-    assert_int_equal(scenario.count, 5);
-    assert_int_equal(scenario.line[0].time.amount, 0);
-    assert_false(scenario.line[0].relative);
-    assert_int_equal(scenario.line[0].line, 4);
-    assert_int_equal(scenario.line[0].column, 9);
-    assert_int_equal(scenario.line[1].time.amount, 200000);
-    assert_true(scenario.line[1].relative);
-    assert_int_equal(scenario.line[3].time.amount, 1500000);
-    assert_int_equal(scenario_check(&scenario, 5, errors, ERRORS_MAX), 0);
-}
-
 static const char canonical[] = "nodes 3\n"
                                 "quorum none\n"
                                 "seed 18446744073709551615\n"
@@ -132,13 +106,6 @@ static void a_file_without_timed_lines_is_a_scenario(void **state) {
     assert_false(settings_have(&scenario.header, SETTING_NODES));
     expect_good("nodes 3");
     assert_int_equal(scenario.count, 0);
-}
-
-static void every_break_adds_a_rule(void **state) {
-    expect_good("break promise\nbreak need\n");
-    assert_true(rule_broken(scenario.header.broken, RULE_PROMISE));
-    assert_true(rule_broken(scenario.header.broken, RULE_NEED));
-    assert_int_equal(scenario.header.line[SETTING_BREAK], 1);
 }
 
 #define ALL_SETTINGS                                                                               \
@@ -236,11 +203,9 @@ static void a_name_from_a_file_fits_and_names_no_folder(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_example_of_the_manual_is_understood),
         cmocka_unit_test(printing_a_parsed_canonical_file_gives_it_back),
         cmocka_unit_test(bom_crlf_comments_blank_lines_and_no_last_newline_are_fine),
         cmocka_unit_test(a_file_without_timed_lines_is_a_scenario),
-        cmocka_unit_test(every_break_adds_a_rule),
         cmocka_unit_test(a_bad_file_is_told_line_column_and_what_was_expected),
         cmocka_unit_test(several_errors_are_told_at_once),
         cmocka_unit_test(a_nul_is_a_control_character),

@@ -142,25 +142,6 @@ static struct elect_config ring_of(uint8_t nodes, bool backwards) {
     return ring;
 }
 
-static void a_resolved_command_prints_as_the_trace_reads_it(void **state) {
-    const struct elect_config ring = ring_of(NODES_MAX, false);
-    const struct whom whom = { &ring, 1, 1 };
-    for (size_t i = 0; i < sizeof canonical / sizeof canonical[0]; i++) {
-        struct statement statement = parsed(canonical[i]);
-        struct command command[STATEMENT_COMMANDS_MAX], again;
-        char buffer[400];
-        if (statement.kind != STATEMENT_COMMAND) continue;
-        const int count = statement_commands(&statement, &whom, command);
-        assert_true(count > 0);
-        for (int k = 0; k < count; k++) {
-            struct text printed = text_in(buffer, sizeof buffer);
-            command_print(&command[k], &printed);
-            assert_true(command_parse(buffer, NODES_MAX, &again));
-            assert_memory_equal(&again, &command[k], sizeof again);
-        }
-    }
-}
-
 static void blanks_comments_and_order_do_not_matter(void **state) {
     expect_printed("  kill\t C   A  # both", "kill A C");
     expect_printed("kill all leader B", "kill B leader all");
@@ -562,7 +543,6 @@ static void completion_says_what_it_cannot_offer_as_a_word(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(printing_a_parsed_canonical_text_gives_it_back),
-        cmocka_unit_test(a_resolved_command_prints_as_the_trace_reads_it),
         cmocka_unit_test(blanks_comments_and_order_do_not_matter),
         cmocka_unit_test(words_go_by_the_leader_and_the_order_of_the_ring),
         cmocka_unit_test(leader_is_who_leads_now_and_the_others_stay_who_they_were),

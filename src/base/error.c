@@ -1,0 +1,46 @@
+/* Errors, exit codes and failed assertions. */
+#include "base.h"
+
+#include <stdio.h>
+
+static const struct {
+    enum exit_code code;
+    const char *text;
+} errors[ERR_COUNT] = {
+#define X(symbol, code, text) { code, text },
+    ERRS(X)
+#undef X
+};
+
+const char *err_text(enum err err) {
+    return errors[err].text;
+}
+
+enum exit_code err_exit_code(enum err err) {
+    return errors[err].code;
+}
+
+static int severity(int code) {
+    switch (code) {
+    case EXIT_HOLDS: return 0;
+    case EXIT_INCONCLUSIVE: return 1;
+    case EXIT_USAGE: return 2;
+    case EXIT_ENVIRONMENT: return 3;
+    case EXIT_VIOLATED: return 5;
+    default: return 4; /* a signal */
+    }
+}
+
+int exit_code_worse(int a, int b) {
+    return severity(b) > severity(a) ? b : a;
+}
+
+void (*require_on_failure)(const char *text);
+
+/* Not by text_format(), which has assertions of its own. */
+void require_failed(const char *kind, const char *expr, const char *file, int line) {
+    char text[256];
+    (void)snprintf(text, sizeof text, "%s:%d: %s failed: %s", file, line, kind, expr);
+    if (require_on_failure != NULL) require_on_failure(text);
+    __builtin_trap();
+}
