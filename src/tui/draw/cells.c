@@ -36,7 +36,7 @@ void cells_clear(struct cells *self, int rows, int cols) {
     cells_end(self);
 }
 
-static bool is_inside(const struct cells *self, struct rect clip, int row, int col) {
+static inline bool is_inside(const struct cells *self, struct rect clip, int row, int col) {
     if (row < 0 || col < 0 || row >= clip.rows || col >= clip.cols) return false;
     row += clip.row;
     col += clip.col;
@@ -44,8 +44,8 @@ static bool is_inside(const struct cells *self, struct rect clip, int row, int c
 }
 
 /* Returns the cell, or NULL if it is clipped. */
-static struct cell *put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
-                        enum style style) {
+static inline struct cell *put(struct cells *self, struct rect clip, int row, int col,
+                               uint32_t rune, enum style style) {
     if (!is_inside(self, clip, row, col)) return NULL;
     row += clip.row;
     col += clip.col;
