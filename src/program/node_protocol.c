@@ -1,4 +1,5 @@
 /* The lines to and from a node's program: assets/manual/nodes.md. */
+#include <ctype.h>
 #include <strings.h>
 
 #include "program/host.h"
@@ -299,7 +300,7 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
                                  .leader = NODE_NONE,
                                  .msg_id = -1,
                                  .to = NODE_NONE };
-    while (at_byte < length && memchr(" \t\r", line[at_byte], 3) != NULL) at_byte++;
+    while (at_byte < length && isspace((unsigned char)line[at_byte])) at_byte++;
     if (at_byte == length) return true;
     if (!json_check(line, length, &at_byte)) {
         refuse_json(line, length, at_byte, wrong);

@@ -96,7 +96,7 @@ static bool is_like_new(struct pool *self, struct process *process, uint8_t node
     struct answer got = { .count = 0 };
     const struct buffer *expected = &probe->expected.lines;
     const bool same = !process_has_files(process) && run_probe(probe, process, &got) &&
-                      got.lines.end == expected->end &&
+                      got.lines.at != NULL && got.lines.end == expected->end &&
                       memcmp(got.lines.at, expected->at, expected->end) == 0;
     answer_free(&got);
     pthread_mutex_lock(&launcher->lock);

@@ -1,3 +1,4 @@
+#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
@@ -440,7 +441,7 @@ enum process_read process_read_line(struct process *self, const char **line, siz
  * blanks at their ends. */
 static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES]) {
     size_t end = *length;
-    while (end > 0 && memchr(" \t\r\n", log[end - 1], 4) != NULL) end--;
+    while (end > 0 && isspace((unsigned char)log[end - 1])) end--;
     for (*length = end; *length > 0 && log[*length - 1] != '\n';) --*length;
     snprintf(out, TAIL_BYTES, "%.*s", (int)(end - *length), log + *length);
     return end > 0;

@@ -348,37 +348,38 @@ static void draw_setup(struct generator *self, const struct plan_options *option
     plan->shuffle = one_in(self, 2);
 }
 
-void plan_draw(struct fault_plan *plan, const struct plan_options *options, uint64_t seed) {
-    struct generator self = { .plan = plan };
-    const struct timers *t = &plan->config.timers;
+void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
+    struct generator generator = { .plan = self };
+    const struct timers *t = &self->config.timers;
     const bool programs = options->programs != NULL;
-    memset(plan, 0, sizeof *plan);
-    plan->seed = seed;
-    plan->programs = options->programs;
-    plan->max_outage_us = options->max_outage_us;
-    chooser_init(&self.chance, choose_splitmix64(&seed)); /* the run draws from the seed itself */
-    draw_setup(&self, options);
+    memset(self, 0, sizeof *self);
+    self->seed = seed;
+    self->programs = options->programs;
+    self->max_outage_us = options->max_outage_us;
+    chooser_init(&generator.chance,
+                 choose_splitmix64(&seed)); /* the run draws from the seed itself */
+    draw_setup(&generator, options);
 
-    plan->calm_us = options->faults_us != 0 ? options->faults_us : 10 * recovery_scale_us(t);
-    if (is_on(plan, FAULT_HALF)) /* anywhere between two heartbeats */
-        plan->calm_us += t->heartbeat_us / 1000 * pick(&self, 1000);
-    plan->end_us = plan->calm_us + (programs ? US_PER_S : plan_recovery_us(plan)) +
+    self->calm_us = options->faults_us != 0 ? options->faults_us : 10 * recovery_scale_us(t);
+    if (is_on(self, FAULT_HALF)) /* anywhere between two heartbeats */
+        self->calm_us += t->heartbeat_us / 1000 * pick(&generator, 1000);
+    self->end_us = self->calm_us + (programs ? US_PER_S : plan_recovery_us(self)) +
                    2 * t->lease_us + t->promise_us;
 
-    for (uint8_t node = 0; node < plan->config.nodes && is_on(plan, FAULT_DRIFT); node++) {
-        (void)pick(&self, plan->config.nodes); /* as draw_fault() does */
-        const int32_t ppm = draw_drift_ppm(&self);
+    for (uint8_t node = 0; node < self->config.nodes && is_on(self, FAULT_DRIFT); node++) {
+        (void)pick(&generator, self->config.nodes); /* as draw_fault() does */
+        const int32_t ppm = draw_drift_ppm(&generator);
         if (ppm == 0) continue;
-        struct command *drift = &add(plan, 0, COMMAND_DRIFT)->command;
+        struct command *drift = &add(self, 0, COMMAND_DRIFT)->command;
         drift->who = set_of(node);
         drift->drift_ppm = ppm;
     }
-    if (programs && one_in(&self, 2)) draw_bad_links(&self);
-    else draw_swarm(&self);
-    if (programs) adapt_to_programs(&self);
-    else cure_election(plan);
-    if (is_on(plan, FAULT_HALF)) add_lasting_cuts(&self);
-    if (options->message_count > 0) add_messages(&self, options);
+    if (programs && one_in(&generator, 2)) draw_bad_links(&generator);
+    else draw_swarm(&generator);
+    if (programs) adapt_to_programs(&generator);
+    else cure_election(self);
+    if (is_on(self, FAULT_HALF)) add_lasting_cuts(&generator);
+    if (options->message_count > 0) add_messages(&generator, options);
 }
 
 /* ---- a finished plan ---------------------------------------------------------------- */
