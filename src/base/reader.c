@@ -272,7 +272,7 @@ static bool read_duration(struct reader *self, size_t skip, enum want want, stru
 }
 
 bool reader_duration(struct reader *self, int64_t *out_us) {
-    struct duration duration;
+    struct duration duration = { 0 };
     if (!read_duration(self, 0, WANT_DURATION, &duration)) return false;
     *out_us = duration.amount;
     return true;

@@ -1,7 +1,7 @@
 /* One statement: reading, checking, printing, resolving and completing it. */
 #include "scenario/language.h"
 
-static const char *const words[STATEMENT_KIND_COUNT] = {
+static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
     [STATEMENT_WAIT] = "wait",     [STATEMENT_KEY] = "wait key",  [STATEMENT_CHOICE] = "choice",
     [STATEMENT_ANSWER] = "answer", [STATEMENT_RIDDLE] = "riddle", [STATEMENT_PAUSE] = "pause",
@@ -107,7 +107,7 @@ bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
     bool read = command_read(in, &out->command, &out->words);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
-        if (kind == STATEMENT_KEY || !reader_word(in, words[kind])) continue;
+        if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind])) continue;
         out->kind = (enum statement_kind)kind;
         read = read_arguments(in, out) || reader_fail(in);
     }
@@ -119,7 +119,7 @@ bool statement_read(struct reader *in, struct statement *out) {
 
 bool statement_needs_no_time(const struct reader *in) {
     for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
-        if (reader_is(in, words[kind])) return true;
+        if (reader_is(in, keywords[kind])) return true;
     }
     return false;
 }
@@ -140,7 +140,7 @@ void statement_print(const struct statement *self, struct text *out) {
         command_print_unresolved(&self->command, &self->words, out);
         return;
     }
-    text_add(out, words[self->kind]);
+    text_add(out, keywords[self->kind]);
     if (self->number > 0) text_addf(out, " %d", self->number);
     if (self->command.note[0] != '\0' || condition->kind != CONDITION_NONE) text_add_char(out, ' ');
     text_add(out, self->command.note);
@@ -154,18 +154,18 @@ void statement_print(const struct statement *self, struct text *out) {
 
 /* ---- from words to nodes --------------------------------------------------------------------- */
 
-static bool has(uint8_t said, enum who who) {
-    return (said >> who & 1u) != 0;
+static bool has(uint8_t words, enum who who) {
+    return (words >> who & 1u) != 0;
 }
 
-struct node_set whom_nodes(const struct whom *self, uint8_t said) {
+struct node_set whom_nodes(const struct whom *self, uint8_t words) {
     const uint8_t nodes = self->elect->nodes, minority = (nodes - 1) / 2;
-    struct node_set found = has(said, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
-    if (has(said, WHO_LEADER) && self->leader != NODE_NONE) found = set_with(found, self->leader);
+    struct node_set found = has(words, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
+    if (has(words, WHO_LEADER) && self->leader != NODE_NONE) found = set_with(found, self->leader);
     uint8_t node = self->first;
     for (int place = 0; place < nodes && node != NODE_NONE; place++) {
-        if ((has(said, WHO_NEXT) && place == 1) || (has(said, WHO_OTHERS) && place > 0) ||
-            has(said, place < minority ? WHO_MINORITY : WHO_MAJORITY))
+        if ((has(words, WHO_NEXT) && place == 1) || (has(words, WHO_OTHERS) && place > 0) ||
+            has(words, place < minority ? WHO_MINORITY : WHO_MAJORITY))
             found = set_with(found, node);
         node = self->elect->next[node];
     }
@@ -173,12 +173,12 @@ struct node_set whom_nodes(const struct whom *self, uint8_t said) {
 }
 
 /* One command per link, or per pair of nodes if it acts in both directions. */
-static int resolve_links(const struct command *command, const uint8_t said[2],
+static int resolve_links(const struct command *command, const uint8_t words[2],
                          const struct whom *whom, struct command *out) {
     const struct node_set from =
-        command->x != NODE_NONE ? set_of(command->x) : whom_nodes(whom, said[0]);
+        command->x != NODE_NONE ? set_of(command->x) : whom_nodes(whom, words[0]);
     const struct node_set to =
-        command->y != NODE_NONE ? set_of(command->y) : whom_nodes(whom, said[1]);
+        command->y != NODE_NONE ? set_of(command->y) : whom_nodes(whom, words[1]);
     const enum command_shape shape = command_info[command->kind].shape;
     const bool both_ways = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
     int count = 0;
@@ -196,26 +196,26 @@ static int resolve_links(const struct command *command, const uint8_t said[2],
 
 int statement_commands(const struct statement *self, const struct whom *whom,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const uint8_t *said = self->words.who;
+    const uint8_t *words = self->words.who;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
     for (int i = 0; i < NODES_MAX; i++) {
-        const bool pinned = (said[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
-        if (has(said[i], WHO_LEADER) && whom->leader == NODE_NONE) return 0;
+        const bool pinned = (words[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
+        if (has(words[i], WHO_LEADER) && whom->leader == NODE_NONE) return 0;
         if (pinned && whom->first == NODE_NONE) return 0;
     }
 
     struct command command = self->command;
     if (self->words.delay.unit != DURATION_US)
         command.delay_us = timers_duration_us(&whom->elect->timers, self->words.delay);
-    if (command_affects_links(command.kind) && (said[0] != 0 || said[1] != 0))
-        return resolve_links(&command, said, whom, out);
-    if (command.group_count == 0) command.who = set_or(command.who, whom_nodes(whom, said[0]));
+    if (command_affects_links(command.kind) && (words[0] != 0 || words[1] != 0))
+        return resolve_links(&command, words, whom, out);
+    if (command.group_count == 0) command.who = set_or(command.who, whom_nodes(whom, words[0]));
 
     /* A node belongs to the group that names it, or else to the first whose word includes it. */
     struct node_set taken = SET_EMPTY;
     for (uint8_t i = 0; i < command.group_count; i++) taken = set_or(taken, command.group[i]);
     for (uint8_t i = 0; i < command.group_count; i++) {
-        command.group[i] = set_or(command.group[i], set_minus(whom_nodes(whom, said[i]), taken));
+        command.group[i] = set_or(command.group[i], set_minus(whom_nodes(whom, words[i]), taken));
         taken = set_or(taken, command.group[i]);
         if (set_is_empty(command.group[i])) return 0;
     }
@@ -242,19 +242,19 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
     const struct whom whom = { .elect = &ring, .leader = NODE_NONE, .first = 0 };
     const struct condition *condition = &self->condition;
     const bool is_command = condition->kind == CONDITION_NONE;
-    const struct unresolved *said = is_command ? &self->words : &condition->words;
+    const struct unresolved *words = is_command ? &self->words : &condition->words;
     struct node_set taken = SET_EMPTY;
     for (int i = 0; i < NODES_MAX; i++) {
-        const struct node_set meant = whom_nodes(&whom, said->who[i]);
+        const struct node_set meant = whom_nodes(&whom, words->who[i]);
         struct node_set named = i == 0 ? condition->who : condition->among;
         if (is_command) named = set_or(self->command.who, self->command.group[i]);
-        if (said->who[i] != 0 && !has(said->who[i], WHO_LEADER) && set_is_empty(named)) {
+        if (words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named)) {
             if (set_is_empty(meant))
-                return statement_fail(error, said->column[i],
+                return statement_fail(error, words->column[i],
                                       "`minority` is nobody in a ring of %u nodes", nodes);
             if (set_is_empty(set_minus(meant, taken)))
                 return statement_fail(
-                    error, said->column[i],
+                    error, words->column[i],
                     "nobody is left for this group: all are in the groups before it");
         }
         if (self->command.group_count > 0) taken = set_or(taken, meant);
