@@ -10,7 +10,7 @@
 #ifndef WHY_H
 #define WHY_H
 
-#include "trace.h"
+#include "view.h"
 
 /* ==== Answers to "why?" */
 

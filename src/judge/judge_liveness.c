@@ -1,302 +1,228 @@
-#include "judge.h"
+/* Judges L1-L3 for the built-in election, unless its timers break an inequality.
+ *
+ * Each disturbance (a command, start, stop or change of the active list) begins a phase.  A phase
+ * is judged only if no link has a fault, all clocks are within rho, and a quorum is awake and
+ * connected.
+ *
+ *   L1  If the cuts split the ring into clean groups, or there are none: the group with the quorum
+ *       agrees on a leader within L+P+max(E+4R, 2H+2R).  After the crash of an agreed leader the
+ *       bound is P+E+3R; after a leader resigned whom all acknowledged, 3R.  `active` adds L for
+ * each queued change of the list and P+H+R for a joining node.  Time counts from when the last
+ *       delayed message is in.
+ *       With any other cuts the ring is half-connected: some node leads within the long bound and
+ *       keeps leading, though it need not serve every node.  Heartbeats are always lost there, so
+ *       this needs L >= 2H+R.
+ *   L2  If all start together and nothing else happens, there is a lease within 2R + N*D.
+ *   L3  Revivals and crashes of followers neither depose the leader nor let its lease lapse.  A
+ * crash can swallow one heartbeat, so L3 is suspended until the next renewal if L < 2H+R, after a
+ *       second crash within L, and after any other fault.
+ */
+#include "judge/judges.h"
 
-/* What one call works on. */
-struct judging {
-    struct judge_liveness *self;
-    const struct state *state; /* before the event at deadlines, else after it */
-    int64_t now_us;
-    struct violations *out;
-};
+enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
-#define ACCUSE(j, property, ...) (void)violations_add((j)->out, property, __VA_ARGS__)
-
-/* ---- is the ring calm? ------------------------------------------------------------- */
-
-static bool has_link_faults(const struct state *state) {
-    for (uint8_t from = 0; from < state->elect.nodes; from++) {
-        for (uint8_t to = 0; to < state->elect.nodes; to++) {
-            if (state->delay_us[from][to] != 0 || state->fault_ppm[0][from][to] != 0 ||
-                state->fault_ppm[1][from][to] != 0 || state->fault_ppm[2][from][to] != 0) {
-                return true;
-            }
-        }
-    }
-    return false;
+void judge_liveness_init(struct monitor *m) {
+    const struct elect_config *elect = &m->header.elect;
+    const struct timers *t = &elect->timers;
+    const bool judged = !elect->programs && property_applies(PROPERTY_L1, elect) &&
+                        timers_broken(t) == INEQUALITY_COUNT;
+    m->liveness = (struct judge_liveness){
+        .judged = judged,
+        .agreed = NODE_NONE,
+        .steady = NODE_NONE,
+        .deadline_us = TIME_NEVER,
+        .start_deadline_us = judged ? 2 * t->ring_us + elect->nodes * t->stagger_us : TIME_NEVER,
+        .late_us = TIME_PAST,
+        .crash_us = TIME_PAST,
+    };
 }
 
-/* By more than rho. */
-static bool has_clock_faults(const struct state *state) {
-    const int64_t rho = state->elect.timers.drift_ppm;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (state->drift_ppm[node] > rho || state->drift_ppm[node] < -rho) return true;
-    }
-    return false;
-}
-
-/* The running nodes of the group that holds a quorum; empty when none does. */
+/* The awake nodes of the group that has a quorum; empty if no group has. */
 static struct node_set quorum_group(const struct state *state) {
     const struct node_set awake = state_awake(state);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(awake, node)) continue;
-        const struct node_set group = set_and(cuts_mutual(&state->cuts, node), awake);
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (!set_has(awake, i)) continue;
+        const struct node_set group = set_and(cuts_mutual(&state->cuts, i), awake);
         if (state_is_quorum(state, group)) return group;
     }
     return SET_EMPTY;
 }
 
-/* Whoever is cut off one way only may be anywhere: what counts is the quorum. */
-static bool is_half_connected(const struct state *state) {
-    return !cuts_are_clean(&state->cuts) && state_has_connected_quorum(state);
+static struct node_set followers_of(const struct state *state, uint8_t leader) {
+    struct node_set followers = SET_EMPTY;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (state_acknowledged(state, i, state->now_us) == leader)
+            followers = set_with(followers, i);
+    }
+    return followers;
 }
 
-static bool is_whole_or_parted(const struct state *state) {
-    return cuts_are_clean(&state->cuts) && !set_is_empty(quorum_group(state));
+/* No link is cut and no node is stalled. */
+static bool is_whole(const struct state *state) {
+    return !cuts_any(&state->cuts) && set_equal(state_awake(state), state_live(state));
 }
 
-/* ---- is it agreed? ------------------------------------------------------------------- */
-
-/* The leader the whole group acknowledges and that leads, or NODE_NONE. */
-static uint8_t agreed_leader(const struct state *state, int64_t now_us) {
-    const struct node_set group = quorum_group(state);
-    const uint8_t leader = state_agreed(state, group, now_us);
-    return set_has(group, leader) ? leader : NODE_NONE;
-}
-
-/* ---- phases ------------------------------------------------------------------------------ */
-
-enum disturbance {
-    DISTURBED_ANYHOW,
-    LEADER_CRASHED, /* whom the group had agreed on */
-    LEADER_RESIGNED /* in a whole ring, and all acknowledged it */
-};
-
-static int64_t recovery_bound(const struct judging *j, enum disturbance what) {
-    const struct timers *t = &j->state->elect.timers;
-    int64_t bound_us = what == LEADER_CRASHED    ? timers_crash_recovery_us(t)
-                       : what == LEADER_RESIGNED ? timers_hand_over_us(t)
-                                                 : timers_recovery_us(t);
-    if (j->self->half_connected) bound_us = timers_half_connected_recovery_us(t);
-    if (j->state->elect.policy != QUORUM_ACTIVE) return bound_us;
-    bound_us +=
-        (set_count(j->state->joining) + set_count(j->state->leaving)) * timers_hold_off_us(t);
-    if (!set_is_empty(j->state->joining)) bound_us += timers_join_us(t);
-    return bound_us;
-}
-
-/* Something was done to the ring: the clock of L1 starts anew. */
-static void disturb(const struct judging *j, enum disturbance what) {
-    struct judge_liveness *self = j->self;
+/* Sets the deadline of L1, if the new phase is one that is judged. */
+static void begin_phase(struct judge_liveness *self, const struct state *state,
+                        enum disturbance cause) {
+    const struct timers *t = &state->elect.timers;
     if (self->half_connected) self->steady = NODE_NONE;
+    self->half_connected = false;
     self->agreed = NODE_NONE;
     self->deadline_us = TIME_NEVER;
-    const bool calm = !has_link_faults(j->state) && !has_clock_faults(j->state);
-    self->half_connected = calm && is_half_connected(j->state);
-    if (!self->half_connected && !(calm && is_whole_or_parted(j->state))) return;
-    self->bound_us = recovery_bound(j, what);
-    if (self->late_us > j->now_us) self->bound_us += self->late_us - j->now_us;
-    self->deadline_us = j->now_us + self->bound_us;
-}
 
-/* L3 holds for an agreed leader in a whole, quiet ring. */
-static void arm_stability(const struct judging *j) {
-    struct judge_liveness *self = j->self;
-    if (self->agreed == NODE_NONE || self->shaky) return;
-    const bool all_awake = set_equal(state_awake(j->state), state_live(j->state));
-    if (!cuts_any(&j->state->cuts) && all_awake) self->steady = self->agreed;
-}
-
-static void look_for_agreement(const struct judging *j) {
-    struct judge_liveness *self = j->self;
-    if (self->deadline_us == TIME_NEVER || self->half_connected) return;
-    self->agreed = agreed_leader(j->state, j->now_us);
-    if (self->agreed == NODE_NONE) return;
-    self->deadline_us = TIME_NEVER;
-    arm_stability(j);
-}
-
-/* A fault came or went.  The leases and promises that still run may be remains of
- * the time before: L3 rests until a renewal shows that the ring works. */
-static void unsettle(const struct judging *j) {
-    j->self->steady = NODE_NONE;
-    j->self->shaky = true;
-    disturb(j, DISTURBED_ANYHOW);
-}
-
-/* Do those who acknowledge the steady leader still make a quorum?  A revived node
- * is live, but abstains for P. */
-static bool can_renew(const struct judging *j) {
-    struct node_set signers = SET_EMPTY;
-    if (j->self->steady == NODE_NONE) return false;
-    for (uint8_t node = 0; node < j->state->elect.nodes; node++) {
-        if (state_acknowledged(j->state, node, j->now_us) == j->self->steady)
-            signers = set_with(signers, node);
+    if (state->link_faults != 0) return;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const int64_t drift_ppm = state->drift_ppm[i];
+        if (drift_ppm > t->drift_ppm || -drift_ppm > t->drift_ppm) return;
     }
-    return state_is_quorum(j->state, set_and(signers, state_awake(j->state)));
-}
+    const bool clean = cuts_are_clean(&state->cuts);
+    if (clean ? set_is_empty(quorum_group(state)) : !state_has_connected_quorum(state)) return;
 
-/* Renewed by a token that was under way for no longer than a ring takes. */
-static bool is_fresh(const struct judging *j, const struct event *lease) {
-    const struct timers *t = &j->state->elect.timers;
-    const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
-    return lease->t_us >= j->self->late_us &&
-           lease->until_us - lease->t_us >= t->lease_us - t->ring_us - slack_us;
-}
-
-/* The steady leader is none any more: "A leads instead of B although ...". */
-static void lose_steady(const struct judging *j, uint8_t node, const char *what,
-                        const char *other) {
-    ACCUSE(j, j->self->half_connected ? PROPERTY_L1 : PROPERTY_L3, "%s%s%s although %s",
-           node_name(node), what, other,
-           j->self->half_connected
-               ? "nothing disturbed the ring and a quorum is connected both ways"
-               : "nothing but revivals and crashes of followers disturbed the ring");
-    j->self->steady = NODE_NONE;
-}
-
-/* L1's time is up: in a half-connected ring whoever leads now leads on. */
-static void end_recovery(const struct judging *j) {
-    struct judge_liveness *self = j->self;
-    const char *missing = ", but do not agree on a leader";
-    if (self->half_connected) {
-        self->steady = state_leader(j->state, self->deadline_us);
-        missing = " and reach each other both ways, but nobody leads";
+    self->half_connected = !clean;
+    if (!clean) self->bound_us = timers_half_connected_recovery_us(t);
+    else if (cause == LEADER_CRASHED) self->bound_us = timers_crash_recovery_us(t);
+    else if (cause == LEADER_RESIGNED) self->bound_us = timers_hand_over_us(t);
+    else self->bound_us = timers_recovery_us(t);
+    if (state->elect.policy == QUORUM_ACTIVE) {
+        const int changes = set_count(state->joining) + set_count(state->leaving);
+        self->bound_us += changes * timers_hold_off_us(t);
+        if (!set_is_empty(state->joining)) self->bound_us += timers_join_us(t);
     }
-    self->deadline_us = TIME_NEVER;
-    if (self->half_connected && self->steady != NODE_NONE) return;
-    ACCUSE(j, PROPERTY_L1, "%s have had a quorum and no fault for %s%s",
-           self->half_connected ? "some nodes" : short_set(quorum_group(j->state)).at,
-           short_time(self->bound_us).at, missing);
+    if (self->late_us > state->now_us) self->bound_us += self->late_us - state->now_us;
+    self->deadline_us = state->now_us + self->bound_us;
 }
 
-/* ---- events --------------------------------------------------------------------------------- */
+/* A fault began or ended.  Running leases may date from before, so L3 waits for a renewal. */
+static void unsettle(struct judge_liveness *self, const struct state *state) {
+    self->steady = NODE_NONE;
+    self->shaky = true;
+    begin_phase(self, state, ANY_DISTURBANCE);
+}
 
-/* Kill, revive and resign are judged by the stop, start and change of role they lead to; of the
- * rest all but notes disturb. */
-static void on_command(const struct judging *j, const struct command *command) {
-    struct judge_liveness *self = j->self;
-    if (command->kind == COMMAND_NOTE) return;
-    self->start_deadline_us = TIME_NEVER;
-    if (command->kind == COMMAND_KILL || command->kind == COMMAND_REVIVE ||
-        command->kind == COMMAND_RESIGN) {
-        return;
+/* The leader that had to keep leading has not. */
+static void report_unsteady(struct monitor *m, uint8_t node, const char *what) {
+    const bool half = m->liveness.half_connected;
+    violations_add(&m->found, half ? PROPERTY_L1 : PROPERTY_L3, "%s%s although %s", node_name(node),
+                   what,
+                   half ? "nothing disturbed the ring and a quorum is connected both ways"
+                        : "nothing but revivals and crashes of followers disturbed the ring");
+    m->liveness.steady = NODE_NONE;
+}
+
+void judge_liveness_time(struct monitor *m, int64_t now_us) {
+    struct judge_liveness *self = &m->liveness;
+    if (now_us > self->deadline_us) {
+        const struct short_text bound = short_time(self->bound_us);
+        if (self->half_connected) self->steady = state_leader(&m->state, self->deadline_us);
+        self->deadline_us = TIME_NEVER;
+        if (!self->half_connected) {
+            violations_add(&m->found, PROPERTY_L1,
+                           "%s have had a quorum and no fault for %s, but do not agree on a leader",
+                           short_set(quorum_group(&m->state)).at, bound.at);
+        } else if (self->steady == NODE_NONE) {
+            violations_add(&m->found, PROPERTY_L1,
+                           "some nodes have had a quorum and no fault for %s and reach each other "
+                           "both ways, but nobody leads",
+                           bound.at);
+        }
     }
-    if (self->faulty) { /* held back for up to four hops by `reorder` */
-        self->late_us = j->now_us + self->slowest_us + 5 * j->state->elect.timers.hop_us;
-    }
-    if (command->kind == COMMAND_DELAY && command->delay_us > self->slowest_us) {
-        self->slowest_us = command->delay_us;
-    }
-    self->faulty = has_link_faults(j->state);
-    unsettle(j);
-}
-
-/* A node takes what it was to forward with it: the default lease outlasts the
- * loss of one heartbeat, not of two. */
-static bool crash_hurts(const struct judging *j) {
-    const struct timers *t = &j->state->elect.timers;
-    if (!timers_outlast_a_loss(t)) return true;
-    return j->self->crash_us != TIME_PAST && j->now_us - j->self->crash_us < t->lease_us;
-}
-
-static void on_stop(const struct judging *j, uint8_t node) {
-    struct judge_liveness *self = j->self;
-    const bool crashed = self->agreed == node;
-    if (crash_hurts(j)) self->shaky = true;
-    self->crash_us = j->now_us;
-    if (self->steady == node || self->shaky || !can_renew(j)) self->steady = NODE_NONE;
-    disturb(j, crashed ? LEADER_CRASHED : DISTURBED_ANYHOW);
-}
-
-static void on_lease(const struct judging *j, const struct event *event) {
-    struct judge_liveness *self = j->self;
-    self->start_deadline_us = TIME_NEVER;
-    if (self->shaky && self->agreed == event->node && is_fresh(j, event)) {
-        self->shaky = false;
-        arm_stability(j);
-    }
-    if (self->steady == NODE_NONE || self->steady == event->node) return;
-    lose_steady(j, event->node, " leads instead of ", node_name(self->steady));
-}
-
-/* Is there another node, does each acknowledge it, and will it hear of it at once? */
-static bool is_acknowledged_by_all(const struct judging *j, uint8_t leader) {
-    const struct node_set live = state_live(j->state);
-    for (uint8_t node = 0; node < j->state->elect.nodes; node++) {
-        if (node == leader || !set_has(live, node)) continue;
-        if (state_acknowledged(j->state, node, j->now_us) != leader) return false;
-    }
-    return set_count(live) > 1 && set_equal(live, state_awake(j->state)) &&
-           !cuts_any(&j->state->cuts);
-}
-
-static void on_role(const struct judging *j, const struct event *event) {
-    struct judge_liveness *self = j->self;
-    if (event->why != WHY_RESIGNED) {
-        if (event->node == self->steady && event->role == ROLE_FOLLOWER)
-            lose_steady(j, event->node, " was deposed", "");
-    } else if (!is_acknowledged_by_all(j, event->node) || self->shaky) {
-        unsettle(j);
-    } else {
-        self->steady = NODE_NONE;
-        disturb(j, LEADER_RESIGNED);
-    }
-}
-
-static void on_list(const struct judging *j) {
-    struct judge_liveness *self = j->self;
-    if (j->state->elect.policy != QUORUM_ACTIVE) return; /* there it only saves timeouts */
-    /* While a removal that gives the leader its quorum back was queued, it could not
-     * renew: what is left of its lease shows nothing. */
-    if (self->steady == NODE_NONE && j->now_us != self->crash_us) self->shaky = true;
-    disturb(j, DISTURBED_ANYHOW);
-}
-
-/* ---- all together --------------------------------------------------------------------------- */
-
-void judge_liveness_init(struct judge_liveness *self, const struct trace_header *header) {
-    const struct timers *t = &header->elect.timers;
-    *self = (struct judge_liveness){
-        .judged = !header->elect.programs && property_applies(PROPERTY_L1, &header->elect) &&
-                  timers_broken(t) == INEQUALITY_COUNT,
-        .deadline_us = TIME_NEVER,
-        .agreed = NODE_NONE,
-        .steady = NODE_NONE,
-        .late_us = TIME_PAST,
-        .crash_us = TIME_PAST,
-    };
-    self->start_deadline_us =
-        self->judged ? 2 * t->ring_us + header->elect.nodes * t->stagger_us : TIME_NEVER;
-}
-
-void judge_liveness_time(struct judge_liveness *self, const struct state *state, int64_t now_us,
-                         struct violations *out) {
-    const struct judging j = { self, state, now_us, out };
-    if (!self->judged) return;
-    if (now_us > self->deadline_us) end_recovery(&j);
     if (now_us > self->start_deadline_us) {
-        ACCUSE(&j, PROPERTY_L2, "nobody leads %s after the common start",
-               short_time(self->start_deadline_us).at);
+        violations_add(&m->found, PROPERTY_L2, "nobody leads %s after the common start",
+                       short_time(self->start_deadline_us).at);
         self->start_deadline_us = TIME_NEVER;
     }
-    if (self->steady != NODE_NONE && now_us > state->node[self->steady].lease_us) {
-        lose_steady(&j, self->steady, "'s lease lapsed", "");
-    }
+    if (self->steady != NODE_NONE && now_us > m->state.node[self->steady].lease_us)
+        report_unsteady(m, self->steady, "'s lease lapsed");
 }
 
-void judge_liveness_event(struct judge_liveness *self, const struct state *state,
-                          const struct event *event, struct violations *out) {
-    const struct judging j = { self, state, event->t_us, out };
-    if (!self->judged) return;
+static void on_command(struct judge_liveness *self, const struct state *state,
+                       const struct command *command) {
+    const enum command_kind kind = command->kind;
+    if (kind == COMMAND_NOTE) return;
+    self->start_deadline_us = TIME_NEVER;
+    /* These are judged by the stop, start or change of role that follows. */
+    if (kind == COMMAND_KILL || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN) return;
+    if (self->faulty) /* `reorder` holds a message back for up to four hops */
+        self->late_us = state->now_us + self->slowest_us + 5 * state->elect.timers.hop_us;
+    if (kind == COMMAND_DELAY) self->slowest_us = time_max(self->slowest_us, command->delay_us);
+    self->faulty = state->link_faults != 0;
+    unsettle(self, state);
+}
+
+static void on_stop(struct judge_liveness *self, const struct state *state, uint8_t node) {
+    /* A node takes the heartbeat it was to forward with it.  The default lease outlasts the loss of
+     * one heartbeat, not of two. */
+    const struct timers *t = &state->elect.timers;
+    const bool second = self->crash_us != TIME_PAST && state->now_us - self->crash_us < t->lease_us;
+    if (second || !timers_outlast_a_loss(t)) self->shaky = true;
+    self->crash_us = state->now_us;
+
+    /* A revived node is live but abstains for P, so only followers can renew the lease. */
+    const struct node_set voters = set_and(followers_of(state, self->steady), state_awake(state));
+    if (self->steady == node || self->shaky || !state_is_quorum(state, voters))
+        self->steady = NODE_NONE;
+    begin_phase(self, state, self->agreed == node ? LEADER_CRASHED : ANY_DISTURBANCE);
+}
+
+static void on_lease(struct monitor *m, const struct event *event) {
+    struct judge_liveness *self = &m->liveness;
+    self->start_deadline_us = TIME_NEVER;
+    if (self->shaky && self->agreed == event->node && event->t_us >= self->late_us) {
+        /* A heartbeat that took no longer than one round shows that the ring works again. */
+        const struct timers *t = &m->state.elect.timers;
+        const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
+        self->shaky = event->until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
+        if (!self->shaky && is_whole(&m->state)) self->steady = self->agreed;
+    }
+    if (self->steady != NODE_NONE && self->steady != event->node)
+        report_unsteady(m, event->node, text_temp(" leads instead of %s", node_name(self->steady)));
+}
+
+/* The short bound needs another node, and every node to get the resignation at once. */
+static void on_resign(struct judge_liveness *self, const struct state *state, uint8_t leader) {
+    const struct node_set live = state_live(state);
+    const struct node_set unaware =
+        set_minus(set_without(live, leader), followers_of(state, leader));
+    if (self->shaky || set_count(live) < 2 || !set_is_empty(unaware) || !is_whole(state)) {
+        unsettle(self, state);
+        return;
+    }
+    self->steady = NODE_NONE;
+    begin_phase(self, state, LEADER_RESIGNED);
+}
+
+void judge_liveness_event(struct monitor *m, const struct event *event) {
+    struct judge_liveness *self = &m->liveness;
+    const struct state *state = &m->state;
     switch ((int)event->kind) {
-    case EVENT_COMMAND: on_command(&j, &event->command); break;
-    case EVENT_START: disturb(&j, DISTURBED_ANYHOW); break;
-    case EVENT_STOP: on_stop(&j, event->node); break;
+    case EVENT_COMMAND: on_command(self, state, &event->command); break;
+    case EVENT_START: begin_phase(self, state, ANY_DISTURBANCE); break;
+    case EVENT_STOP: on_stop(self, state, event->node); break;
     case EVENT_STALL:
-    case EVENT_WAKE: unsettle(&j); break;
-    case EVENT_LIST: on_list(&j); break;
-    case EVENT_LEASE: on_lease(&j, event); break;
-    case EVENT_ROLE: on_role(&j, event); break;
+    case EVENT_WAKE: unsettle(self, state); break;
+    case EVENT_LEASE: on_lease(m, event); break;
+    case EVENT_ROLE:
+        if (event->why == WHY_RESIGNED) on_resign(self, state, event->node);
+        else if (event->node == self->steady && event->role == ROLE_FOLLOWER)
+            report_unsteady(m, event->node, " was deposed");
+        break;
+    case EVENT_LIST:
+        if (state->elect.policy != QUORUM_ACTIVE) break; /* then the list only saves timeouts */
+        /* The leader could not renew while a removal that restores its quorum was queued, so the
+         * rest of its lease proves nothing. */
+        if (self->steady == NODE_NONE && state->now_us != self->crash_us) self->shaky = true;
+        begin_phase(self, state, ANY_DISTURBANCE);
+        break;
     default: break;
     }
-    look_for_agreement(&j);
+
+    /* L1 is met once the group agrees on one of its own nodes.  From then on L3 applies. */
+    if (self->deadline_us == TIME_NEVER || self->half_connected) return;
+    const struct node_set group = quorum_group(state);
+    const uint8_t leader = state_agreed(state, group, state->now_us);
+    if (!set_has(group, leader)) return;
+    self->agreed = leader;
+    self->deadline_us = TIME_NEVER;
+    if (!self->shaky && is_whole(state)) self->steady = leader;
 }

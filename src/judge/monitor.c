@@ -1,73 +1,75 @@
-#include "judge.h"
+/* Numbers, counts and folds the events of a run, and calls the judges that apply to it. */
+#include "judge/judges.h"
 
-#include <string.h>
+struct text violations_add(struct violations *self, enum property property, const char *format,
+                           ...) {
+    va_list arguments;
+    if (self->count < VIOLATIONS_MAX) self->count++;
+    struct violation *violation = &self->v[self->count - 1];
+    violation->property = property;
+    violation->t_us = self->t_us;
 
-/* ---- the verdict ------------------------------------------------------------------------ */
+    struct text text = text_in(violation->detail, sizeof violation->detail);
+    text_addf(&text, "%s %s: ", property_name(property), property_info[property].title);
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return text;
+}
+
+/* ---- events ---- */
+
+static void put(struct event_sink *sink, const struct event *event) {
+    monitor_event((struct monitor *)sink, event);
+}
+_Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
+
+void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
+    /* The large arrays are not cleared: sweep does this for every seed. */
+    memset(self, 0, offsetof(struct monitor, state));
+    memset(&self->channel, 0, offsetof(struct judge_channel, flying));
+    self->sink.put = put;
+    self->to = to;
+    self->engine = header->engine;
+    self->judged = UINT32_MAX;
+    self->header = *header;
+    self->reported_outage_us = TIME_PAST;
+    self->may_lose = (uint64_t)header->programs.max_lost;
+    self->logs = (struct judge_logs){ 0 };
+    state_init(&self->state, &header->elect);
+    judge_safety_init(&self->safety, header);
+    judge_liveness_init(self);
+    judge_programs_init(self);
+}
 
 bool monitor_fails(const struct monitor *self, const struct event *violation) {
-    const enum property property = (enum property)violation->property;
-    if (violation->expected) return false;
-    return !property_is_liveness(property) || self->engine != ENGINE_THREADS ||
-           self->strict_liveness || self->state.elect.programs;
+    const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
+                                 self->header.engine == ENGINE_THREADS &&
+                                 !self->state.elect.programs;
+    return !violation->expected && (!depends_on_load || self->strict_liveness);
 }
 
-static void count_type(struct trace_verdict *verdict, const char *word) {
+/* The index of a program's message type in the verdict; type_count if it has none yet. */
+static int find_type(const struct trace_verdict *verdict, const char *word) {
     int i = 0;
     while (i < verdict->type_count && !text_equal(verdict->type[i].word, word)) i++;
-    if (i == TYPES_MAX) i--; /* the rest of them together */
-    struct message_type *type = &verdict->type[i];
-    if (i == verdict->type_count) verdict->type_count++;
-    if (type->count++ == 0)
-        text_copy(type->word, sizeof type->word, i + 1 < TYPES_MAX ? word : "...");
-}
-
-static bool was_sent(const struct trace_verdict *verdict, const char *type) {
-    for (int i = 0; i < verdict->type_count; i++) {
-        if (text_equal(verdict->type[i].word, type)) return true;
-    }
-    return false;
-}
-
-static void add_types(const struct trace_verdict *verdict, struct text *out) {
-    enum { SAID = 4 };
-    for (int i = 0; i < verdict->type_count && i < SAID; i++) {
-        text_addf(out, "%s%s", i > 0 ? ", " : "", verdict->type[i].word);
-    }
-    if (verdict->type_count > SAID) text_add(out, ", ...");
-}
-
-bool monitor_hint(const struct monitor *self, struct text *out) {
-    const struct trace_verdict *verdict = &self->verdict;
-    const char *type = self->leader_sends;
-    const char *misnamed = self->programs.misnamed;
-    if (!self->programs.judged || self->state.elect.logs) return false;
-    if (self->state.elections == 0 && misnamed[0] != '\0') {
-        text_addf(out, "a node's role is \"%s\": only who says \"leader\" leads", misnamed);
-    } else if (self->state.elect.system) {
-        text_addf(out, "%s", self->warning);
-        return self->warning[0] != '\0';
-    } else if (verdict->type_count == 0) {
-        return false;
-    } else if (type[0] != '\0' && !was_sent(verdict, type)) {
-        text_addf(out, "nobody sends `%s`, but ", type);
-        add_types(verdict, out);
-        text_add(out, ": is --leader-sends right?");
-    } else if (type[0] == '\0' && !self->programs.tells) {
-        text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
-        add_types(verdict, out);
-    } else {
-        return false;
-    }
-    return true;
+    return i;
 }
 
 static void count(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     verdict->events++;
-    if (event->kind == EVENT_SEND && event->word[0] != '\0') {
-        count_type(verdict, event->word);
-    } else if (event->kind == EVENT_SEND) {
+    if (event->kind == EVENT_SEND && event->word[0] == '\0') {
         verdict->messages[event->message]++;
+    } else if (event->kind == EVENT_SEND) {
+        int i = find_type(verdict, event->word);
+        if (i == TYPES_MAX) i--; /* the last entry counts all further types */
+        if (i == verdict->type_count) {
+            text_copy(verdict->type[i].word, EVENT_WORD_BYTES,
+                      i + 1 < TYPES_MAX ? event->word : "...");
+            verdict->type_count++;
+        }
+        verdict->type[i].count++;
     } else if (event->kind == EVENT_EXPECT && event->met) {
         verdict->expectations_met++;
     } else if (event->kind == EVENT_EXPECT) {
@@ -75,24 +77,20 @@ static void count(struct monitor *self, const struct event *event) {
         verdict->exit = EXIT_VIOLATED;
     } else if (event->kind == EVENT_COMMAND && text_starts(event->command.note, NOTE_WARNING)) {
         memcpy(self->warning, event->command.note, sizeof self->warning);
-    } else if (event->kind == EVENT_VIOLATION) {
-        if (!monitor_fails(self, event)) return;
+    } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
         verdict->violations++;
         verdict->exit = EXIT_VIOLATED;
     }
 }
 
-/* ---- events ------------------------------------------------------------------------------- */
-
-/* Whoever hears of it finds the ring as it was before. */
-static void enter(struct monitor *self, struct event *event) {
+static void pass_on(struct monitor *self, struct event *event) {
     event->seq = ++self->seq;
     count(self, event);
     if (self->to != NULL) self->to->put(self->to, event);
 }
 
-static void enter_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
-                            bool excused) {
+static void pass_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
+                           bool excused) {
     struct event event;
     memset(&event, 0, sizeof event);
     event.kind = EVENT_VIOLATION;
@@ -102,65 +100,167 @@ static void enter_violation(struct monitor *self, const struct violation *violat
     event.expected = excused || (self->expected >> violation->property & 1u) != 0;
     event.line = (uint32_t)cause;
     memcpy(event.text, violation->detail, sizeof event.text);
-    enter(self, &event);
+    pass_on(self, &event);
     state_event(&self->state, &event);
 }
 
-/* ended: whose program did so just now. */
-static void enter_found(struct monitor *self, const struct violation *found, int found_count,
-                        uint8_t ended) {
+/* may_end: the cause is the exit of a program that is allowed to exit. */
+static void pass_found(struct monitor *self, bool may_end) {
     const uint64_t cause = self->seq;
-    for (int i = 0; i < found_count; i++) {
-        const bool excused = found[i].property == PROPERTY_N1 && set_has(self->may_end, ended);
-        if ((self->judged >> found[i].property & 1u) == 0) continue;
-        enter_violation(self, &found[i], cause, excused);
+    for (int i = 0; i < self->found.count; i++) {
+        const struct violation *found = &self->found.v[i];
+        if ((self->judged >> found->property & 1u) == 0) continue;
+        pass_violation(self, found, cause, may_end && found->property == PROPERTY_N1);
     }
 }
 
-static int judge(struct monitor *self, const struct event *event, struct violations *found) {
-    const int count = judge_event(self, &self->state, event, found);
+static void judge_deadlines(struct monitor *self, int64_t now_us) {
+    if (self->liveness.judged) judge_liveness_time(self, now_us);
+    if (self->state.elect.programs) judge_programs_time(self, now_us);
+    judge_common_time(self, now_us);
+}
+
+/* Folds the event into the state, and leaves what it breaks in self->found. */
+static void judge(struct monitor *self, const struct event *event) {
+    const struct elect_config *elect = &self->state.elect;
+    self->found.count = 0;
+    self->found.t_us = event->t_us;
+    if (elect->logs) {
+        state_event(&self->state, event);
+        judge_logs_event(self, event);
+    } else if (event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION) {
+        judge_deadlines(self, event->t_us); /* these only comment on the run */
+        state_event(&self->state, event);
+    } else {
+        if (!elect->programs) judge_safety_event(&self->safety, event, &self->found);
+        judge_common_before(self, event);
+        judge_deadlines(self, event->t_us);
+        state_event(&self->state, event);
+        if (self->liveness.judged) judge_liveness_event(self, event);
+        if (elect->programs) judge_programs_event(self, event);
+        judge_common_event(self, event);
+    }
     self->verdict.elections = self->state.elections;
-    return count;
 }
 
 void monitor_event(struct monitor *self, const struct event *event) {
-    struct violations found;
     struct event numbered = *event;
-    enter(self, &numbered);
-    const bool ended = event->kind == EVENT_ERROR && event->ended;
-    enter_found(self, found.v, judge(self, event, &found), ended ? event->node : NODE_NONE);
+    pass_on(self, &numbered);
+    judge(self, event);
+    if (self->found.count == 0) return;
+    pass_found(self,
+               event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
 }
 
 void monitor_time(struct monitor *self, int64_t now_us) {
-    struct violations found;
-    enter_found(self, found.v, judge_time(self, &self->state, now_us, &found), NODE_NONE);
+    if (self->state.elect.logs) return;
+    self->found.count = 0;
+    self->found.t_us = now_us;
+    judge_deadlines(self, now_us);
+    pass_found(self, false);
 }
 
 void monitor_violation(struct monitor *self, const struct violation *violation) {
-    enter_violation(self, violation, self->seq, false);
+    pass_violation(self, violation, self->seq, false);
 }
 
 void monitor_replay(struct monitor *self, const struct event *event) {
-    struct violations known;
     self->seq = event->seq;
     count(self, event);
-    (void)judge(self, event, &known);
+    judge(self, event);
 }
 
-/* ---- beginning ---------------------------------------------------------------------------- */
+/* ---- at the end of a run ---- */
 
-static void put(struct event_sink *sink, const struct event *event) {
-    monitor_event((struct monitor *)sink, event); /* its first member */
+int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
+    const struct judge_liveness *liveness = &self->liveness;
+    int64_t open_us = TIME_PAST;
+    if (self->state.elect.programs) open_us = judge_programs_open_us(self, asked_us);
+    if (liveness->deadline_us != TIME_NEVER &&
+        liveness->deadline_us - liveness->bound_us <= asked_us)
+        open_us = liveness->deadline_us;
+    return time_max(open_us, judge_common_open_us(self, asked_us));
 }
-_Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
-void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
-    memset(self, 0, offsetof(struct monitor, state)); /* the others clear their own */
-    self->sink.put = put;
-    self->to = to;
-    self->engine = header->engine;
-    text_copy(self->leader_sends, sizeof self->leader_sends, header->programs.leader_sends);
-    self->judged = UINT32_MAX;
-    state_init(&self->state, &header->elect);
-    judge_init(self, header);
+bool monitor_hint(const struct monitor *self, struct text *out) {
+    enum { TYPES_SHOWN = 4 };
+    const struct trace_verdict *verdict = &self->verdict;
+    const char *type = self->header.programs.leader_sends;
+    if (!self->state.elect.programs || self->state.elect.logs) return false;
+    if (self->state.elections == 0 && self->programs.misnamed[0] != '\0') {
+        text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
+                  self->programs.misnamed);
+        return true;
+    }
+    if (self->state.elect.system) {
+        text_addf(out, "%s", self->warning);
+        return self->warning[0] != '\0';
+    }
+
+    const bool given = type[0] != '\0';
+    const bool works =
+        given ? find_type(verdict, type) < verdict->type_count : self->programs.reports;
+    if (works || verdict->type_count == 0) return false;
+    if (given) text_addf(out, "nobody sends `%s`, but ", type);
+    else text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
+    for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
+        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
+    }
+    if (given) text_add(out, ": is --leader-sends right?");
+    return true;
+}
+
+struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
+    const struct state *state = &self->state;
+    const struct judge_liveness *liveness = &self->liveness;
+    if (state->elect.logs) return judge_logs_unjudged(self);
+    if (state->elect.programs) return judge_programs_unjudged(self, now_us);
+
+    struct unjudged out = { { UNJUDGED_NOT } };
+    const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
+                              liveness->agreed != NODE_NONE || state->broken[PROPERTY_L1] > 0;
+    if (!liveness->judged) {
+        out.why[PROPERTY_L1] =
+            state->elect.policy == QUORUM_NONE ? UNJUDGED_QUORUM : UNJUDGED_TIMERS;
+        out.why[PROPERTY_L2] = out.why[PROPERTY_L3] = out.why[PROPERTY_L1];
+    } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {
+        out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
+    }
+    return out;
+}
+
+const char *unjudged_reason(enum unjudged_reason why) {
+#define X(symbol, reason) [UNJUDGED_##symbol] = reason,
+    static const char *const reasons[] = { UNJUDGED_REASONS(X) };
+#undef X
+    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
+    return reasons[why];
+}
+
+bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
+    const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0)) return true;
+    }
+    return false;
+}
+
+void unjudged_say(const struct unjudged *self, struct text *out) {
+    const char *separator = "";
+    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
+        bool any = false;
+        for (int i = 0; i < PROPERTY_COUNT; i++) {
+            if (self->why[i] != why) continue;
+            text_addf(out, "%s%s", separator, property_info[i].name);
+            separator = ", ";
+            any = true;
+        }
+        if (any) text_addf(out, " (%s)", unjudged_reason(why));
+    }
+}
+
+void unjudged_add(struct unjudged *self, const struct unjudged *other) {
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (other->why[i] < self->why[i]) self->why[i] = other->why[i];
+    }
 }

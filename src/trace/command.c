@@ -1,283 +1,204 @@
+/* Reads and prints commands, by the shape of their row in COMMANDS. */
 #include "trace.h"
 
-#include <string.h>
-
-const struct command_info command_info[] = {
-#define X(symbol, word, shape, syntax, help) [COMMAND_##symbol] = { word, syntax, help, shape },
-    COMMANDS(X)
+#define X(symbol, word, shape, syntax, help) { word, syntax, help, shape },
+const struct command_info command_info[] = { COMMANDS(X) };
 #undef X
-};
 
-static const struct {
-    const char *word, *help;
-    bool hangs;
-} disk_verbs[] = {
-#define X(word, hangs, syntax, help) { word, help, hangs },
-    DISK_VERBS(X)
+#define X(symbol, word, help) word,
+const char *const who_words[] = { WHO_WORDS(X) };
 #undef X
+
+#define X(word, hangs, syntax, help) [hangs] = { word, syntax, help, SHAPE_DISK },
+static const struct command_info disk_verbs[] = { DISK_VERBS(X) };
+#undef X
+
+/* What may follow the names. */
+static const char *const midway_words[COMMAND_COUNT] = {
+    [COMMAND_KILL] = "mid-answer",
+    [COMMAND_STALL] = "mid-duty",
 };
-
-const char *command_word(enum command_kind kind) {
-    REQUIRE(kind < COMMAND_COUNT);
-    return command_info[kind].word;
-}
-
-const char *command_means(const struct command *command) {
-    const bool verb = command->kind == COMMAND_DISK && !command->fails && command->delay_us == 0;
-    return verb ? disk_verbs[command->hangs ? 0 : 1].help : command_info[command->kind].help;
-}
 
 bool command_affects_links(enum command_kind kind) {
-    REQUIRE(kind < COMMAND_COUNT);
     const enum command_shape shape = command_info[kind].shape;
     return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_DURATION ||
            shape == SHAPE_PERCENT;
 }
 
 enum command_kind command_by_word(const char *word) {
-    for (unsigned kind = 0; kind < COMMAND_COUNT; kind++) {
-        if (text_equal(command_info[kind].word, word)) return (enum command_kind)kind;
-    }
-    for (size_t i = 0; i < sizeof disk_verbs / sizeof disk_verbs[0]; i++) {
-        if (text_equal(disk_verbs[i].word, word)) return COMMAND_DISK;
-    }
-    return COMMAND_COUNT;
+    if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
+        return COMMAND_DISK;
+    enum command_kind kind = 0;
+    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word)) kind++;
+    return kind;
 }
 
-/* ---- WHO ------------------------------------------------------------------------ */
-
-const char *const who_words[] = {
-#define X(symbol, word, help) [WHO_##symbol] = word,
-    WHO_WORDS(X)
-#undef X
-};
-
-void who_print(struct node_set names, uint8_t words, struct text *out) {
-    if (!set_is_empty(names)) text_add_char(out, ' ');
-    text_add_set(out, names, " ");
-    for (unsigned who = 0; who < WHO_COUNT; who++) {
-        if ((words >> who & 1u) == 0) continue;
-        text_addf(out, " %s", who_words[who]);
-    }
+const char *command_means(const struct command *command) {
+    const bool verb = command->kind == COMMAND_DISK && !command->fails && command->delay_us == 0;
+    return verb ? disk_verbs[command->hangs].help : command_info[command->kind].help;
 }
 
-/* A word that no WHO up to number i has said yet. */
-static bool read_word(struct reader *in, int i, struct unresolved *said) {
-    uint8_t before = 0;
-    for (int k = 0; k <= i; k++) before |= said->who[k];
-    for (unsigned who = 0; who < WHO_COUNT; who++) {
-        if ((before >> who & 1u) != 0 || !reader_word(in, who_words[who])) continue;
-        said->who[i] |= (uint8_t)(1u << who);
-        return true;
-    }
-    return false;
-}
-
-bool who_read(struct reader *in, int i, struct unresolved *said, struct node_set *names) {
-    uint8_t node;
-    *names = SET_EMPTY;
-    if (said != NULL) said->column[i] = (uint16_t)reader_column(in);
-    for (;;) {
-        if (reader_node(in, &node)) *names = set_with(*names, node);
-        else if (said == NULL || !read_word(in, i, said)) break;
-    }
-    return !set_is_empty(*names) || (said != NULL && said->who[i] != 0);
-}
-
-/* ---- printing ------------------------------------------------------------------ */
-
-static void print_delay(const struct command *command, const struct unresolved *said,
-                        struct text *out) {
-    if (said->delay.unit != DURATION_US) text_add_counted(out, said->delay);
-    else text_add_duration(out, command->delay_us);
-}
-
-static void print_end(uint8_t node, uint8_t words, struct text *out) {
-    who_print(node == NODE_NONE ? SET_EMPTY : set_of(node), words, out);
-}
-
-static void print_link(const struct command *command, const struct unresolved *said, bool one_way,
-                       struct text *out) {
-    if (command->x == NODE_NONE && said->who[0] == 0) return;
-    print_end(command->x, said->who[0], out);
-    text_add(out, one_way ? " >" : "");
-    print_end(command->y, said->who[1], out);
-}
-
-void command_print(const struct command *command, struct text *out) {
-    static const struct unresolved nothing;
-    command_print_unresolved(command, &nothing, out);
-}
-
-/* What may stand behind the names; NULL: nothing. */
-static const char *midway_word(enum command_kind kind) {
-    if (kind == COMMAND_KILL) return "mid-answer";
-    return kind == COMMAND_STALL ? "mid-duty" : NULL;
-}
-
-void command_print_unresolved(const struct command *command, const struct unresolved *said,
-                              struct text *out) {
-    const bool slow = command->delay_us > 0 || said->delay.unit != DURATION_US;
-    if (command->kind == COMMAND_DISK && !command->fails && !slow)
-        text_add(out, command->hangs ? "hang " : "free ");
-    text_add(out, command_word(command->kind));
-    switch (command_info[command->kind].shape) {
-    case SHAPE_WHO:
-        who_print(command->who, said->who[0], out);
-        if (command->midway) text_addf(out, " %s", midway_word(command->kind));
-        return;
-    case SHAPE_GROUPS:
-        for (uint8_t i = 0; i < command->group_count; i++) {
-            text_add(out, i == 0 ? "" : " |");
-            who_print(command->group[i], said->who[i], out);
-        }
-        return;
-    case SHAPE_PLAIN: return;
-    case SHAPE_HEAL: print_link(command, said, false, out); return;
-    case SHAPE_CUT: print_link(command, said, command->one_way, out); return;
-    case SHAPE_DURATION:
-        text_add_char(out, ' ');
-        print_delay(command, said, out);
-        print_link(command, said, true, out);
-        return;
-    case SHAPE_PERCENT:
-        text_add_char(out, ' ');
-        text_add_decimal(out, command->ppm, 10000); /* of a percent; the sign is left out */
-        print_link(command, said, true, out);
-        return;
-    case SHAPE_DRIFT:
-        who_print(command->who, said->who[0], out);
-        text_addf(out, " %d", command->drift_ppm);
-        return;
-    case SHAPE_DISK:
-        who_print(command->who, said->who[0], out);
-        text_add(out, command->fails ? " fails" : slow ? " slow " : "");
-        if (slow) print_delay(command, said, out);
-        return;
-    case SHAPE_MESSAGE:
-    case SHAPE_TEXT:
-        who_print(command->who, said->who[0], out);
-        text_add_char(out, ' ');
-        text_add(out, command->note);
-        return;
-    }
-    UNREACHABLE();
+int64_t command_amount(const struct command *command) {
+    const enum command_shape shape = command_info[command->kind].shape;
+    if (shape == SHAPE_DRIFT) return command->drift_ppm;
+    return shape == SHAPE_DURATION ? command->delay_us : command->ppm;
 }
 
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
-    if (command->kind != COMMAND_DRIFT) return false;
     const int64_t ppm = command->drift_ppm;
-    if (ppm <= (int64_t)bound_ppm && -ppm <= (int64_t)bound_ppm) return false;
+    if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm)) return false;
     text_addf(out, "a drift of %d ppm is beyond the bound of %u ppm: two may lead at once",
               command->drift_ppm, bound_ppm);
     return true;
 }
 
-/* ---- reading -------------------------------------------------------------------- */
+/* ---- printing ---- */
 
-static bool read_groups(struct reader *in, struct command *out, struct unresolved *said) {
-    for (;;) {
-        const int i = out->group_count;
-        if (!who_read(in, i, said, &out->group[i])) return reader_fail(in);
-        out->group_count++;
-        if (out->group_count == NODES_MAX || !reader_word(in, "|")) return true;
+void who_print(struct node_set names, uint8_t words, struct text *out) {
+    if (!set_is_empty(names)) text_addf(out, " %s", short_set(names).at);
+    for (int who = 0; who < WHO_COUNT; who++) {
+        if ((words >> who & 1) != 0) text_addf(out, " %s", who_words[who]);
     }
 }
 
-/* One end of a link: a node, or a word for some. */
-static bool read_end(struct reader *in, int i, struct unresolved *said, uint8_t *node) {
-    if (said != NULL) said->column[i] = (uint16_t)reader_column(in);
-    return reader_node(in, node) || (said != NULL && read_word(in, i, said));
+void command_print(const struct command *command, struct text *out) {
+    command_print_unresolved(command, &(struct unresolved){ 0 }, out);
 }
 
-/* X > Y, X Y, or either; y is then asked for. */
-static bool read_link(struct reader *in, bool arrow, bool plain, bool optional, struct command *out,
-                      struct unresolved *said) {
-    if (!read_end(in, 0, said, &out->x)) {
-        return optional && !reader_more(in) ? true : reader_fail(in);
+void command_print_unresolved(const struct command *command, const struct unresolved *open,
+                              struct text *out) {
+    const enum command_shape shape = command_info[command->kind].shape;
+    const bool links = command_affects_links(command->kind);
+    const bool counted = open->delay.unit != DURATION_US;
+    const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
+    if (shape == SHAPE_DISK && !command->fails && !slow)
+        text_addf(out, "%s ", disk_verbs[command->hangs].word);
+    text_add(out, command_word(command->kind));
+    if (!links && shape != SHAPE_GROUPS) who_print(command->who, open->who[0], out);
+
+    for (uint8_t i = 0; shape == SHAPE_GROUPS && i < command->group_count; i++) {
+        if (i > 0) text_add(out, " |");
+        who_print(command->group[i], open->who[i], out);
     }
-    out->one_way = arrow && reader_word(in, ">");
-    if (!out->one_way && !plain) return reader_fail(in);
-    return read_end(in, 1, said, &out->y) ? true : reader_fail(in);
-}
-
-static bool read_delay(struct reader *in, struct command *out, struct unresolved *said) {
-    struct duration delay;
-    if (said == NULL) return reader_duration(in, &out->delay_us) ? true : reader_fail(in);
-    if (!reader_counted(in, &delay)) return reader_fail(in);
-    if (delay.unit == DURATION_US) out->delay_us = delay.amount;
-    else said->delay = delay;
-    return true;
-}
-
-static bool read_drift(struct reader *in, struct command *out) {
-    int64_t ppm;
-    if (!reader_int(in, WANT_PPM, -DRIFT_STATEMENT_PPM_MAX, DRIFT_STATEMENT_PPM_MAX, &ppm)) {
-        return reader_fail(in);
+    if (shape == SHAPE_WHO && command->midway) text_addf(out, " %s", midway_words[command->kind]);
+    if (shape == SHAPE_DRIFT) text_addf(out, " %d", command->drift_ppm);
+    if (shape == SHAPE_DISK && command->fails) text_add(out, " fails");
+    if (shape == SHAPE_DURATION || slow) {
+        text_add(out, slow ? " slow " : " ");
+        if (counted) text_add_counted(out, open->delay);
+        else text_add_duration(out, command->delay_us);
+    } else if (shape == SHAPE_PERCENT) {
+        text_add_char(out, ' ');
+        text_add_decimal(out, command->ppm, PPM_PER_ONE / 100);
+    } else if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
+        text_add_char(out, ' ');
+        text_add(out, command->note);
     }
-    out->drift_ppm = (int32_t)ppm;
-    return true;
+
+    if (!links || (command->x == NODE_NONE && open->who[0] == 0)) return;
+    who_print(command->x == NODE_NONE ? SET_EMPTY : set_of(command->x), open->who[0], out);
+    if (shape == SHAPE_CUT ? command->one_way : shape != SHAPE_HEAL) text_add(out, " >");
+    who_print(command->y == NODE_NONE ? SET_EMPTY : set_of(command->y), open->who[1], out);
 }
 
-static bool read_disk(struct reader *in, struct command *out, struct unresolved *said) {
-    if (reader_word(in, "slow")) return read_delay(in, out, said);
-    out->fails = reader_word(in, "fails");
-    out->hangs = !out->fails && reader_word(in, "hangs");
-    return out->fails || out->hangs || reader_word(in, "works") || reader_fail(in);
-}
+/* ---- reading ---- */
 
-static enum command_kind read_kind(struct reader *in) {
-    for (unsigned kind = 0; kind < COMMAND_COUNT; kind++) {
-        if (reader_word(in, command_info[kind].word)) return (enum command_kind)kind;
-    }
-    return COMMAND_COUNT;
-}
-
-static void begin(enum command_kind kind, struct command *out, struct unresolved *said) {
-    memset(out, 0, sizeof *out);
-    if (said != NULL) memset(said, 0, sizeof *said);
-    out->kind = kind;
-    out->x = out->y = NODE_NONE;
-}
-
-static bool read_disk_verb(struct reader *in, struct command *out, struct unresolved *said) {
-    for (size_t i = 0; i < sizeof disk_verbs / sizeof disk_verbs[0]; i++) {
-        if (!reader_word(in, disk_verbs[i].word)) continue;
-        begin(COMMAND_DISK, out, said);
-        out->hangs = disk_verbs[i].hangs;
-        return (reader_word(in, "disk") && who_read(in, 0, said, &out->who)) || reader_fail(in);
+/* A word such as `leader` that the statement has not used yet. */
+static bool read_who_word(struct reader *in, int i, struct unresolved *open) {
+    uint8_t used = 0;
+    if (open == NULL) return false;
+    for (int k = 0; k <= i; k++) used |= open->who[k];
+    for (int who = 0; who < WHO_COUNT; who++) {
+        if ((used >> who & 1) != 0 || !reader_word(in, who_words[who])) continue;
+        open->who[i] |= (uint8_t)(1u << who);
+        return true;
     }
     return false;
 }
 
-bool command_read(struct reader *in, struct command *out, struct unresolved *said) {
-    const enum command_kind kind = read_kind(in);
-    if (kind == COMMAND_COUNT) return read_disk_verb(in, out, said);
-    begin(kind, out, said);
-    switch (command_info[kind].shape) {
-    case SHAPE_WHO:
-        if (!who_read(in, 0, said, &out->who)) return reader_fail(in);
-        out->midway = midway_word(kind) != NULL && reader_word(in, midway_word(kind));
-        return true;
-    case SHAPE_GROUPS: return read_groups(in, out, said);
+bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
+    *names = SET_EMPTY;
+    if (open != NULL) open->column[i] = (uint16_t)reader_column(in);
+    for (uint8_t node;;) {
+        if (reader_node(in, &node)) *names = set_with(*names, node);
+        else if (!read_who_word(in, i, open)) break;
+    }
+    return !set_is_empty(*names) || (open != NULL && open->who[i] != 0);
+}
+
+/* X > Y or X Y, as the shape allows.  Only `cut` requires a link. */
+static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
+    const enum command_shape shape = command_info[out->kind].shape;
+    if (open != NULL) open->column[0] = (uint16_t)reader_column(in);
+    if (!reader_node(in, &out->x) && !read_who_word(in, 0, open))
+        return shape != SHAPE_CUT && !reader_more(in);
+    out->one_way = shape != SHAPE_HEAL && reader_word(in, ">");
+    if (!out->one_way && shape != SHAPE_HEAL && shape != SHAPE_CUT) return false;
+    if (open != NULL) open->column[1] = (uint16_t)reader_column(in);
+    return reader_node(in, &out->y) || read_who_word(in, 1, open);
+}
+
+static bool read_delay(struct reader *in, struct command *out, struct unresolved *open) {
+    struct duration delay;
+    if (open == NULL) return reader_duration(in, &out->delay_us);
+    if (!reader_counted(in, &delay)) return false;
+    if (delay.unit == DURATION_US) out->delay_us = delay.amount;
+    else open->delay = delay;
+    return true;
+}
+
+static bool read_arguments(struct reader *in, struct command *out, struct unresolved *open) {
+    const char *midway = midway_words[out->kind];
+    int64_t ppm;
+    switch (command_info[out->kind].shape) {
     case SHAPE_PLAIN: return true;
-    case SHAPE_HEAL: return read_link(in, false, true, true, out, said);
-    case SHAPE_CUT: return read_link(in, true, true, false, out, said);
-    case SHAPE_DURATION:
-        return read_delay(in, out, said) && read_link(in, true, false, true, out, said);
-    case SHAPE_PERCENT:
-        if (!reader_percent(in, &out->ppm)) return reader_fail(in);
-        return read_link(in, true, false, true, out, said);
-    case SHAPE_DRIFT:
-        return who_read(in, 0, said, &out->who) ? read_drift(in, out) : reader_fail(in);
-    case SHAPE_DISK:
-        return who_read(in, 0, said, &out->who) ? read_disk(in, out, said) : reader_fail(in);
+    case SHAPE_HEAL:
+    case SHAPE_CUT: return read_link(in, out, open);
+    case SHAPE_DURATION: return read_delay(in, out, open) && read_link(in, out, open);
+    case SHAPE_PERCENT: return reader_percent(in, &out->ppm) && read_link(in, out, open);
+    case SHAPE_TEXT: return reader_text(in, out->note, sizeof out->note);
     case SHAPE_MESSAGE:
-        if (!who_read(in, 0, said, &out->who)) return reader_fail(in);
-        return reader_object(in, out->note, sizeof out->note) ? true : reader_fail(in);
-    case SHAPE_TEXT: return reader_text(in, out->note, sizeof out->note) ? true : reader_fail(in);
+        return who_read(in, 0, open, &out->who) && reader_object(in, out->note, sizeof out->note);
+    case SHAPE_WHO:
+        if (!who_read(in, 0, open, &out->who)) return false;
+        out->midway = midway != NULL && reader_word(in, midway);
+        return true;
+    case SHAPE_GROUPS:
+        do {
+            if (!who_read(in, out->group_count, open, &out->group[out->group_count])) return false;
+        } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
+        return true;
+    case SHAPE_DRIFT:
+        if (!who_read(in, 0, open, &out->who) ||
+            !reader_int(in, WANT_PPM, -DRIFT_STATEMENT_PPM_MAX, DRIFT_STATEMENT_PPM_MAX, &ppm))
+            return false;
+        out->drift_ppm = (int32_t)ppm;
+        return true;
+    case SHAPE_DISK:
+        if (!who_read(in, 0, open, &out->who)) return false;
+        if (reader_word(in, "slow")) return read_delay(in, out, open);
+        out->fails = reader_word(in, "fails");
+        out->hangs = !out->fails && reader_word(in, "hangs");
+        return out->fails || out->hangs || reader_word(in, "works");
     }
     UNREACHABLE();
+}
+
+bool command_read(struct reader *in, struct command *out, struct unresolved *open) {
+    enum command_kind kind = 0;
+    while (kind < COMMAND_COUNT && !reader_word(in, command_word(kind))) kind++;
+    const bool verb = kind == COMMAND_COUNT;
+    const bool hangs = verb && reader_word(in, disk_verbs[true].word);
+    if (verb && !hangs && !reader_word(in, disk_verbs[false].word)) return false;
+
+    memset(out, 0, sizeof *out);
+    if (open != NULL) memset(open, 0, sizeof *open);
+    out->kind = verb ? COMMAND_DISK : kind;
+    out->hangs = hangs;
+    out->x = out->y = NODE_NONE;
+    const bool good = verb ? reader_word(in, "disk") && who_read(in, 0, open, &out->who)
+                           : read_arguments(in, out, open);
+    return good || reader_fail(in);
 }
 
 bool command_parse(const char *string, uint8_t nodes, struct command *out) {

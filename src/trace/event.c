@@ -1,4 +1,29 @@
-#include "trace.h"
+/* The tables of events and properties, and events in words. */
+#include "trace/parts.h"
+
+#define X(symbol, ...) { __VA_ARGS__ },
+const struct event_info event_info[] = { EVENTS(X) };
+const struct property_info property_info[] = { PROPERTIES(X) };
+#undef X
+
+enum property property_by_name(const char *name) {
+    enum property property = 0;
+    while (property < PROPERTY_COUNT && !text_equal(property_name(property), name)) property++;
+    return property;
+}
+
+bool property_applies(enum property property, const struct elect_config *elect) {
+    unsigned run = elect->policy == QUORUM_NONE ? FOR_BUILTIN & ~FOR_QUORUM : FOR_QUORUM;
+    if (elect->programs) run = FOR_PROGRAMS;
+    if (elect->system) run = FOR_SYSTEMS;
+    if (elect->logs) run = FOR_LOGS;
+    return (property_info[property].runs & run) != 0;
+}
+
+enum role role_by_name(const char *word) {
+    if (text_equal(word, "leader")) return ROLE_LEADER;
+    return text_equal(word, "candidate") ? ROLE_ELECTED : ROLE_FOLLOWER;
+}
 
 struct short_text short_term(uint32_t term) {
     struct short_text out;
@@ -8,51 +33,37 @@ struct short_text short_term(uint32_t term) {
     return out;
 }
 
-/* How long what the event grants or promises still lasts. */
-static struct short_text left(const struct event *event) {
-    return short_time(event->until_us - event->t_us);
+/* ---- events in words ---- */
+
+static void add_term(const char *before, uint32_t term, struct text *out) {
+    if (term != TERM_NONE) text_addf(out, "%sterm %s", before, short_term(term).at);
 }
 
-/* ", term 3", of a program that tells it */
-static void add_term(const struct event *event, struct text *out) {
-    if (event->term != TERM_NONE) text_addf(out, ", term %s", short_term(event->term).at);
-}
-
-static void add_own_why(const struct event *event, struct text *out) {
-    if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
-}
-
-/* "B > C heartbeat of A, term 3"; a program's "B > C ask, term 3" */
+/* "B > C heartbeat of A, term 3"; for a program "B > C ask, term 3" */
 static void say_message(const struct event *event, struct text *out) {
+    const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_LEADER;
+    if (send && event->copy_of != 0) text_add(out, "copy ");
+    text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
     if (event->word[0] != '\0') {
-        text_addf(out, "%s > %s %s", node_name(event->from), node_name(event->to), event->word);
-        add_term(event, out);
+        text_addf(out, "%s", event->word);
+        add_term(", ", event->term, out);
         return;
     }
-    text_addf(out, "%s > %s%s %s of %s", node_name(event->from), node_name(event->to),
-              event->direct ? " direct" : "", message_table[event->message].words,
-              node_name(event->origin));
-    if (event->message == MESSAGE_LEADER || event->message == MESSAGE_RELEASE) {
-        text_addf(out, ", term %u", event->term);
-    }
-}
-
-static void say_send(const struct event *event, struct text *out) {
-    if (event->copy_of != 0) text_add(out, "copy ");
-    say_message(event, out);
-    if (event->word[0] != '\0') return;
-    if (event->message == MESSAGE_ELECTION || event->message == MESSAGE_LEADER) {
-        text_add(out, event->message == MESSAGE_LEADER ? ", votes of " : ", passed on by ");
+    text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
+              message_table[event->message].words, node_name(event->origin));
+    if (heartbeat || event->message == MESSAGE_RELEASE) text_addf(out, ", term %u", event->term);
+    if (send && (heartbeat || event->message == MESSAGE_ELECTION)) {
+        text_add(out, heartbeat ? ", votes of " : ", passed on by ");
         text_add_set(out, event->signatures, NULL);
     }
-    if (event->need != 0) text_addf(out, ", needs term %u", event->need);
+    if (send && event->need != 0) text_addf(out, ", needs term %u", event->need);
 }
 
 static void say_drop(const struct event *event, struct text *out) {
     if (drop_table[event->reason].arrived) {
-        const bool own = event->origin == event->node;
-        text_addf(out, "%s ignores %s%s %s", node_name(event->node),
-                  own ? "its own" : node_name(event->origin), own ? "" : "'s",
+        const char *whose =
+            event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
+        text_addf(out, "%s ignores %s %s", node_name(event->node), whose,
                   message_table[event->message].words);
     } else {
         say_message(event, out);
@@ -61,30 +72,22 @@ static void say_drop(const struct event *event, struct text *out) {
     text_addf(out, ": %s", drop_table[event->reason].words);
 }
 
-/* "; nobody counts its votes (--break home-quorum)" */
-static void add_broken(struct rule_set broken, enum rule rule, const char *words,
-                       struct text *out) {
-    if (rule_broken(broken, rule))
-        text_addf(out, "; %s (--break %s)", words, rule_table[rule].name);
-}
-
-/* The reasons of the protocol, less what a broken rule leaves out. */
-static void add_why(enum reason why, struct rule_set broken, struct text *out) {
-    const bool send = rule_broken(broken, RULE_LEASE_FROM_SEND);
-    const bool quorum = rule_broken(broken, RULE_HOME_QUORUM);
-    const bool term = rule_broken(broken, RULE_HOME_TERM);
+/* The reason for a change of role, without the checks that a broken rule skips. */
+static void say_reason(enum reason why, struct rule_set broken, struct text *out) {
+    const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
+    const bool quorum = !rule_broken(broken, RULE_HOME_QUORUM);
+    const bool term = !rule_broken(broken, RULE_HOME_TERM);
     if (why == WHY_TOKEN_HOME && rule_broken(broken, RULE_ELECTION_QUORUM)) {
-        text_add(out, "its candidacy came back while it was free to vote");
-        add_broken(broken, RULE_ELECTION_QUORUM, "whoever passed it on", out);
-    } else if (why == WHY_QUORUM_SIGNED && (send || quorum || term)) {
-        text_addf(out, "its heartbeat came back%s%s%s", send ? "" : " in time",
-                  quorum ? "" : ", with the votes of a quorum",
-                  term     ? ""
-                  : quorum ? ", in its term"
-                           : " in its term");
-        add_broken(broken, RULE_HOME_QUORUM, "nobody counts its votes", out);
-        add_broken(broken, RULE_HOME_TERM, "any term will do", out);
-        add_broken(broken, RULE_LEASE_FROM_SEND, "the lease counts from its arrival", out);
+        text_add(out, "its candidacy came back while it was free to vote; whoever passed it on "
+                      "(--break election-quorum)");
+    } else if (why == WHY_QUORUM_SIGNED && !(in_time && quorum && term)) {
+        text_addf(out, "its heartbeat came back%s", in_time ? " in time" : "");
+        if (quorum) text_add(out, ", with the votes of a quorum");
+        if (term) text_add(out, quorum ? " in its term" : ", in its term");
+        if (!quorum) text_add(out, "; nobody counts its votes (--break home-quorum)");
+        if (!term) text_add(out, "; any term will do (--break home-term)");
+        if (!in_time)
+            text_add(out, "; the lease counts from its arrival (--break lease-from-send)");
     } else {
         text_add(out, reason_table[why].words);
     }
@@ -94,76 +97,46 @@ static void say_role(const struct event *event, struct rule_set broken, struct t
     static const char *const becomes[] = { [ROLE_FOLLOWER] = "is a follower again",
                                            [ROLE_ELECTED] = "asks for votes",
                                            [ROLE_LEADER] = "leads" };
-    if (event->word[0] != '\0') {
-        const bool other = event->role == ROLE_FOLLOWER && !text_equal(event->word, "follower");
-        if (event->role == ROLE_LEADER) text_addf(out, "%s leads", node_name(event->node));
-        else text_addf(out, "%s is %s%s", node_name(event->node), other ? "" : "a ", event->word);
-        add_term(event, out);
-        add_own_why(event, out);
+    const char *node = node_name(event->node);
+    if (event->word[0] == '\0') {
+        text_addf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
+        say_reason(event->why, broken, out);
         return;
     }
-    text_addf(out, "%s %s, term %u: ", node_name(event->node), becomes[event->role], event->term);
-    add_why(event->why, broken, out);
+    const bool noun = event->role == ROLE_ELECTED || text_equal(event->word, "follower");
+    if (event->role == ROLE_LEADER) text_addf(out, "%s leads", node);
+    else text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->word);
+    add_term(", ", event->term, out);
+    if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
 }
 
-static void say_lease(const struct event *event, struct text *out) {
-    const char *node = node_name(event->node);
-    const bool program = set_is_empty(event->signatures);
-    if (event->until_us == TIME_NEVER) {
+/* Events that begin a promise or a lease.  A broken rule can leave the promise out. */
+static void say_timed(const struct event *event, struct text *out) {
+    const char *node = node_name(event->node), *leader = node_name(event->leader);
+    const bool runs = event->until_us > event->t_us;
+    const struct short_text left = short_time(time_minus(event->until_us, event->t_us));
+    if (event->kind == EVENT_START) {
+        text_addf(out, "%s %s", node, event->revived ? "is revived" : "starts");
+        add_term(", ", event->term, out);
+        if (event->term == TERM_NONE || event->leader == NODE_NONE) return;
+        if (runs)
+            text_addf(out, ", had voted for %s; votes for nobody else for %s", leader, left.at);
+        else text_addf(out, ", had voted for %s; does not wait", leader);
+    } else if (event->kind == EVENT_SIGN) {
+        text_addf(out, "%s votes for %s in term %u", node,
+                  event->leader == event->node ? "itself" : leader, event->term);
+        if (runs) text_addf(out, " (promised for %s)", left.at);
+        else text_add(out, " without a promise");
+    } else if (event->until_us == TIME_NEVER) {
         text_addf(out, "%s leads until it says otherwise", node);
-    } else if (program) {
-        text_addf(out, "%s holds a lease for %s", node, left(event).at);
-        add_term(event, out);
+    } else if (set_is_empty(event->signatures)) { /* a program */
+        text_addf(out, "%s holds a lease for %s", node, left.at);
+        add_term(", ", event->term, out);
     } else {
         text_addf(out, "%s holds the lease of term %u for %s, by the votes of ", node, event->term,
-                  left(event).at);
+                  left.at);
         text_add_set(out, event->signatures, NULL);
     }
-}
-
-static void say_follow(const struct event *event, struct text *out) {
-    text_addf(out, "%s follows %s", node_name(event->node), node_name(event->leader));
-    if (event->term != TERM_NONE) text_addf(out, " in term %s", short_term(event->term).at);
-    add_own_why(event, out);
-}
-
-static void say_start(const struct event *event, struct text *out) {
-    if (event->term == TERM_NONE) {
-        text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
-        return;
-    }
-    text_addf(out, "%s %s, term %u", node_name(event->node),
-              event->revived ? "is revived" : "starts", event->term);
-    if (event->leader == NODE_NONE) return;
-    text_addf(out, ", had voted for %s; ", node_name(event->leader));
-    if (event->until_us > event->t_us)
-        text_addf(out, "votes for nobody else for %s", left(event).at);
-    else text_add(out, "does not wait"); /* --break abstain */
-}
-
-static void say_sign(const struct event *event, struct text *out) {
-    text_addf(out, "%s votes for %s in term %u", node_name(event->node),
-              event->leader == event->node ? "itself" : node_name(event->leader), event->term);
-    if (event->until_us > event->t_us) text_addf(out, " (promised for %s)", left(event).at);
-    else text_add(out, " without a promise"); /* --break promise, self-promise */
-}
-
-static void say_list(const struct event *event, struct text *out) {
-    text_addf(out, "active list %u: %s", event->version,
-              set_is_empty(event->members) ? "empty" : short_set(event->members).at);
-    if (!set_is_empty(event->joining)) {
-        text_addf(out, "; to join: %s", short_set(event->joining).at);
-    }
-    if (!set_is_empty(event->leaving)) {
-        text_addf(out, "; to leave: %s", short_set(event->leaving).at);
-    }
-}
-
-static void say_write(const struct event *event, struct text *out) {
-    text_addf(out, "resource %s %s's write %u, fencing token %u",
-              event->accepted ? "accepts" : "REFUSES", node_name(event->node), event->count,
-              event->term);
-    if (!event->accepted) text_addf(out, " (it has seen %u)", event->highest);
 }
 
 void event_say(const struct event *event, struct text *out) {
@@ -173,34 +146,47 @@ void event_say(const struct event *event, struct text *out) {
 void event_say_broken(const struct event *event, struct rule_set broken, struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {
-    case EVENT_START: say_start(event, out); return;
+    case EVENT_START:
+    case EVENT_SIGN:
+    case EVENT_LEASE: say_timed(event, out); return;
     case EVENT_STOP: text_addf(out, "%s is dead", node); return;
     case EVENT_STALL: text_addf(out, "%s is stalled", node); return;
     case EVENT_WAKE: text_addf(out, "%s wakes up", node); return;
     case EVENT_STAND: text_addf(out, "%s stands for election", node); return;
     case EVENT_ROLE: say_role(event, broken, out); return;
-    case EVENT_SIGN: say_sign(event, out); return;
-    case EVENT_LEASE: say_lease(event, out); return;
-    case EVENT_FOLLOW: say_follow(event, out); return;
+    case EVENT_FOLLOW:
+        text_addf(out, "%s follows %s", node, node_name(event->leader));
+        add_term(" in ", event->term, out);
+        if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
+        return;
     case EVENT_RELEASE:
         text_addf(out, "%s is free: %s has resigned", node, node_name(event->leader));
         return;
     case EVENT_DUTY:
         text_addf(out, "%s sends write %u of term %u", node, event->count, event->term);
         return;
-    case EVENT_WRITE: say_write(event, out); return;
-    case EVENT_SEND: say_send(event, out); return;
+    case EVENT_WRITE:
+        text_addf(out, "resource %s %s's write %u, fencing token %u",
+                  event->accepted ? "accepts" : "REFUSES", node, event->count, event->term);
+        if (!event->accepted) text_addf(out, " (it has seen %u)", event->highest);
+        return;
+    case EVENT_SEND: say_message(event, out); return;
     case EVENT_DELIVER:
         say_message(event, out);
         text_add(out, " arrives");
         return;
     case EVENT_DROP: say_drop(event, out); return;
     case EVENT_SKIP: text_addf(out, "%s skips %s: no answer", node, node_name(event->to)); return;
-    case EVENT_LIST: say_list(event, out); return;
-    case EVENT_COMMAND: command_print(&event->command, out); return;
-    case EVENT_EXPECT:
-        text_addf(out, "%s: %s", event->text, event->met ? "met" : "not met");
+    case EVENT_LIST:
+        text_addf(out, "active list %u: %s", event->version,
+                  set_is_empty(event->members) ? "empty" : short_set(event->members).at);
+        if (!set_is_empty(event->joining))
+            text_addf(out, "; to join: %s", short_set(event->joining).at);
+        if (!set_is_empty(event->leaving))
+            text_addf(out, "; to leave: %s", short_set(event->leaving).at);
         return;
+    case EVENT_COMMAND: command_print(&event->command, out); return;
+    case EVENT_EXPECT: text_addf(out, "%s: %smet", event->text, event->met ? "" : "not "); return;
     case EVENT_VIOLATION:
         text_addf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION", event->text);
         return;
@@ -219,9 +205,7 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
         text_addf(out, "the writes up to %s are read back, through %s",
                   short_seconds(event->until_us).at, short_set(event->signatures).at);
         return;
-    case EVENT_LOG: /* logged_say() knows the names */
-        text_addf(out, "a log says: %s", event->logged.text);
-        return;
+    case EVENT_LOG: text_addf(out, "a log says: %s", event->logged.text); return;
     case EVENT_COUNT: break;
     }
     UNREACHABLE();

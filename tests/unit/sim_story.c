@@ -1,6 +1,7 @@
 /* Goal: of every kind of incident a person is told five to ten things in their order, and how it
  * ended.
  * Method: rings in virtual time; a sweep of random faults for what must hold of all stories. */
+#include "view.h"
 #include "unit/sim_scene.h"
 
 #include "sim.h"

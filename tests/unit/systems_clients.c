@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "systems/clients.h"
+#include "trace/parts.h"
 
 enum { A, B, NUMBERS = 20000 };
 
@@ -29,7 +30,7 @@ static int set_up(void **state) {
     clients = (struct clients){ .sink = &sink };
     leader = A;
     memset(stored, 0, sizeof stored);
-    writes_init(&writes, true);
+    writes = (struct writes){ .checked_us = TIME_PAST, .asked_us = TIME_NEVER };
     put(&sink, &(struct event){ .kind = EVENT_READY });
     return 0;
 }

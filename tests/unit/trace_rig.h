@@ -19,11 +19,10 @@
 
 struct rig {
     struct trace_header header;
-    struct state state;
     struct monitor judge;
     struct event event; /* the last one */
     uint64_t seq, id;
-    struct violations found;
+
     struct violation violation[VIOLATIONS_MAX];
     int violations; /* of the last event */
 };
@@ -39,10 +38,19 @@ static inline struct node_set set_from(const char *letters) {
     return set;
 }
 
+static inline void rig_collect(struct event_sink *sink, const struct event *event) {
+    (void)sink;
+    if (event->kind != EVENT_VIOLATION) return;
+    struct violation *found = &rig.violation[rig.violations++];
+    *found = (struct violation){ (enum property)event->property, event->t_us, "" };
+    memcpy(found->detail, event->text, sizeof found->detail);
+}
+
 /* From the beginning, by the header as it is. */
 static inline void rig_judge(void) {
-    state_init(&rig.state, &rig.header.elect);
-    judge_init(&rig.judge, &rig.header);
+    static struct event_sink collector = { rig_collect };
+    monitor_init(&rig.judge, &rig.header, &collector);
+    rig.judge.judged = WATCHED;
 }
 
 static inline void rig_begin_broken(enum quorum_policy policy, uint8_t nodes,
@@ -63,25 +71,22 @@ static inline void rig_begin(enum quorum_policy policy, uint8_t nodes) {
     rig_begin_broken(policy, nodes, (struct rule_set){ 0 });
 }
 
-static inline uint32_t rig_broken(int count) {
+static inline uint32_t rig_broken(void) {
     uint32_t bits = 0;
-    rig.violations = 0;
-    for (int i = 0; i < count; i++) {
-        const uint32_t bit = UINT32_C(1) << rig.found.v[i].property;
-        if ((bit & WATCHED) == 0) continue;
-        bits |= bit;
-        rig.violation[rig.violations++] = rig.found.v[i];
-    }
+    for (int i = 0; i < rig.violations; i++) bits |= UINT32_C(1) << rig.violation[i].property;
     return bits;
 }
 
 static inline uint32_t rig_put(void) {
-    rig.event.seq = ++rig.seq;
-    return rig_broken(judge_event(&rig.judge, &rig.state, &rig.event, &rig.found));
+    rig.violations = 0;
+    monitor_event(&rig.judge, &rig.event);
+    return rig_broken();
 }
 
 static inline uint32_t rig_time(int64_t t_ms) {
-    return rig_broken(judge_time(&rig.judge, &rig.state, t_ms * US_PER_MS, &rig.found));
+    rig.violations = 0;
+    monitor_time(&rig.judge, t_ms * US_PER_MS);
+    return rig_broken();
 }
 
 static inline struct event *rig_event(enum event_kind kind, int64_t t_ms, char node) {

@@ -1,16 +1,14 @@
-/* The names of members, shortened so that they stay apart. */
-#include <string.h>
-
+/* The names of members, shortened but still distinct. */
 #include "trace.h"
 
-/* A name as the characters that show it. */
+/* A printable name, indexed by character. */
 struct spelling {
     char text[NAME_BYTES];
     uint8_t at[NAME_BYTES]; /* where each begins, and the last one ends */
     int count;
 };
 
-/* What is left out of all names at their beginning and at their end, in characters. */
+/* How many characters are dropped from the beginning and the end of all names. */
 struct common {
     int head, tail;
 };
@@ -30,12 +28,12 @@ static uint32_t letter(const struct spelling *name, int i) {
     return text_code(name->text + name->at[i], (size_t)(name->at[i + 1] - name->at[i]));
 }
 
-static bool is_joint(uint32_t code) {
+static bool is_separator(uint32_t code) {
     return code == '.' || code == '-' || code == '_' || code == ':' || code == '@' || code == '/';
 }
 
-/* How many characters from one end on all have alike, with `kept` more in each. */
-static int alike(const struct spelling *names, int count, bool from_end, int kept) {
+/* How many characters all names share at one end, leaving at least `kept` in each. */
+static int shared_length(const struct spelling *names, int count, bool from_end, int kept) {
     for (int same = 0;; same++) {
         for (int i = 0; i < count; i++) {
             if (same + kept >= names[i].count) return same;
@@ -46,19 +44,20 @@ static int alike(const struct spelling *names, int count, bool from_end, int kep
     }
 }
 
-/* A whole ending goes first (".example", ":6379"), then as much of the beginning as has to. */
+/* Drops a whole suffix first (".example", ":6379"), then as much of the prefix as needed. */
 static struct common common_of(const struct spelling *names, int count, int cols) {
     struct common common = { 0, 0 };
     int longest = 0;
     for (int i = 0; i < count; i++) longest = names[i].count > longest ? names[i].count : longest;
     if (longest <= cols || count < 2) return common;
-    common.tail = alike(names, count, true, 1);
-    while (common.tail > 0 && !is_joint(letter(names, names->count - common.tail))) common.tail--;
+    common.tail = shared_length(names, count, true, 1);
+    while (common.tail > 0 && !is_separator(letter(names, names->count - common.tail)))
+        common.tail--;
     if (longest - common.tail <= cols) return common;
-    const int most = alike(names, count, false, common.tail + 1);
+    const int most = shared_length(names, count, false, common.tail + 1);
     common.head = longest - common.tail - cols + 1;
     for (int head = common.head; head <= most; head++) {
-        if (is_joint(letter(names, head - 1))) return (struct common){ head, common.tail };
+        if (is_separator(letter(names, head - 1))) return (struct common){ head, common.tail };
     }
     if (common.head > most) common.head = most > 1 ? most : 0;
     return common;
@@ -92,7 +91,7 @@ static void shorten(struct text *out, const struct spelling *name, struct common
     }
 }
 
-static bool are_apart(const struct names *self, int count) {
+static bool are_distinct(const struct names *self, int count) {
     for (int one = 0; one < count; one++) {
         for (int other = 0; other < one; other++) {
             if (text_equal(self->of[one], self->of[other])) return false;
@@ -114,7 +113,7 @@ void names_fit(struct names *out, const struct trace_header *header, int cols) {
             struct text text = text_in(out->of[i], sizeof out->of[i]);
             shorten(&text, &names[i], common, way == NUMBERED && cols > 12 ? 12 : cols, way, i + 1);
         }
-        if (are_apart(out, count)) return;
+        if (are_distinct(out, count)) return;
     }
 }
 
@@ -127,11 +126,10 @@ int names_cols(const struct names *self) {
 }
 
 void names_add(struct text *out, const struct names *self, struct node_set set) {
-    uint8_t left = set_count(set);
+    int index = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(set, node)) continue;
+        text_add_separator(out, index++, set_count(set), " and ");
         text_add(out, self->of[node]);
-        left--;
-        text_add(out, left > 1 ? ", " : left == 1 ? " and " : "");
     }
 }

@@ -1,15 +1,5 @@
-#include "trace.h"
-
-#include <string.h>
-
-void writes_init(struct writes *self, bool system) {
-    memset(self, 0, offsetof(struct writes, span));
-    self->ready_us = system ? TIME_NEVER : 0;
-    self->checked_us = TIME_PAST;
-    self->asked_us = TIME_NEVER;
-}
-
-/* ---- costs ---------------------------------------------------------------------------- */
+/* The writes of a real system's clients, from CONFIRM, LOST and READ events. */
+#include "trace/parts.h"
 
 static void count_pause(struct write_cost *cost) {
     const int64_t pause_us = cost->until_us - cost->kept_us;
@@ -20,7 +10,7 @@ static void count_pause(struct write_cost *cost) {
     cost->pause_from_us = cost->kept_us;
 }
 
-/* From one end of a span to the next.  A pause counts when it is over. */
+/* Walks from one edge of a span to the next.  A pause is counted once it is over. */
 static void count_until(const struct writes *self, int64_t until_us, struct write_cost *cost) {
     while (cost->until_us < until_us) {
         struct node_set writers = SET_EMPTY, leaders = SET_EMPTY, losers = SET_EMPTY;
@@ -56,7 +46,7 @@ struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_
     if (from_us <= self->past.until_us) cost = self->past;
     if (cost.pause_from_us + cost.pause_us <= from_us) cost.pause_us = 0;
     if (until_us > self->last_us && writes_stopped_us(self, until_us) == 0)
-        until_us = self->last_us + 1; /* the rest is still to be reported */
+        until_us = self->last_us + 1; /* later writes may not be reported yet */
     count_until(self, until_us, &cost);
     count_pause(&cost);
     return cost;
@@ -74,7 +64,7 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
     return fate;
 }
 
-/* ---- the fold ------------------------------------------------------------------------- */
+/* ---- the fold ---- */
 
 static struct write_span span_of(const struct event *event) {
     return (struct write_span){ event->sent_us, event->until_us, event->node, event->by_leader,
@@ -89,9 +79,8 @@ static void widen(struct write_span *self, struct write_span by) {
 static void add_span(struct writes *self, struct write_span added) {
     struct write_span *oldest = self->span;
     for (struct write_span *span = self->span; span < self->span + self->span_count; span++) {
-        const bool alike = span->node == added.node && span->by_leader == added.by_leader;
-        if (alike && !added.gone && !span->gone &&
-            added.from_us - span->until_us <= WRITES_GAP_US) {
+        const bool same = span->node == added.node && span->by_leader == added.by_leader;
+        if (same && !added.gone && !span->gone && added.from_us - span->until_us <= WRITES_GAP_US) {
             widen(span, added);
             return;
         }
@@ -105,40 +94,32 @@ static void add_span(struct writes *self, struct write_span added) {
     *oldest = added;
 }
 
-static void on_writes(struct writes *self, const struct event *event) {
+void writes_event(struct writes *self, const struct event *event) {
+    if (event->kind == EVENT_READY) {
+        self->ready_us = event->t_us;
+        self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
+    }
+    if (event->kind == EVENT_READ) self->checked_us = event->until_us;
+    if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_READ)
+        self->asked_us = event->t_us;
+    if ((event->kind != EVENT_CONFIRM && event->kind != EVENT_LOST) || event->node >= NODES_MAX)
+        return;
+
     struct node_writes *node = &self->node[event->node];
     add_span(self, span_of(event));
     if (event->kind == EVENT_CONFIRM) {
         self->confirmed += event->count;
         node->confirmed += event->count;
-        if (event->until_us > self->last_us) self->last_us = event->until_us;
-        return;
-    }
-    if (node->gone == 0) node->lost = span_of(event);
-    widen(&node->lost, span_of(event));
-    self->gone += event->count;
-    node->gone += event->count;
-}
-
-void writes_event(struct writes *self, const struct event *event) {
-    switch ((int)event->kind) {
-    case EVENT_READY:
-        self->ready_us = event->t_us;
-        self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
-        return;
-    case EVENT_CONFIRM:
-    case EVENT_LOST:
-        if (event->node < NODES_MAX) on_writes(self, event);
-        return;
-    case EVENT_READ: self->checked_us = event->until_us; return;
-    case EVENT_COMMAND:
-        if (event->command.kind == COMMAND_READ) self->asked_us = event->t_us;
-        return;
-    default: return;
+        self->last_us = time_max(self->last_us, event->until_us);
+    } else {
+        if (node->gone == 0) node->lost = span_of(event);
+        widen(&node->lost, span_of(event));
+        self->gone += event->count;
+        node->gone += event->count;
     }
 }
 
-/* ---- words ---------------------------------------------------------------------------- */
+/* ---- words ---- */
 
 struct short_text short_count(uint64_t count) {
     struct short_text out;
@@ -154,9 +135,7 @@ struct short_text short_count(uint64_t count) {
 struct short_text short_seconds(int64_t us) {
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
     struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_int(&text, tenths / 10);
-    text_addf(&text, ".%d s", (int)(tenths % 10));
+    text_format(out.at, sizeof out.at, "%lld.%d s", (long long)(tenths / 10), (int)(tenths % 10));
     return out;
 }
 

@@ -1,0 +1,154 @@
+/* Properties that are judged the same way for every kind of node.
+ *
+ * For a new one, write a function like judge_writes() and call it from one of the three at the end.
+ */
+#include <inttypes.h>
+
+#include "judge/judges.h"
+
+/* ---- S7: what arrives was sent, in order, and not across a cut or to a dead node ---- */
+
+static void report_message(struct monitor *m, const struct event *event, const char *problem) {
+    violations_add(&m->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
+                   node_name(event->from), node_name(event->to), problem);
+}
+
+static void free_ended_slots(struct judge_channel *self) {
+    const uint32_t end = self->flying_count + self->ended_count;
+    struct flying *kept = self->flying;
+    for (uint32_t i = 0; i < end; i++) {
+        if (!self->flying[i].ended) *kept++ = self->flying[i];
+    }
+    self->ended_count = 0;
+}
+
+static void judge_send(struct monitor *m, const struct event *event) {
+    struct judge_channel *self = &m->channel;
+    self->sent++;
+    if (event->id <= self->last_id) {
+        report_message(m, event, "has an id that is not above all earlier ones");
+        return;
+    }
+    self->last_id = event->id;
+    if (self->flying_count + self->ended_count == FLYING_MAX) free_ended_slots(self);
+    if (self->flying_count == FLYING_MAX) {
+        report_message(m, event, "is one more in flight than can be judged");
+        return;
+    }
+    const uint32_t generation = m->state.cuts.generation[event->from][event->to];
+    self->flying[self->flying_count++ + self->ended_count] =
+        (struct flying){ event->id, generation, event->from, event->to, event->reordered, false };
+}
+
+/* A message was delivered, or lost on its way. */
+static void judge_arrival(struct monitor *m, const struct event *event, bool delivered) {
+    struct judge_channel *self = &m->channel;
+    const uint32_t end = self->flying_count + self->ended_count;
+    uint32_t low = 0;
+    for (uint32_t high = end; low < high;) {
+        const uint32_t middle = (low + high) / 2;
+        if (self->flying[middle].id < event->id) low = middle + 1;
+        else high = middle;
+    }
+    struct flying *message = &self->flying[low];
+    if (low == end || message->id != event->id || message->ended) {
+        report_message(m, event,
+                       text_temp("was %s, but is not in flight: never sent, or already ended",
+                                 delivered ? "delivered" : "dropped"));
+        return;
+    }
+
+    const uint8_t from = event->from, to = event->to;
+    if (message->from != from || message->to != to) {
+        report_message(m, event, "was sent on another link");
+    } else if (delivered) {
+        uint64_t *last = &self->last_delivered[from][to];
+        if (!m->state.node[to].live) report_message(m, event, "was delivered to a dead node");
+        if (!cuts_reach(&m->state.cuts, from, to))
+            report_message(m, event, "was delivered across a cut");
+        else if (m->state.cuts.generation[from][to] != message->generation)
+            report_message(m, event, "was delivered although its link was cut since it was sent");
+        if (!message->reordered && event->id < *last)
+            report_message(m, event, "was overtaken on its link");
+        else if (!message->reordered) *last = event->id;
+    }
+
+    if (delivered) self->delivered++;
+    else self->dropped++;
+    message->ended = true;
+    if (++self->ended_count >= --self->flying_count) free_ended_slots(self);
+}
+
+/* ---- O1: no outage is longer than `max-outage` ---- */
+
+/* TIME_NEVER: O1 is not judged, a leader can act, or this outage has been reported. */
+static int64_t outage_deadline_us(const struct monitor *m, const struct availability *now) {
+    const bool open = set_is_empty(now->leaders) && now->since_us != m->reported_outage_us;
+    if (!open || m->header.max_outage_us <= 0) return TIME_NEVER;
+    return time_plus(now->since_us, m->header.max_outage_us);
+}
+
+static void judge_outage(struct monitor *m, int64_t now_us) {
+    const int64_t limit_us = m->header.max_outage_us;
+    const struct availability now = state_availability(&m->state, now_us);
+    struct outage outage = now.last;
+    if (m->state.elect.clients) { /* they know better than a node that says it leads */
+        outage = state_write_outage(&m->state, 0, now_us);
+        if (outage.length_us <= limit_us || outage.from_us <= m->reported_outage_us) return;
+    } else if (now_us <= outage_deadline_us(m, &now)) {
+        return;
+    }
+    struct text text = violations_add(&m->found, PROPERTY_O1, "nobody could act for more than %s",
+                                      short_time(limit_us).at);
+    outage_say(&outage, &text);
+    m->reported_outage_us = outage.from_us;
+}
+
+/* ---- W1: no confirmed write is lost ---- */
+
+static void judge_writes(struct monitor *m) {
+    if (m->state.writes.gone <= m->may_lose) return;
+    struct text text = violations_add(&m->found, PROPERTY_W1, "%s", "");
+    writes_say(&m->state.writes, &text);
+    m->may_lose = m->state.writes.gone;
+}
+
+/* How long it is worth waiting for the clients to read back; TIME_PAST: not at all. */
+static int64_t read_deadline_us(const struct state *state) {
+    enum { FAILOVERS = 20, FAILOVERS_WITH_FAULTS = 5 };
+    const struct writes *writes = &state->writes;
+    const struct node_set awake = state_awake(state);
+    if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
+        return TIME_PAST;
+    const bool faults = cuts_any(&state->cuts) || set_count(awake) < state->elect.nodes ||
+                        !set_is_empty(state->hung_disks);
+    return writes->asked_us + 10 * US_PER_S +
+           (faults ? FAILOVERS_WITH_FAULTS : FAILOVERS) * state->elect.timers.promise_us;
+}
+
+/* ---- called by the monitor ---- */
+
+int64_t judge_common_open_us(const struct monitor *m, int64_t asked_us) {
+    const struct availability now =
+        state_availability(&m->state, time_max(asked_us, m->state.now_us));
+    const int64_t outage_us = outage_deadline_us(m, &now);
+    const bool open = outage_us != TIME_NEVER && now.since_us <= asked_us;
+    return time_max(read_deadline_us(&m->state), open ? outage_us : TIME_PAST);
+}
+
+/* m->state is still as it was before the event. */
+void judge_common_before(struct monitor *m, const struct event *event) {
+    const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
+    if (event->kind == EVENT_SEND) judge_send(m, event);
+    if (event->kind == EVENT_DELIVER || lost) judge_arrival(m, event, !lost);
+}
+
+/* Time has reached now_us. */
+void judge_common_time(struct monitor *m, int64_t now_us) {
+    if (m->header.max_outage_us != 0 && writes_ready(&m->state.writes)) judge_outage(m, now_us);
+}
+
+/* m->state includes the event. */
+void judge_common_event(struct monitor *m, const struct event *event) {
+    if (event->kind == EVENT_READ) judge_writes(m);
+}

@@ -1,0 +1,805 @@
+/* A trace as JSON Lines.  The tables list the fields of each record; writer and reader follow them.
+ *
+ * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
+ */
+#include <inttypes.h>
+
+#include "trace.h"
+
+enum { SCHEMA = 1 };
+
+static const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
+
+enum field_when {
+    WHEN_ALWAYS,
+    WHEN_NEW,    /* always written, but older traces lack it */
+    WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
+    WHEN_ACTIVE, /* only with the quorum `active` */
+};
+
+enum field_type {
+    FIELD_NUMBER,         /* from min to max */
+    FIELD_VERSION,        /* SCHEMA; not stored */
+    FIELD_NUMBER_OR_NULL, /* null: TIME_NEVER */
+    FIELD_TERM,           /* 3, [3,"B"] or null */
+    FIELD_BOOL,
+    FIELD_NODE,         /* "A" */
+    FIELD_NODE_OR_NULL, /* null: NODE_NONE */
+    FIELD_WORD,         /* an enum, by its name in a table */
+    FIELD_TEXT,         /* char[] */
+    FIELD_COMMAND,      /* its canonical text */
+    FIELD_SEED,         /* a 64-bit number in a string */
+    FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
+    FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
+    /* The rest are lists. */
+    FIELD_SET,     /* ["A","B"] */
+    FIELD_CHANGES, /* of the active list, ["+B","-C"] */
+    FIELD_NODES,   /* the number of nodes, as their names */
+    FIELD_RING,    /* the nodes in their order */
+    FIELD_RULES,   /* the names of broken rules */
+    FIELD_MEMBERS, /* the names that logs use, ["etcd-1","etcd-2"] */
+    FIELD_TIMES,   /* one for each node, [0,-2300,null] */
+};
+
+struct field {
+    const char *name; /* NULL ends a table */
+    enum field_type type;
+    enum field_when when;
+    size_t offset, bytes; /* of the member */
+    int64_t min, max;     /* WORD: max is the number of words */
+    const struct field *inner;
+    const char *const *words; /* the name in the first row of a table */
+    size_t row_bytes;
+};
+
+/* ---- the tables: the macros name members of RECORD ---- */
+
+#define MEMBER(member) .offset = offsetof(RECORD, member), .bytes = sizeof(((RECORD *)0)->member)
+#define FIELD(name, type, member, when)                                                            \
+    { name, FIELD_##type, WHEN_##when, MEMBER(member) }
+#define RANGE(name, member, from, to, when)                                                        \
+    { name, FIELD_NUMBER, WHEN_##when, MEMBER(member), .min = from, .max = to }
+#define NUMBER(name, member, when)                                                                 \
+    RANGE(name, member, 0, sizeof(((RECORD *)0)->member) == 8 ? INT64_MAX : UINT32_MAX, when)
+#define TIME(name, member, when) RANGE(name, member, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US, when)
+#define POSITIVE_TIME(name, member, when) RANGE(name, member, 0, TRACE_TIME_MAX_US, when)
+#define WORD(name, member, table, column, when)                                                    \
+    {                                                                                              \
+        name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
+            .max = COUNT_OF(table), .words = &table[0] column, .row_bytes = sizeof table[0]        \
+    }
+#define FIELDS(...) ((const struct field[]){ __VA_ARGS__, { .name = NULL } })
+#define OBJECT(name, ...)                                                                          \
+    { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }
+
+#define RECORD struct event
+enum { STAMP_FIELDS = 3 };
+#define STAMP                                                                                      \
+    POSITIVE_TIME("t_us", t_us, ALWAYS), NUMBER("seq", seq, ALWAYS),                               \
+        WORD("event", kind, event_info, .name, ALWAYS)
+#define EVENT(...) FIELDS(STAMP, __VA_ARGS__)
+#define NODE FIELD("node", NODE, node, ALWAYS)
+#define TERM NUMBER("term", term, ALWAYS)
+#define LEADER FIELD("leader", NODE, leader, ALWAYS)
+#define PROMISE TIME("promise_until_us", until_us, ALWAYS)
+#define SIGNATURES FIELD("signatures", SET, signatures, ALWAYS)
+#define WHY(when) WORD("why", why, reason_table, .name, when)
+#define LINK                                                                                       \
+    FIELD("node", NODE, node, SET), NUMBER("id", id, ALWAYS), FIELD("from", NODE, from, ALWAYS),   \
+        FIELD("to", NODE, to, ALWAYS)
+#define MESSAGE                                                                                    \
+    LINK, WORD("message", message, message_table, .name, ALWAYS), TERM,                            \
+        FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
+#define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
+#define REASON WORD("reason", reason, drop_table, .name, ALWAYS)
+#define WRITES                                                                                     \
+    NODE, FIELD("by_leader", BOOL, by_leader, ALWAYS), NUMBER("count", count, ALWAYS),             \
+        POSITIVE_TIME("from_us", sent_us, ALWAYS), POSITIVE_TIME("until_us", until_us, ALWAYS)
+
+static const struct field log_fields[] = {
+    STAMP,
+    FIELD("node", NODE_OR_NULL, node, ALWAYS),
+    WORD("what", logged.what, logged_info, .name, ALWAYS),
+    FIELD("inferred", BOOL, logged.inferred, ALWAYS),
+    TIME("earliest_us", earliest_us, ALWAYS),
+    TIME("latest_us", latest_us, ALWAYS),
+    NUMBER("waited_ms", count, SET),
+    FIELD("other", NODE_OR_NULL, leader, ALWAYS),
+    FIELD("term", TERM, term, ALWAYS),
+    FIELD("own_term", BOOL, logged.own_term, SET),
+    FIELD("message", TEXT, word, SET),
+    FIELD("from", NODE_OR_NULL, from, ALWAYS),
+    FIELD("caused", BOOL, logged.caused, SET),
+    POSITIVE_TIME("least_us", least_us, SET),
+    FIELD("most_us", NUMBER_OR_NULL, most_us, SET),
+    FIELD("if_clocks_agree", BOOL, logged.assumed, SET),
+    WORD("stands", logged.stands, member_status_info, .name, ALWAYS),
+    FIELD("cut_off", BOOL, logged.cut_off, SET),
+    FIELD("follows", NODE_OR_NULL, to, ALWAYS),
+    FIELD("in_term", TERM, highest, ALWAYS),
+    FIELD("watcher", BOOL, logged.watcher, SET),
+    FIELD("shifted", BOOL, logged.shifted, SET),
+    FIELD("file", TEXT, logged.file, SET),
+    NUMBER("line", line, SET),
+    FIELD("text", TEXT, logged.text, SET),
+    { .name = NULL },
+};
+
+static const struct field *const events[EVENT_COUNT] = {
+    [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, leader, ALWAYS), PROMISE,
+                          FIELD("revived", BOOL, revived, NEW)),
+    [EVENT_STOP] = EVENT(NODE),
+    [EVENT_STALL] = EVENT(NODE),
+    [EVENT_WAKE] = EVENT(NODE),
+    [EVENT_STAND] = EVENT(NODE, NUMBER("term", term, NEW), WHY(SET)),
+    [EVENT_ROLE] = EVENT(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
+                         NUMBER("list", version, ACTIVE), WHY(ALWAYS)),
+    [EVENT_SIGN] = EVENT(NODE, TERM, LEADER, PROMISE, WHY(SET)),
+    [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", until_us, ALWAYS), SIGNATURES,
+                          NUMBER("list", version, ACTIVE), WHY(SET)),
+    [EVENT_FOLLOW] = EVENT(NODE, TERM, LEADER, WHY(SET)),
+    [EVENT_RELEASE] = EVENT(NODE, TERM, LEADER, WHY(SET)),
+    [EVENT_DUTY] = EVENT(NODE, TERM, NUMBER("count", count, ALWAYS)),
+    [EVENT_WRITE] =
+        EVENT(NODE, TERM, NUMBER("count", count, ALWAYS), FIELD("accepted", BOOL, accepted, ALWAYS),
+              NUMBER("highest", highest, ALWAYS)),
+    [EVENT_SEND] =
+        EVENT(MESSAGE, SIGNATURES, NUMBER("need", need, ALWAYS), TIME("sent_us", sent_us, ALWAYS),
+              NUMBER("hop", hop, ALWAYS), COPY, WHY(SET)),
+    [EVENT_DELIVER] = EVENT(MESSAGE),
+    [EVENT_DROP] = EVENT(MESSAGE, REASON),
+    [EVENT_SKIP] = EVENT(NODE, FIELD("skipped", NODE, to, ALWAYS),
+                         WORD("message", message, message_table, .name, NEW),
+                         FIELD("origin", NODE, origin, NEW)),
+    [EVENT_LIST] = EVENT(NUMBER("version", version, ALWAYS), FIELD("members", SET, members, ALWAYS),
+                         FIELD("pending", CHANGES, joining, ALWAYS)),
+    [EVENT_COMMAND] = EVENT(FIELD("text", COMMAND, command, ALWAYS)),
+    [EVENT_EXPECT] = EVENT(FIELD("text", TEXT, text, ALWAYS), NUMBER("line", line, ALWAYS),
+                           FIELD("met", BOOL, met, ALWAYS)),
+    [EVENT_VIOLATION] =
+        EVENT(WORD("property", property, property_info, .name, ALWAYS),
+              FIELD("detail", TEXT, text, ALWAYS), FIELD("expected", BOOL, expected, ALWAYS),
+              NUMBER("cause_seq", line, NEW)),
+    [EVENT_CLOCK] = EVENT(POSITIVE_TIME("left_out_us", until_us, ALWAYS)),
+    [EVENT_ALARM] = EVENT(NODE),
+    [EVENT_HANG] = EVENT(NODE),
+    [EVENT_STORE] = EVENT(NODE, FIELD("value", TEXT, text, ALWAYS)),
+    [EVENT_ERROR] = EVENT(FIELD("node", NODE_OR_NULL, node, ALWAYS),
+                          FIELD("detail", TEXT, text, ALWAYS), FIELD("ended", BOOL, ended, SET)),
+    [EVENT_READY] = FIELDS(STAMP),
+    [EVENT_CONFIRM] = EVENT(WRITES),
+    [EVENT_LOST] = EVENT(WRITES),
+    [EVENT_READ] = EVENT(FIELD("readers", SET, signatures, ALWAYS),
+                         POSITIVE_TIME("until_us", until_us, ALWAYS)),
+    [EVENT_LOG] = log_fields,
+};
+
+/* Where programs differ: their own words, and null for what they do not report. */
+#define OWN_TERM FIELD("term", TERM, term, ALWAYS)
+#define OWN_WHY FIELD("why", TEXT, text, SET)
+#define OWN_MESSAGE                                                                                \
+    LINK, FIELD("message", TEXT, word, ALWAYS), OWN_TERM, FIELD("routine", BOOL, routine, SET)
+
+static const struct field *const program_events[EVENT_COUNT] = {
+    [EVENT_START] = EVENT(NODE, OWN_TERM, FIELD("revived", BOOL, revived, ALWAYS)),
+    [EVENT_ROLE] = EVENT(NODE, FIELD("role", TEXT, word, ALWAYS), OWN_TERM,
+                         FIELD("names_no_leader", BOOL, silent, SET), OWN_WHY),
+    [EVENT_LEASE] =
+        EVENT(NODE, OWN_TERM, FIELD("until_us", NUMBER_OR_NULL, until_us, ALWAYS), OWN_WHY),
+    [EVENT_FOLLOW] = EVENT(NODE, OWN_TERM, FIELD("leader", NODE_OR_NULL, leader, ALWAYS), OWN_WHY),
+    [EVENT_SEND] = EVENT(OWN_MESSAGE, FIELD("body", TEXT, text, ALWAYS),
+                         NUMBER("packets", count, SET), NUMBER("bytes", bytes, SET), COPY),
+    [EVENT_DELIVER] = EVENT(OWN_MESSAGE),
+    [EVENT_DROP] = EVENT(OWN_MESSAGE, REASON),
+};
+#undef RECORD
+
+#define RECORD struct trace_header
+#define TIMER(name, member) RANGE(name, elect.timers.member, 1, TIMER_MAX_US, ALWAYS)
+
+static const struct field header_fields[] = {
+    { .name = "v", .type = FIELD_VERSION },
+    FIELD("program", TEXT, program, ALWAYS),
+    WORD("engine", engine, engine_names, , ALWAYS),
+    FIELD("scenario", TEXT, scenario, ALWAYS),
+    FIELD("nodes", NODES, elect.nodes, ALWAYS),
+    FIELD("ring", RING, ring, ALWAYS),
+    WORD("quorum", elect.policy, quorum_table, .name, ALWAYS),
+    FIELD("seed", SEED, seed, ALWAYS),
+    OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
+           TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us), TIMER("promise", promise_us),
+           TIMER("stand", stand_us)),
+    RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
+    FIELD("broken", RULES, elect.broken, ALWAYS),
+    FIELD("program_of_nodes", TEXT, programs.command, SET),
+    FIELD("names", TEXT, programs.names, SET),
+    FIELD("leader_sends", TEXT, programs.leader_sends, SET),
+    TIME("overlap_us", programs.overlap_us, SET),
+    TIME("recover_us", programs.recover_us, SET),
+    TIME("max_outage_us", max_outage_us, SET),
+    FIELD("system", TEXT, programs.system, SET),
+    FIELD("timeouts", TEXT, programs.timeouts, SET),
+    FIELD("clients", BOOL, elect.clients, SET),
+    NUMBER("max_lost", programs.max_lost, SET),
+    { .name = NULL },
+};
+
+static const struct field logs_fields[] = {
+    FIELD("system", TEXT, logs.system, ALWAYS),
+    FIELD("members", MEMBERS, logs.name, ALWAYS),
+    FIELD("without_log", SET, logs.unlogged, ALWAYS),
+    FIELD("majority", BOOL, logs.majority, ALWAYS),
+    FIELD("term", TEXT, logs.term, ALWAYS),
+    FIELD("clock_of", NODE, logs.clock, ALWAYS),
+    FIELD("ahead_us", TIMES, logs.ahead_us, NEW),
+    FIELD("within_us", TIMES, logs.within_us, NEW),
+    TIME("began_us", logs.began_us, ALWAYS),
+    POSITIVE_TIME("last_us", logs.last_us, ALWAYS),
+    FIELD("zoned", BOOL, logs.zoned, ALWAYS),
+    RANGE("zone_us", logs.zone_us, -5 * US_PER_DAY, 5 * US_PER_DAY, SET),
+    FIELD("dated", BOOL, logs.dated, ALWAYS),
+    FIELD("incident_us", NUMBER_OR_NULL, logs.incident_us, ALWAYS),
+    { .name = NULL },
+};
+
+static const struct field log_header_fields[] = {
+    { .name = "v", .type = FIELD_VERSION },
+    FIELD("program", TEXT, program, ALWAYS),
+    FIELD("nodes", NODES, elect.nodes, ALWAYS),
+    { .name = "logs", .type = FIELD_OBJECT, .inner = logs_fields },
+    { .name = NULL },
+};
+#undef RECORD
+
+#define RECORD struct trace_verdict
+#define VERDICT                                                                                    \
+    RANGE("exit", exit, 0, 255, ALWAYS), NUMBER("events", events, ALWAYS),                         \
+        NUMBER("violations", violations, ALWAYS),                                                  \
+        OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
+               NUMBER("failed", expectations_failed, ALWAYS)),                                     \
+        NUMBER("elections", elections, ALWAYS)
+#define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
+
+static const struct field *const verdict_fields[] = {
+    /* [programs] */
+    FIELDS(VERDICT, OBJECT("messages", SENT(ELECTION, ALWAYS), SENT(LEADER, ALWAYS),
+                           SENT(HOPACK, ALWAYS), SENT(RELEASE, SET))),
+    FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
+};
+#undef RECORD
+
+static const struct field *event_fields(enum event_kind kind, bool programs) {
+    REQUIRE(kind < EVENT_COUNT);
+    return programs && program_events[kind] != NULL ? program_events[kind] : events[kind];
+}
+
+static const char *field_word(const struct field *field, int64_t value) {
+    REQUIRE(value < field->max);
+    return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
+}
+
+const char *event_field_name(enum event_kind kind, int i) {
+    return events[kind][STAMP_FIELDS + i].name;
+}
+
+const char *event_difference(const struct event *a, const struct event *b, bool programs) {
+    if (a->kind != b->kind) return "event";
+    for (const struct field *field = event_fields(a->kind, programs); field->name != NULL;
+         field++) {
+        const size_t at = field->offset;
+        if (field->type == FIELD_COMMAND || at == offsetof(struct event, seq)) continue;
+        if (memcmp((const char *)a + at, (const char *)b + at, field->bytes) != 0)
+            return field->name;
+    }
+    return set_equal(a->leaving, b->leaving) ? NULL : "pending";
+}
+
+/* ---- the header in words ---- */
+
+const char *engine_name(enum engine_kind kind) {
+    return engine_names[kind];
+}
+
+void header_add_name(const struct trace_header *self, uint8_t node, struct text *out) {
+    const char *first = self->programs.names;
+    if (first[0] == '\0') text_add_char(out, node_letter(node));
+    else text_addf(out, "%.*s%u", (int)strlen(first) - 1, first, node);
+}
+
+void header_add_system(const struct trace_header *self, struct text *out) {
+    if (self->programs.system[0] == '\0') return;
+    text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
+}
+
+/* ---- writing ---- */
+
+/* Puts a comma before it if it follows another string or value of the same list or object.  Bytes
+ * that are not UTF-8 become '?', so that no text gets too long to be read back. */
+static void write_string(struct text *out, const char *string) {
+    if (strchr("{[:", out->at[out->length - 1]) == NULL) text_add_char(out, ',');
+    text_add_char(out, '"');
+    while (*string != '\0') {
+        size_t plain = 0;
+        while (string[plain] >= ' ' && string[plain] <= '~' && string[plain] != '"' &&
+               string[plain] != '\\')
+            plain++;
+        text_add_n(out, string, plain);
+        string += plain;
+        if (*string == '"' || *string == '\\') text_add_char(out, '\\');
+        if (*string != '\0')
+            string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
+    }
+    text_add_char(out, '"');
+}
+
+static void write_nodes(struct text *out, const char *prefix, struct node_set set) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(set, i))
+            write_string(out,
+                         *prefix == '\0' ? node_name(i) : text_temp("%s%s", prefix, node_name(i)));
+    }
+}
+
+static void write_list(const struct field *field, const void *record,
+                       const struct trace_header *header, struct text *out) {
+    const void *at = (const char *)record + field->offset;
+    const struct event *event = record;
+    text_add_char(out, '[');
+    if (field->type == FIELD_SET) write_nodes(out, "", *(const struct node_set *)at);
+    if (field->type == FIELD_CHANGES) {
+        write_nodes(out, "+", event->joining);
+        write_nodes(out, "-", event->leaving);
+    }
+    for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
+        if (rule_broken(header->elect.broken, rule)) write_string(out, rule_table[rule].name);
+    }
+    for (uint8_t i = 0; i < header->elect.nodes; i++) {
+        if (field->type == FIELD_NODES) write_string(out, node_name(i));
+        if (field->type == FIELD_RING) write_string(out, node_name(header->ring[i]));
+        if (field->type == FIELD_MEMBERS) write_string(out, header->logs.name[i]);
+        if (field->type != FIELD_TIMES) continue;
+        const int64_t us = ((const int64_t *)at)[i];
+        if (i > 0) text_add_char(out, ',');
+        if (us == TIME_NEVER) text_add(out, "null");
+        else text_add_int(out, us);
+    }
+    text_add_char(out, ']');
+}
+
+static void write_object(const struct field *fields, const void *record,
+                         const struct trace_header *header, struct text *out);
+
+/* number: the member's value, if it is one. */
+static void write_value(const struct field *field, const void *record, int64_t number,
+                        const struct trace_header *header, struct text *out) {
+    const void *at = (const char *)record + field->offset;
+    const struct trace_verdict *verdict = record;
+    const uint32_t term = (uint32_t)number;
+    switch ((int)field->type) {
+    case FIELD_NUMBER: text_add_int(out, number); break;
+    case FIELD_VERSION: text_add_int(out, SCHEMA); break;
+    case FIELD_NUMBER_OR_NULL:
+        if (number == TIME_NEVER) text_add(out, "null");
+        else text_add_int(out, number);
+        break;
+    case FIELD_TERM:
+        if (term == TERM_NONE) text_add(out, "null");
+        else if (!term_is_named(term)) text_add_uint(out, term);
+        else if (term_name(term) == NODE_NONE) text_addf(out, "[%u,null]", term_number(term));
+        else text_addf(out, "[%u,\"%s\"]", term_number(term), node_name(term_name(term)));
+        break;
+    case FIELD_BOOL: text_add(out, number != 0 ? "true" : "false"); break;
+    case FIELD_NODE:
+    case FIELD_NODE_OR_NULL:
+        if (number == NODE_NONE) text_add(out, "null");
+        else write_string(out, node_name((uint8_t)number));
+        break;
+    case FIELD_WORD: write_string(out, field_word(field, number)); break;
+    case FIELD_TEXT: write_string(out, at); break;
+    case FIELD_SEED: text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number); break;
+    case FIELD_COMMAND: {
+        struct text words = text_local(256);
+        command_print(at, &words);
+        write_string(out, words.at);
+        break;
+    }
+    case FIELD_OBJECT:
+        text_add_char(out, '{');
+        write_object(field->inner, record, header, out);
+        break;
+    case FIELD_TYPES:
+        text_add_char(out, '{');
+        for (int i = 0; i < verdict->type_count; i++) {
+            write_string(out, verdict->type[i].word);
+            text_addf(out, ":%" PRIu64, verdict->type[i].count);
+        }
+        text_add_char(out, '}');
+        break;
+    default: write_list(field, record, header, out);
+    }
+}
+
+/* The fields of an object that has been opened, and its end. */
+static void write_object(const struct field *fields, const void *record,
+                         const struct trace_header *header, struct text *out) {
+    for (const struct field *field = fields; field->name != NULL; field++) {
+        const void *at = (const char *)record + field->offset;
+        int64_t number = *(const uint8_t *)at; /* of a text: its first byte */
+        if (field->type != FIELD_TEXT && field->bytes == sizeof(uint32_t))
+            number = *(const uint32_t *)at;
+        if (field->type != FIELD_TEXT && field->bytes == sizeof(int64_t))
+            number = *(const int64_t *)at;
+        if (field->when == WHEN_SET && number == (field->type == FIELD_NODE ? NODE_NONE : 0))
+            continue;
+        if (field->when == WHEN_ACTIVE && header->elect.policy != QUORUM_ACTIVE) continue;
+        write_string(out, field->name);
+        text_add_char(out, ':');
+        write_value(field, record, number, header, out);
+    }
+    text_add_char(out, '}');
+}
+
+void write_header_line(const struct trace_header *header, struct text *out) {
+    text_add(out, "{\"type\":\"header\"");
+    write_object(header->elect.logs ? log_header_fields : header_fields, header, header, out);
+}
+
+void write_event_line(const struct event *event, const struct trace_header *header,
+                      struct text *out) {
+    text_add(out, "{\"type\":\"event\"");
+    write_object(event_fields(event->kind, header->elect.programs), event, header, out);
+}
+
+void write_verdict_line(const struct trace_verdict *verdict, const struct trace_header *header,
+                        struct text *out) {
+    text_add(out, "{\"type\":\"verdict\"");
+    write_object(verdict_fields[header->elect.programs], verdict, header, out);
+}
+
+/* ---- reading ---- */
+
+/* Keeps the first problem and ignores the rest, so that callers check only once, at the end. */
+struct parser {
+    const char *record, *event, *object; /* where it is, for messages, or NULL */
+    const struct field *field;           /* the one being read */
+    uint8_t nodes;                       /* limits names */
+    bool logs;
+    uint8_t members;      /* how many names the header of logs has given */
+    struct node_set ring; /* the nodes that the header's ring has named */
+    bool failed;
+    struct err_info *info;
+    char string[512]; /* the last one decoded; ours are all shorter */
+};
+
+__attribute__((format(printf, 2, 3))) static void fail(struct parser *p, const char *format, ...) {
+    va_list arguments;
+    if (p->failed) return;
+    p->failed = true;
+    struct text message = text_in(p->info->text, sizeof p->info->text);
+    if (p->event != NULL) text_addf(&message, "event `%s`: ", p->event);
+    else if (p->record != NULL) text_addf(&message, "%s: ", p->record);
+    if (p->object != NULL) text_addf(&message, "%s: ", p->object);
+    va_start(arguments, format);
+    text_vaddf(&message, format, arguments);
+    va_end(arguments);
+}
+
+/* value NULL: the field is missing. */
+static void fail_value(struct parser *p, const char *name, const char *value,
+                       const char *expected) {
+    struct text shown = text_local(80);
+    if (value != NULL) json_quote(value, &shown);
+    fail(p, "field `%s` is %s; expected %s", name, value != NULL ? shown.at : "missing", expected);
+}
+
+/* Does the value have the JSON type that the field needs?  NULL, a missing value, has not. */
+static bool check_type(struct parser *p, const struct field *field, const char *value) {
+    static const struct {
+        enum json_type type;
+        const char *words;
+    } expected[] = {
+        [FIELD_NUMBER] = { JSON_INTEGER, "an integer" },
+        [FIELD_VERSION] = { JSON_INTEGER, "an integer" },
+        [FIELD_NUMBER_OR_NULL] = { JSON_INTEGER, "an integer or null" },
+        [FIELD_TERM] = { JSON_LIST, "an integer, null or [an integer, a node's name]" },
+        [FIELD_BOOL] = { JSON_BOOL, "true or false" },
+        [FIELD_NODE] = { JSON_STRING, "a node's name" },
+        [FIELD_NODE_OR_NULL] = { JSON_STRING, "a node's name" },
+        [FIELD_WORD] = { JSON_STRING, "a string" },
+        [FIELD_TEXT] = { JSON_STRING, "a string" },
+        [FIELD_COMMAND] = { JSON_STRING, "a string" },
+        [FIELD_SEED] = { JSON_STRING, "a string" },
+        [FIELD_OBJECT] = { JSON_OBJECT, "an object" },
+        [FIELD_TYPES] = { JSON_OBJECT, "an object" },
+        [FIELD_SET] = { JSON_LIST, "a list" }, /* and all other lists */
+    };
+    const enum field_type type = field->type < FIELD_SET ? field->type : FIELD_SET;
+    if (value != NULL && json_type_of(value) == expected[type].type) return true;
+    fail_value(p, field->name, value, expected[type].words);
+    return false;
+}
+
+static const char *read_string(struct parser *p, const char *value) {
+    struct text text = text_in(p->string, sizeof p->string);
+    json_string(value, &text);
+    return p->string;
+}
+
+static int64_t read_integer(struct parser *p, const char *value, int64_t min, int64_t max) {
+    int64_t number = 0;
+    if (json_integer(value, &number) && number >= min && number <= max) return number;
+    fail_value(p, p->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
+    return 0;
+}
+
+static uint8_t read_node(struct parser *p, const char *name) {
+    if (name[0] >= 'A' && name[0] < 'A' + p->nodes && name[1] == '\0')
+        return (uint8_t)(name[0] - 'A');
+    fail(p, "field `%s` names `%.80s`; expected a node, A to %c", p->field->name, name,
+         'A' + p->nodes - 1);
+    return 0;
+}
+
+static uint32_t read_term(struct parser *p, const char *value) {
+    struct json_member number, name;
+    if (json_type_of(value) == JSON_NULL) return TERM_NONE;
+    if (json_type_of(value) != JSON_LIST)
+        return (uint32_t)read_integer(p, value, 0, TERM_NAMED - 1);
+    if (!json_next(&value, &number) || !json_next(&value, &name)) {
+        fail(p, "`%s` must be a number, or a number and a name", p->field->name);
+        return 0;
+    }
+    const uint32_t term = (uint32_t)read_integer(p, number.value, 0, TERM_NUMBER_MAX);
+    if (json_type_of(name.value) == JSON_NULL) return term_with_name(term, NODE_NONE);
+    if (json_type_of(name.value) != JSON_STRING)
+        fail_value(p, p->field->name, name.value, "a node's name");
+    return p->failed ? 0 : term_with_name(term, read_node(p, read_string(p, name.value)));
+}
+
+/* One string of a list.  The nodes of SET and NODES go into *set. */
+static void read_item(struct parser *p, const char *item, void *record, struct node_set *set) {
+    const enum field_type type = p->field->type;
+    const char *name = p->field->name;
+    struct event *event = record;
+    struct trace_header *header = record;
+    if (type == FIELD_CHANGES) {
+        set = item[0] == '+' ? &event->joining : &event->leaving;
+        if (item[0] == '+' || item[0] == '-') *set = set_with(*set, read_node(p, item + 1));
+        else fail(p, "`%s` has `%.80s`; expected +X or -X", name, item);
+    } else if (type == FIELD_RING) {
+        const uint8_t node = read_node(p, item);
+        if (set_has(p->ring, node)) fail(p, "`%s` must name each node once", name);
+        else header->ring[set_count(p->ring)] = node;
+        p->ring = set_with(p->ring, node);
+    } else if (type == FIELD_RULES) {
+        const enum rule rule = rule_by_name(item);
+        if (rule == RULE_COUNT) fail(p, "`%s` names the unknown rule `%.80s`", name, item);
+        else header->elect.broken = rule_break(header->elect.broken, rule);
+    } else if (type == FIELD_MEMBERS) {
+        if (p->members == NODES_MAX) fail(p, "`%s` must name each node once", name);
+        else text_format(header->logs.name[p->members++], NAME_BYTES, "%s", item);
+    } else {
+        *set = set_with(*set, read_node(p, item));
+    }
+}
+
+static void read_list(struct parser *p, const char *list, void *record) {
+    const struct field *field = p->field;
+    void *at = (char *)record + field->offset;
+    struct node_set set = SET_EMPTY;
+    struct json_member item;
+    for (int i = 0; !p->failed && json_next(&list, &item); i++) {
+        const enum json_type type = json_type_of(item.value);
+        if (field->type != FIELD_TIMES) {
+            if (type == JSON_STRING) read_item(p, read_string(p, item.value), record, &set);
+            else fail(p, "field `%s` must be a list of strings", field->name);
+        } else if (i < NODES_MAX) {
+            ((int64_t *)at)[i] = type == JSON_NULL ? TIME_NEVER
+                                                   : read_integer(p, item.value, -TRACE_TIME_MAX_US,
+                                                                  TRACE_TIME_MAX_US);
+        }
+    }
+    if (field->type == FIELD_SET) *(struct node_set *)at = set;
+    if (field->type != FIELD_NODES) return;
+    *(uint8_t *)at = p->nodes = set_count(set); /* later names are checked against these */
+    if (p->nodes < (p->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(p->nodes)))
+        fail(p, "`%s` must name 2 to 10 nodes from A on", field->name);
+}
+
+static void read_types(struct parser *p, const char *object, struct trace_verdict *out) {
+    struct json_member member;
+    while (!p->failed && json_next(&object, &member)) {
+        int64_t count;
+        if (json_type_of(member.value) != JSON_INTEGER || !json_integer(member.value, &count) ||
+            count < 0) {
+            fail_value(p, p->field->name, member.value, "a number of messages");
+        } else if (out->type_count == TYPES_MAX) {
+            fail(p, "`%s` names more than %d types", p->field->name, (int)TYPES_MAX);
+        } else {
+            text_copy(out->type[out->type_count].word, EVENT_WORD_BYTES,
+                      read_string(p, member.name));
+            out->type[out->type_count++].count = (uint64_t)count;
+        }
+    }
+}
+
+/* The value of a field whose member is an integer, bool, node or enum. */
+static int64_t read_number(struct parser *p, const char *value) {
+    const struct field *field = p->field;
+    if (field->type == FIELD_TERM) return read_term(p, value);
+    if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL) return TIME_NEVER;
+    if (field->type == FIELD_NODE_OR_NULL && json_type_of(value) == JSON_NULL) return NODE_NONE;
+    if (!check_type(p, field, value)) return 0;
+    switch ((int)field->type) {
+    case FIELD_NUMBER: return read_integer(p, value, field->min, field->max);
+    case FIELD_VERSION: return read_integer(p, value, 0, INT32_MAX);
+    case FIELD_NUMBER_OR_NULL: return read_integer(p, value, 0, TIME_NEVER - 1);
+    case FIELD_BOOL: return *value == 't';
+    case FIELD_WORD:
+        for (int64_t i = 0; i < field->max; i++) {
+            if (json_string_is(value, field_word(field, i))) return i;
+        }
+        if (field->when != WHEN_SET) /* an optional field may have a newer program's words */
+            fail(p, "field `%s` is `%.80s`, which is unknown", field->name, read_string(p, value));
+        return 0;
+    default: return read_node(p, read_string(p, value));
+    }
+}
+
+static void read_object(struct parser *p, const char *object, const struct field *fields,
+                        void *record);
+
+static void read_value(struct parser *p, const struct field *field, const char *value,
+                       void *record) {
+    void *at = (char *)record + field->offset;
+    p->field = field;
+    if (field->type <= FIELD_WORD) {
+        const int64_t number = read_number(p, value);
+        if (field->bytes == sizeof(uint8_t)) *(uint8_t *)at = (uint8_t)number;
+        if (field->bytes == sizeof(uint32_t)) *(uint32_t *)at = (uint32_t)number;
+        if (field->bytes == sizeof(int64_t)) *(int64_t *)at = number;
+        if (field->type == FIELD_VERSION && number != SCHEMA)
+            fail(p, "schema version %d; this program reads version %d", (int)number, SCHEMA);
+        return;
+    }
+    if (!check_type(p, field, value)) return;
+
+    if (field->type == FIELD_TEXT) {
+        struct text text = text_in(at, field->bytes);
+        json_string(value, &text);
+        if (text.cut) fail(p, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
+    } else if (field->type == FIELD_COMMAND) {
+        if (!command_parse(read_string(p, value), p->nodes, at))
+            fail(p, "field `%s` is `%.80s`, which is no statement", field->name, p->string);
+    } else if (field->type == FIELD_SEED) {
+        const char *seed = read_string(p, value);
+        if (!text_parse_uint(seed, strlen(seed), at))
+            fail(p, "field `%s` is `%.80s`; expected a number in a string", field->name, seed);
+    } else if (field->type == FIELD_OBJECT) {
+        p->object = field->name;
+        read_object(p, value, field->inner, record);
+        p->object = NULL;
+    } else if (field->type == FIELD_TYPES) {
+        read_types(p, value, record);
+    } else {
+        read_list(p, value, record);
+    }
+}
+
+static void read_object(struct parser *p, const char *object, const struct field *fields,
+                        void *record) {
+    const struct field *next = fields;
+    struct json_member member;
+    uint32_t seen = 0;
+    while (!p->failed && json_next(&object, &member)) {
+        const struct field *field = next; /* they usually come in the order of the table */
+        if (field->name == NULL || !json_string_is(member.name, field->name)) {
+            field = fields;
+            while (field->name != NULL && !json_string_is(member.name, field->name)) field++;
+            if (field->name == NULL) continue;
+        }
+        const uint32_t bit = UINT32_C(1) << (field - fields);
+        if ((seen & bit) != 0) fail(p, "field `%s` is there twice", field->name);
+        else read_value(p, field, member.value, record);
+        seen |= bit;
+        next = field + 1;
+    }
+    for (int i = 0; fields[i].name != NULL; i++) {
+        if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0) check_type(p, &fields[i], NULL);
+    }
+}
+
+static const char *find_value(const char *object, const char *name) {
+    struct json_member member;
+    while (json_next(&object, &member)) {
+        if (json_string_is(member.name, name)) return member.value;
+    }
+    return NULL;
+}
+
+/* The string that decides what the rest of the record is; "" after a failure. */
+static const char *read_tag(struct parser *p, const char *object, const char *name) {
+    const struct field field = { .name = name, .type = FIELD_TEXT };
+    const char *value = find_value(object, name);
+    return check_type(p, &field, value) ? read_string(p, value) : "";
+}
+
+static void read_header(struct parser *p, const char *object, struct trace_header *out) {
+    memset(out, 0, sizeof *out);
+    p->nodes = NODES_MAX;
+    p->logs = find_value(object, "logs") != NULL;
+    read_object(p, object, p->logs ? log_header_fields : header_fields, out);
+    if (p->logs) {
+        if (p->members != p->nodes) fail(p, "`members` must name each node once");
+        if (out->logs.clock >= p->nodes) fail(p, "`clock_of` must be one of the nodes");
+        if (!p->failed) header_of_logs(out, p->nodes);
+        return;
+    }
+    if (!set_equal(p->ring, set_all(p->nodes))) fail(p, "`ring` must name each node once");
+    if (p->failed) return;
+
+    struct elect_config *elect = &out->elect;
+    const struct timers given = elect->timers;
+    elect_ring(elect, out->ring, elect->nodes);
+    elect->programs = out->programs.command[0] != '\0';
+    elect->system = elect->programs && out->programs.timeouts[0] != '\0';
+    elect->clients &= elect->system;
+    elect->timers = timers_derive(elect->nodes, elect->policy, &given);
+}
+
+static void read_event(struct parser *p, const char *object, bool programs, struct event *out) {
+    const char *name = read_tag(p, object, "event");
+    enum event_kind kind = 0;
+    while (kind < EVENT_COUNT && !text_equal(name, event_name(kind))) kind++;
+    if (kind == EVENT_COUNT) {
+        const char *names[EVENT_COUNT];
+        for (int i = 0; i < EVENT_COUNT; i++) names[i] = event_info[i].name;
+        const char *nearest = text_nearest(name, names, EVENT_COUNT);
+        p->record = NULL;
+        if (nearest != NULL) fail(p, "unknown event `%.80s`; did you mean `%s`?", name, nearest);
+        else fail(p, "unknown event `%.80s`", name);
+        return;
+    }
+
+    p->event = event_name(kind);
+    if (p->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
+        fail(p, "a trace of logs has only `log` and `violation`");
+    memset(out, 0, sizeof *out);
+    out->node = NODE_NONE;
+    read_object(p, object, event_fields(kind, programs), out);
+    if (programs && kind == EVENT_ROLE) out->role = role_by_name(out->word);
+}
+
+enum err read_trace_line(const char *line, size_t length, const struct elect_config *elect,
+                         struct trace_line *out, int *column, struct err_info *info) {
+    struct parser p = {
+        .record = "line", .nodes = elect->nodes, .logs = elect->logs, .info = info
+    };
+    size_t wrong;
+    *column = 1;
+    if (!json_check(line, length, &wrong)) {
+        *column = (int)wrong + 1;
+        return err_say(info, ERR_TRACE, "%sexpected one JSON object per line",
+                       wrong == length ? "the record ends in the middle; " : "");
+    }
+
+    const char *type = read_tag(&p, line, "type");
+    if (text_equal(type, "event")) {
+        out->kind = LINE_EVENT;
+        p.record = "event";
+        read_event(&p, line, elect->programs, &out->event);
+    } else if (text_equal(type, "header")) {
+        out->kind = LINE_HEADER;
+        p.record = "header";
+        read_header(&p, line, &out->header);
+    } else if (text_equal(type, "verdict")) {
+        out->kind = LINE_VERDICT;
+        p.record = "verdict";
+        out->verdict = (struct trace_verdict){ 0 };
+        read_object(&p, line, verdict_fields[elect->programs], &out->verdict);
+    } else {
+        p.record = NULL;
+        fail(&p, "`type` is `%.80s`; expected header, event or verdict", type);
+    }
+    return p.failed ? ERR_TRACE : ERR_NONE;
+}

@@ -1,0 +1,621 @@
+/* The story of the last incident: which steps it has, and their words. */
+#include "view.h"
+
+#define X(symbol, ...) { __VA_ARGS__ },
+static const struct {
+    const char *sign;
+    bool is_cause;
+    const char *brief, *full;
+} kinds[] = { STORY_KINDS(X) };
+#undef X
+
+bool story_step_is_cause(const struct story_step *step) {
+    return kinds[step->kind].is_cause;
+}
+
+const char *story_step_sign(const struct story_step *step) {
+    return step->kind == STORY_ASK && step->need == 0 ? "◆" : kinds[step->kind].sign;
+}
+
+void story_init(struct story *self) {
+    *self = (struct story){ .over = true };
+}
+
+/* ---- the list of steps ---- */
+
+/* The last step of this kind and node; with `recent`, only since the last cause.  Or NULL. */
+static struct story_step *find(struct story *self, enum story_kind kind, uint8_t node,
+                               bool recent) {
+    for (int i = self->count - 1; i >= 0; i--) {
+        struct story_step *step = &self->step[i];
+        if (step->kind == kind && step->node == node) return step;
+        if (recent && story_step_is_cause(step)) break;
+    }
+    return NULL;
+}
+
+/* The newest step, if it is of this kind and the incident is not over. */
+static struct story_step *newest(struct story *self, enum story_kind kind) {
+    return !self->over && self->step[self->count - 1].kind == kind ? &self->step[self->count - 1]
+                                                                   : NULL;
+}
+
+static struct story_step new_step(const struct state *state, enum story_kind kind, int64_t t_us,
+                                  uint8_t node) {
+    return (struct story_step){
+        .kind = kind,
+        .t_us = t_us,
+        .last_us = t_us,
+        .first = state->events,
+        .last = state->events,
+        .times = 1,
+        .node = node,
+        .who = node < NODES_MAX ? set_of(node) : SET_EMPTY,
+        .nodes = state->elect.nodes,
+        .voters = state->elect.programs ? 0 : set_count(state_voters(state)),
+        .need = state->elect.programs ? 0 : state_quorum_size(state),
+        .x = NODE_NONE,
+        .y = NODE_NONE,
+    };
+}
+
+static struct story_step *append(struct story *self, struct story_step step) {
+    if (self->count == STORY_STEPS_MAX) { /* drop the second step: the first is the cause */
+        self->count--;
+        memmove(&self->step[1], &self->step[2], (STORY_STEPS_MAX - 2) * sizeof step);
+    }
+    self->step[self->count] = step;
+    return &self->step[self->count++];
+}
+
+/* Appends a step.  If all was well, it begins a new incident. */
+static struct story_step *add(struct story *self, const struct state *state, enum story_kind kind,
+                              int64_t t_us, uint8_t node) {
+    if (self->over) {
+        const bool foretold = self->omen.times > 0 && !kinds[kind].is_cause;
+        self->over = false;
+        self->count = 0;
+        self->began_us = foretold ? self->omen.t_us : t_us;
+        if (foretold) append(self, self->omen);
+    }
+    return append(self, new_step(state, kind, t_us, node));
+}
+
+static struct story_step *repeat(struct story_step *step, const struct state *state, int64_t t_us) {
+    step->times++;
+    step->last_us = t_us;
+    step->last = state->events;
+    return step;
+}
+
+/* Repeats the node's step of this kind since the last cause, or else adds one. */
+static struct story_step *add_or_repeat(struct story *self, const struct state *state,
+                                        enum story_kind kind, int64_t t_us, uint8_t node) {
+    struct story_step *step = self->over ? NULL : find(self, kind, node, true);
+    return step != NULL ? repeat(step, state, t_us) : add(self, state, kind, t_us, node);
+}
+
+/* Extends the node's last step of this kind to the current event, so that it covers a whole round.
+ */
+static void extend(struct story *self, const struct state *state, enum story_kind kind,
+                   uint8_t node) {
+    for (int i = self->count - 1; i >= 0 && !self->over; i--) {
+        if (self->step[i].kind != kind || !set_has(self->step[i].who, node)) continue;
+        self->step[i].last = state->events;
+        return;
+    }
+}
+
+/* When the last cause happened; with `harmful`, the last one that can cost a leader its majority.
+ */
+static int64_t last_cause_us(const struct story *self, bool harmful) {
+    for (int i = self->count - 1; i >= 0; i--) {
+        const enum story_kind kind = self->step[i].kind;
+        const bool mends = kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
+        if (kinds[kind].is_cause && !(harmful && mends)) return self->step[i].last_us;
+    }
+    return TIME_PAST;
+}
+
+/* Is the node connected to a leader? */
+static bool is_led(const struct state *state, uint8_t node, int64_t t_us) {
+    const struct node_set leaders = state_leaders(state, t_us);
+    return !set_is_empty(leaders) && !set_is_empty(set_and(leaders, state_component(state, node)));
+}
+
+/* ---- causes: several of one kind in a row are one step ---- */
+
+static void add_cause(struct story *self, const struct state *before, const struct event *event,
+                      enum story_kind kind) {
+    struct story_step *step = newest(self, kind), *first = &self->step[0];
+    /* The common start is one step, whatever programs say in between. */
+    if (kind == STORY_START && !self->over && first->kind == kind && first->t_us == event->t_us)
+        step = first;
+    step = step != NULL ? repeat(step, before, event->t_us)
+                        : add(self, before, kind, event->t_us, event->node);
+    step->who = set_with(step->who, event->node);
+    const uint32_t term = before->node[event->node].lease_term;
+    if (term != 0 && state_leads(before, event->node, event->t_us)) step->term = term;
+}
+
+/* A program's exit comes as an ERROR and as a STOP, in either order.  The two are one step. */
+static void add_end(struct story *self, const struct state *before, const struct event *event) {
+    const bool stop = event->kind == EVENT_STOP;
+    struct story_step *other = newest(self, stop ? STORY_ENDED : STORY_KILL);
+    if (other != NULL && other->last_us == event->t_us && set_has(other->who, event->node))
+        other->kind = STORY_ENDED;
+    else add_cause(self, before, event, stop ? STORY_KILL : STORY_ENDED);
+}
+
+static void on_command(struct story *self, const struct state *before, const struct event *event) {
+    const struct command *command = &event->command;
+    struct cuts cuts = before->cuts;
+    const bool cut = cuts_command(&cuts, command);
+    const bool disk = command->kind == COMMAND_DISK &&
+                      (command->hangs || !set_is_empty(set_and(command->who, before->hung_disks)));
+    const bool fault =
+        !cut && (command_affects_links(command->kind) || command->kind == COMMAND_DRIFT);
+    const int64_t amount = disk ? command->hangs : command_amount(command);
+    if (!(cut || disk || fault) || state_reflects(before, command)) return;
+    if (fault && amount == 0 && self->over) return; /* it ends a fault that did no harm */
+
+    enum story_kind kind = STORY_FAULT;
+    if (cut) kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
+    struct story_step *step = newest(self, kind);
+    if (step != NULL && (cut || (fault && step->command == command->kind))) {
+        repeat(step, before, event->t_us);
+        if (step->x != command->x || step->y != command->y) step->x = step->y = NODE_NONE;
+    } else {
+        step = add(self, before, kind, event->t_us, NODE_NONE);
+        step->command = (uint8_t)command->kind;
+        step->x = command->x;
+        step->y = command->y;
+    }
+    step->who = set_or(step->who, command->who);
+    step->amount = amount;
+    if (cut) step->side_count = cuts_sides(&cuts, step->side);
+}
+
+/* ---- effects ---- */
+
+static void add_lapse(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
+    const uint32_t term = state->node[node].lease_term;
+    const struct story_step *known = find(self, STORY_LAPSE, node, true);
+    if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node))) return;
+    if (known != NULL && (term == 0 || known->term == term)) return;
+    add(self, state, STORY_LAPSE, t_us, node)->term = term;
+}
+
+/* A heartbeat has not reached a majority, or will not. */
+static void on_drop(struct story *self, const struct state *before, const struct event *event) {
+    const uint8_t leader = event->origin;
+    if (event->message != MESSAGE_LEADER || leader >= before->elect.nodes) return;
+    if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled) return;
+    const bool failed = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
+    if (!failed && (drop_table[event->reason].arrived || state_reaches_quorum(before, leader)))
+        return;
+
+    if (!self->over) add_or_repeat(self, before, STORY_HEARTBEAT, event->t_us, leader);
+    else if (self->omen.times > 0) repeat(&self->omen, before, event->t_us);
+    else self->omen = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
+}
+
+/* Simultaneous candidates are one step, and so is a node that stands again. */
+static void on_stand(struct story *self, const struct state *before, const struct event *event) {
+    if (self->over || is_led(before, event->node, event->t_us)) return;
+    if (!state_reaches_quorum(before, event->node) &&
+        state_is_quorum(before, state_connected(before)))
+        return;
+    for (int i = self->count - 1; i >= 0 && !story_step_is_cause(&self->step[i]); i--) {
+        struct story_step *step = &self->step[i];
+        const bool again = set_has(step->who, event->node);
+        if (step->kind != STORY_STAND || (!again && i < self->count - 1)) continue;
+        if (again) repeat(step, before, event->t_us);
+        step->who = set_with(step->who, event->node);
+        step->last = before->events;
+        return;
+    }
+    add(self, before, STORY_STAND, event->t_us, event->node);
+}
+
+static void on_role(struct story *self, const struct state *before, const struct event *event) {
+    const uint8_t node = event->node;
+    if (event->role == ROLE_ELECTED) {
+        extend(self, before, STORY_STAND, node);
+        add_or_repeat(self, before, STORY_ASK, event->t_us, node)->term = event->term;
+    }
+    if (event->role != ROLE_FOLLOWER) return;
+    if (event->why == WHY_RESIGNED) {
+        add_cause(self, before, event, STORY_RESIGN);
+    } else if (event->why == WHY_NEVER_LED && !self->over) {
+        extend(self, before, STORY_ASK, node);
+        add_or_repeat(self, before, STORY_GIVE_UP, event->t_us, node)->term = event->term;
+    } else if (event->why == WHY_LEASE_ENDED) {
+        /* Its own clock may end the lease before the cluster's does. */
+        if (state_leads(before, node, event->t_us)) add_lapse(self, before, node, event->t_us);
+        struct story_step *lapse = self->over ? NULL : find(self, STORY_LAPSE, node, true);
+        if (lapse != NULL) lapse->last = before->events;
+    }
+}
+
+static void on_program_role(struct story *self, const struct state *before,
+                            const struct event *event) {
+    const uint8_t node = event->node;
+    const struct state_node *was = &before->node[node];
+    if (event->role == ROLE_FOLLOWER && was->role == ROLE_LEADER && !self->over)
+        add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
+    if (event->role != ROLE_ELECTED) return;
+    /* A node that is cut off from the leader keeps asking; that is no new incident. */
+    if (self->over && !is_led(before, node, event->t_us) &&
+        !set_is_empty(state_leaders(before, event->t_us)))
+        return;
+
+    /* Nodes that did not answer its last candidacy may have refused their vote. */
+    if (!self->over && !set_is_empty(was->ignored_by)) {
+        struct story_step *ignored = add_or_repeat(self, before, STORY_IGNORED, event->t_us, node);
+        if (ignored->times == 1) ignored->who = was->ignored_by;
+    }
+    struct story_step *ask = newest(self, STORY_ASK); /* several in a row are one step */
+    ask = ask != NULL ? repeat(ask, before, event->t_us)
+                      : add_or_repeat(self, before, STORY_ASK, event->t_us, node);
+    ask->who = set_with(ask->who, node);
+    ask->term = event->term;
+}
+
+static void on_lease(struct story *self, const struct state *before, const struct event *event) {
+    struct story_step *lead = find(self, STORY_LEAD, event->node, true);
+    self->omen.times = 0;
+    if (!before->node[event->node].led) {
+        extend(self, before, STORY_ASK, event->node);
+        lead = add(self, before, STORY_LEAD, event->t_us, event->node);
+        lead->votes = state_votes(before, event->signatures);
+    }
+    if (lead != NULL) lead->term = event->term;
+}
+
+/* A node finds the leader: a SIGN of the built-in election, or a program's FOLLOW. */
+static void on_follow(struct story *self, const struct state *before, const struct event *event) {
+    const uint8_t leader = event->leader;
+    if (self->over || leader == event->node || leader >= before->elect.nodes) return;
+    if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader) return;
+    if (event->kind == EVENT_SIGN &&
+        (!state_leads(before, leader, event->t_us) ||
+         state_acknowledged(before, event->node, event->t_us) == leader))
+        return;
+    struct story_step *step = add_or_repeat(self, before, STORY_FOLLOW, event->t_us, leader);
+    step->who = set_with(set_without(step->who, leader), event->node);
+}
+
+/* Damage is never a cause, and is added to an incident that is over, too. */
+static struct story_step *add_damage(struct story *self, const struct state *before,
+                                     const struct event *event, enum story_kind kind) {
+    const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
+    struct story_step *step = find(self, kind, node, false);
+    if (step != NULL && step->property == event->property) return repeat(step, before, event->t_us);
+    step = append(self, new_step(before, kind, event->t_us, node));
+    step->property = event->property;
+    return step;
+}
+
+static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
+                            int64_t now_us) {
+    struct story_step *step = self->over ? NULL : find(self, STORY_TWO_LEADERS, NODE_NONE, false);
+    if (step != NULL && set_count(leaders) <= set_count(step->who)) return;
+    if (step == NULL || now_us - step->t_us > state->elect.timers.promise_us)
+        step = add(self, state, STORY_TWO_LEADERS, now_us, NODE_NONE);
+    step->who = leaders;
+}
+
+static void on_violation(struct story *self, const struct state *before,
+                         const struct event *event) {
+    const struct node_set leaders = state_leaders(before, event->t_us);
+    const uint8_t property = event->property;
+    /* N1 and W1 have steps of their own, from the ERROR and the LOST. */
+    if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT) return;
+    if (property == PROPERTY_S2 && set_count(leaders) > 1)
+        add_two_leaders(self, before, leaders, event->t_us);
+    else add_damage(self, before, event, STORY_VIOLATION);
+}
+
+static void on_logged(struct story *self, const struct state *before, const struct event *event) {
+    enum { CALM_US = 5000000, QUIET_US = 60000000 };
+    const enum logged_weight weight = logged_weight(event);
+    if (event->kind != EVENT_LOG || weight < WEIGHT_STORY) return;
+
+    /* A new incident begins after a calm time with one leader, or after a long silence. */
+    const int64_t gap_us = self->count > 0 ? event->t_us - self->step[self->count - 1].last_us : 0;
+    const bool calm = gap_us > CALM_US && set_count(logs_claimants(&before->logs)) == 1;
+    const bool ended = gap_us > QUIET_US || (calm && weight == WEIGHT_MARK);
+    self->over = self->count == 0 || (ended && before->logs.outage_us == TIME_NEVER);
+
+    for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
+        struct story_step *step = &self->step[i];
+        if (step->amount == WEIGHT_MARK) break;
+        if (step->command != event->logged.what || step->node != event->node ||
+            step->x != event->leader)
+            continue;
+        repeat(step, before, event->t_us);
+        return;
+    }
+    struct story_step *step = add(self, before, STORY_LOGGED, event->t_us, event->node);
+    step->command = event->logged.what;
+    step->amount = weight;
+    step->x = event->leader;
+}
+
+/* ---- what time alone does ---- */
+
+/* A promise has ended, so the node can be elected, or vote for a node that can. */
+static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
+    const struct state_node *n = &state->node[node];
+    if (self->over || !n->live || n->stalled || n->voted == node || n->voted == NODE_NONE) return;
+    for (const struct story_step *step = self->step; step < self->step + self->count; step++) {
+        if (step->kind == STORY_FREE && step->node == n->voted && step->term == n->term) return;
+    }
+    if (state_reaches_quorum(state, node) && !is_led(state, node, t_us))
+        add(self, state, STORY_FREE, t_us, n->voted)->term = n->term;
+}
+
+/* Once until the next leader: no side has a majority. */
+static void add_stuck(struct story *self, const struct state *state, int64_t now_us) {
+    if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us) return;
+    for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
+        if (self->step[i].kind == STORY_STUCK) return;
+    }
+    const struct node_set largest = state_connected(state);
+    if (!set_is_empty(largest) && state_is_quorum(state, largest)) return;
+    const int64_t since_us = self->step[self->count - 1].last_us;
+    add(self, state, STORY_STUCK, since_us, NODE_NONE)->votes = set_count(largest);
+}
+
+/* What a program needs to lead is unknown.  It is steady if all follow it, or if it has led for a
+ * while: some nodes may be cut off, and not all report their leader. */
+static bool is_steady_program(const struct story *self, const struct state *state, uint8_t leader,
+                              int64_t now_us) {
+    enum { WHILE_HOPS = 100 };
+    const int64_t caused_us = last_cause_us(self, false);
+    const int64_t since_us = time_max(caused_us, state->availability.since_us);
+    const struct node_set awake = state_awake(state), side = state_component(state, leader);
+    if (state->node[leader].stalled || !set_is_empty(state->hung_disks)) return false;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (set_has(side, i) && state->node[i].role == ROLE_ELECTED) return false;
+    }
+    if (state->elect.system) { /* it may take a failover's time (P) to notice a fault */
+        return writes_ready(&state->writes) && !cuts_any(&state->cuts) &&
+               (caused_us < state->writes.ready_us ||
+                now_us >= time_plus(since_us, state->elect.timers.promise_us));
+    }
+    return (set_equal(side, awake) && state_agreed(state, awake, now_us) == leader) ||
+           now_us >= time_plus(since_us, WHILE_HOPS * state->elect.timers.hop_us);
+}
+
+/* The leader has had a majority since the last harm, and every node that can know it does.  With
+ * one-way cuts that may never happen; then it is enough that it keeps leading. */
+static bool is_steady(struct story *self, const struct state *state, uint8_t leader,
+                      int64_t now_us) {
+    if (state->elect.programs) return is_steady_program(self, state, leader, now_us);
+    /* When the heartbeat left that granted the lease, which runs on the leader's own clock. */
+    const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
+                  own_us = state->elect.timers.lease_us;
+    const int64_t lease_us =
+        own_us / rate_ppm * PPM_PER_ONE + own_us % rate_ppm * PPM_PER_ONE / rate_ppm;
+    const int64_t sent_us = state->node[leader].lease_us - lease_us;
+    if (sent_us < last_cause_us(self, true)) return false;
+
+    const struct node_set side = state_component(state, leader);
+    const bool agreed = state_agreed(state, side, now_us) == leader;
+    /* Without a quorum each side has a leader of its own. */
+    if (state->elect.policy == QUORUM_NONE) return agreed && set_equal(side, state_awake(state));
+    const struct story_step *lead = find(self, STORY_LEAD, leader, true);
+    const int64_t since_us = lead != NULL ? lead->t_us : last_cause_us(self, false);
+    return agreed || sent_us > since_us + state->elect.timers.promise_us;
+}
+
+/* Looks at the ring at the end of an instant, and ends the incident if one node leads steadily. */
+static void settle(struct story *self, const struct state *state, int64_t now_us) {
+    enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
+    const struct node_set leaders = state_leaders(state, now_us);
+    const uint8_t count = set_count(leaders), leader = set_first(leaders);
+    const bool lasts = set_count(state->availability.leaders) > 1 &&
+                       now_us - state->availability.since_us > POLL_US;
+    if (count > 1 && (lasts || !state->elect.system)) add_two_leaders(self, state, leaders, now_us);
+    if (self->over) return;
+    if (count == 0) add_stuck(self, state, now_us);
+    if (count != 1 || !is_steady(self, state, leader, now_us)) return;
+
+    /* The story ends with the leader, apart from any damage. */
+    const struct story_step *last = &self->step[self->count - 1];
+    while (last > self->step && (last->kind == STORY_REFUSED || last->kind == STORY_LOST ||
+                                 last->kind == STORY_VIOLATION))
+        last--;
+    if ((last->kind != STORY_LEAD && last->kind != STORY_FOLLOW) || last->node != leader) {
+        struct story_step *step = add(self, state, STORY_STILL_LEAD, now_us, leader);
+        step->term = state->node[leader].lease_term;
+        step->votes = state_votes(state, state->node[leader].signatures);
+    }
+    self->over = true;
+    self->omen.times = 0;
+}
+
+void story_time(struct story *self, const struct state *state, int64_t now_us) {
+    if (state->elect.logs) return;
+    int64_t t_us = state->now_us;
+    settle(self, state, t_us);
+    while ((t_us = state_next_change(state, t_us)) <= now_us && t_us != TIME_NEVER) {
+        for (uint8_t i = 0; i < state->elect.nodes; i++) {
+            if (state->node[i].led && state->node[i].lease_us == t_us)
+                add_lapse(self, state, i, t_us);
+        }
+        for (uint8_t i = 0; i < state->elect.nodes; i++) {
+            if (state->node[i].promise_us == t_us) add_free(self, state, i, t_us);
+        }
+        settle(self, state, t_us);
+    }
+    if (now_us > state->now_us) settle(self, state, now_us);
+}
+
+void story_event(struct story *self, const struct state *before, const struct event *event) {
+    const bool programs = before->elect.programs;
+    if (before->elect.logs) {
+        on_logged(self, before, event);
+        return;
+    }
+    /* An instant is complete when time moves on, and before a command. */
+    if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
+        story_time(self, before, event->t_us);
+    if (event->kind == EVENT_COMMAND) on_command(self, before, event);
+    if (event->kind == EVENT_DROP) on_drop(self, before, event);
+    if (event->kind == EVENT_VIOLATION) on_violation(self, before, event);
+    if (event->node >= before->elect.nodes) return;
+
+    switch ((int)event->kind) {
+    case EVENT_START:
+        add_cause(self, before, event, event->revived ? STORY_REVIVE : STORY_START);
+        break;
+    case EVENT_STOP: add_end(self, before, event); break;
+    case EVENT_ERROR:
+        if (event->ended) add_end(self, before, event);
+        else add_cause(self, before, event, STORY_ERROR);
+        break;
+    case EVENT_HANG:
+    case EVENT_STALL: add_cause(self, before, event, STORY_STALL); break;
+    case EVENT_WAKE: add_cause(self, before, event, STORY_WAKE); break;
+    case EVENT_STAND: on_stand(self, before, event); break;
+    case EVENT_ROLE:
+        if (programs) on_program_role(self, before, event);
+        else on_role(self, before, event);
+        break;
+    case EVENT_LEASE: on_lease(self, before, event); break;
+    case EVENT_SIGN: on_follow(self, before, event); break;
+    case EVENT_FOLLOW:
+        if (programs) on_follow(self, before, event);
+        break;
+    case EVENT_LOST: add_damage(self, before, event, STORY_LOST)->amount += event->count; break;
+    case EVENT_WRITE:
+        if (!event->accepted) add_damage(self, before, event, STORY_REFUSED);
+        break;
+    default: break;
+    }
+}
+
+/* ---- words ---- */
+
+/* Fills in a sentence of STORY_KINDS.  `who` is "A and B" ("AB" if brief), "7" or "all". */
+static void expand(const char *sentence, const struct story_step *step, bool brief,
+                   struct text *out) {
+    const uint8_t count = set_count(step->who);
+    for (const char *at = sentence; *at != '\0'; at++) {
+        if (*at == '@') {
+            if (count == step->nodes) text_add(out, "all");
+            else if (count > (brief ? 5 : 4)) text_addf(out, "%u", count);
+            else if (brief) text_add_set(out, step->who, NULL);
+            else text_add_names(out, step->who);
+        } else if (*at == '$') {
+            text_add(out, node_name(step->node));
+        } else if (*at == '*') {
+            if (step->term != TERM_NONE) text_addf(out, " term %s", short_term(step->term).at);
+        } else if (*at == '|' || (*at == '{' && count != 1)) { /* skip the other form */
+            at = strchr(at, *at == '|' ? '}' : '|');
+        } else if (*at != '{' && *at != '}') {
+            text_add_char(out, *at);
+        }
+    }
+}
+
+static void say_cut(const struct story_step *step, struct text *out) {
+    if (step->side_count == 1 && step->command == COMMAND_CUT && step->x < NODES_MAX) {
+        text_addf(out, "cut: %s from %s", node_name(step->x), node_name(step->y));
+    } else if (step->side_count == 1) {
+        text_add(out, "some links are cut");
+    } else if (step->side_count > 3) {
+        text_addf(out, "cut into %u sides", step->side_count);
+    } else {
+        const char *bar = step->side_count > 2 ? "|" : " | ";
+        for (uint8_t i = 0; i < step->side_count; i++) {
+            text_add(out, i == 0 ? "cut: " : bar);
+            text_add_set(out, step->side[i], NULL);
+        }
+    }
+}
+
+static void say_fault(const struct story_step *step, struct text *out) {
+    const struct command_info *command = &command_info[step->command];
+    const uint8_t count = set_count(step->who);
+    if (command->shape == SHAPE_DISK) {
+        const char *verb = step->amount == 0 ? "work" : "hang";
+        if (count == 1) text_addf(out, "%s's disk %ss", short_set(step->who).at, verb);
+        else text_addf(out, "%u disks %s", count, verb);
+    } else if (step->amount == 0) {
+        text_addf(out, "no more %s", command->word);
+    } else if (command->shape == SHAPE_DURATION) {
+        text_addf(out, "%s %s", command->word, short_time(step->amount).at);
+    } else if (command->shape == SHAPE_DRIFT) {
+        text_addf(out, "%s ", command->word);
+        if (count == 1) text_addf(out, "%s ", short_set(step->who).at);
+        text_add_int(out, step->amount);
+    } else {
+        text_addf(out, "%s ", command->word);
+        text_add_decimal(out, step->amount, PPM_PER_ONE / 100);
+        text_add_char(out, '%');
+    }
+}
+
+/* The sentence of the table, and what it cannot say. */
+static void say(const struct story_step *step, bool brief, struct text *out) {
+    const char *full = kinds[step->kind].full;
+    const uint8_t count = set_count(step->who);
+    expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
+    switch ((int)step->kind) {
+    case STORY_CUT: say_cut(step, out); break;
+    case STORY_FAULT: say_fault(step, out); break;
+    case STORY_ASK:
+        if (step->need == 0) expand("@ {is a candidate|want to lead}", step, brief, out);
+        else expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
+        break;
+    case STORY_TWO_LEADERS:
+        if (brief) text_add(out, count > 2 ? "several leaders" : "two leaders");
+        break;
+    case STORY_LOST:
+        text_addf(out, "%s write%s gone", short_count((uint64_t)step->amount).at,
+                  plural((uint64_t)step->amount));
+        break;
+    case STORY_VIOLATION: text_add(out, property_info[step->property].breach); break;
+    case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)step->first + 1); break;
+    default: break;
+    }
+}
+
+void story_step_say_short(const struct story_step *step, struct text *out) {
+    say(step, true, out);
+}
+
+void story_step_say(const struct story_step *step, struct text *out) {
+    const uint8_t count = set_count(step->who);
+    say(step, false, out);
+    switch ((int)step->kind) {
+    case STORY_KILL:
+    case STORY_STALL:
+        if (step->term != 0 && step->times == 1) expand(": it led*", step, false, out);
+        break;
+    case STORY_HEARTBEAT: text_add(out, step->need > 1 ? " finds no majority" : " is lost"); break;
+    case STORY_STUCK:
+        if (step->votes == 0) text_add(out, "node is running");
+        else text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
+        break;
+    case STORY_STAND:
+        text_add(out, step->times <= count ? " for election" : " again and again");
+        break;
+    case STORY_ASK:
+        if (step->need > 1) text_addf(out, ": it needs %u of %u", step->need, step->voters);
+        else if (step->need == 1) text_add(out, " that it leads");
+        else if (step->term != TERM_NONE && count == 1) expand(" in*", step, false, out);
+        break;
+    case STORY_LEAD:
+    case STORY_STILL_LEAD:
+        if (step->need > 1 && step->term < 100)
+            text_addf(out, " with %u of %u votes", step->votes, step->voters);
+        break;
+    case STORY_VIOLATION: text_addf(out, " (%s)", property_info[step->property].name); break;
+    default: break;
+    }
+}
