@@ -3,8 +3,6 @@
  * Every run, sweep and replay feeds its events to a monitor.  It numbers and counts them, folds
  * them into the state and passes them on, each violation right after the event that caused it.
  * Pure and fixed-size.  Times are cluster time in microseconds.
- *
- * To add a property, add a row to PROPERTIES and a function to judge/judge_common.c.
  */
 #ifndef JUDGE_H
 #define JUDGE_H
@@ -222,7 +220,6 @@ struct judge_logs {
 struct monitor {
     struct event_sink sink; /* for engines: calls monitor_event() */
     struct event_sink *to;  /* borrowed, or NULL; gets each event before `state` changes */
-    enum engine_kind engine;
 
     /* Settings, to be changed after monitor_init().  Bit i is enum property i. */
     uint32_t judged;         /* violations of other properties are dropped; default: all */

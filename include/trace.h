@@ -183,7 +183,10 @@ bool cuts_any(const struct cuts *self);
  * half-connected. */
 bool cuts_are_clean(const struct cuts *self);
 
-/* ==== Properties: what must always hold.  judge.h checks them. */
+/* ==== Properties: what must always hold.
+ *
+ * To add one, add a row to PROPERTIES and a function to judge/judge_common.c.
+ */
 
 /* The runs in which a property is judged. */
 enum {
@@ -192,30 +195,33 @@ enum {
     FOR_PROGRAMS = 4, /* other people's programs */
     FOR_SYSTEMS = 8,  /* real systems, which are polled too seldom for most properties */
     FOR_LOGS = 16,    /* traces made from log files */
+    FOR_CHECK = 32,   /* `check` of the built-in election: only what judge_safety_event() finds */
 };
 
 /* symbol, name, title, what a violation is called (at most 18 columns), help, where it is judged */
 #define PROPERTIES(X)                                                                              \
     X(S1, "S1", "election safety", "term has 2 leaders",                                           \
-      "at most one node becomes leader in a term", FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS)          \
+      "at most one node becomes leader in a term",                                                 \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS | FOR_CHECK)                                           \
     X(S2, "S2", "lease exclusivity", "two leases at once",                                         \
       "at no instant do two nodes hold an unexpired lease",                                        \
-      FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_LOGS)                                         \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_LOGS | FOR_CHECK)                             \
     X(S3, "S3", "vote and term", "wrong vote or term",                                             \
       "a node votes for one leader per term; its term never falls; granted terms rise",            \
-      FOR_BUILTIN | FOR_PROGRAMS)                                                                  \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK)                                                      \
     X(S4, "S4", "certificate", "lease lacks votes",                                                \
-      "every lease rests on the votes of a quorum, given in its term", FOR_QUORUM)                 \
+      "every lease rests on the votes of a quorum, given in its term", FOR_QUORUM | FOR_CHECK)     \
     X(S5, "S5", "lease within promises", "lease is too long",                                      \
-      "while a lease runs, a quorum's promises to it run", FOR_QUORUM)                             \
+      "while a lease runs, a quorum's promises to it run", FOR_QUORUM | FOR_CHECK)                 \
     X(S6, "S6", "leader view", "wrong one followed",                                               \
-      "a node only follows a leader that has sent it a heartbeat", FOR_BUILTIN | FOR_PROGRAMS)     \
+      "a node only follows a leader that has sent it a heartbeat",                                 \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK)                                                      \
     X(S7, "S7", "channel", "impossible message",                                                   \
       "what arrives was sent, in order, and not across a cut or at a dead node",                   \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS)                                                    \
     X(S8, "S8", "fencing", "stale write taken",                                                    \
       "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
-      FOR_BUILTIN)                                                                                 \
+      FOR_BUILTIN | FOR_CHECK)                                                                     \
     X(L1, "L1", "recovery", "no leader in time",                                                   \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
       FOR_QUORUM | FOR_PROGRAMS | FOR_SYSTEMS)                                                     \

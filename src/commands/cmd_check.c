@@ -368,7 +368,8 @@ static void print_what_holds(const struct check *self, FILE *out) {
     for (enum property p = 0; p < PROPERTY_COUNT; p++) {
         const bool judged = self->programs
                                 ? p == PROPERTY_S1 || p == PROPERTY_S3 || p == PROPERTY_S6
-                                : p != PROPERTY_S7 && property_applies(p, &self->config.elect);
+                                : (property_info[p].runs & FOR_CHECK) != 0 &&
+                                      property_applies(p, &self->config.elect);
         if (!judged || property_is_liveness(p) || !is_asked(self, p)) continue;
         if (self->unjudged.why[p] == UNJUDGED_NOT) print(out, "%s ", property_name(p));
     }

@@ -63,7 +63,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
         monitor_time(monitor, last.t_us);
 
         /* A livelock shows only on the graph of all states, not on one path: trust the explorer. */
-        if (last.kind == EVENT_VIOLATION && monitor->engine == ENGINE_CHECK &&
+        if (last.kind == EVENT_VIOLATION && monitor->header.engine == ENGINE_CHECK &&
             property_is_liveness((enum property)last.property) &&
             monitor->state.broken[last.property] == 0) {
             struct violation livelock = { .property = (enum property)last.property,

@@ -1,6 +1,7 @@
 /* Properties that are judged the same way for every kind of node.
  *
- * For a new one, write a function like judge_writes() and call it from one of the three at the end.
+ * For a new one, add a row to PROPERTIES in trace.h, write a function like judge_writes(), and call
+ * it from one of the last three functions.  m->state knows the term and role of every node.
  */
 #include <inttypes.h>
 

@@ -30,7 +30,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     memset(&self->channel, 0, offsetof(struct judge_channel, flying));
     self->sink.put = put;
     self->to = to;
-    self->engine = header->engine;
+
     self->judged = UINT32_MAX;
     self->header = *header;
     self->reported_outage_us = TIME_PAST;

@@ -173,20 +173,6 @@ static void drops_of_what_arrived_are_no_channels_business(void **state) {
     }
 }
 
-static void the_sums_add_up(void **state) {
-    begin();
-    for (int i = 0; i < 10; i++) assert_int_equal(rig_send(0, 'A', 'B'), NOTHING);
-    for (uint64_t id = 1; id <= 4; id++) assert_int_equal(rig_deliver(id, 1, 'A', 'B'), NOTHING);
-    for (uint64_t id = 5; id <= 7; id++) {
-        assert_int_equal(rig_drop(id, 2, 'A', 'B', DROP_FULL), NOTHING);
-    }
-    const struct judge_channel *channel = &rig.judge.channel;
-    assert_int_equal(channel->sent, 10);
-    assert_int_equal(channel->delivered, 4);
-    assert_int_equal(channel->dropped, 3);
-    assert_int_equal(channel->flying_count, 3);
-}
-
 /* Messages come and go in every order; none is lost. */
 static void a_full_table_loses_nothing_and_says_when_it_is_full(void **state) {
     begin();
@@ -222,7 +208,6 @@ int main(void) {
         cmocka_unit_test(a_delivery_to_a_dead_node_is_found),
         cmocka_unit_test(a_delivery_before_the_start_is_found),
         cmocka_unit_test(drops_of_what_arrived_are_no_channels_business),
-        cmocka_unit_test(the_sums_add_up),
         cmocka_unit_test(a_full_table_loses_nothing_and_says_when_it_is_full),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

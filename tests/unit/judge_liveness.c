@@ -11,12 +11,24 @@
 #define WATCHED LIVENESS
 #include "trace_rig.h"
 
+static void begin(enum quorum_policy policy, uint8_t nodes) {
+    rig_begin(policy, nodes);
+    assert_int_equal(rig_start_all(nodes), NOTHING);
+}
+
 static int64_t recovery_ms(void) {
     return timers_recovery_us(&rig.header.elect.timers) / US_PER_MS;
 }
 
 static int64_t crash_ms(void) {
     return timers_crash_recovery_us(&rig.header.elect.timers) / US_PER_MS;
+}
+
+static void kill_node(char node, int64_t t_ms) {
+    char words[] = "kill X";
+    words[5] = node;
+    assert_int_equal(rig_command(t_ms, words), NOTHING);
+    assert_int_equal(rig_plain(EVENT_STOP, t_ms, node), NOTHING);
 }
 
 /* A lease, whoever signed it. */
@@ -33,35 +45,30 @@ static uint32_t all_follow_a(int64_t t_ms, int64_t until_ms) {
 
 /* The common start, and A leads at 20 ms. */
 static void begin_led(enum quorum_policy policy, int64_t until_ms) {
-    rig_begin(policy, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(policy, 3);
     assert_int_equal(all_follow_a(20, until_ms), NOTHING);
 }
 
 /* ---- L2 --------------------------------------------------------------------------- */
 
 static void no_leader_two_rings_after_the_start_breaks_l2(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_time(62), NOTHING); /* 2R + 3 * 2 ms */
     assert_int_equal(rig_time(63), BROKE(L2));
     assert_int_equal(rig_time(64), NOTHING); /* told once */
 }
 
 static void a_lease_at_the_last_moment_satisfies_l2(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(all_follow_a(62, 300), NOTHING);
     assert_int_equal(rig_time(100), NOTHING);
 }
 
 static void l2_is_off_when_something_was_done_but_not_for_a_note(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(1, "loss 10"), NOTHING);
     assert_int_equal(rig_time(100), NOTHING);
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(1, "note nothing was done"), NOTHING);
     assert_int_equal(rig_time(100), BROKE(L2));
 }
@@ -69,8 +76,7 @@ static void l2_is_off_when_something_was_done_but_not_for_a_note(void **state) {
 /* ---- L1 --------------------------------------------------------------------------- */
 
 static void no_leader_within_the_bound_breaks_l1(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(0, "cut A B"), NOTHING);
     assert_int_equal(rig_command(10, "heal"), NOTHING);
     assert_int_equal(rig_time(10 + recovery_ms()), NOTHING);
@@ -80,22 +86,19 @@ static void no_leader_within_the_bound_breaks_l1(void **state) {
 }
 
 static void an_event_shows_that_the_bound_has_passed_just_as_time_does(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(0, "heal"), NOTHING);
     assert_int_equal(rig_plain(EVENT_STAND, recovery_ms() + 1, 'A'), BROKE(L1));
 }
 
 static void a_leader_whom_one_node_does_not_follow_is_no_recovery(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_lead(20, 'A', 1, "AB", 900, 890), NOTHING);
     assert_int_equal(rig_time(recovery_ms() + 1), BROKE(L1));
 }
 
 static void a_leader_whose_lease_ended_is_no_recovery(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(0, "heal"), NOTHING);
     assert_int_equal(rig_lead(20, 'A', 1, "AB", 900, 100), NOTHING);
     assert_int_equal(rig_sign(101, 'C', 'A', 1, 900), NOTHING);
@@ -105,8 +108,7 @@ static void a_leader_whose_lease_ended_is_no_recovery(void **state) {
 
 static void the_crash_of_an_agreed_leader_has_a_shorter_bound(void **state) {
     begin_led(QUORUM_MAJORITY, 900);
-    assert_int_equal(rig_command(100, "kill A"), NOTHING);
-    assert_int_equal(rig_plain(EVENT_STOP, 100, 'A'), NOTHING);
+    kill_node('A', 100);
     assert_int_equal(rig_time(100 + crash_ms()), NOTHING);
     assert_int_equal(rig_time(100 + crash_ms() + 1), BROKE(L1));
 }
@@ -132,8 +134,7 @@ static void whom_a_cut_keeps_from_hearing_it_waits_as_after_any_fault(void **sta
 }
 
 static void who_is_alone_has_nobody_to_hand_over_to(void **state) {
-    rig_begin(QUORUM_ACTIVE, 2);
-    assert_int_equal(rig_start_all(2), NOTHING);
+    begin(QUORUM_ACTIVE, 2);
     assert_int_equal(rig_plain(EVENT_STOP, 0, 'B'), NOTHING);
     assert_int_equal(rig_list(0, 2, "A", "", ""), NOTHING);
     assert_int_equal(rig_lead(20, 'A', 1, "A", 910, 900), NOTHING);
@@ -142,19 +143,16 @@ static void who_is_alone_has_nobody_to_hand_over_to(void **state) {
 }
 
 static void the_crash_of_a_leader_nobody_had_agreed_on_has_the_long_bound(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_lead(20, 'A', 1, "AB", 900, 890), NOTHING);
-    assert_int_equal(rig_command(100, "kill A"), NOTHING);
-    assert_int_equal(rig_plain(EVENT_STOP, 100, 'A'), NOTHING);
+    kill_node('A', 100);
     assert_int_equal(rig_time(100 + crash_ms() + 1), NOTHING);
     assert_int_equal(rig_time(100 + recovery_ms() + 1), BROKE(L1));
 }
 
 static void agreement_in_time_satisfies_l1(void **state) {
     begin_led(QUORUM_MAJORITY, 900);
-    assert_int_equal(rig_command(100, "kill A"), NOTHING);
-    assert_int_equal(rig_plain(EVENT_STOP, 100, 'A'), NOTHING);
+    kill_node('A', 100);
     assert_int_equal(rig_lead(100 + crash_ms(), 'B', 2, "BC", 9000, 8900), NOTHING);
     assert_int_equal(rig_time(8000), NOTHING);
 }
@@ -164,8 +162,7 @@ static void l1_is_not_asserted_while_a_fault_is_on(void **state) {
                                           "reorder 1",      "delay 1us",           "drift A 10001",
                                           "drift A -10001", "partition A | B | C", "isolate A B" };
     for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
-        rig_begin(QUORUM_MAJORITY, 3);
-        assert_int_equal(rig_start_all(3), NOTHING);
+        begin(QUORUM_MAJORITY, 3);
         assert_int_equal(rig_command(1, faults[i]), NOTHING);
         assert_int_equal(rig_time(100000), NOTHING);
     }
@@ -183,8 +180,7 @@ static void l1_is_asserted_once_the_fault_is_off(void **state) {
         { "loss 3 A > B", "loss 0" },
     };
     for (size_t i = 0; i < sizeof off / sizeof off[0]; i++) {
-        rig_begin(QUORUM_MAJORITY, 3);
-        assert_int_equal(rig_start_all(3), NOTHING);
+        begin(QUORUM_MAJORITY, 3);
         assert_int_equal(rig_command(1, off[i][0]), NOTHING);
         assert_int_equal(rig_command(5000, off[i][1]), NOTHING);
         assert_int_equal(rig_time(5000 + recovery_ms()), NOTHING);
@@ -200,8 +196,7 @@ static void a_fault_of_one_link_ends_with_that_link_only(void **state) {
         { "reorder 1 C > B", "reorder 0 B > C", "reorder 0" },
     };
     for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++) {
-        rig_begin(QUORUM_MAJORITY, 3);
-        assert_int_equal(rig_start_all(3), NOTHING);
+        begin(QUORUM_MAJORITY, 3);
         assert_int_equal(rig_command(1, faults[i][0]), NOTHING);
         assert_int_equal(rig_command(2, faults[i][1]), NOTHING);
         assert_int_equal(rig_time(9000), NOTHING);
@@ -212,8 +207,7 @@ static void a_fault_of_one_link_ends_with_that_link_only(void **state) {
 
 /* The lease is granted at 100 ms, after what happened to B's acknowledgement. */
 static void assert_agreement(const char *what, bool expected) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(0, "heal"), NOTHING);
     assert_int_equal(rig_sign(10, 'C', 'A', 1, 400), NOTHING);
     assert_int_equal(rig_follow(10, 'C', 'A', 1), NOTHING);
@@ -247,10 +241,8 @@ static void a_start_has_the_long_bound(void **state) {
 }
 
 static void a_killed_node_is_stalled_no_more(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
-    assert_int_equal(rig_command(0, "kill C"), NOTHING);
-    assert_int_equal(rig_plain(EVENT_STOP, 0, 'C'), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
+    kill_node('C', 0);
     assert_int_equal(rig_plain(EVENT_STALL, 1, 'B'), NOTHING);
     assert_int_equal(rig_plain(EVENT_STOP, 2, 'B'), NOTHING);
     assert_int_equal(rig_time(5000), NOTHING); /* A is alone */
@@ -259,16 +251,14 @@ static void a_killed_node_is_stalled_no_more(void **state) {
 }
 
 static void one_link_still_faulty_keeps_l1_off(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(1, "loss 1"), NOTHING);
     assert_int_equal(rig_command(2, "loss 0 A > B"), NOTHING);
     assert_int_equal(rig_time(100000), NOTHING);
 }
 
 static void late_messages_put_the_bound_off(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(1, "delay 3s A > B"), NOTHING);
     assert_int_equal(rig_command(1000, "delay 0"), NOTHING);
     assert_int_equal(rig_time(1000 + 3000 + recovery_ms()), NOTHING);
@@ -276,27 +266,23 @@ static void late_messages_put_the_bound_off(void **state) {
 }
 
 static void l1_asks_for_a_quorum_that_runs(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_plain(EVENT_STALL, 1, 'A'), NOTHING);
-    assert_int_equal(rig_command(1, "kill B"), NOTHING);
-    assert_int_equal(rig_plain(EVENT_STOP, 1, 'B'), NOTHING);
+    kill_node('B', 1);
     assert_int_equal(rig_time(5000), NOTHING);
     assert_int_equal(rig_plain(EVENT_WAKE, 5000, 'A'), NOTHING); /* now A and C are one */
     assert_int_equal(rig_time(5000 + recovery_ms() + 1), BROKE(L1));
 }
 
 static void only_the_side_with_the_quorum_owes_a_leader(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     assert_int_equal(rig_command(1, "partition A | B C"), NOTHING);
     assert_int_equal(rig_lead(100, 'B', 1, "BC", 9000, 8900), NOTHING);
     assert_int_equal(rig_time(8000), NOTHING);
 }
 
 static void every_disturbance_starts_the_clock_anew(void **state) {
-    rig_begin(QUORUM_MAJORITY, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_MAJORITY, 3);
     for (int i = 0; i < 20; i++) assert_int_equal(rig_command(i * 500, "heal"), NOTHING);
     assert_int_equal(rig_time(19 * 500 + recovery_ms() + 1), BROKE(L1));
 }
@@ -316,8 +302,7 @@ static void with_active_the_list_must_have_a_running_quorum(void **state) {
 }
 
 static void with_active_queued_changes_and_joins_lengthen_the_bound(void **state) {
-    rig_begin(QUORUM_ACTIVE, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_ACTIVE, 3);
     assert_int_equal(rig_command(0, "kill C"), NOTHING);
     assert_int_equal(rig_list(10, 2, "AB", "C", ""), NOTHING);
     const struct timers *t = &rig.header.elect.timers;
@@ -327,8 +312,7 @@ static void with_active_queued_changes_and_joins_lengthen_the_bound(void **state
 }
 
 static void liveness_is_not_judged_with_policy_none_or_unsafe_timers(void **state) {
-    rig_begin(QUORUM_NONE, 3);
-    assert_int_equal(rig_start_all(3), NOTHING);
+    begin(QUORUM_NONE, 3);
     assert_int_equal(rig_time(100000), NOTHING);
     rig_begin(QUORUM_MAJORITY, 3);
     rig.header.elect.timers.stand_us = rig.header.elect.timers.ring_us; /* E > R */
@@ -345,8 +329,7 @@ static int64_t half_connected_ms(void) {
 
 /* Nobody hears D but C; A, B and C are a quorum of four. */
 static void begin_half_connected(enum quorum_policy policy) {
-    rig_begin(policy, 4);
-    assert_int_equal(rig_start_all(4), NOTHING);
+    begin(policy, 4);
     assert_int_equal(rig_command(0, "cut D > A"), NOTHING);
     assert_int_equal(rig_command(0, "cut D > B"), NOTHING);
 }
@@ -415,8 +398,7 @@ static void every_disturbance_lets_a_half_connected_ring_elect_anew(void **state
 
 /* A and B, C and D do not hear each other: of any three two are cut off. */
 static void without_a_connected_quorum_nothing_is_owed(void **state) {
-    rig_begin(QUORUM_MAJORITY, 4);
-    assert_int_equal(rig_start_all(4), NOTHING);
+    begin(QUORUM_MAJORITY, 4);
     assert_int_equal(rig_command(0, "cut A > B"), NOTHING);
     assert_int_equal(rig_command(0, "cut D > C"), NOTHING);
     assert_int_equal(rig_time(99999), NOTHING);
@@ -443,13 +425,6 @@ static void revive(char node, int64_t t_ms) {
     words[7] = node;
     assert_int_equal(rig_command(t_ms, words), NOTHING);
     assert_int_equal(rig_start(t_ms, node, 1, 'A', t_ms + 233), NOTHING);
-}
-
-static void kill_node(char node, int64_t t_ms) {
-    char words[] = "kill X";
-    words[5] = node;
-    assert_int_equal(rig_command(t_ms, words), NOTHING);
-    assert_int_equal(rig_plain(EVENT_STOP, t_ms, node), NOTHING);
 }
 
 static void a_rejoining_node_that_deposes_the_leader_breaks_l3(void **state) {
@@ -531,8 +506,7 @@ static void losing_the_quorum_is_no_matter_of_l3(void **state) {
 }
 
 static void begin_five(void) {
-    rig_begin(QUORUM_MAJORITY, 5);
-    assert_int_equal(rig_start_all(5), NOTHING);
+    begin(QUORUM_MAJORITY, 5);
     assert_int_equal(rig_lead(20, 'A', 1, "ABCDE", 310, 300), NOTHING);
     kill_node('B', 100);
 }

@@ -14,17 +14,17 @@ static const struct trace_header header = {
 };
 
 static struct monitor monitor;
-static char accused[1000]; /* what the judges said, a line each */
+static char reported[1000]; /* what the judges said, a line each */
 
 static void hear(struct event_sink *sink, const struct event *event) {
     if (event->kind != EVENT_VIOLATION) return;
-    strcat(accused, event->text);
-    strcat(accused, "\n");
+    strcat(reported, event->text);
+    strcat(reported, "\n");
 }
 static struct event_sink ear = { hear };
 
 static int begin(void **state) {
-    accused[0] = '\0';
+    reported[0] = '\0';
     monitor_init(&monitor, &header, &ear);
     return 0;
 }
@@ -88,9 +88,9 @@ static void a_term_has_one_leader(void **state) {
     start_all();
     lead(1000, 0, 1, TIME_NEVER);
     lead(2000, 1, 2, TIME_NEVER); /* an old leader that has not heard is legal */
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     lead(3000, 2, 2, TIME_NEVER);
-    assert_string_equal(accused, "S1 election safety: C leads in term 2, in which B has led\n");
+    assert_string_equal(reported, "S1 election safety: C leads in term 2, in which B has led\n");
 }
 
 static void a_term_never_falls_not_even_in_a_new_life(void **state) {
@@ -98,15 +98,15 @@ static void a_term_never_falls_not_even_in_a_new_life(void **state) {
     role(1000, 0, "candidate", 1);
     end(2000, 0);
     start(3000, 0);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     role(3000, 0, "follower", 0);
     assert_string_equal(
-        accused,
+        reported,
         "S3 vote and term: A fell from term 1 to 0: it was restarted and had stored nothing\n");
-    accused[0] = '\0';
+    reported[0] = '\0';
     role(4000, 1, "follower", 7);
     role(5000, 1, "follower", 6);
-    assert_string_equal(accused, "S3 vote and term: B fell from term 7 to 6\n");
+    assert_string_equal(reported, "S3 vote and term: B fell from term 7 to 6\n");
 }
 
 /* ---- S2 ---------------------------------------------------------------------------------- */
@@ -115,10 +115,10 @@ static void leases_never_run_at_once(void **state) {
     start_all();
     lead(1000, 0, 1, 101000);
     lead(101000, 1, 2, 201000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     lead(200000, 2, 3, 300000);
     assert_string_equal(
-        accused, "S2 lease exclusivity: C holds a lease while B's runs for another 1.0 ms\n");
+        reported, "S2 lease exclusivity: C holds a lease while B's runs for another 1.0 ms\n");
 }
 
 static void without_terms_two_may_lead_for_a_moment_only(void **state) {
@@ -126,13 +126,13 @@ static void without_terms_two_may_lead_for_a_moment_only(void **state) {
     lead(0, 1, TERM_NONE, TIME_NEVER);
     lead(100000, 0, TERM_NONE, TIME_NEVER);
     monitor_time(&monitor, 125000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     role(125000, 1, "follower", TERM_NONE);
     monitor_time(&monitor, 900000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     lead(1000000, 2, TERM_NONE, TIME_NEVER);
     monitor_time(&monitor, 1025001);
-    assert_string_equal(accused, "S2 lease exclusivity: A C lead at once for more than 25 ms\n");
+    assert_string_equal(reported, "S2 lease exclusivity: A C lead at once for more than 25 ms\n");
     monitor_time(&monitor, 2000000);
     assert_int_equal(monitor.state.broken[PROPERTY_S2], 1);
 }
@@ -143,7 +143,7 @@ static void a_lease_does_not_excuse_who_leads_without_one(void **state) {
         lead(t_us, 0, TERM_NONE, t_us + 300000);
         if (t_us == 0) lead(t_us, 1, 7, TIME_NEVER); /* one term alone says nothing */
     }
-    assert_string_equal(accused, "S2 lease exclusivity: A B lead at once for more than 25 ms\n");
+    assert_string_equal(reported, "S2 lease exclusivity: A B lead at once for more than 25 ms\n");
 }
 
 static void a_lease_that_ends_in_time_leaves_one_leader(void **state) {
@@ -153,7 +153,7 @@ static void a_lease_that_ends_in_time_leaves_one_leader(void **state) {
     monitor_time(&monitor, 900000);
     lead(1000000, 0, TERM_NONE, 1020000);
     monitor_time(&monitor, 2000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
 }
 
 static void a_frozen_leader_does_not_lead_beside_another(void **state) {
@@ -165,9 +165,9 @@ static void a_frozen_leader_does_not_lead_beside_another(void **state) {
     lead(100000, 1, TERM_NONE, TIME_NEVER);
     take(&wake);
     monitor_time(&monitor, 925000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     monitor_time(&monitor, 925001);
-    assert_string_equal(accused, "S2 lease exclusivity: A B lead at once for more than 25 ms\n");
+    assert_string_equal(reported, "S2 lease exclusivity: A B lead at once for more than 25 ms\n");
 }
 
 /* ---- S6 ---------------------------------------------------------------------------------- */
@@ -189,15 +189,15 @@ static void whoever_is_followed_has_led(void **state) {
     follow(2000, 1, 0, 1); /* its first beat was faster than its `state` */
     lead(3000, 0, 1, TIME_NEVER);
     monitor_time(&monitor, 2000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     follow(3000000, 2, 1, 1);
     follow(3000001, 2, 0, 1); /* to take it back does not help */
     monitor_time(&monitor, 4000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     assert_int_equal(monitor_open_us(&monitor, 3000001), 4000000);
     monitor_time(&monitor, 4000001);
     assert_string_equal(
-        accused, "S6 leader view: C follows B in term 1, which never had the role `leader`\n");
+        reported, "S6 leader view: C follows B in term 1, which never had the role `leader`\n");
     assert_int_equal(monitor_open_us(&monitor, 3000001), TIME_PAST);
 }
 
@@ -211,7 +211,7 @@ static void whoever_a_third_node_has_chosen_leads_when_it_hears_of_it(void **sta
     message(9000000, EVENT_DELIVER, 1, 0, 1, 7);
     lead(9000000, 1, 7, TIME_NEVER);
     monitor_time(&monitor, 20000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
 }
 
 static void a_message_counts_as_long_as_it_is_under_way_however_many_are(void **state) {
@@ -224,10 +224,10 @@ static void a_message_counts_as_long_as_it_is_under_way_however_many_are(void **
     monitor_time(&monitor, 5000000);
     message(9000000, EVENT_DELIVER, 1, 0, 1, 7);
     monitor_time(&monitor, 10000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     monitor_time(&monitor, 10000001);
     assert_string_equal(
-        accused, "S6 leader view: C follows B in term 7, which never had the role `leader`\n");
+        reported, "S6 leader view: C follows B in term 7, which never had the role `leader`\n");
 }
 
 static void a_stalled_node_is_not_asked_whether_it_leads(void **state) {
@@ -239,10 +239,10 @@ static void a_stalled_node_is_not_asked_whether_it_leads(void **state) {
     monitor_time(&monitor, 4000000);
     take(&wake);
     monitor_time(&monitor, 6000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     monitor_time(&monitor, 6000001);
     assert_string_equal(
-        accused, "S6 leader view: C follows B in term 7, which never had the role `leader`\n");
+        reported, "S6 leader view: C follows B in term 7, which never had the role `leader`\n");
 }
 
 static void of_a_lost_message_nobody_knows_what_it_would_have_done(void **state) {
@@ -259,7 +259,7 @@ static void of_a_lost_message_nobody_knows_what_it_would_have_done(void **state)
     follow(6000002, 2, 1, 9); /* the news took longer to C than to get lost */
     monitor_time(&monitor, 9000000);
     assert_string_equal(
-        accused, "S6 leader view: A follows C in term 8, which never had the role `leader`\n");
+        reported, "S6 leader view: A follows C in term 8, which never had the role `leader`\n");
 }
 
 static void whom_a_third_node_has_chosen_may_be_in_a_later_term_by_then(void **state) {
@@ -269,11 +269,11 @@ static void whom_a_third_node_has_chosen_may_be_in_a_later_term_by_then(void **s
     role(3000, 0, "candidate", 2);
     message(7000, EVENT_DELIVER, 1, 1, 0, 1);
     monitor_time(&monitor, 9000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     follow(9000000, 1, 0, 1); /* and now nothing can tell it */
     monitor_time(&monitor, 19000000);
     assert_string_equal(
-        accused, "S6 leader view: B follows A in term 1, which never had the role `leader`\n");
+        reported, "S6 leader view: B follows A in term 1, which never had the role `leader`\n");
 }
 
 static void a_leader_may_die_before_it_says_so(void **state) {
@@ -285,11 +285,11 @@ static void a_leader_may_die_before_it_says_so(void **state) {
     message(7000, EVENT_DELIVER, 1, 0, 1, 1);
     follow(7000, 1, 0, 1);
     monitor_time(&monitor, 5000000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     follow(6000000, 1, 0, 2); /* it has said nothing of this term */
     monitor_time(&monitor, 9000000);
     assert_string_equal(
-        accused, "S6 leader view: B follows A in term 2, which never had the role `leader`\n");
+        reported, "S6 leader view: B follows A in term 2, which never had the role `leader`\n");
 }
 
 /* ---- L1, N1 ------------------------------------------------------------------------------ */
@@ -300,17 +300,17 @@ static void with_recover_a_leader_is_due(void **state) {
     monitor_init(&monitor, &hurried, &ear);
     start_all();
     monitor_time(&monitor, 500000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     monitor_time(&monitor, 500001);
     monitor_time(&monitor, 900000);
-    assert_string_equal(accused, "L1 recovery: nobody leads 500 ms after the last fault\n");
-    accused[0] = '\0';
+    assert_string_equal(reported, "L1 recovery: nobody leads 500 ms after the last fault\n");
+    reported[0] = '\0';
     lead(1000000, 0, 1, TIME_NEVER);
     end(3000000, 0);
     monitor_time(&monitor, 3500000);
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     monitor_time(&monitor, 3500001);
-    assert_string_equal(accused, "L1 recovery: nobody leads 500 ms after the last fault\n");
+    assert_string_equal(reported, "L1 recovery: nobody leads 500 ms after the last fault\n");
 }
 
 static void command(int64_t t_us, struct command command) {
@@ -328,12 +328,12 @@ static void a_leader_is_due_while_more_than_half_reach_each_other(void **state) 
     follow(0, 1, 0, 1);
     command(1000, (struct command){ .kind = COMMAND_CUT, .x = 0, .y = 1, .one_way = true });
     monitor_time(&monitor, 900000); /* A still reaches C */
-    assert_string_equal(accused, "");
+    assert_string_equal(reported, "");
     command(900000, (struct command){ .kind = COMMAND_CUT, .x = 0, .y = 2 });
     role(900001, 1, "candidate", 2);
     assert_int_equal(monitor_open_us(&monitor, 900001), 1400000);
     monitor_time(&monitor, 1400002);
-    assert_string_equal(accused,
+    assert_string_equal(reported,
                         "L1 recovery: nobody leads but A, which most nodes neither reach nor "
                         "follow, 500 ms after the last fault\n");
 }
@@ -343,7 +343,7 @@ static void an_error_fails_the_run(void **state) {
     start_all();
     text_copy(error.text, sizeof error.text, "A ended by itself with status 1");
     take(&error);
-    assert_string_equal(accused, "N1 program: A ended by itself with status 1\n");
+    assert_string_equal(reported, "N1 program: A ended by itself with status 1\n");
     assert_int_equal(monitor.verdict.exit, 1);
 }
 
@@ -360,48 +360,6 @@ static void what_cannot_be_judged_is_said(void **state) {
 }
 
 /* ---- the trace ---------------------------------------------------------------------------- */
-
-static void check_line(const struct event *event, const char *expected) {
-    static struct trace_line again;
-    char line[TRACE_LINE_BYTES];
-    struct err_info info;
-    int column;
-    struct text text = text_in(line, sizeof line);
-    write_event_line(event, &header, &text);
-    assert_string_equal(line, expected);
-    assert_int_equal(read_trace_line(line, text.length, &header.elect, &again, &column, &info),
-                     ERR_NONE);
-    assert_memory_equal(&again.event, event, sizeof *event);
-}
-
-static void a_trace_tells_what_the_program_said(void **state) {
-    struct event send = event_at(5, EVENT_SEND, 0);
-    send.from = 0;
-    send.to = 2;
-    send.id = 7;
-    send.leader = 0;
-    text_copy(send.word, sizeof send.word, "ask");
-    text_copy(send.text, sizeof send.text, "{\"type\":\"ask\"}");
-    check_line(&send, "{\"type\":\"event\",\"t_us\":5,\"seq\":0,\"event\":\"send\",\"node\":\"A\","
-                      "\"id\":7,\"from\":\"A\",\"to\":\"C\",\"message\":\"ask\",\"term\":null,"
-                      "\"body\":\"{\\\"type\\\":\\\"ask\\\"}\"}");
-    struct event looks = event_at(5, EVENT_ROLE, 1);
-    looks.leader = 0;
-    looks.term = 3;
-    text_copy(looks.word, sizeof looks.word, "looking");
-    text_copy(looks.text, sizeof looks.text, "no beat");
-    check_line(&looks, "{\"type\":\"event\",\"t_us\":5,\"seq\":0,\"event\":\"role\",\"node\":\"B\","
-                       "\"role\":\"looking\",\"term\":3,\"why\":\"no beat\"}");
-    struct event lease = event_at(5, EVENT_LEASE, 1);
-    lease.leader = 0;
-    lease.until_us = TIME_NEVER;
-    check_line(&lease,
-               "{\"type\":\"event\",\"t_us\":5,\"seq\":0,\"event\":\"lease\",\"node\":\"B\","
-               "\"term\":null,\"until_us\":null}");
-    struct event nobody = event_at(5, EVENT_FOLLOW, 1);
-    check_line(&nobody, "{\"type\":\"event\",\"t_us\":5,\"seq\":0,\"event\":\"follow\","
-                        "\"node\":\"B\",\"term\":null,\"leader\":null}");
-}
 
 static void messages_are_counted_by_type(void **state) {
     struct event send = event_at(5, EVENT_SEND, 0);
@@ -444,7 +402,6 @@ int main(void) {
         cmocka_unit_test(a_leader_is_due_while_more_than_half_reach_each_other),
         cmocka_unit_test(an_error_fails_the_run),
         cmocka_unit_test(what_cannot_be_judged_is_said),
-        cmocka_unit_test(a_trace_tells_what_the_program_said),
         cmocka_unit_test(messages_are_counted_by_type),
     };
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {

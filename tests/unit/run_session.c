@@ -77,7 +77,7 @@ static void numbers_have_no_gaps_and_own_events_follow_their_cause(void **state)
 /* Two nodes start, and then nothing happens for a minute. */
 static void play_leaderless(enum engine_kind kind, bool strict) {
     open_scenario("nodes 2\nengine sim\n", NULL);
-    session.monitor.engine = kind;
+    session.monitor.header.engine = kind;
     session.monitor.strict_liveness = strict;
     for (uint8_t i = 0; i < 2; i++)
         monitor_event(&session.monitor, &(struct event){ .kind = EVENT_START, .node = i });

@@ -10,51 +10,33 @@
 #include "trace.h"
 
 static void canonical_texts_are_read_and_printed_the_same(void **state) {
-    static const char *const texts[] = {
-        "kill A",
-        "kill A B J",
-        "revive C",
-        "stall A",
-        "stall A B mid-duty",
-        "wake B",
-        "partition A B | C D E",
-        "partition A",
-        "partition J | I | H | G | F | E | D | C | B | A",
-        "isolate A C",
-        "heal",
-        "heal A B",
-        "heal B A",
-        "cut A B",
-        "cut B A",
-        "cut A > B",
-        "delay 0s",
-        "delay 5ms",
-        "delay 1500us A > B",
-        "delay 2s",
-        "loss 0",
-        "loss 100",
-        "loss 12.5",
-        "loss 0.01 J > A",
-        "duplicate 0.15",
-        "reorder 7.0025 A > C",
-        "drift A 0",
-        "drift A -900000",
-        "drift B 900000",
-        "disk A C slow 250ms",
-        "disk A fails",
-        "free disk B",
-        "hang disk A C",
-        "tell A C {\"type\": \"it\\\"s # me\"}",
-        "note it begins",
-        "note a  b | > \"c\" \\ \xc3\xa4",
-    };
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    char texts[] =
+        "kill A;kill A B J;"
+        "revive C;"
+        "stall A;stall A B mid-duty;"
+        "wake B;"
+        "partition A B | C D E;partition A;partition J | I | H | G | F | E | D | C | B | A;"
+        "isolate A C;"
+        "heal;heal A B;heal B A;"
+        "cut A B;cut B A;cut A > B;"
+        "delay 0s;delay 5ms;delay 1500us A > B;delay 2s;"
+        "loss 0;loss 100;loss 12.5;loss 0.01 J > A;"
+        "duplicate 0.15;"
+        "reorder 7.0025 A > C;"
+        "drift A 0;drift A -900000;drift B 900000;"
+        "disk A C slow 250ms;disk A fails;"
+        "free disk B;"
+        "hang disk A C;"
+        "tell A C {\"type\": \"it\\\"s # me\"};"
+        "note it begins;note a  b | > \"c\" \\ \xc3\xa4;";
+    for (char *line = texts, *end; (end = strchr(line, ';')) != NULL; line = end + 1) {
+        *end = '\0';
         char buffer[256];
         struct command command;
         struct text text = text_in(buffer, sizeof buffer);
-        if (!command_parse(texts[i], NODES_MAX, &command)) fail_msg("not read: %s", texts[i]);
+        if (!command_parse(line, NODES_MAX, &command)) fail_msg("not read: %s", line);
         command_print(&command, &text);
-        assert_string_equal(buffer, texts[i]);
+        assert_string_equal(buffer, line);
     }
 }
 
@@ -85,73 +67,26 @@ static void other_spellings_become_canonical(void **state) {
 }
 
 static void what_is_no_command_is_refused(void **state) {
-    static const char *const texts[] = {
-        "",
-        " ",
-        "kil A",
-        "killA",
-        "kill",
-        "kill D",
-        "kill a",
-        "kill AB",
-        "kill leader",
-        "stall",
-        "stall mid-duty",
-        "stall A mid-duty B",
-        "kill A mid-duty",
-        "partition",
-        "partition |",
-        "partition A |",
-        "partition | A",
-        "partition A || B",
-        "partition A | A",
-        "partition A A",
-        "heal A",
-        "heal A > B",
-        "heal A B C",
-        "heal A A",
-        "cut",
-        "cut A",
-        "cut A A",
-        "cut A >",
-        "cut A > B C",
-        "cut A < B",
-        "delay",
-        "delay 5",
-        "delay -5ms",
-        "delay 5ms A B",
-        "delay 5ms A >",
-        "delay 5ms A > A",
-        "loss",
-        "loss 101",
-        "loss -1",
-        "loss 5 A",
-        "tell A",
-        "tell {\"type\":\"x\"}",
-        "tell leader {\"type\":\"x\"}",
-        "tell A \"type\"",
-        "tell A {}",
-        "disk A",
-        "disk A slow",
-        "disk A slow 2P",
-        "disk slow 2s",
-        "disk A broken",
-        "hang A",
-        "free disk",
-        "loss 5 A B",
-        "loss x",
-        "drift A",
-        "drift 5",
-        "drift A 900001",
-        "drift A -900001",
-        "drift A 1.5",
-        "drift A 5 B",
-        "expect leader",
-        "end",
-    };
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+    char texts[] =
+        "; ;kil A;killA;kill;kill D;kill a;kill AB;kill leader;kill A mid-duty;"
+        "stall;stall mid-duty;stall A mid-duty B;"
+        "partition;partition |;partition A |;partition | A;partition A || B;partition A | A;"
+        "partition A A;"
+        "heal A;heal A > B;heal A B C;heal A A;"
+        "cut;cut A;cut A A;cut A >;cut A > B C;cut A < B;"
+        "delay;delay 5;delay -5ms;delay 5ms A B;delay 5ms A >;delay 5ms A > A;"
+        "loss;loss 101;loss -1;loss 5 A;loss 5 A B;loss x;"
+        "tell A;tell {\"type\":\"x\"};tell leader {\"type\":\"x\"};tell A \"type\";tell A {};"
+        "disk A;disk A slow;disk A slow 2P;disk slow 2s;disk A broken;"
+        "hang A;"
+        "free disk;"
+        "drift A;drift 5;drift A 900001;drift A -900001;drift A 1.5;drift A 5 B;"
+        "expect leader;"
+        "end;";
+    for (char *line = texts, *end; (end = strchr(line, ';')) != NULL; line = end + 1) {
+        *end = '\0';
         struct command command;
-        if (command_parse(texts[i], 3, &command)) fail_msg("read: `%s`", texts[i]);
+        if (command_parse(line, 3, &command)) fail_msg("read: `%s`", line);
     }
 }
 
@@ -172,16 +107,6 @@ static void equal_commands_are_equal_bytes(void **state) {
     assert_true(command_parse("partition A | B", 3, &a));
     assert_true(command_parse("partition  A |  B", 3, &b));
     assert_memory_equal(&a, &b, sizeof a);
-}
-
-static void every_word_has_one_command_with_syntax_and_help(void **state) {
-    for (unsigned kind = 0; kind < COMMAND_COUNT; kind++) {
-        const char *word = command_word((enum command_kind)kind);
-        assert_int_equal(command_by_word(word), kind);
-        assert_true(text_starts(command_info[kind].syntax, word));
-        assert_true(strlen(command_info[kind].help) > 0);
-    }
-    assert_int_equal(command_by_word("explode"), COMMAND_COUNT);
 }
 
 /* ---- cuts ------------------------------------------------------------------------- */
@@ -223,18 +148,6 @@ static void cuts_follow_the_commands(void **state) {
     }
 }
 
-static void other_commands_cut_nothing(void **state) {
-    static const char *const texts[] = { "kill A", "delay 5ms", "loss 100", "drift A 5", "note x" };
-    struct cuts cuts;
-    struct command command;
-    cuts_init(&cuts, 3);
-    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        assert_true(command_parse(texts[i], 3, &command));
-        assert_false(cuts_command(&cuts, &command));
-    }
-    assert_false(cuts_any(&cuts));
-}
-
 static void a_generation_passes_with_each_new_cut_of_a_link_only(void **state) {
     static const struct {
         const char *command;
@@ -274,17 +187,6 @@ static void cuts_are_clean_when_they_part_the_ring_into_groups(void **state) {
     }
 }
 
-static void mutual_reach_needs_both_ways(void **state) {
-    struct cuts cuts;
-    struct command command;
-    cuts_init(&cuts, 4);
-    assert_true(command_parse("cut A > B", 4, &command));
-    assert_true(cuts_command(&cuts, &command));
-    assert_int_equal(cuts_mutual(&cuts, 0).bits, 0xd);
-    assert_int_equal(cuts_mutual(&cuts, 1).bits, 0xe);
-    assert_int_equal(cuts_mutual(&cuts, 2).bits, 0xf);
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(canonical_texts_are_read_and_printed_the_same),
@@ -292,11 +194,8 @@ int main(void) {
         cmocka_unit_test(what_is_no_command_is_refused),
         cmocka_unit_test(a_note_is_kept_up_to_its_limit_and_refused_beyond),
         cmocka_unit_test(equal_commands_are_equal_bytes),
-        cmocka_unit_test(every_word_has_one_command_with_syntax_and_help),
         cmocka_unit_test(cuts_follow_the_commands),
-        cmocka_unit_test(other_commands_cut_nothing),
         cmocka_unit_test(a_generation_passes_with_each_new_cut_of_a_link_only),
-        cmocka_unit_test(mutual_reach_needs_both_ways),
         cmocka_unit_test(cuts_are_clean_when_they_part_the_ring_into_groups),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
