@@ -1,6 +1,6 @@
 /* Decisions of the built-in election.  A table turns the reason in an event into the rule, its
  * guards and what would have changed the outcome. */
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 /* The message that a decision was about, as far as the events show it. */
 struct token {

@@ -1,5 +1,5 @@
 /* How the ring is doing: one sentence for the status line, and a few for the page of beliefs. */
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* Why an event happened.  The decisions of the built-in election are in decision.c; here are
  * commands, the network, the lives of nodes, verdicts, and the events of programs. */
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* Why a node leads, or what it still lacks. */
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 /* ---- the built-in election ------------------------------------------------------------------- */
 

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "why/answer.h"
+#include "why/why_lines.h"
 #include "trace_scene.h"
 
 enum { A, B, C, D, E };

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 static const struct trace_header header = {
     .elect = { .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers = { .hop_us = 5000 } },

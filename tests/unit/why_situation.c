@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "trace_scene.h"
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 enum { A, B, C, D, E };
 

@@ -1,5 +1,5 @@
 /* Answers for a run that is known from log files only. */
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 /* ---- all members ----------------------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* The lines of an answer, and the short strings that go into them. */
-#include "why/answer.h"
+#include "why/why_lines.h"
 
 #include <inttypes.h>
 

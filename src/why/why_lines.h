@@ -1,6 +1,6 @@
 /* Building an answer line by line. */
-#ifndef WHY_ANSWER_H
-#define WHY_ANSWER_H
+#ifndef WHY_LINES_H
+#define WHY_LINES_H
 
 #include "why.h"
 
