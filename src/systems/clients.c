@@ -1,27 +1,17 @@
-#include "systems/clients.h"
-
+/* The numbers that clients write, and which of them get lost. */
 #include <stdlib.h>
 
-#include "ring.h"
+#include "systems/system.h"
 
 #define BATCH_US US_PER_S
 #define REPLICATION_US US_PER_S /* younger writes are left to the next read */
 _Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US, "or writes would seem to stop");
 
-void clients_close(struct clients *self) {
-    free(self->written);
-}
-
 /* ---- events ----------------------------------------------------------------------------- */
 
-static struct batch *batch_of(struct clients *self, enum event_kind kind, uint8_t node,
-                              bool by_leader) {
-    return &(kind == EVENT_LOST ? self->lost : self->confirmed)[node][by_leader];
-}
-
-/* True: there was something in it. */
+/* False: the batch was empty. */
 static bool emit(struct clients *self, enum event_kind kind, uint8_t node, bool by_leader) {
-    struct batch *batch = batch_of(self, kind, node, by_leader);
+    struct batch *batch = &self->batch[kind == EVENT_LOST][node][by_leader];
     struct event event;
     if (batch->count == 0) return false;
     describe(&event, self->now_us, kind, node);
@@ -38,9 +28,9 @@ static void emit_all(struct clients *self, enum event_kind kind) {
     for (uint8_t i = 0; i < 2 * NODES_MAX; i++) (void)emit(self, kind, i / 2, i % 2 != 0);
 }
 
-/* True: it comes after a pause, and begins another batch. */
+/* True: the write follows a gap and starts a new batch. */
 static bool add(struct clients *self, enum event_kind kind, const struct written *write) {
-    struct batch *batch = batch_of(self, kind, write->node, write->by_leader);
+    struct batch *batch = &self->batch[kind == EVENT_LOST][write->node][write->by_leader];
     const int64_t t_us = write->confirmed_us;
     const bool paused = llabs(t_us - batch->until_us) > WRITES_GAP_US;
     if (paused) (void)emit(self, kind, write->node, write->by_leader);
@@ -78,7 +68,8 @@ void clients_wrote(struct clients *self, uint8_t client, bool confirmed, uint8_t
     write->by_leader = leader != NODE_NONE;
     if (write->by_leader) write->node = leader;
     if (write->asked_us > self->newest_us) self->newest_us = write->asked_us;
-    if (add(self, EVENT_CONFIRM, write)) emit_all(self, EVENT_CONFIRM); /* news does not wait */
+    if (add(self, EVENT_CONFIRM, write))
+        emit_all(self, EVENT_CONFIRM); /* report a recovery at once */
 }
 
 void clients_forget(struct clients *self, uint8_t client) {
@@ -94,7 +85,7 @@ void clients_want_read(struct clients *self) {
 }
 
 static bool is_late(const struct clients *self) {
-    return self->now_us > self->reading.begun_us + READ_PATIENCE_US;
+    return self->now_us > self->reading.begun_us + READ_TIMEOUT_US;
 }
 
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
@@ -139,8 +130,8 @@ void clients_read(struct clients *self, uint8_t client, bool whole) {
     }
 }
 
-/* Whose reads count; nobody's while more are to come. */
-static struct node_set witnesses(const struct clients *self) {
+/* The clients whose reads count; empty while more reads are expected. */
+static struct node_set valid_readers(const struct clients *self) {
     const struct reading *reading = &self->reading;
     if (!is_late(self))
         return set_equal(reading->fresh, reading->readers) ? reading->fresh : SET_EMPTY;
@@ -148,17 +139,6 @@ static struct node_set witnesses(const struct clients *self) {
         set_is_empty(reading->fresh) ? reading->readers : reading->leader;
     if (!set_is_empty(set_and(reading->asked, trusted))) return SET_EMPTY;
     return set_or(reading->fresh, set_and(reading->whole, trusted));
-}
-
-/* Reads that have found nothing recent, again and again, also lack what came meanwhile. */
-static int64_t judged_until_us(const struct clients *self, struct node_set readers) {
-    int64_t first_us = TIME_NEVER;
-    if (!set_is_empty(self->reading.fresh)) return self->reading.until_us;
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(readers, i) && self->client[i].reading_us < first_us)
-            first_us = self->client[i].reading_us;
-    }
-    return first_us - REPLICATION_US;
 }
 
 /* False: there is more to report than fits into one step. */
@@ -179,7 +159,7 @@ static bool report_lost(struct clients *self, struct node_set readers) {
 }
 
 struct node_set clients_report(struct clients *self) {
-    const struct node_set readers = witnesses(self);
+    const struct node_set readers = valid_readers(self);
     struct reading *reading = &self->reading;
     struct event event;
     if (!set_is_empty(readers) || self->now_us - self->reported_us >= BATCH_US) {
@@ -192,7 +172,13 @@ struct node_set clients_report(struct clients *self) {
         *reading = (struct reading){ .judged = 0 }; /* all reads have failed: others begin */
         return failed;
     }
-    reading->until_us = judged_until_us(self, readers);
+    if (set_is_empty(reading->fresh)) {
+        /* Reads that stay stale also lack what was confirmed while they were being repeated. */
+        int64_t first_us = TIME_NEVER;
+        for (uint8_t i = 0; i < NODES_MAX; i++)
+            if (set_has(readers, i)) first_us = time_min(first_us, self->client[i].reading_us);
+        reading->until_us = first_us - REPLICATION_US;
+    }
     if (!report_lost(self, readers)) return SET_EMPTY;
     describe(&event, self->now_us, EVENT_READ, NODE_NONE);
     event.signatures = readers;

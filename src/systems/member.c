@@ -1,6 +1,7 @@
-#include "systems.h"
-
+/* The first process in a member's sandbox, and `ringleader exec`. */
 #include <unistd.h>
+
+#include "systems/system.h"
 
 #ifdef __linux__
 #include <errno.h>
@@ -12,13 +13,15 @@
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
-
-#include "systems/disk.h"
-#include "systems/sandbox.h"
+#include <limits.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <sys/ioctl.h>
+#include <sys/syscall.h>
 
 #define TICK_US (50 * US_PER_MS)
 #define RESTART_US (200 * US_PER_MS) /* of a state command or a client that has ended */
-#define UNKNOWN_US (3 * US_PER_S)    /* a state command that is silent knows nothing */
+#define UNKNOWN_US (3 * US_PER_S)    /* of silence: the state is `unknown` */
 #define STUCK_US (15 * US_PER_S)     /* a job that owes a line for so long is killed */
 
 static const char process_name[] = "ringleader-node";
@@ -28,13 +31,26 @@ struct job {
     pid_t pid;     /* and its group; 0: it does not run */
     bool exited;   /* with `status`; its output may still be unread */
     int status;
-    bool spoke;        /* since it was started */
-    int64_t since_us;  /* it was started, was asked, spoke or ended */
+    bool has_output;   /* since it was started */
+    int64_t since_us;  /* it was started, got a request, wrote a line or ended */
     struct process io; /* only its pipes and their buffers */
 };
 
+enum { DISK_CALLS_MAX = 1024 };
+
+struct disk {
+    int listener;       /* -1: none */
+    int64_t delay_us;   /* of each call; TIME_NEVER: it hangs; DISK_FAILS */
+    const char *folder; /* the node's, from realpath(); borrowed */
+    int count;          /* of waiting calls; more wait in the kernel */
+    struct disk_call {
+        uint64_t id;
+        int64_t since_us;
+    } call[DISK_CALLS_MAX];
+};
+
 struct member {
-    struct process ringleader; /* what it tells us; as `io` */
+    struct process ringleader; /* our stdin; only its pipe and buffer */
     struct job job[JOB_COUNT];
     struct disk disk;
     int64_t now_us;
@@ -79,21 +95,88 @@ static bool next_line(struct process *io, struct text *out) {
     return true;
 }
 
-/* ---- jobs ------------------------------------------------------------------------------- */
+/* ---- a disk that hangs, is slow or fails --------------------------------------------------
+ *
+ * This works for any program and without root.  The kernel asks us before each fsync(), write() and
+ * the like (seccomp_unotify(2), Linux 5.7), and we reply at once, later, or with an error.  Writes
+ * wait only while the disk hangs, and only those to files in the node's folder: on a real file
+ * system they would soon block too, and they are what stops MongoDB. */
 
-/* The service sends the listener for its disk on `in`; all its output is its log. */
-static _Noreturn void become(const struct job *job, bool service, int in, int out) {
-    (void)setsid();
-    if (service) {
-        (void)sandbox_send_fd(in, disk_intercept());
-        in = open("/dev/null", O_RDONLY | O_CLOEXEC);
-        out = STDERR_FILENO;
-    }
-    (void)dup2(in, STDIN_FILENO);
-    (void)dup2(out, STDOUT_FILENO);
-    execl("/bin/sh", "sh", "-c", job->command, (char *)NULL);
-    fail("cannot start a shell: ", strerror(errno));
+/* Linux 5.19: only a fatal signal ends the wait, as with a real disk. */
+enum { WAIT_KILLABLE = 1 << 5 };
+/* Linux 6.6: caller and listener hand one processor to each other. */
+#define SET_FLAGS SECCOMP_IOW(4, uint64_t)
+enum { SYNC_WAKE_UP = 1 };
+
+enum { WRITE_CALLS = 5 }; /* the first ones */
+static const int calls[] = {
+    SYS_write,           SYS_writev,    SYS_pwrite64, SYS_pwritev, SYS_pwritev2,
+    SYS_fsync,           SYS_fdatasync, SYS_msync,    SYS_syncfs,  SYS_sync,
+#ifdef SYS_sync_file_range
+    SYS_sync_file_range,
+#endif
+};
+enum { CALLS = COUNT_OF(calls) };
+
+/* For this process and all its children.  Returns the listener, for another process, or -1. */
+static int disk_intercept(void) {
+    struct sock_filter code[] = {
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+        [1 + CALLS] = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+        BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF),
+    };
+    for (int i = 0; i < CALLS; i++)
+        code[1 + i] =
+            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, calls[i], CALLS - i, 0);
+    const struct sock_fprog program = { COUNT_OF(code), code };
+    const unsigned flags = SECCOMP_FILTER_FLAG_NEW_LISTENER;
+    long fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | WAIT_KILLABLE, &program);
+    /* TSYNC_ESRCH changes nothing here, but kernels that cannot say "go on" refuse it. */
+    if (fd < 0)
+        fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | SECCOMP_FILTER_FLAG_TSYNC_ESRCH,
+                     &program);
+    if (fd >= 0) (void)ioctl((int)fd, SET_FLAGS, SYNC_WAKE_UP);
+    return (int)fd;
 }
+
+/* Fails without harm where the caller has died. */
+static void disk_reply(const struct disk *self, uint64_t id, bool fails) {
+    struct seccomp_notif_resp response = { .id = id,
+                                           .error = fails ? -EIO : 0,
+                                           .flags = fails ? 0 : SECCOMP_USER_NOTIF_FLAG_CONTINUE };
+    (void)ioctl(self->listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
+}
+
+static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
+    const size_t length = strlen(self->folder);
+    char link[64], path[PATH_MAX];
+    bool writes = false;
+    for (int i = 0; i < WRITE_CALLS; i++) writes |= call->data.nr == calls[i];
+    if (!writes) return self->delay_us != 0;
+    if (self->delay_us != TIME_NEVER) return false;
+    snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]);
+    return readlink(link, path, sizeof path) > (ssize_t)length &&
+           memcmp(path, self->folder, length) == 0 && path[length] == '/';
+}
+
+/* Returns when the next waiting call is due, or TIME_NEVER. */
+static int64_t serve_disk(struct member *self) {
+    struct disk *disk = &self->disk;
+    int waiting = 0;
+    if (disk->delay_us == TIME_NEVER && disk->count > 0 && !self->noted_wait) {
+        self->noted_wait = true;
+        say("note ", MEMBER_WAITS);
+    }
+    for (int i = 0; i < disk->count; i++) {
+        const struct disk_call call = disk->call[i];
+        if (self->now_us < time_plus(call.since_us, disk->delay_us)) disk->call[waiting++] = call;
+        else disk_reply(disk, call.id, disk->delay_us == DISK_FAILS);
+    }
+    disk->count = waiting;
+    return waiting > 0 ? time_plus(disk->call[0].since_us, disk->delay_us) : TIME_NEVER;
+}
+
+/* ---- jobs ------------------------------------------------------------------------------- */
 
 static void start_job(struct member *self, enum member_job which) {
     struct job *job = &self->job[which];
@@ -102,7 +185,19 @@ static void start_job(struct member *self, enum member_job which) {
                                         : pipe2(in, O_CLOEXEC);
     const pid_t pid = made == 0 && pipe2(out, O_CLOEXEC) == 0 ? fork() : -1;
     if (pid < 0) fail("cannot start a process: ", strerror(errno));
-    if (pid == 0) become(job, which == JOB_START, in[0], out[1]);
+    if (pid == 0) {
+        (void)setsid();
+        if (which ==
+            JOB_START) { /* it sends us its disk's listener, and all its output is its log */
+            (void)sandbox_send_fd(in[0], disk_intercept());
+            in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
+            out[1] = STDERR_FILENO;
+        }
+        (void)dup2(in[0], STDIN_FILENO);
+        (void)dup2(out[1], STDOUT_FILENO);
+        execl("/bin/sh", "sh", "-c", job->command, (char *)NULL);
+        fail("cannot start a shell: ", strerror(errno));
+    }
     close(in[0]);
     close(out[1]);
     if (which == JOB_START) self->disk.listener = sandbox_receive_fd(in[1]);
@@ -129,7 +224,7 @@ static void end_job(struct member *self, enum member_job which) {
     struct job *job = &self->job[which];
     if (job->pid == 0) return;
     (void)kill(-job->pid, SIGKILL);
-    if (which == JOB_STATE && !job->spoke) set_state(self, "unknown");
+    if (which == JOB_STATE && !job->has_output) set_state(self, "unknown");
     if (which == JOB_WRITE) answer_write(self, "unknown");
     if (which == JOB_READ) say("read ", job->exited && job->status == 0 ? "whole" : "failed");
     sys_close(&job->io.in);
@@ -138,26 +233,23 @@ static void end_job(struct member *self, enum member_job which) {
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
-static bool is_answer(const char *line) {
+static void on_output(struct member *self, enum member_job which, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
-    return text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
-}
-
-static void on_output(struct member *self, enum member_job which, const char *line) {
-    if (which == JOB_WRITE &&
-        !is_answer(line)) { /* or its answer would count for the next number */
+    const bool answers =
+        text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
+    if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
         put_line(STDERR_FILENO, "the client says neither yes, no nor unknown: ", line);
         return;
     }
-    self->job[which].spoke = true;
+    self->job[which].has_output = true;
     self->job[which].since_us = self->now_us;
     if (which == JOB_STATE) set_state(self, line);
     if (which == JOB_WRITE) answer_write(self, line);
     if (which == JOB_READ) say("found ", line);
 }
 
-/* True: it has more to say. */
+/* True: it has more output. */
 static bool serve_job(struct member *self, enum member_job which) {
     enum { LINES_AT_ONCE = 256 };
     struct job *job = &self->job[which];
@@ -177,33 +269,18 @@ static bool serve_job(struct member *self, enum member_job which) {
         on_output(self, which, rest.at);
     }
     const bool owes = which != JOB_WRITE || self->writes;
-    const int64_t patience_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
-    if (job->exited || (owes && self->now_us > job->since_us + patience_us)) end_job(self, which);
+    const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
+    if (job->exited || (owes && self->now_us > job->since_us + timeout_us)) end_job(self, which);
     return false;
 }
 
 /* The kernel would close our pipes first, and the log would end with complaints about that. */
-static _Noreturn void switch_off(int status) {
+static _Noreturn void power_off(int status) {
     (void)kill(-1, SIGKILL);
     _exit(status);
 }
 
-/* Orphans are ours, too.  A clean stop is over when the service's whole group is gone. */
-static void reap(struct member *self) {
-    const struct job *service = &self->job[JOB_START];
-    int status;
-    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-        for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
-            if (job->pid != pid) continue;
-            job->exited = true;
-            job->status = shell_status(status);
-        }
-    }
-    if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0))
-        switch_off(service->status);
-}
-
-/* ---- what ringleader says --------------------------------------------------------------- */
+/* ---- requests from ringleader------------------------------------------------------------ */
 
 static void set_disk(struct member *self, const char *delay_us) {
     self->disk.delay_us = strtoll(delay_us, NULL, 10);
@@ -215,7 +292,7 @@ static void set_disk(struct member *self, const char *delay_us) {
     say("error ", "has a disk that cannot be held up: that needs seccomp of Linux 5.7 or later");
 }
 
-static void obey(struct member *self, const char *line) {
+static void on_request(struct member *self, const char *line) {
     struct job *client = &self->job[JOB_WRITE];
     const char *argument = line + strcspn(line, " ");
     if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
@@ -240,28 +317,24 @@ static void obey(struct member *self, const char *line) {
     }
 }
 
-/* Returns when to come back. */
-static int64_t serve_disk(struct member *self) {
-    struct disk *disk = &self->disk;
-    if (disk->delay_us == TIME_NEVER && disk->count > 0 && !self->noted_wait) {
-        self->noted_wait = true;
-        say("note ", MEMBER_WAITS);
-    }
-    return disk_answer(disk, self->now_us);
-}
-
-/* Every write of the service comes by here: while that is all, nothing else is looked at. */
+/* Every write of the service passes through here, so this loop does nothing else until it must. */
 static void wait_until(struct member *self, struct pollfd *fds, int64_t until_us) {
-    const int waiting = self->disk.count;
+    struct disk *disk = &self->disk;
+    const int waiting = disk->count;
     bool news = false;
     do {
         (void)sys_poll(fds, JOB_COUNT + 1, 1000 * (until_us - self->now_us));
         self->now_us = sys_real_ns() / 1000;
-        if ((fds[JOB_START].revents & POLLIN) != 0) disk_receive(&self->disk, self->now_us);
-        else if (fds[JOB_START].revents != 0)
-            self->disk.listener = fds[JOB_START].fd = -1; /* the service is gone */
+        struct seccomp_notif call = { 0 };
+        if ((fds[JOB_START].revents & POLLIN) == 0) {
+            if (fds[JOB_START].revents != 0)
+                disk->listener = fds[JOB_START].fd = -1; /* the service is gone */
+        } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
+            if (!is_affected(disk, &call)) disk_reply(disk, call.id, false);
+            else disk->call[disk->count++] = (struct disk_call){ call.id, self->now_us };
+        }
         for (int i = JOB_STATE; i <= JOB_COUNT; i++) news |= fds[i].revents != 0;
-    } while (!news && self->disk.count == waiting && self->now_us < until_us);
+    } while (!news && disk->count == waiting && self->now_us < until_us);
 }
 
 static _Noreturn void serve(struct member *self) {
@@ -270,16 +343,28 @@ static _Noreturn void serve(struct member *self) {
     start_job(self, JOB_START);
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
-        while (next_line(&self->ringleader, &line)) obey(self, line.at);
-        if (self->ringleader.out < 0) switch_off(0);
-        reap(self);
+        while (next_line(&self->ringleader, &line)) on_request(self, line.at);
+        if (self->ringleader.out < 0) power_off(0);
+
+        /* We inherit orphans, too.  A clean stop is over when the service's whole group is gone. */
+        const struct job *service = &self->job[JOB_START];
+        int status;
+        for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+            for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
+                if (job->pid != pid) continue;
+                job->exited = true;
+                job->status = shell_status(status);
+            }
+        }
+        if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0))
+            power_off(service->status);
         int64_t wait_us = serve_disk(self) - self->now_us;
         const bool room = self->disk.count < DISK_CALLS_MAX;
         fds[JOB_START] = (struct pollfd){ room ? self->disk.listener : -1, POLLIN, 0 };
         for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
             if (!self->frozen && serve_job(self, i)) wait_us = 0;
-            const bool heard = !self->frozen && self->job[i].pid != 0;
-            fds[i] = (struct pollfd){ heard ? self->job[i].io.out : -1, POLLIN, 0 };
+            const bool watched = !self->frozen && self->job[i].pid != 0;
+            fds[i] = (struct pollfd){ watched ? self->job[i].io.out : -1, POLLIN, 0 };
         }
         if (!self->frozen && self->now_us > self->unknown_us) set_state(self, "unknown");
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
@@ -287,22 +372,17 @@ static _Noreturn void serve(struct member *self) {
             self->state[0] = '\0';
             self->state_us = self->now_us + TICK_US;
         }
-        wait_until(self, fds, self->now_us + (wait_us < TICK_US ? wait_us : TICK_US));
+        wait_until(self, fds, self->now_us + time_min(wait_us, TICK_US));
     }
 }
 
 void member_main(void) {
-    static const char *const variables[] = {
-#define X(job) MEMBER_VARIABLE(job),
-        MEMBER_JOBS(X)
-#undef X
-    };
     static struct member self = { .ringleader = { .in = -1, .out = STDIN_FILENO } };
     const char *name = getenv("NODE"), *names = getenv("NODES"), *folder = getenv("RINGLEADER_DIR");
     struct err_info info;
     for (int i = 0; i < JOB_COUNT; i++) {
-        self.job[i].command = getenv(variables[i]);
-        (void)unsetenv(variables[i]);
+        self.job[i].command = getenv(job_variables[i]);
+        (void)unsetenv(job_variables[i]);
     }
     const char *own = getenv("NODE_DIR");
     self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
@@ -316,7 +396,7 @@ void member_main(void) {
     if (first < 0) fail("cannot start a process: ", strerror(errno));
     (void)prctl(PR_SET_NAME, process_name);
     if (first > 0) _exit(wait_for(first));
-    if (getpid() != 1) fail("", "no sandbox"); /* kill(-1) must reach nobody else */
+    if (getpid() != 1) fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info)) fail("", info.text);
     (void)sandbox_send_fd(STDIN_FILENO, packets);
@@ -326,7 +406,7 @@ void member_main(void) {
 
 /* ---- exec ------------------------------------------------------------------------------- */
 
-/* What the process was started with; empty if it lacks the variable, or is another user's. */
+/* A variable of the initial environment; empty if it lacks the variable, or is another user's. */
 static void read_variable(pid_t pid, const char *name, struct text *out) {
     char path[64], *entry = NULL;
     size_t room = 0;
@@ -375,11 +455,11 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
     static const char *const variables[] = { "NODE",   "NODES",    "PEERS",      "IP",
                                              "NUMBER", "NODE_DIR", "SHARED_DIR", "TIMEOUTS",
                                              "PATH",   "no_proxy", "NO_PROXY" };
-    const struct sigaction ignore = { .sa_handler = SIG_IGN }, obeyed = { .sa_handler = SIG_DFL };
+    const struct sigaction ignore = { .sa_handler = SIG_IGN }, standard = { .sa_handler = SIG_DFL };
     pid_t member = 0;
     const enum err err = find_member(run, node, &member, info);
     if (err != ERR_NONE) return err;
-    for (size_t i = 0; i < sizeof variables / sizeof variables[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(variables); i++) {
         struct text value = text_local(16384);
         read_variable(member, variables[i], &value);
         (void)setenv(variables[i], value.at, 1);
@@ -390,7 +470,7 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                        strerror(errno));
     if (pid == 0) {
         (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-        (void)sigaction(SIGPIPE, &obeyed, NULL);
+        (void)sigaction(SIGPIPE, &standard, NULL);
         execvp(command[0], command);
         const int error = errno;
         err_info_say(info, "%s: %s", command[0], strerror(error));

@@ -1,8 +1,9 @@
-#include "systems/sandbox.h"
-
+/* A member's own machine, made of Linux namespaces. */
 #include <fcntl.h>
 #include <poll.h>
 #include <sys/socket.h>
+
+#include "systems/system.h"
 
 #ifdef __linux__
 #include <arpa/inet.h>
@@ -45,8 +46,8 @@ static bool is_set_to(const char *path, char digit) {
     return is;
 }
 
-/* What helps if the kernel says no.  Ask before: a new namespace shows other values. */
-static const char *remedy(void) {
+/* Advice for when the kernel refuses.  Call it first: a new namespace shows other values. */
+static const char *advice(void) {
     if (is_set_to("/proc/sys/user/max_user_namespaces", '0'))
         return "allow it with `sudo sysctl user.max_user_namespaces=10000`";
     if (is_set_to("/proc/sys/kernel/unprivileged_userns_clone", '0'))
@@ -70,7 +71,7 @@ static struct capabilities capabilities(void) {
     return ours;
 }
 
-/* Programs in the sandbox may do there what we may: keepalived adds an address. */
+/* Programs in the sandbox inherit our capabilities there: keepalived adds an address. */
 static void pass_on_capabilities(void) {
     struct capabilities ours = capabilities();
     for (int i = 0; i < 2; i++) ours.data[i].inheritable = ours.data[i].permitted;
@@ -97,7 +98,7 @@ bool sandbox_enter(pid_t opener) {
     static const char *const spaces[] = { "user", "net", "uts", "ipc", "pid_for_children", "mnt" };
     char path[64], folder[PATH_MAX];
     const bool has_folder = getcwd(folder, sizeof folder) != NULL;
-    for (size_t i = 0; i < sizeof spaces / sizeof spaces[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(spaces); i++) {
         snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, spaces[i]);
         const int fd = open(path, O_RDONLY | O_CLOEXEC);
         if (fd < 0) return false;
@@ -118,8 +119,8 @@ struct link_request {
     char attributes[200];
 };
 
-static struct rtattr *add(struct link_request *self, uint16_t type, const void *value,
-                          size_t bytes) {
+static struct rtattr *add_attribute(struct link_request *self, uint16_t type, const void *value,
+                                    size_t bytes) {
     struct rtattr *out = (struct rtattr *)((char *)self + self->head.nlmsg_len);
     *out = (struct rtattr){ .rta_type = type, .rta_len = (uint16_t)RTA_LENGTH(bytes) };
     memcpy(RTA_DATA(out), value, bytes);
@@ -152,15 +153,16 @@ static bool make_cards(uint8_t node) {
     const uint32_t mtu = SANDBOX_MTU_BYTES;
     const struct sockaddr hardware = hardware_address(node);
     struct rtattr *nested[3];
-    add(&request, IFLA_IFNAME, card, sizeof card);
-    add(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
-    add(&request, IFLA_MTU, &mtu, sizeof mtu);
-    nested[0] = add(&request, IFLA_LINKINFO, "", 0);
-    add(&request, IFLA_INFO_KIND, "veth", sizeof "veth");
-    nested[1] = add(&request, IFLA_INFO_DATA, "", 0);
-    nested[2] = add(&request, VETH_INFO_PEER, &(struct ifinfomsg){ 0 }, sizeof request.link);
-    add(&request, IFLA_IFNAME, cable, sizeof cable);
-    add(&request, IFLA_MTU, &mtu, sizeof mtu);
+    add_attribute(&request, IFLA_IFNAME, card, sizeof card);
+    add_attribute(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
+    add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
+    nested[0] = add_attribute(&request, IFLA_LINKINFO, "", 0);
+    add_attribute(&request, IFLA_INFO_KIND, "veth", sizeof "veth");
+    nested[1] = add_attribute(&request, IFLA_INFO_DATA, "", 0);
+    nested[2] =
+        add_attribute(&request, VETH_INFO_PEER, &(struct ifinfomsg){ 0 }, sizeof request.link);
+    add_attribute(&request, IFLA_IFNAME, cable, sizeof cable);
+    add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
     for (int i = 0; i < 3; i++)
         nested[i]->rta_len =
             (uint16_t)((char *)&request + request.head.nlmsg_len - (char *)nested[i]);
@@ -189,7 +191,7 @@ static bool configure_cards(int fd, uint8_t node, uint8_t nodes) {
                 configure(fd, cable, SIOCSIFFLAGS, quiet) &&
                 configure(fd, card, SIOCSIFADDR, own) &&
                 configure(fd, card, SIOCSIFNETMASK, mask) && configure(fd, card, SIOCSIFFLAGS, up);
-    for (size_t i = 0; good && i < sizeof offloads / sizeof offloads[0]; i++) {
+    for (size_t i = 0; good && i < COUNT_OF(offloads); i++) {
         struct ethtool_value off = { .cmd = offloads[i] };
         good = configure(fd, card, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
@@ -219,7 +221,7 @@ static int open_network(uint8_t node, uint8_t nodes) {
 }
 
 int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
-    const char *help = remedy();
+    const char *help = advice();
     const bool made = make_namespaces() && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
     const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0) return packets;
@@ -231,8 +233,8 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
 
 /* ---- files ------------------------------------------------------------------------------ */
 
-/* The folder was opened before something was mounted over it. */
-static bool bring_back(const char *folder, int fd) {
+/* Makes a folder visible again; `fd` was opened before a mount covered it. */
+static bool remount_folder(const char *folder, int fd) {
     char path[PATH_MAX];
     if (access(folder, F_OK) == 0) return true;
     for (const char *end = folder; *end != '\0';) {
@@ -258,14 +260,14 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
     (void)mount("sysfs", "/sys", "sysfs", flags | MS_NOEXEC, NULL);
     (void)mount("tmpfs", "/dev/shm", "tmpfs", flags, NULL);
     /* This also hides the machine's resolver, which would ask the world for names. */
-    const bool good = mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 && bring_back(folder, fd) &&
-                      (logs_fd < 0 || bring_back(logs, logs_fd)) &&
-                      write_file("/run/hosts", hosts.at) &&
-                      mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
-                      sethostname(node_name(node), 1) == 0;
+    const bool good =
+        mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 && remount_folder(folder, fd) &&
+        (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_file("/run/hosts", hosts.at) &&
+        mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
+        sethostname(node_name(node), 1) == 0;
     if (!good) {
         err_info_say(info, "the kernel gives a node no /run and /etc/hosts of its own (%s): %s",
-                     strerror(errno), remedy());
+                     strerror(errno), advice());
     }
     close(fd);
     if (logs_fd >= 0) close(logs_fd);

@@ -1,3 +1,4 @@
+/* A real system as a kind of node: starts members, carries their frames, drives their clients. */
 #include <errno.h>
 #include <ftw.h>
 #include <inttypes.h>
@@ -8,11 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "systems/clients.h"
-#include "systems/disk.h"
-#include "systems/outside.h"
-#include "systems/sandbox.h"
-#include "systems/traffic.h"
+#include "systems/system.h"
 
 #define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
 #define START_MIN_US (60 * US_PER_S)
@@ -25,11 +22,14 @@ enum {
 };
 static const char starting[] = "starting", unknown[] = "unknown"; /* roles */
 
+const char *const job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
+                                               "RINGLEADER_WRITE", "RINGLEADER_READ" };
+
 struct system_node {
     int packets; /* its socket; -1: none */
     bool frozen, stopping;
     bool more;       /* there may be frames or lines */
-    int64_t disk_us; /* as in struct disk; it outlasts a life */
+    int64_t disk_us; /* as in the `disk` request; it survives restarts */
 };
 
 /* The cluster's lock guards all that changes. */
@@ -37,17 +37,18 @@ struct system {
     struct cluster base;
     struct host host; /* processes, roles, and frames under way, as of programs */
     struct node_kind kind;
+    uint8_t nodes;
     struct system_config config;
     char shared[300]; /* $SHARED_DIR */
     struct traffic traffic;
     struct clients clients;
-    bool ready;         /* READY was emitted */
-    bool names_leaders; /* the state command has, ever */
+    bool ready;         /* EVENT_READY was emitted */
+    bool names_leaders; /* the state command has named a leader at least once */
     bool read_asked;    /* by a command: it does not wait for links to heal */
     int64_t start_us;   /* ready by then, or it is an error; TIME_NEVER */
     int64_t tick_us;    /* the next */
     int64_t paused_ns;  /* since; 0: time passes */
-    int64_t zero_us;    /* of outside_note_time() */
+    int64_t zero_us;    /* the time of day at cluster time 0, by the last note; 0: none yet */
     struct system_node node[NODES_MAX];
 };
 
@@ -55,23 +56,13 @@ static struct system *system_of(struct ring *ring) {
     return (struct system *)((char *)ring - offsetof(struct system, host.sim.ring));
 }
 
-static uint8_t nodes_of(const struct system *self) {
-    return self->host.header.elect.nodes;
-}
-
-/* For whatever one frame, line or tick brings about. */
+/* Is there room in this step for the events of one more frame, line or tick? */
 static bool has_room(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
 
-static void tell(struct system *self, uint8_t id, const char *line) {
+static void send_line(struct system *self, uint8_t id, const char *line) {
     (void)process_write_line(&self->host.node[id].process, line, strlen(line));
-}
-
-static void tell_number(struct system *self, uint8_t id, const char *word, int64_t number) {
-    char line[48];
-    snprintf(line, sizeof line, "%s %" PRId64, word, number);
-    tell(self, id, line);
 }
 
 __attribute__((format(printf, 2, 3))) static void note(struct system *self, const char *format,
@@ -93,26 +84,6 @@ static struct clients *clients_of(struct system *self) {
 
 /* ---- packets ---------------------------------------------------------------------------- */
 
-static void send_frame(struct system *self, uint8_t from, uint8_t to, const uint8_t *frame,
-                       size_t length) {
-    struct ring *ring = &self->host.sim.ring;
-    struct packet_summary summary = { .term = TERM_NONE };
-    const bool reported =
-        traffic_packet(&self->traffic, ring->now_us, from, to, frame, length, &summary);
-    const struct message message = { .from = from, .term = summary.term };
-    struct body body = {
-        .json = (const char *)frame,
-        .length = length,
-        .unreported = !reported,
-        .detail = summary.detail,
-        .routine = summary.routine,
-        .packets = summary.packets,
-        .bytes = summary.bytes < UINT32_MAX ? (uint32_t)summary.bytes : UINT32_MAX,
-    };
-    memcpy(body.type, summary.name, sizeof body.type);
-    (void)ring_send(ring, to, &message, &body);
-}
-
 /* True: there may be more. */
 static bool send_frames(struct system *self, uint8_t from) {
     uint8_t frame[ETHERNET_BYTES + SANDBOX_MTU_BYTES];
@@ -120,27 +91,42 @@ static bool send_frames(struct system *self, uint8_t from) {
         const ssize_t length = read(self->node[from].packets, frame, sizeof frame);
         if (length < ETHERNET_BYTES) return false;
         const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0; /* a switch floods the rest */
-        for (uint8_t to = 0; to < nodes_of(self); to++) {
-            if (to != from && (!for_one || frame[5] == to + 1))
-                send_frame(self, from, to, frame, (size_t)length);
+        for (uint8_t to = 0; to < self->nodes; to++) {
+            if (to != from && (!for_one || frame[5] == to + 1)) {
+                struct ring *ring = &self->host.sim.ring;
+                struct packet_summary summary = { .term = TERM_NONE };
+                const bool reported = traffic_packet(&self->traffic, ring->now_us, from, to, frame,
+                                                     (size_t)length, &summary);
+                const struct message message = { .from = from, .term = summary.term };
+                struct body body = {
+                    .json = (const char *)frame,
+                    .length = (size_t)length,
+                    .unreported = !reported,
+                    .detail = summary.detail,
+                    .routine = summary.routine,
+                    .packets = summary.packets,
+                    .bytes = summary.bytes < UINT32_MAX ? (uint32_t)summary.bytes : UINT32_MAX,
+                };
+                memcpy(body.type, summary.name, sizeof body.type);
+                (void)ring_send(ring, to, &message, &body);
+            }
         }
     }
     return true;
 }
 
-/* Without room it is lost, as on any card. */
-static void take(struct ring *ring, uint8_t id, const struct frame *frame) {
+/* If the buffer is full the frame is dropped, as on real hardware. */
+static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {
     (void)!write(system_of(ring)->node[id].packets, frame->body->json, frame->body->length);
 }
 
-/* ---- what members say ------------------------------------------------------------------- */
+/* ---- lines from members---------------------------------------------------------------- */
 
 /* By name or address, with or without a port; NODE_NONE. */
-static uint8_t node_called(const struct system *self, char *word) {
+static uint8_t find_node(const struct system *self, char *word) {
     word[strcspn(word, ":")] = '\0';
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
-        char address[24];
-        snprintf(address, sizeof address, SANDBOX_NETWORK "%d", id + 1);
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        const char *address = text_temp(SANDBOX_NETWORK "%d", id + 1);
         if (strcasecmp(word, node_name(id)) == 0 || text_equal(word, address)) return id;
     }
     return NODE_NONE;
@@ -149,7 +135,7 @@ static uint8_t node_called(const struct system *self, char *word) {
 /* Those that run, and have this role; NULL: any. */
 static struct node_set with_role(const struct system *self, const char *role) {
     struct node_set set = SET_EMPTY;
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         const bool has = role == NULL || text_equal(self->host.node[id].reported.role, role);
         if (has && ring_runs(&self->host.sim.ring, id)) set = set_with(set, id);
     }
@@ -172,12 +158,12 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
         state.fields |= STATE_HAS_TERM;
         state.term = (uint32_t)number;
     }
-    /* Who cannot answer follows nobody; else a state command may leave it open for all members. */
+    /* A member that cannot answer follows no leader.  A state command may also never name any. */
     self->names_leaders |= words == 3;
     node->names_leader =
         self->names_leaders || text_equal(role, starting) || text_equal(role, unknown);
     if (node->names_leader) state.fields |= STATE_HAS_LEADER;
-    state.leader = node_called(self, leader);
+    state.leader = find_node(self, leader);
     host_state(&self->host, id, &state);
     if (self->ready && (leads != led || started == text_equal(role, starting)))
         clients_want_read(clients_of(self));
@@ -192,7 +178,7 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     if (text_starts(line, "state ")) {
         on_state(self, id, rest);
     } else if (text_starts(line, "wrote ")) {
-        clients_wrote(clients_of(self), id, text_equal(first, "yes"), node_called(self, second));
+        clients_wrote(clients_of(self), id, text_equal(first, "yes"), find_node(self, second));
     } else if (text_starts(line, "read ")) {
         clients_read(clients_of(self), id,
                      text_equal(first, "whole") && self->host.node[id].mistakes == 0);
@@ -209,38 +195,34 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     }
 }
 
-/* To stop when fsync fails is what a careful database does. */
-static void on_end(struct system *self, uint8_t id) {
-    const bool no_disk = self->node[id].disk_us == DISK_FAILS;
-    if (no_disk) note(self, "%s has ended while its disk fails", node_name(id));
-    if (no_disk || self->node[id].stopping) {
-        host_kill(&self->host, id, true);
-        return;
-    }
-    if (!self->ready && self->host.node[id].process.status == 0)
-        note(self, NOTE_WARNING "a start command must stay in the foreground");
-    host_ended(&self->host, id, NULL);
-}
-
-/* True: there may be more. */
-static bool hear(struct system *self, uint8_t id) {
+/* Takes a member's frames and lines.  True: there may be more. */
+static bool receive(struct system *self, uint8_t id) {
     struct host *host = &self->host;
-    if (send_frames(self, id) && host->node[id].process.pid == 0) return true; /* its goodbyes */
-    for (int i = 0; i < LINES_AT_ONCE && has_room(self); i++) {
+    /* The last frames of a member go out before its exit is noticed. */
+    if (send_frames(self, id) && host->node[id].process.pid == 0) return true;
+    for (int i = 0;; i++) {
         struct text text = text_local(300);
         const char *line;
         size_t length;
-        switch (process_read_line(&host->node[id].process, &line, &length)) {
-        case PROCESS_LINE:
-            text_add_n(&text, line, length);
-            on_line(self, id, text.at);
-            continue;
-        case PROCESS_ENDED: on_end(self, id); return false;
-        case PROCESS_LONG:
-        case PROCESS_NOTHING: return false;
-        }
+        if (i == LINES_AT_ONCE || !has_room(self)) return true;
+        const enum process_read got = process_read_line(&host->node[id].process, &line, &length);
+        if (got == PROCESS_ENDED) break;
+        if (got != PROCESS_LINE) return false;
+        text_add_n(&text, line, length);
+        on_line(self, id, text.at);
     }
-    return true;
+
+    /* It has exited.  A careful database does so when fsync fails. */
+    const bool no_disk = self->node[id].disk_us == DISK_FAILS;
+    if (no_disk) note(self, "%s has ended while its disk fails", node_name(id));
+    if (no_disk || self->node[id].stopping) {
+        host_kill(host, id, true);
+        return false;
+    }
+    if (!self->ready && host->node[id].process.status == 0)
+        note(self, NOTE_WARNING "a start command must stay in the foreground");
+    host_ended(host, id, NULL);
+    return false;
 }
 
 /* ---- ten times a second ----------------------------------------------------------------- */
@@ -251,7 +233,7 @@ static void add_log(const struct system *self, uint8_t id, struct text *out) {
     if (words.length > 0) text_addf(out, "; %s's log ends: %s", node_name(id), words.at);
 }
 
-static void look_at_start(struct system *self) {
+static void check_ready(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
     const int64_t newest_us = self->clients.newest_us;
@@ -262,7 +244,7 @@ static void look_at_start(struct system *self) {
     if (self->ready) ring_emit_node(ring, EVENT_READY, NODE_NONE);
     if (self->ready || ring->now_us < self->start_us) return;
     text_addf(&text, "the cluster has not started after %s:", short_seconds(self->start_us).at);
-    for (uint8_t id = 0; id < nodes_of(self); id++)
+    for (uint8_t id = 0; id < self->nodes; id++)
         text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
                   self->host.node[id].reported.role);
     text_add(&text, writes ? "" : "; no client says `yes`");
@@ -271,7 +253,7 @@ static void look_at_start(struct system *self) {
     self->start_us = TIME_NEVER;
 }
 
-/* Only one leader that most running nodes reach can tell what is there.  A member that is starting
+/* Reading needs a single leader that most running nodes reach.  A member that is starting
  * may yet turn out to be a second one. */
 static struct node_set readers(const struct system *self) {
     const struct ring *ring = &self->host.sim.ring;
@@ -286,11 +268,25 @@ static struct node_set readers(const struct system *self) {
     return set_minus(near, set_or(late, with_role(self, unknown)));
 }
 
+/* Logs use the time of day, the trace uses cluster time, which can pause.  A note relates the two
+ * at the start and whenever they have drifted apart. */
+static void note_time_of_day(struct system *self) {
+    enum { SLIP_US = 100000 };
+    struct text date = text_local(32), time = text_local(32);
+    const int64_t day_us = sys_day_us(),
+                  moved_us = day_us - self->host.sim.ring.now_us - self->zero_us;
+    if (self->host.header.log_folder[0] == '\0' || llabs(moved_us) < SLIP_US) return;
+    self->zero_us += moved_us;
+    calendar_add_date(&date, day_us, true);
+    calendar_add_time(&time, day_us, 3);
+    note(self, "the time is %sT%sZ", date.at, time.at);
+}
+
 static void tick(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct clients *clients = clients_of(self);
     self->tick_us = (ring->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
-    outside_note_time(&self->host, &self->zero_us);
+    note_time_of_day(self);
     const struct node_set failed = clients_report(clients);
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
@@ -299,17 +295,17 @@ static void tick(struct system *self) {
              short_set(failed).at, log.at);
     }
     self->read_asked &= clients->wanted_us != 0;
-    if (!self->ready) look_at_start(self);
+    if (!self->ready) check_ready(self);
     const struct node_set reads =
         clients_next_reads(clients, readers(self), with_role(self, "leader"));
     /* While a cluster forms, nothing is promised. */
     const bool writes =
         ring->config.clients && (self->ready || set_is_empty(with_role(self, starting)));
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         if (!ring_runs(ring, id)) continue;
         const size_t number = writes ? clients_next_write(clients, id) : 0;
-        if (number != 0) tell_number(self, id, "write", (int64_t)number);
-        if (set_has(reads, id)) tell(self, id, "read");
+        if (number != 0) send_line(self, id, text_temp("write %zu", number));
+        if (set_has(reads, id)) send_line(self, id, "read");
         self->node[id].more |= self->host.node[id].process.out < 0;
         if (self->tick_us % US_PER_S == 0) process_trim_log(&self->host.node[id].process);
     }
@@ -321,11 +317,11 @@ static void freeze(struct ring *ring) {
     struct system *self = system_of(ring);
     const bool paused = self->base.begun && self->base.pacer.paused;
     if (paused && self->paused_ns == 0) self->paused_ns = sys_real_ns();
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         const bool frozen = paused || ring->node[id].stalled;
         if (!ring->node[id].alive || frozen == self->node[id].frozen) continue;
         self->node[id].frozen = frozen;
-        tell(self, id, frozen ? "freeze" : "thaw");
+        send_line(self, id, frozen ? "freeze" : "thaw");
     }
 }
 
@@ -342,38 +338,65 @@ static int64_t work(struct system *self) {
     if (sim->ring.now_us >= self->tick_us) tick(self);
     while (sim_next_us(sim) <= sim->ring.now_us && has_room(self))
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         if (!ring_runs(&sim->ring, id) || !self->node[id].more) continue;
-        more |= self->node[id].more = hear(self, id);
+        more |= self->node[id].more = receive(self, id);
         cluster->broken |= self->host.node[id].process.no_memory;
     }
     cluster->broken |= self->host.no_memory || self->clients.no_memory;
-    int64_t next_us = sim_next_us(sim) < self->tick_us ? sim_next_us(sim) : self->tick_us;
-    if (cluster->pacer.limit_us < next_us) next_us = cluster->pacer.limit_us;
+    const int64_t next_us =
+        time_min(time_min(sim_next_us(sim), self->tick_us), cluster->pacer.limit_us);
     return more || next_us < sim->ring.now_us ? 0 : 1000 * (next_us - sim->ring.now_us);
 }
 
 static int64_t run(struct task *task) {
     struct system *self = (struct system *)task->cluster;
-    for (int i = 0; i < 2 * nodes_of(self); i++)
+    for (int i = 0; i < 2 * self->nodes; i++)
         self->node[i / 2].more |= task->fds[1 + i].revents != 0;
     const int64_t wait_ns = work(self);
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
-        const bool heard = ring_runs(self->base.ring, id) && !self->base.pacer.paused;
-        task_watch(task, heard ? self->node[id].packets : -1, POLLIN);
-        task_watch(task, heard ? self->host.node[id].process.out : -1, POLLIN);
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        const bool watched = ring_runs(self->base.ring, id) && !self->base.pacer.paused;
+        task_watch(task, watched ? self->node[id].packets : -1, POLLIN);
+        task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
     }
     return wait_ns;
 }
 
 /* ---- lives ------------------------------------------------------------------------------ */
 
+static void add_variable(struct text *out, const char *name, const char *value) {
+    if (value[0] == '\0') return;
+    text_addf(out, "%s=", name);
+    text_add(out, value);
+    text_add_char(out, '\0');
+}
+
 /* Without the lock: the thread touches nothing of a node that is dead. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
     struct process *process = &self->host.node[id].process;
     struct text variables = text_local(sizeof self->config + 2048);
     struct text why = text_in(info->text, sizeof info->text);
-    outside_variables(&self->host, &self->config, self->shared, id, &variables);
+    const struct short_text nodes = short_set(set_all(self->nodes)),
+                            peers = short_set(set_without(set_all(self->nodes), id));
+    const char *const pairs[][2] = {
+        { "NODE", node_name(id) },
+        { "NODES", nodes.at },
+        { "PEERS", peers.at },
+        { "IP", text_temp(SANDBOX_NETWORK "%d", id + 1) },
+        { "NUMBER", text_temp("%d", id + 1) },
+        { "SHARED_DIR", self->shared },
+        { "RINGLEADER_LOGS", self->host.header.log_folder },
+        { "TIMEOUTS", self->host.header.programs.timeouts },
+        { "PATH", self->config.path },
+        { "TMPDIR", "/run" },
+        { "PYTHONUNBUFFERED", "1" },
+        { "no_proxy", "*" },
+        { "NO_PROXY", "*" },
+        { "RINGLEADER_DIR", self->host.launcher->folder },
+    };
+    for (size_t i = 0; i < COUNT_OF(pairs); i++) add_variable(&variables, pairs[i][0], pairs[i][1]);
+    for (int i = 0; i < JOB_COUNT; i++)
+        add_variable(&variables, job_variables[i], self->config.command[i]);
     process->variables = variables.at;
     process->in_is_socket = true;
     const enum err err = process_start(process, self->host.launcher, self->host.command, info);
@@ -389,7 +412,7 @@ static bool start(struct ring *ring, uint8_t id, struct event *event) {
     struct system *self = system_of(ring);
     self->host.node[id].begun = true; /* it gets no `init` */
     (void)program_nodes.start(ring, id, event);
-    tell_number(self, id, "disk", self->node[id].disk_us);
+    send_line(self, id, text_temp("disk %" PRId64, self->node[id].disk_us));
     on_state(self, id, starting);
     return true;
 }
@@ -404,20 +427,20 @@ static void stop(struct ring *ring, uint8_t id) {
 /* Of nodes that are dead.  When this returns, nothing runs in their sandboxes. */
 static void end_members(struct system *self, struct node_set who) {
     const int64_t until_ns = sys_real_ns() + END_NS;
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         if (set_has(who, id)) process_hang_up(&self->host.node[id].process);
     }
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         if (set_has(who, id)) process_end(&self->host.node[id].process, until_ns - sys_real_ns());
     }
 }
 
-/* A power cut: no packet tells the others.  Returns who of them is dead now.
- *   all  else only those that are shutting down */
-static struct node_set switch_off(struct system *self, struct node_set who, bool all) {
+/* A power cut: the others get no packet about it.  Returns those of `who` that are dead now.
+ *   all  false: only kill those that are shutting down */
+static struct node_set power_off(struct system *self, struct node_set who, bool all) {
     struct node_set dead = SET_EMPTY;
     if (!cluster_begin_step(&self->base)) return dead;
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
         if (!set_has(who, id)) continue;
         if (all || self->node[id].stopping) host_kill(&self->host, id, false);
         if (!self->base.ring->node[id].alive) dead = set_with(dead, id);
@@ -430,9 +453,9 @@ static struct node_set switch_off(struct system *self, struct node_set who, bool
 static void change_lives(struct ring *ring, const struct command *command) {
     struct system *self = system_of(ring);
     struct node_set revived = SET_EMPTY;
-    if (command->kind == COMMAND_KILL) (void)switch_off(self, command->who, true);
-    if (command->kind == COMMAND_REVIVE) revived = switch_off(self, command->who, false);
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    if (command->kind == COMMAND_KILL) (void)power_off(self, command->who, true);
+    if (command->kind == COMMAND_REVIVE) revived = power_off(self, command->who, false);
+    for (uint8_t id = 0; id < self->nodes; id++) {
         if (!set_has(revived, id)) continue;
         ring->err = start_member(self, id, &ring->info);
         if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) return;
@@ -440,7 +463,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
         cluster_end_step(&self->base);
     }
     if (command->kind == COMMAND_NOTE || !cluster_begin_step(&self->base)) return;
-    self->start_us = TIME_NEVER; /* who breaks it while it starts knows why it does not */
+    self->start_us = TIME_NEVER; /* after a fault, a slow start is no error */
     self->read_asked |= command->kind == COMMAND_READ;
     clients_want_read(clients_of(self));
     cluster_end_step(&self->base);
@@ -453,17 +476,17 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
         node->disk_us = command->hangs   ? TIME_NEVER
                         : command->fails ? DISK_FAILS
                                          : command->delay_us;
-        if (ring->node[id].alive) tell_number(self, id, "disk", node->disk_us);
+        if (ring->node[id].alive) send_line(self, id, text_temp("disk %" PRId64, node->disk_us));
     } else if (command->kind == COMMAND_SHUTDOWN && ring->node[id].alive) {
         node->stopping = true;
-        tell(self, id, "shutdown");
+        send_line(self, id, "shutdown");
     }
 }
 
 static bool begin(struct ring *ring) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base)) return true;
-    for (uint8_t id = 0; id < nodes_of(self); id++) ring_start(ring, id);
+    for (uint8_t id = 0; id < self->nodes; id++) ring_start(ring, id);
     cluster_end_step(&self->base);
     return true;
 }
@@ -484,8 +507,8 @@ static int remove_file(const char *path, const struct stat *status, int type, st
 /* Databases are large, and the launcher's folder may see many runs. */
 static void close_system(struct ring *ring) {
     struct system *self = system_of(ring);
-    end_members(self, set_all(nodes_of(self)));
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    end_members(self, set_all(self->nodes));
+    for (uint8_t id = 0; id < self->nodes; id++) {
         char folder[300];
         if (self->node[id].packets >= 0) close(self->node[id].packets);
         snprintf(folder, sizeof folder, "%s/%u", self->host.launcher->folder,
@@ -493,7 +516,7 @@ static void close_system(struct ring *ring) {
         (void)nftw(folder, remove_file, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
     }
     host_close(&self->host, 0);
-    clients_close(&self->clients);
+    free(self->clients.written);
 }
 
 static enum err open_all(struct system *self, struct err_info *info) {
@@ -506,8 +529,16 @@ static enum err open_all(struct system *self, struct err_info *info) {
              atomic_load(&launcher->started));
     if (mkdir(self->shared, 0700) != 0)
         return err_say(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
-    if (outside_keep_logs(&self->host, info) != ERR_NONE) return ERR_WRITE;
-    for (uint8_t id = 0; id < nodes_of(self); id++) {
+    const char *logs = self->host.header.log_folder;
+    for (uint8_t id = 0; logs[0] != '\0' && id < self->nodes; id++) {
+        char path[sizeof self->host.header.log_folder + 16];
+        snprintf(path, sizeof path, "%s/%s.log", logs, node_name(id));
+        FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
+        if (file == NULL || fclose(file) != 0 ||
+            !process_keep_log(&self->host.node[id].process, launcher, path))
+            return err_say(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
+    }
+    for (uint8_t id = 0; id < self->nodes; id++) {
         const enum err err = start_member(self, id, info);
         if (err != ERR_NONE) return err;
     }
@@ -526,7 +557,7 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     self->kind = (struct node_kind){
         .start = start,
         .stop = stop,
-        .take = take,
+        .take = deliver,
         .next_local_us = program_nodes.next_local_us,
         .time = program_nodes.time,
         .command = command_node,
@@ -538,9 +569,10 @@ enum err system_open(const struct trace_header *header, const struct system_conf
         .close = close_system,
     };
     self->host.sim.ring.kind = &self->kind;
+    self->nodes = header->elect.nodes;
     self->config = *config;
     self->clients.sink = &self->base.sink;
-    self->start_us = start_us > START_MIN_US ? start_us : START_MIN_US;
+    self->start_us = time_max(start_us, START_MIN_US);
     for (uint8_t id = 0; id < NODES_MAX; id++) self->node[id].packets = -1;
     const enum err err = open_all(self, info);
     if (err == ERR_NONE) *out = &self->base;

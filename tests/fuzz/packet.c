@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "systems/traffic.h"
+#include "systems/system.h"
 
 static bool is_plain(const char *text) {
     for (const char *at = text; *at != '\0'; at++) {

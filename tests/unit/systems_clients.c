@@ -4,11 +4,12 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <setjmp.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <cmocka.h>
 
-#include "systems/clients.h"
+#include "systems/system.h"
 #include "trace/parts.h"
 
 enum { A, B, NUMBERS = 20000 };
@@ -26,7 +27,7 @@ static void put(struct event_sink *sink, const struct event *event) {
 
 static int set_up(void **state) {
     static struct event_sink sink = { put };
-    clients_close(&clients);
+    free(clients.written);
     clients = (struct clients){ .sink = &sink };
     leader = A;
     memset(stored, 0, sizeof stored);

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "systems/traffic.h"
+#include "systems/system.h"
 
 #define BYTES(literal) literal, sizeof(literal) - 1
 #define PING BYTES("*1\r\n$4\r\nPING\r\n")

@@ -1,14 +1,17 @@
+/* Real systems: the head of their file, their settings, and shell commands in their members. */
+#include <errno.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "run.h"
 #include "systems.h"
 
-#define FAILOVER_US (3 * US_PER_S) /* P, where nobody tells it */
-#define OVERLAP_US (2 * US_PER_S)  /* S2 without clients: far above what asking adds */
+#define FAILOVER_US (3 * US_PER_S) /* P, unless it is given */
+#define OVERLAP_US (2 * US_PER_S)  /* S2 without clients: far above the delay of polling */
 #define VERSION_NS INT64_C(60000000000)
 enum { NODES_DEFAULT = 3 };
 
@@ -34,7 +37,7 @@ static struct value value_of(const struct system_file *file, const char *key) {
     return value;
 }
 
-/* It is the command's first word, or the second, behind an interpreter. */
+/* The file is the command's first word, or the second after an interpreter. */
 static bool find_file(const char *command, struct system_file *out) {
     *out = (struct system_file){ .builtin = system_find(command), .options = command };
     if (out->builtin != NULL) {
@@ -42,7 +45,7 @@ static bool find_file(const char *command, struct system_file *out) {
         out->options += strlen(out->builtin->name);
         return true;
     }
-    /* a name of the gallery is never a file that happens to lie here */
+    /* A built-in program takes precedence over a file of the same name. */
     for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
         struct text path = text_local(PATH_MAX);
         struct stat status;
@@ -69,7 +72,7 @@ bool systems_meant(const struct programs *programs) {
            (programs->state[0] != '\0' || find_file(programs->command, &file));
 }
 
-/* What `install` puts into a folder of its own (-p FOLDER) comes first: nothing is activated. */
+/* The folder that `install` uses (-p FOLDER) comes first, so no environment has to be activated. */
 static void add_path(const struct system_file *file, struct text *out) {
     const struct value install = value_of(file, "install");
     const char *folder = strstr(install.at, " -p "), *home = getenv("HOME"), *path = getenv("PATH");
@@ -105,51 +108,38 @@ static enum err write_call(const struct system_file *file, const char *command, 
 
 /* ---- is it installed? ------------------------------------------------------------------- */
 
-static enum err ask_version(const struct system_file *file, const char *command,
-                            struct process *out, struct err_info *info) {
-    char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
-    struct text path = text_in(variables, sizeof variables - 1);
-    text_add(&path, "PATH=");
-    add_path(file, &path);
-    *out = (struct process){ .in = -1, .out = -1, .variables = variables };
-    enum err err = programs_open(info);
-    if (err == ERR_NONE) err = write_call(file, command, "version", call, info);
-    if (err == ERR_NONE) err = process_start(out, &programs_launcher, call, info);
-    out->variables = NULL;
-    return err;
-}
-
-/* Closes the process.  False: something is missing, and *out has its last words. */
-static bool hear_version(struct process *process, struct text *out) {
-    const int64_t until_ns = sys_real_ns() + VERSION_NS;
-    enum process_read heard = PROCESS_NOTHING;
-    while (heard != PROCESS_ENDED && sys_real_ns() < until_ns) {
-        const char *line;
-        size_t length;
-        heard = process_read_line(process, &line, &length);
-        if (heard == PROCESS_LINE && out->length == 0) text_add_n(out, line, length);
-        if (heard == PROCESS_NOTHING) (void)sys_poll(NULL, 0, 5000000);
-    }
-    const bool installed = heard == PROCESS_ENDED && process->status == 0 && out->length > 0;
-    if (!installed) {
-        *out = text_in(out->at, out->bytes);
-        process_last_stderr(process, out);
-    }
-    process_close(process);
-    return installed;
-}
-
+/* Runs the file's `version`, and puts its first line into programs->system. */
 static enum err find_version(const struct system_file *file, struct programs *programs,
                              struct err_info *info) {
-    const struct value title = value_of(file, "system"), install = value_of(file, "install");
-    struct text said = text_local(150);
-    struct process process;
-    const enum err err = ask_version(file, programs->command, &process, info);
+    char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES] = "";
+    struct text path = text_in(variables, sizeof variables - 1), said = text_local(150);
+    struct process process = { .in = -1, .out = -1, .variables = variables };
+    text_add(&path, "PATH=");
+    add_path(file, &path);
+    enum err err = programs_open(info);
+    if (err == ERR_NONE) err = write_call(file, programs->command, "version", call, info);
+    if (err == ERR_NONE) err = process_start(&process, &programs_launcher, call, info);
     if (err != ERR_NONE) return err;
-    if (hear_version(&process, &said)) {
+
+    const int64_t until_ns = sys_real_ns() + VERSION_NS;
+    enum process_read got = PROCESS_NOTHING;
+    while (got != PROCESS_ENDED && sys_real_ns() < until_ns) {
+        const char *line;
+        size_t length;
+        got = process_read_line(&process, &line, &length);
+        if (got == PROCESS_LINE && said.length == 0) text_add_n(&said, line, length);
+        if (got == PROCESS_NOTHING) (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
+    }
+    if (got == PROCESS_ENDED && process.status == 0 && said.length > 0) {
         text_copy(programs->system, sizeof programs->system, said.at);
+        process_close(&process);
         return ERR_NONE;
     }
+
+    const struct value title = value_of(file, "system"), install = value_of(file, "install");
+    said = text_in(said.at, said.bytes);
+    process_last_stderr(&process, &said);
+    process_close(&process);
     if (file->builtin != NULL)
         return err_say(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
     return err_say(info, ERR_USAGE, "%s tells no `version` (%s)%s%s", title.at,
@@ -169,7 +159,7 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-/* The head's value for a setting of the same name; of `failover`, which has two, one. */
+/* A setting's default from the head.  `failover` has two: for short and for shipped timeouts. */
 static enum err read_default(const struct system_file *file, enum setting setting, bool shipped,
                              struct settings *out, struct err_info *info) {
     const struct value value = value_of(file, setting_word(setting));
@@ -180,16 +170,6 @@ static enum err read_default(const struct system_file *file, enum setting settin
         return ERR_NONE;
     return err_say(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
                    setting_word(setting), value.at, error.message);
-}
-
-static enum err check_commands(const struct system_file *file, const struct programs *programs,
-                               struct err_info *info) {
-    enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE && file->builtin == NULL) err = programs_find(programs->command, info);
-    if (err == ERR_NONE) err = programs_find(programs->state, info);
-    if (err == ERR_NONE && !text_equal(programs->client, "none"))
-        err = programs_find(programs->client, info);
-    return err;
 }
 
 enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info) {
@@ -206,8 +186,12 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     return err_say(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
     if (settings->engine != ENGINE_THREADS) return programs_refuse_system(info);
-    enum err err = check_commands(&file, programs, info);
-    for (size_t i = 0; err == ERR_NONE && i < sizeof defaults / sizeof defaults[0]; i++)
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE && file.builtin == NULL) err = programs_find(programs->command, info);
+    if (err == ERR_NONE) err = programs_find(programs->state, info);
+    if (err == ERR_NONE && !text_equal(programs->client, "none"))
+        err = programs_find(programs->client, info);
+    for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = read_default(&file, defaults[i], shipped, &own, info);
     if (err != ERR_NONE) return err;
     if (!settings_have(settings, SETTING_NODES)) settings->nodes = own.nodes;
@@ -243,4 +227,51 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                      i >= JOB_WRITE ? verbs[i] : "");
     }
     return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;
+}
+
+/* ---- a shell command in a member -------------------------------------------------------- */
+
+struct exec_job {
+    struct process process;
+};
+
+struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
+    struct text line = text_local(PROGRAM_COMMAND_BYTES);
+    text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
+              (long)getpid(), node_name(node), (long)getpid());
+    /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
+     * and cannot fill the disk.  The status goes round the pipe. */
+    text_add_argument(&line,
+                      "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
+    text_add_char(&line, ' ');
+    text_add_argument(&line, command);
+    struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
+    err_info_say(info, "no room for this command");
+    if (self != NULL && programs_open(info) == ERR_NONE &&
+        process_start(&self->process, &programs_launcher, line.at, info) == ERR_NONE)
+        return self;
+    exec_job_close(self);
+    return NULL;
+}
+
+void exec_job_close(struct exec_job *self) {
+    if (self == NULL) return;
+    const pid_t group = self->process.pid;
+    process_close(&self->process);
+    /* The shell is our orphan now.  Its node cannot end before it is waited for. */
+    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR)) continue;
+    free(self);
+}
+
+int exec_job_status(struct exec_job *self) {
+    process_reap(&self->process);
+    const int status = self->process.status;
+    if (self->process.pid == 0)
+        return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_SIGNAL_BASE + WTERMSIG(status);
+    process_trim_log(&self->process);
+    return -1;
+}
+
+void exec_job_output(const struct exec_job *self, struct text *path) {
+    process_log(&self->process, path);
 }
