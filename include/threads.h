@@ -15,6 +15,16 @@
 
 /* ==== The operating system.  Any thread may call these. */
 
+/* The browser build has no threads, processes, signals or log files.  A call that this constant
+ * makes dead needs no stand-in in src/web. */
+#ifdef __wasm__
+#define IN_BROWSER true
+#else
+#define IN_BROWSER false
+#endif
+/* Ends a sentence about what the browser cannot do. */
+#define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
+
 #define NS_PER_MS INT64_C(1000000)
 #define NS_PER_S INT64_C(1000000000)
 

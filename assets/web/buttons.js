@@ -1,4 +1,4 @@
-// The row of buttons, and the list behind "more".  What they are says src/web/buttons.c.
+// The row of buttons, and the list behind "more".  src/web/web_controls.c chooses them.
 import { beginTyping, isEmbedded } from './input.js';
 
 const SIGNS = { Up: '↑', Down: '↓', Left: '←', Right: '→' };

@@ -149,7 +149,7 @@ function explain(error, source) {
 
 const encoder = new TextEncoder();
 
-// The functions that src/web/programs.c calls.
+// The functions that src/web/web_system.c calls.
 //   programs  { name: source }
 //   hear      all may be missing: asked(line), which may throw, and answered() stand around a
 //             source; logged(line) is its console.log; failed({ text, line }) what it has thrown

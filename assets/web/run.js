@@ -27,7 +27,7 @@ const workerUrl = URL.createObjectURL(new Blob([textOf('worker')], { type: 'text
 //   programs          { name: source text } that nodes can run, beside raft.  With any, all that
 //                     is heard is a stranger's, for that code can forge it
 //   logged(line), failed({ text, line })  such code has called console.log, or has thrown
-//   frame(frame)      a screen, as src/web/frame.c writes it
+//   frame(frame)      a screen, as src/web/web_display.c writes it
 //   said(text, fd)    it has printed something
 //   saved(name, bytes), link(line)
 //   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().

@@ -173,7 +173,7 @@ function writeRow(div, pieces, before) {
 const linesOf = pieces =>
   pieces.map(piece => isLine(piece) ? piece[0] + piece[1] : columnsOf(piece)).join();
 
-// Shows a frame of src/web/frame.c, and touches only what has changed.
+// Shows a frame of src/web/web_display.c, and touches only what has changed.
 export function paint(frame) {
   if (frame.looks) {
     ({ looks, strokes, keyLook } = frame);

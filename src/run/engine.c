@@ -5,6 +5,10 @@
 
 #define WAIT_MAX_NS INT64_C(100000000)
 
+static bool has_cluster(const struct engine *self) {
+    return !IN_BROWSER && self->cluster != NULL;
+}
+
 /* ---- the simulator ---------------------------------------------------------------------- */
 
 static void enqueue(struct event_sink *sink, const struct event *event) {
@@ -133,6 +137,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
     *self = (struct engine){ .sink.put = enqueue };
     if (header->engine == ENGINE_SIM) return open_sim(self, header, clock);
+    if (IN_BROWSER) return err_say(&self->info, ERR_USAGE, "a page has no threads; " PAGE_ADVICE);
 
     enum err err;
     if (header->elect.system) {
@@ -152,7 +157,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
 enum err engine_open_recording(struct engine *self, const struct options *line,
                                struct trace_header *header) {
     *self = (struct engine){ 0 };
-    if (options_has(line, "follow")) return follow_open(self, line, header);
+    if (!IN_BROWSER && options_has(line, "follow")) return follow_open(self, line, header);
     self->recording = calloc(1, sizeof *self->recording);
     if (self->recording == NULL) return ERR_NO_MEMORY;
     const enum err err = recording_take(self->recording, line, &self->info);
@@ -163,10 +168,10 @@ enum err engine_open_recording(struct engine *self, const struct options *line,
 }
 
 void engine_close(struct engine *self) {
-    if (self->cluster != NULL) cluster_close(self->cluster);
+    if (has_cluster(self)) cluster_close(self->cluster);
     if (self->sim != NULL && self->ring->kind->close != NULL) self->ring->kind->close(self->ring);
     if (self->recording != NULL) recording_close(self->recording);
-    if (self->follow != NULL) follow_close(self->follow);
+    if (!IN_BROWSER && self->follow != NULL) follow_close(self->follow);
     free(self->sim);
     free(self->queue);
     free(self->recording);
@@ -192,8 +197,8 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
 enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
                                struct event *out) {
     if (self->sim != NULL) return next_of_sim(self, until_us, wait, out);
-    if (self->cluster != NULL) return next_of_cluster(self, until_us, wait, out);
-    if (self->follow != NULL) return follow_next(self, out);
+    if (has_cluster(self)) return next_of_cluster(self, until_us, wait, out);
+    if (!IN_BROWSER && self->follow != NULL) return follow_next(self, out);
     if (self->stopped) return ENGINE_END;
     self->recording->no_wait = !wait;
     const struct lines *file = &self->recording->lines;
@@ -204,30 +209,31 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
 
 int64_t engine_now_us(const struct engine *self) {
     if (self->sim != NULL) return self->ring->now_us;
-    if (self->cluster != NULL) return cluster_now_us(self->cluster);
-    return self->follow != NULL ? follow_now_us(self->follow) : self->recording->t_us;
+    if (has_cluster(self)) return cluster_now_us(self->cluster);
+    return !IN_BROWSER && self->follow != NULL ? follow_now_us(self->follow)
+                                               : self->recording->t_us;
 }
 
 void engine_submit(struct engine *self, const struct command *commands, int count) {
     if (self->stopped) return;
-    if (self->cluster != NULL) cluster_submit(self->cluster, commands, count);
+    if (has_cluster(self)) cluster_submit(self->cluster, commands, count);
     /* At the time of the last event taken, not the paced clock's: frame lengths must not matter. */
     for (int i = 0; self->sim != NULL && i < count; i++)
         sim_command(self->sim, &commands[i], &self->sink);
 }
 
 void engine_pause(struct engine *self, bool paused) {
-    if (self->cluster != NULL) cluster_pause(self->cluster, paused);
+    if (has_cluster(self)) cluster_pause(self->cluster, paused);
     if (self->paced) pacer_pause(&self->pacer, paused, sys_now_ns());
 }
 
 void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
-    if (self->cluster != NULL) cluster_speed(self->cluster, permille, change_us, then);
+    if (has_cluster(self)) cluster_speed(self->cluster, permille, change_us, then);
     if (self->paced) pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
 }
 
 void engine_run_for(struct engine *self, int64_t us) {
-    if (self->cluster != NULL) cluster_run_for(self->cluster, us);
+    if (has_cluster(self)) cluster_run_for(self->cluster, us);
     if (self->paced) pacer_run_for(&self->pacer, us, sys_now_ns());
 }
 
@@ -235,7 +241,7 @@ void engine_stop(struct engine *self, bool finished) {
     if (self->stopped) return;
     self->stopped = true;
     if (self->sim != NULL && finished && !has_failed(self)) sim_rest(self->sim, &self->sink);
-    if (self->cluster == NULL) return;
+    if (!has_cluster(self)) return;
     if (finished) cluster_rest(self->cluster);
     cluster_stop(self->cluster);
 }

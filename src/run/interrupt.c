@@ -22,6 +22,7 @@ static void on_alarm(int number) {
 }
 
 void signals_install(void) {
+    if (IN_BROWSER) return;
     static const int ending[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
     struct sigaction action = { .sa_handler = on_signal }; /* no SA_RESTART: waits must end */
     struct sigaction last = { .sa_handler = on_alarm };

@@ -206,7 +206,7 @@ enum err session_open(struct session *self, const struct session_options *option
 }
 
 bool session_renew(struct session *self) {
-    if (!follow_renew(&self->engine, &self->header)) return false;
+    if (IN_BROWSER || !follow_renew(&self->engine, &self->header)) return false;
     self->now_us = 0;
     self->pending_next = self->pending_count = 0;
     monitor_init(&self->monitor, &self->header, &self->sink);

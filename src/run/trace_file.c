@@ -151,7 +151,7 @@ static enum engine_answer next_of_trace(struct recording *self, struct event *ou
 enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
                                   struct err_info *info) {
     *err = ERR_NONE;
-    if (self->reader == NULL) {
+    if (IN_BROWSER || self->reader == NULL) {
         const enum engine_answer answer = next_of_trace(self, out, err, info);
         if (answer != ENGINE_EVENT) return answer;
     } else if (log_recording_next(self->told, out)) {
@@ -168,6 +168,7 @@ enum engine_answer recording_next(struct recording *self, struct event *out, enu
 
 void recording_close(struct recording *self) {
     lines_close(&self->lines);
+    if (IN_BROWSER) return;
     if (self->told != NULL) log_recording_close(self->told);
     if (self->account != NULL) account_close(self->account);
     free(self->told);
@@ -334,6 +335,14 @@ enum err recording_tell(struct recording *self) {
 }
 
 enum err recording_take(struct recording *self, const struct options *line, struct err_info *info) {
+    if (IN_BROWSER) {
+        enum content content;
+        if (!sniff(line->operands[0], &content)) return ERR_NO_MEMORY;
+        if (content == CONTENT_OTHER || line->operand_count > 1 || options_has(line, "follow"))
+            return err_say(info, ERR_USAGE, "a page has no log files; " PAGE_ADVICE);
+        return recording_open(self, line->operands[0], info);
+    }
+
     const char *trace;
     enum err err = read_operands(self, line, true, &trace, info);
     if (err == ERR_NONE && trace == NULL) {

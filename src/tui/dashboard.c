@@ -51,8 +51,7 @@ const char *why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
     if (d->playhead.past || d->session->recorded) return why_no_branch(d);
     if (!d->ended) return NULL;
-    return display_is_page() ? "the run is over: :restart starts again"
-                             : "the run is over: q leaves";
+    return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q leaves";
 }
 
 bool may_act(struct dashboard *d) {
@@ -83,7 +82,7 @@ void show_moment(struct dashboard *d) {
 
 void layout_of(const struct dashboard *d, struct layout *out) {
     layout_compute(d->rows, d->cols, d->view->nodes, reader_rows(d), out);
-    if (display_is_page()) out->message.rows += out->footer.rows; /* it has buttons instead */
+    if (IN_BROWSER) out->message.rows += out->footer.rows; /* it has buttons instead */
     if (!d->projector) return;
     out->body.rows += out->timeline.rows;
     out->reader.row += out->timeline.rows;

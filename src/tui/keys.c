@@ -155,7 +155,7 @@ static void leave(struct dashboard *d, int code) {
 
 void key_quit(struct dashboard *d, int code) {
     (void)code;
-    if (display_is_page()) answer_refuse(d, "close the tab to quit; :restart starts over");
+    if (IN_BROWSER) answer_refuse(d, "close the tab to quit; :restart starts over");
     else d->over = true;
 }
 
@@ -307,8 +307,7 @@ static int collect(const struct dashboard *d, const struct page *page, bool shar
                    const struct key *out[KEYS_MAX]) {
     const bool logs = d != NULL && d->view->header.elect.logs;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
-    const unsigned absent =
-        (display_is_page() ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
+    const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
     const struct key *const of_full_pages = logs ? logs_keys : full_keys;
     const struct key *const tables[] = {
         page->keys,

@@ -105,7 +105,7 @@ static void fill(struct menu *menu, const char *search) {
     for (int i = 0; i < builtin_count; i++) {
         const bool done = progress_has(&builtins[i]);
         const char *mark = done ? "✓" : " ";
-        if (display_is_page() && text_equal(builtins[i].section, "exercises")) continue; /* grade */
+        if (IN_BROWSER && text_equal(builtins[i].section, "exercises")) continue; /* grade */
         (void)add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
         if (at == 0 && !done && *search == '\0') at = menu->count - 1;
     }

@@ -93,7 +93,7 @@ static bool prepare(struct next_run *self) {
                            "--do and --at need the simulator: not --engine threads, and no real "
                            "system");
     }
-    if (display_is_page() && self->header.engine != ENGINE_SIM)
+    if (IN_BROWSER && self->header.engine != ENGINE_SIM)
         setup_complain(wrong, EXIT_USAGE, 0, 0, "a page has no threads; " PAGE_ADVICE);
 
     if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {

@@ -174,10 +174,9 @@ static void draw_too_small(const struct dashboard *d, const struct layout *layou
     const struct rect rect = { 0, 0, cells->rows, cells->cols };
     const bool refused = d->answer_bad && d->answer[0] != '\0';
     struct text has = text_local(48), needs = text_local(48);
-    text_addf(&has, "%s is %dx%d,", display_is_page() ? "the page" : "terminal", rect.cols,
-              rect.rows);
+    text_addf(&has, "%s is %dx%d,", IN_BROWSER ? "the page" : "terminal", rect.cols, rect.rows);
     text_addf(&needs, "needs at least %dx%d", layout->cols_needed, layout->rows_needed);
-    const char *lines[] = { has.at, needs.at, display_is_page() ? "" : "q quits" };
+    const char *lines[] = { has.at, needs.at, IN_BROWSER ? "" : "q quits" };
     if (text_columns(needs.at) > rect.cols) {
         lines[0] = "needs";
         lines[1] = strrchr(needs.at, ' ') + 1;
@@ -228,7 +227,7 @@ void screen_draw(struct dashboard *d) {
         d->page->draw(d, &layout, cells);
         notes_draw(d, &layout, cells);
         timeline_draw(d, &layout, cells);
-        if (!display_is_page()) draw_footer(d, layout.footer, cells); /* a browser has buttons */
+        if (!IN_BROWSER) draw_footer(d, layout.footer, cells); /* a browser has buttons */
         for (int i = 0; i < d->on_top_count; i++) {
             if (d->on_top[i]->draw != NULL) d->on_top[i]->draw(d, &layout, cells);
         }

@@ -114,7 +114,6 @@ void key_worlds_choose(struct dashboard *d, int code) {
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);
     menu_add(menu, "another...",
-             display_is_page()
-                 ? "Type its settings: lease 4s, nodes 3"
-                 : "Type a program's command, or settings: python3 node.py, lease 4s");
+             IN_BROWSER ? "Type its settings: lease 4s, nodes 3"
+                        : "Type a program's command, or settings: python3 node.py, lease 4s");
 }

@@ -2,9 +2,7 @@
 #ifndef WEB_PAGE_H
 #define WEB_PAGE_H
 
-#include <stdbool.h>
-#include <stddef.h>
-
+#include "tui/dashboard.h"
 #include "tui/terminal/display.h"
 
 #ifdef __wasm__
@@ -23,8 +21,19 @@ OF_PAGE("size") void page_size(int *rows, int *cols);
 OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
 /* Has the page shown the last frame? */
 OF_PAGE("ready") bool page_is_ready(void);
-/* json: as frame_write() makes it. */
+/* json: see frame_write() in web_display.c. */
 OF_PAGE("frame") void page_frame(const char *json, size_t length);
 OF_PAGE("link") void page_link(const char *line, size_t length);
+
+/* ---- parts of a frame (web_controls.c) */
+
+/* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;
+ * "course", "link": the KEY for each, or "" while there is none;
+ * "more": all that is of use now, [[KEY...], WORD, HELP].  A KEY is a name of code_name(). */
+void buttons_write(struct dashboard *d, struct writer *json);
+
+/* "says": sentences about the current state.  A screen reader speaks the new ones, so none
+ * of them changes with time alone. */
+void spoken_write(const struct dashboard *d, bool keyed, struct writer *json);
 
 #endif

@@ -1,36 +1,24 @@
-/* Logs that still grow: their whole past is told anew, and the screen stays where it was. */
+/* Logs that still grow.  New lines can change the past, so the history is rebuilt; the screen keeps
+ * its time, its selected member and its picked events. */
 #include "tui/logs/logs.h"
 
-/* A place between events that outlasts their numbers. */
-struct place {
-    int64_t logs_us; /* on the clock of the logs; TIME_PAST: before all */
-    size_t later;    /* events of that moment that come behind it */
-};
-
-/* Behind so many events. */
-static struct place place_of(const struct history *history, int64_t began_us, size_t count) {
-    static struct event event;
-    if (!history_has(history, count - 1)) return (struct place){ TIME_PAST, 0 };
-    const int64_t t_us = history_get(history, count - 1, &event)->t_us;
-    return (struct place){ began_us + t_us, history_until(history, t_us) - count };
-}
-
-static size_t count_at(const struct history *history, int64_t began_us, struct place place) {
-    if (place.logs_us == TIME_PAST) return history->first;
-    const size_t before = history_until(history, place.logs_us - began_us - 1);
-    const size_t count = history_until(history, place.logs_us - began_us);
-    return count > before + place.later ? count - place.later : count;
-}
-
-/* The past that goes. */
+/* The history that is being replaced. */
 struct old {
     struct playhead playhead;
     struct logs_header logs;
 };
 
+/* Maps a position (a count of events) from the old history to the new one.  It keeps its time in
+ * the logs, and the number of events of that same moment that follow it. */
 static size_t find_count(const struct dashboard *d, const struct old *old, size_t count) {
-    return count_at(&d->playhead.history, d->session->header.logs.began_us,
-                    place_of(&old->playhead.history, old->logs.began_us, count));
+    static struct event event;
+    const struct history *was = &old->playhead.history, *is = &d->playhead.history;
+    if (!history_has(was, count - 1)) return is->first;
+    const int64_t was_us = history_get(was, count - 1, &event)->t_us;
+    const int64_t t_us = old->logs.began_us + was_us - d->session->header.logs.began_us;
+    const size_t later = history_until(was, was_us) - count;
+    const size_t before = history_until(is, t_us - 1), until = history_until(is, t_us);
+    return until > before + later ? until - later : until;
 }
 
 /* False: there is no such event any more. */
@@ -39,19 +27,17 @@ static bool find_event(const struct dashboard *d, const struct old *old, size_t 
     return history_has(&d->playhead.history, *number);
 }
 
-static uint8_t find_member(const struct dashboard *d, const struct old *old, uint8_t member) {
-    const struct trace_header *header = &d->session->header;
-    for (uint8_t i = 0; member < NODES_MAX && i < header->elect.nodes; i++) {
-        if (text_equal(header->logs.name[i], old->logs.name[member])) return i;
-    }
-    return member < header->elect.nodes ? member : 0;
-}
-
-static void look_as_before(struct dashboard *d, const struct old *old) {
+static void restore_view(struct dashboard *d, const struct old *old) {
     const struct playhead *was = &old->playhead;
     struct playhead *is = &d->playhead;
     const int64_t shift_us = old->logs.began_us - d->session->header.logs.began_us;
-    d->selected = find_member(d, old, d->selected);
+    const struct trace_header *header = &d->session->header;
+    uint8_t named = 0;
+    while (named < header->elect.nodes && d->selected < NODES_MAX &&
+           !text_equal(header->logs.name[named], old->logs.name[d->selected]))
+        named++;
+    if (named < header->elect.nodes && d->selected < NODES_MAX) d->selected = named;
+    else if (d->selected >= header->elect.nodes) d->selected = 0;
     for (const struct page *const *page = logs_pages; *page != NULL; page++) {
         if ((*page)->event != NULL) (void)find_event(d, old, (*page)->event);
     }
@@ -64,7 +50,7 @@ static void look_as_before(struct dashboard *d, const struct old *old) {
     if (was->folded == was->mark_end && find_event(d, old, &is->mark)) is->mark_end = is->folded;
 }
 
-/* The past reaches up to the present, however long ago its last event was. */
+/* Extends the timeline to the present, however old the last event is. */
 static void reach_present(struct dashboard *d) {
     const int64_t now_us = engine_now_us(&d->session->engine);
     if (now_us <= d->playhead.last_us) return;
@@ -92,7 +78,7 @@ void follow_logs(struct dashboard *d) {
     follow_session(d, &d->playhead, session);
     while (session_next(session, false, &event) == ENGINE_EVENT) continue;
     reach_present(d);
-    look_as_before(d, &old);
+    restore_view(d, &old);
     playhead_close(&old.playhead);
     d->changed = true;
 }

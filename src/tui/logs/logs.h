@@ -1,6 +1,6 @@
-/* tui/logs/logs.h - the pages where a recording is made of log files (trace/logged.c).
+/* tui/logs/logs.h - the pages for a recording that is made of log files.
  *
- * Logs tell of no links, leases or heartbeats, and of times only roughly: so these pages draw less
+ * Logs show no links, leases or heartbeats, and only rough times.  So these pages draw less
  * than the others, and say more in words.
  */
 #ifndef TUI_LOGS_LOGS_H
@@ -9,32 +9,35 @@
 #include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
 
-/* In the place of the list of pages, and of the keys that all full pages share. */
+/* These replace the list of pages, and the keys that all full pages share. */
 extern const struct page *const logs_pages[];
 extern const struct page logs_main_page, logs_lanes_page, logs_members_page;
 extern const struct key logs_keys[];
-/* In the place of title_draw() and status_draw(). */
+/* Replaces title_draw() and status_draw(). */
 page_function logs_status_draw;
 
-/* ---- keys */
+/* ---- events */
 
-/* The event that a page points at; of the history.  Its count: there is none. */
+/* The number of the event that the page on top points at; the history's count if there is none. */
 size_t logs_pointed_at(const struct dashboard *d);
-/* The last one that is listed, before event `end` of the history; its count: there is none. */
+/* The same for the last log event before number `end`. */
 size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out);
 
-/* ---- what they draw with */
+/* ---- drawing */
 
-/* The incident that is shown, with what is still to come of it. */
+/* The incident that is shown, including its future steps. */
 struct story logs_story(const struct dashboard *d);
-/* The members' names, as long as they are everywhere on this screen. */
+/* The members' names, shortened to the length used on this screen. */
 struct names logs_names(const struct dashboard *d);
-enum style logs_style(const struct logged_member *member);
-enum style logs_tone_style(enum tone tone);
+/* By enum member_status. */
+extern const struct member_look {
+    enum style style;
+    const char *lane; /* its glyph in the space-time diagram */
+} member_looks[MEMBER_COUNT];
 /* The time of an event in so many columns, with fewer digits if need be. */
 void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
                     struct cells *cells);
-/* Its sign and its words, fewer if need be.  ahead: it is still to come. */
+/* Its sign and its text, shortened if need be.  ahead: it lies in the future. */
 void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
                      struct rect rect, struct cells *cells);
 

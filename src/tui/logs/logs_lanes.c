@@ -1,6 +1,5 @@
 /* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
  * far apart they are: a row of its own says how long nothing happened. */
-#include "tui/draw/draw.h"
 #include "tui/logs/logs.h"
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
@@ -21,7 +20,7 @@ struct lanes {
 
 /* ---- which events ---------------------------------------------------------------------------- */
 
-/* Zoom 0 shows the beats of the story and messages with both ends; nearer all, farther marks. */
+/* Zoom 0 shows the story's steps and messages with both ends; 1 shows all, -1 only the marks. */
 static bool is_shown(const struct event *event) {
     if (event->kind != EVENT_LOG) return false; /* a violation only repeats its cause */
     const bool arrow = event->logged.caused && shown.zoom == 0;
@@ -56,18 +55,18 @@ size_t logs_pointed_at(const struct dashboard *d) {
     return history_has(history, number) ? number : history->count;
 }
 
-static bool pauses(const struct dashboard *d, int64_t from_us, int64_t to_us) {
+static bool is_gap(const struct dashboard *d, int64_t from_us, int64_t to_us) {
     return to_us - from_us >= PAUSE_US || !logs_same_day(&d->view->header.logs, from_us, to_us);
 }
 
-/* Goes so many rows from the event, or as far as there are events; returns how many. */
+/* Moves *number by at most so many rows; returns how many it went. */
 static int walk(const struct dashboard *d, size_t *number, bool forward, int rows) {
     static struct event event;
     int64_t t_us = history_get(&d->playhead.history, *number, &event)->t_us;
     for (int gone = 0;; t_us = event.t_us) {
         const size_t next = neighbour(d, *number, forward, &event);
         if (next == d->playhead.history.count) return gone;
-        const int step = 1 + (forward ? pauses(d, t_us, event.t_us) : pauses(d, event.t_us, t_us));
+        const int step = 1 + (forward ? is_gap(d, t_us, event.t_us) : is_gap(d, event.t_us, t_us));
         if (gone + step > rows) return gone;
         gone += step;
         *number = next;
@@ -80,29 +79,12 @@ static int col_of(const struct lanes *lanes, int node) {
     return lanes->first_col + node * lanes->spacing;
 }
 
-static const char *lane_glyph(const struct logged_member *member) {
-    switch ((int)member->standing) {
-    case MEMBER_LEADER:
-    case MEMBER_HEARSAY: return "█";
-    case MEMBER_POWERLESS: return "░";
-    case MEMBER_CANDIDATE:
-    case MEMBER_ELECTED: return "┃";
-    case MEMBER_PAUSED:
-    case MEMBER_FROZEN: return "‖";
-    case MEMBER_STOPPED:
-    case MEMBER_DEAD: return "·";
-    case MEMBER_UNKNOWN:
-    case MEMBER_SILENT: return "┊";
-    default: return "│";
-    }
-}
-
 static void draw_lanes(const struct lanes *lanes, const struct state *state, int row) {
     for (int node = 0; node < state->elect.nodes; node++) {
         const struct logged_member *member = &state->logs.member[node];
         const int col = col_of(lanes, node);
-        (void)cells_text(lanes->cells, lanes->rect, row, col, logs_style(member),
-                         lane_glyph(member));
+        (void)cells_text(lanes->cells, lanes->rect, row, col, member_looks[member->standing].style,
+                         member_looks[member->standing].lane);
         if (member_status_info[member->standing].inferred || member->cut_off)
             cells_put(lanes->cells, lanes->rect, row, col + 1, '?', STYLE_DIM);
     }
@@ -113,10 +95,11 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
     const int step = to > from ? 1 : -1;
     struct text word = text_local(EVENT_WORD_BYTES);
     for (int col = from + step; col != to; col += step) {
-        if (cells_at(lanes->cells, lanes->rect, row, col) != ' ' && col + step != to) continue;
-        const uint32_t rune = col + step != to ? 0x2500 : step > 0 ? 0x25b8 : 0x25c2; /* ─ ▸ ◂ */
-        cells_put(lanes->cells, lanes->rect, row, col, rune, STYLE_TOKEN_ELECTION);
+        if (cells_at(lanes->cells, lanes->rect, row, col) == ' ')
+            cells_put(lanes->cells, lanes->rect, row, col, U'─', STYLE_TOKEN_ELECTION);
     }
+    cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂',
+              STYLE_TOKEN_ELECTION);
     text_addf(&word, "%s", event->word);
     const int cols = text_columns(word.at);
     if (cols + 4 > lanes->spacing) return;
@@ -124,23 +107,7 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
                      STYLE_TOKEN_ELECTION, word.at);
 }
 
-/* "3 d later, 2026-12-26" */
-static void draw_pause(const struct lanes *lanes, int64_t from_us, int64_t to_us, int row) {
-    const struct logs_header *logs = &lanes->d->view->header.logs;
-    struct text words = text_local(WORDS_BYTES);
-    const bool same_day = logs_same_day(logs, from_us, to_us);
-    for (int col = 1; col < lanes->time_cols; col++) {
-        cells_put(lanes->cells, lanes->rect, row, col, 0x254c, STYLE_FRAME);
-    }
-    words_add_duration(&words, to_us - from_us);
-    text_add(&words, same_day ? " later" : " later, ");
-    if (!same_day) logs_add_date(logs, to_us, &words);
-    draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,
-                  lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.at);
-}
-
-/* Below "10:43.687" a coarser "10:43.6" would seem to be earlier.  above: the last that was drawn.
- */
+/* A coarser "10:43.6" below "10:43.687" would look earlier.  above: the last time drawn. */
 static void draw_time(const struct lanes *lanes, const struct event *event, int row,
                       struct text *above) {
     struct text time = text_local(LOGGED_TIME_COLS + 1);
@@ -167,7 +134,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
-                         logs_style(&after->logs.member[node]), logged_sign(event));
+                         member_looks[after->logs.member[node].standing].style, logged_sign(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);
@@ -196,9 +163,21 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
         if (number == cursor) cells_mark(lanes->cells, lanes->rect, row, 0, lanes->time_cols, true);
         number = neighbour(d, number, true, &event);
         if (number == history->count) return;
-        if (!pauses(d, t_us, event.t_us) || ++row == rows) continue;
+        if (!is_gap(d, t_us, event.t_us) || ++row == rows) continue;
         draw_lanes(lanes, after, row);
-        draw_pause(lanes, t_us, event.t_us, row);
+
+        /* "3 d later, 2026-12-26" */
+        const struct logs_header *logs = &lanes->d->view->header.logs;
+        struct text words = text_local(WORDS_BYTES);
+        const bool same_day = logs_same_day(logs, t_us, event.t_us);
+        for (int col = 1; col < lanes->time_cols; col++) {
+            cells_put(lanes->cells, lanes->rect, row, col, U'╌', STYLE_FRAME);
+        }
+        words_add_duration(&words, event.t_us - t_us);
+        text_add(&words, same_day ? " later" : " later, ");
+        if (!same_day) logs_add_date(logs, event.t_us, &words);
+        draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,
+                      lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.at);
     }
 }
 
@@ -215,30 +194,6 @@ static void place_lanes(struct lanes *lanes) {
     lanes->spacing = wanted > SPACING_OF_ARROWS ? wanted : SPACING_OF_ARROWS;
     if (lanes->spacing > most) lanes->spacing = most > SPACING_MIN ? most : SPACING_MIN;
     lanes->words_col = col_of(lanes, nodes - 1) + (lanes->spacing > 2 ? 3 : 2);
-}
-
-/* Where no name fits, the key that selects the member stands for it. */
-static void draw_head(const struct lanes *lanes, struct rect rect) {
-    const struct dashboard *d = lanes->d;
-    struct names names;
-    names_fit(&names, &d->view->header, lanes->spacing - 1);
-    for (uint8_t node = 0; node < d->view->nodes; node++) {
-        const char digit[] = { (char)('0' + (node + 1) % 10), '\0' };
-        cells_begin(lanes->cells, CLICK_NODE, node);
-        (void)cells_text(lanes->cells, rect, 0, col_of(lanes, node),
-                         node == d->selected ? STYLE_KEY : STYLE_TITLE,
-                         names_cols(&names) < lanes->spacing ? names.of[node] : digit);
-    }
-    cells_end(lanes->cells);
-}
-
-/* The line that the event comes from. */
-static void draw_source(const struct event *event, struct rect rect, struct cells *cells) {
-    struct text words = text_local(WORDS_BYTES);
-    if (event->kind != EVENT_LOG || event->logged.text[0] == '\0') return;
-    text_addf(&words, "%s%s:%u  %s", event->logged.inferred ? "inferred from " : "",
-              event->logged.file, event->line, event->logged.text);
-    (void)draw_lines(cells, rect, 0, STYLE_TITLE, words.at);
 }
 
 static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -260,15 +215,31 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
                                      rect.cols } };
     if (rect.rows < 1) return;
     place_lanes(&lanes);
-    draw_head(&lanes, rect);
+
+    /* If the names do not fit, each member's key is shown instead. */
+    struct names names;
+    names_fit(&names, &d->view->header, lanes.spacing - 1);
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
+        const char digit[] = { (char)('0' + (node + 1) % 10), '\0' };
+        cells_begin(cells, CLICK_NODE, node);
+        (void)cells_text(cells, rect, 0, col_of(&lanes, node),
+                         node == d->selected ? STYLE_KEY : STYLE_TITLE,
+                         names_cols(&names) < lanes.spacing ? names.of[node] : digit);
+    }
+    cells_end(cells);
     if (any && lanes.rect.rows > 0) draw_rows(&lanes, cursor);
     if (words_rows == 0) return;
     const struct rect words = { rect.row + rect.rows - words_rows, rect.col, 1, rect.cols };
     draw_text_cut(cells, words, 0, 1, rect.cols - 2, STYLE_FRAME,
                   "█ can act  ░ only says so  ┃ candidate  · down  ┊ unknown  ? ~ inferred");
-    if (any)
-        draw_source(&event, (struct rect){ words.row + 1, rect.col, SOURCE_ROWS, rect.cols },
-                    cells);
+
+    /* The log line that the picked event comes from. */
+    if (!any || event.kind != EVENT_LOG || event.logged.text[0] == '\0') return;
+    struct text source = text_local(WORDS_BYTES);
+    text_addf(&source, "%s%s:%u  %s", event.logged.inferred ? "inferred from " : "",
+              event.logged.file, event.line, event.logged.text);
+    (void)draw_lines(cells, (struct rect){ words.row + 1, rect.col, SOURCE_ROWS, rect.cols }, 0,
+                     STYLE_TITLE, source.at);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */
@@ -306,13 +277,13 @@ static bool is_picked(const struct dashboard *d) {
     return shown.picked && history_has(&d->playhead.history, shown.pick);
 }
 
-static void follow(struct dashboard *d, int code) {
+static void key_follow(struct dashboard *d, int code) {
     (void)d;
     (void)code;
     shown.picked = false;
 }
 
-static void go_there(struct dashboard *d, int code) {
+static void key_go_there(struct dashboard *d, int code) {
     static struct event event;
     (void)code;
     if (!is_picked(d)) return;
@@ -322,12 +293,12 @@ static void go_there(struct dashboard *d, int code) {
 
 static const struct key keys[] = {
     { "Up Down", key_lanes_move, "pick", .help = "the event before or after" },
-    { "Enter", go_there, "go there", "look at the members as they were at the picked event",
+    { "Enter", key_go_there, "go there", "look at the members as they were at the picked event",
       .useful = is_picked },
     { "Z X", key_lanes_zoom, "more, less", "more lines of the logs, or fewer", .also = "x" },
     { "PgUp PgDn", key_lanes_move, "scroll", "earlier, later; Home: the beginning",
       .also = "WheelUp WheelDown Home" },
-    { "End", follow, "follow", .help = "follow what happens; pick nothing" },
+    { "End", key_follow, "follow", .help = "follow what happens; pick nothing" },
     { "Left Right", key_select, .help = "select another member" },
     { 0 },
 };

@@ -1,14 +1,73 @@
-/* Logs: the main page, and the table of members.
+/* Logs: the main page, the table of members, the rows around every page, and the shared keys.
  *
- * Names are long and the story is what matters: the panels stand on the ring only where that leaves
- * room for whole sentences; else side by side above the story, or one to a line. */
-#include "tui/draw/draw.h"
+ * Names are long and the story is what matters: the panels go on the ring only if that leaves room
+ * for whole sentences.  Otherwise they go side by side above the story, or one to a line. */
 #include "tui/logs/logs.h"
 #include "tui/pages/scene.h"
 
-enum { WORDS_BYTES = 200, STAND_COLS = 10, TIME_COLS = 9 };
+enum { WORDS_BYTES = 400, STATUS_COLS = 10, TIME_COLS = 9 };
 
-/* What is drawn of all members. */
+/* ---- what pages draw with -------------------------------------------------------------------- */
+
+struct names logs_names(const struct dashboard *d) {
+    enum { LEAST = 8, MOST = 26 };
+
+    struct names names;
+    names_fit(&names, &d->view->header, clamp(d->cols / 5, LEAST, MOST));
+    return names;
+}
+
+const struct member_look member_looks[MEMBER_COUNT] = {
+    [MEMBER_UNKNOWN] = { STYLE_DIM, "┊" },       [MEMBER_WATCHER] = { STYLE_DIM, "│" },
+    [MEMBER_STARTED] = { STYLE_DIM, "│" },       [MEMBER_FOLLOWER] = { STYLE_FOLLOWER, "│" },
+    [MEMBER_CANDIDATE] = { STYLE_ELECTED, "┃" }, [MEMBER_ELECTED] = { STYLE_ELECTED, "┃" },
+    [MEMBER_LEADER] = { STYLE_LEADER, "█" },     [MEMBER_HEARSAY] = { STYLE_LEADER, "█" },
+    [MEMBER_POWERLESS] = { STYLE_WARN, "░" },    [MEMBER_STOPPED] = { STYLE_DOWN, "·" },
+    [MEMBER_PAUSED] = { STYLE_STALLED, "‖" },    [MEMBER_DEAD] = { STYLE_DOWN, "·" },
+    [MEMBER_FROZEN] = { STYLE_STALLED, "‖" },    [MEMBER_SILENT] = { STYLE_WARN, "┊" },
+};
+
+static const enum style tone_styles[] = {
+    [TONE_CALM] = STYLE_LEADER, [TONE_WARN] = STYLE_WARN, [TONE_BAD] = STYLE_BAD
+};
+
+void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
+                    struct cells *cells) {
+    struct text time = text_local(LOGGED_TIME_COLS + 1);
+    logged_add_time(&d->view->header.logs, event, &time);
+    (void)cells_text(cells, rect, 0, 0, STYLE_DIM, time.at);
+}
+
+void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
+                     struct rect rect, struct cells *cells) {
+    const struct names names = logs_names(d);
+    struct text words = text_local(WORDS_BYTES);
+    logged_say(&d->view->header, &names, event, false, &words);
+    if (text_columns(words.at) > rect.cols - 2) {
+        words = text_in(words.at, words.bytes);
+        logged_say(&d->view->header, &names, event, true, &words);
+    }
+    const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
+    const char *sign = logged_sign(event);
+    enum style style = logged_weight(event) == WEIGHT_MARK ? STYLE_WARN : STYLE_DIM;
+    if (ahead) style = STYLE_DIM;
+    else if (event->kind != EVENT_LOG || event->logged.what == LOGGED_TWO_ACT) style = STYLE_BAD;
+    else if (text_equal(sign, "★")) style = STYLE_LEADER;
+    else if (text_equal(sign, "●")) style = STYLE_FOLLOWER;
+    else if (text_equal(sign, "◆")) style = STYLE_ELECTED;
+    (void)cells_text(cells, rect, 0, 0, style, sign);
+    draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.at);
+}
+
+size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {
+    const struct history *history = &d->playhead.history;
+    do {
+        end = history_find(history, HISTORY_TURNS, end, false, out);
+    } while (end < history->count && out->kind != EVENT_LOG);
+    return end;
+}
+
+/* What the drawing of every member needs. */
 struct show {
     const struct dashboard *d;
     const struct view *view;
@@ -16,18 +75,14 @@ struct show {
     struct cells *cells;
 };
 
-static const struct logged_member *member_of(const struct show *show, uint8_t node) {
-    return &show->view->state->logs.member[node];
-}
-
 /* ---- a member -------------------------------------------------------------------------------- */
 
 /* "▸name ★ leader", the sign in column `sign_col` or behind the name.  Returns the column behind
  * it; 0: there was no room for the word. */
 static int draw_head(const struct show *show, uint8_t node, struct rect rect, int sign_col) {
-    const struct logged_member *member = member_of(show, node);
+    const struct logged_member *member = &show->view->state->logs.member[node];
     const bool selected = show->d->selected == node;
-    const enum style style = logs_style(member);
+    const enum style style = member_looks[member->standing].style;
     const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
     if (sign_col < cols + 2) sign_col = cols + 2;
@@ -56,8 +111,8 @@ static void draw_remark(const struct show *show, uint8_t node, struct rect rect,
     draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.at);
 }
 
-/* Where it is too long for one member, it is shorter for all. */
-static void draw_heard(const struct show *show, uint8_t node, struct rect rect, int row) {
+/* When the member last logged.  If the text is too long for one member, it is shortened for all. */
+static void draw_last_seen(const struct show *show, uint8_t node, struct rect rect, int row) {
     static const char last[] = "last ";
     struct text words = text_local(WORDS_BYTES);
     bool shorter = false;
@@ -72,9 +127,9 @@ static void draw_heard(const struct show *show, uint8_t node, struct rect rect, 
                   words.at + (shorter ? sizeof last - 1 : 0));
 }
 
-/* What is inferred has a frame of dashes. */
+/* A member whose status is inferred gets a dashed frame. */
 static void draw_panel(const struct show *show, uint8_t node, struct rect outer) {
-    const struct logged_member *member = member_of(show, node);
+    const struct logged_member *member = &show->view->state->logs.member[node];
     const struct logs_state *logs = &show->view->state->logs;
     const struct rect inside = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     const enum style frame = set_has(logs->two_act, node) ? STYLE_BAD
@@ -86,8 +141,8 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
     draw_erase(show->cells, outer);
     (void)draw_frame(show->cells, outer, true, frame, "", "");
     for (int col = 1; dashed && col < outer.cols - 1; col++) {
-        cells_put(show->cells, outer, 0, col, 0x254c, frame);
-        cells_put(show->cells, outer, outer.rows - 1, col, 0x254c, frame);
+        cells_put(show->cells, outer, 0, col, U'╌', frame);
+        cells_put(show->cells, outer, outer.rows - 1, col, U'╌', frame);
     }
     if (member->cut_off)
         draw_text_right(show->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN,
@@ -99,19 +154,19 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
     const int row = first.length > 0;
     draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.at);
     if (row < inside.rows - 1) draw_remark(show, node, inside, row);
-    if (row < inside.rows) draw_heard(show, node, inside, inside.rows - 1);
+    if (row < inside.rows) draw_last_seen(show, node, inside, inside.rows - 1);
     cells_end(show->cells);
 }
 
-/* The same in a line; of term, remark and when it was heard of as much as fits. */
+/* The same in one line, with as much of term, remark and last log line as fits. */
 static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
-    enum { TERM_COLS = 12, REMARK_COLS = 19, HEARD_COLS = 20 };
+    enum { TERM_COLS = 12, REMARK_COLS = 19, SEEN_COLS = 20 };
     const int name_cols = names_cols(&show->names);
     const int remark_cols = name_cols + 9 > REMARK_COLS ? name_cols + 9 : REMARK_COLS;
     struct text term = text_local(WORDS_BYTES);
     cells_begin(show->cells, CLICK_NODE, node);
     (void)draw_head(show, node, rect, name_cols + 2);
-    const int head_cols = name_cols + STAND_COLS + 5;
+    const int head_cols = name_cols + STATUS_COLS + 5;
     rect.col += head_cols;
     rect.cols -= head_cols;
     if (rect.cols >= TERM_COLS + remark_cols) {
@@ -120,13 +175,13 @@ static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
         rect.col += TERM_COLS;
         rect.cols -= TERM_COLS;
     }
-    if (member_of(show, node)->cut_off)
+    if (show->view->state->logs.member[node].cut_off)
         draw_text_cut(show->cells, rect, 0, 0, rect.cols, STYLE_WARN,
                       rect.cols > 15 ? LOGS_CUT_OFF : "cut off?");
     else if (rect.cols > 3) draw_remark(show, node, rect, 0);
     rect.col += remark_cols;
     rect.cols -= remark_cols;
-    if (rect.cols >= HEARD_COLS) draw_heard(show, node, rect, 0);
+    if (rect.cols >= SEEN_COLS) draw_last_seen(show, node, rect, 0);
     cells_end(show->cells);
 }
 
@@ -138,7 +193,8 @@ static int draw_lines_of_members(const struct show *show, struct rect rect) {
     return show->view->nodes;
 }
 
-/* ---- what lies between them ------------------------------------------------------------------ */
+/* ---- headline and story ---- ------------------------------------------------------------------
+ */
 
 static struct rect below(struct rect rect, int rows) {
     return (struct rect){ rect.row + rows, rect.col, rect.rows - rows, rect.cols };
@@ -150,7 +206,7 @@ static void draw_headline(const struct show *show, struct rect rect) {
     for (int i = 0; i < HEADLINE_LINES && i < rect.rows; i++) {
         const int left = (rect.cols - text_columns(situation.says[i])) / 2;
         draw_text_cut(show->cells, rect, i, left > 0 ? left : 0, rect.cols,
-                      i == 0 ? logs_tone_style(situation.tone) : STYLE_PLAIN, situation.says[i]);
+                      i == 0 ? tone_styles[situation.tone] : STYLE_PLAIN, situation.says[i]);
     }
 }
 
@@ -158,8 +214,8 @@ struct story logs_story(const struct dashboard *d) {
     enum { AHEAD_MAX = 2000 }; /* events */
     static struct moment moment;
     static struct story whole;
-    static uint64_t run; /* of which history that is, */
-    static size_t end;   /* and after how many of its events */
+    static uint64_t run; /* `whole` is cached for this history, */
+    static size_t end;   /* up to so many of its events */
     const struct history *history = &d->playhead.history;
     const struct story *begun = &d->view->story;
     const size_t shown = shown_events(d);
@@ -171,13 +227,13 @@ struct story logs_story(const struct dashboard *d) {
     for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
         const struct story *later = &history_view(history, &moment, end + 1)->story;
         if (later->step[0].first != begun->step[0].first) break;
-        if (later->count == STORY_STEPS_MAX) break; /* what has come would be dropped for it */
+        if (later->count == STORY_STEPS_MAX) break; /* earlier steps would be dropped */
         whole = *later;
     }
     return whole;
 }
 
-/* What is still to come of the incident is dim, and an arrow shows how far it has come. */
+/* Steps that lie in the future are dim, and an arrow marks the current one. */
 static void draw_story(const struct show *show, struct rect rect) {
     static struct event event;
     const struct dashboard *d = show->d;
@@ -185,14 +241,14 @@ static void draw_story(const struct show *show, struct rect rect) {
     const int picked = story_cursor.picked ? story_cursor.at : -1;
     if (story.count > 0 && rect.rows > 1 &&
         !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
-        struct text date = text_local(WORDS_BYTES);
+        struct text date = text_local(32);
         logs_add_date(&d->view->header.logs, story.began_us, &date);
         (void)cells_text(show->cells, rect, 0, 1, STYLE_DIM, date.at);
         rect = below(rect, 1);
     }
-    int come = 0;
-    while (come < story.count && story.step[come].first < shown_events(d)) come++;
-    const int first = come - rect.rows * 2 / 3 > 1 ? come - rect.rows * 2 / 3 : 1;
+    int reached = 0;
+    while (reached < story.count && story.step[reached].first < shown_events(d)) reached++;
+    const int first = reached - rect.rows * 2 / 3 > 1 ? reached - rect.rows * 2 / 3 : 1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
         const int at = story_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
@@ -202,19 +258,15 @@ static void draw_story(const struct show *show, struct rect rect) {
         logs_draw_time(d, &event, line, show->cells);
         line.col += TIME_COLS + 1;
         line.cols = rect.cols - TIME_COLS - 1;
-        logs_draw_event(d, &event, at >= come, line, show->cells);
-        if (at == come - 1 && come < story.count)
-            cells_put(show->cells, rect, row, TIME_COLS, 0x25b8, STYLE_KEY); /* ▸ */
+        logs_draw_event(d, &event, at >= reached, line, show->cells);
+        if (at == reached - 1 && reached < story.count)
+            cells_put(show->cells, rect, row, TIME_COLS, U'▸', STYLE_KEY);
         if (at == picked) cells_mark(show->cells, rect, row, 0, rect.cols, true);
         cells_end(show->cells);
     }
 }
 
 /* ---- the page -------------------------------------------------------------------------------- */
-
-static struct rect moved(struct rect part, struct rect to) {
-    return (struct rect){ to.row + part.row, to.col + part.col, part.rows, part.cols };
-}
 
 /* False: there is no room for it. */
 static bool draw_on_ring(const struct show *show, struct rect rect) {
@@ -228,10 +280,10 @@ static bool draw_on_ring(const struct show *show, struct rect rect) {
         return false;
     scene_draw_links(&scene);
     for (uint8_t node = 0; node < show->view->nodes; node++) {
-        draw_panel(show, node, moved(stage->panel[node], rect));
+        draw_panel(show, node, scene_rect(&scene, stage->panel[node]));
     }
-    draw_headline(show, moved(stage->headline, rect));
-    draw_story(show, moved(stage->story, rect));
+    draw_headline(show, scene_rect(&scene, stage->headline));
+    draw_story(show, scene_rect(&scene, stage->story));
     return true;
 }
 
@@ -242,12 +294,12 @@ static int draw_side_by_side(const struct show *show, struct rect rect) {
     const int most = (rect.cols + 1) / ((name_cols > COLS_MIN ? name_cols : COLS_MIN) + 1);
     const int tiers = most > 0 ? (nodes + most - 1) / most : rect.rows;
     if (tiers * ROWS > rect.rows - STORY_ROWS_MIN) return 0;
-    const int beside = (nodes + tiers - 1) / tiers;
-    const int step = (rect.cols + 1) / beside < COLS_MAX ? (rect.cols + 1) / beside : COLS_MAX;
-    const int left = rect.col + (rect.cols + 1 - beside * step) / 2;
+    const int per_row = (nodes + tiers - 1) / tiers;
+    const int step = (rect.cols + 1) / per_row < COLS_MAX ? (rect.cols + 1) / per_row : COLS_MAX;
+    const int left = rect.col + (rect.cols + 1 - per_row * step) / 2;
     for (uint8_t node = 0; node < nodes; node++) {
         draw_panel(show, node,
-                   (struct rect){ rect.row + node / beside * ROWS, left + node % beside * step,
+                   (struct rect){ rect.row + node / per_row * ROWS, left + node % per_row * step,
                                   ROWS, step - 1 });
     }
     return tiers * ROWS;
@@ -262,7 +314,7 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
     if (draw_on_ring(&show, rect)) return;
     const int rows = draw_side_by_side(&show, rect);
     rect = below(rect, rows > 0 ? rows : draw_lines_of_members(&show, rect));
-    if (rect.rows >= AIRY_ROWS) { /* else the status line has to do */
+    if (rect.rows >= AIRY_ROWS) { /* otherwise only the status line has it */
         draw_headline(&show, below(rect, 1));
         rect = below(rect, 1 + HEADLINE_LINES);
     }
@@ -271,13 +323,13 @@ static void logs_main_draw(struct dashboard *d, const struct layout *layout, str
 
 /* ---- the table of members -------------------------------------------------------------------- */
 
-/* Below it what is said of the selected one, with its whole name, and of the clocks. */
+/* One line a member; below, details of the selected one and of the clocks. */
 static void logs_members_draw(struct dashboard *d, const struct layout *layout,
                               struct cells *cells) {
     static struct why why;
     const struct show show = { d, d->view, logs_names(d), cells };
     struct rect rect = layout->body;
-    struct text words = text_local(4 * WORDS_BYTES);
+    struct text words = text_local(2 * WORDS_BYTES);
     if (rect.rows > d->view->nodes)
         rect = draw_frame(cells, rect, layout->boxed, STYLE_FRAME, "who says what", "");
     int row = draw_lines_of_members(&show, rect);
@@ -312,4 +364,149 @@ const struct page logs_members_page = {
     .key = { .label = "b" },
     .keys = members_keys,
     .draw = logs_members_draw,
+};
+
+/* ---- the title ------------------------------------------------------------------------------- */
+
+/* The time of day is dropped last. */
+static void add_clock_items(const struct dashboard *d, struct strip *strip, enum style style) {
+    const struct logs_header *logs = &d->view->header.logs;
+    struct text words;
+    strip->right = true;
+    if (d->playhead.past) {
+        words = strip_begin(strip, d->live ? 18 : 7, STYLE_WARN);
+        text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead.playing ? "▸" : "‖");
+        if (d->live) text_add(&words, " n now");
+    } else if (d->live) {
+        strip_add(strip, 7, style, "LIVE");
+    }
+    if (speed_now(d) != 1000) {
+        words = strip_begin(strip, 6, style);
+        speed_say(d, &words);
+    }
+    words = strip_begin(strip, 19, style);
+    logs_add_moment(logs, d->now_us, &words);
+    if (text_columns(words.at) > d->cols - 2 || style == STYLE_DIM) {
+        words = text_in(words.at, words.bytes);
+        logs_add_time(logs, d->now_us, 1, &words);
+    }
+}
+
+/* ---- the status line ------------------------------------------------------------------------- */
+
+static void draw_status(const struct dashboard *d, const struct layout *layout,
+                        struct cells *cells) {
+    const struct logs_state *logs = &d->view->state->logs;
+    const struct duration_range longest = logs->longest;
+    const bool in_headline = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
+                             logs->outage.most_us == longest.most_us;
+    const struct names names = logs_names(d);
+    struct strip strip = { .separator = " · " };
+    struct situation situation;
+    struct text words;
+    logs_situation(d->view, &names, d->now_us, &situation);
+    strip_add(&strip, 20, tone_styles[situation.tone], "%s", situation.says[0]);
+    const bool two = set_count(logs_claimants(logs)) > 1 && !set_is_empty(logs_actors(logs));
+    if (situation.says[1][0] != '\0') strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);
+    if (two && situation.says[2][0] != '\0')
+        strip_add(&strip, 11, STYLE_PLAIN, "%s", situation.says[2]);
+    if (in_headline && logs->outage.assumed) strip_add(&strip, 1, STYLE_PLAIN, "if clocks agree");
+    if (!in_headline && longest.most_us > 0) {
+        words = strip_begin(&strip, 1, STYLE_PLAIN);
+        text_add(&words, "longest outage ");
+        duration_range_say(longest, &words);
+        if (longest.assumed) text_add(&words, " if clocks agree");
+    }
+    strip.right = true;
+    /* Logs can show that a property was violated, but never that it held. */
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (d->view->property[i].first_us == TIME_PAST) continue;
+        words = strip_begin(&strip, 8, STYLE_BAD);
+        if (i == PROPERTY_S1)
+            text_addf(&words, "✗ one %s won twice at ", d->view->header.logs.term);
+        else text_add(&words, "✗ two could act at ");
+        logs_add_time(&d->view->header.logs, d->view->property[i].first_us, 0, &words);
+    }
+    if (layout->title.rows == 0) add_clock_items(d, &strip, STYLE_DIM);
+    strip_draw(&strip, cells, layout->status);
+}
+
+/* The answer to a key; else what is wrong with logs that are followed; else what happened last. */
+static void draw_message(const struct dashboard *d, struct rect rect, struct cells *cells) {
+    static struct event event;
+    const struct engine *engine = &d->session->engine;
+    const struct names names = logs_names(d);
+    struct text words = text_local(WORDS_BYTES), span = text_local(WORDS_BYTES / 4);
+    if (d->answer[0] != '\0') {
+        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, d->answer_bad ? STYLE_ERROR : STYLE_TITLE,
+                      d->answer);
+        return;
+    }
+    if (!IN_BROWSER && d->live && !d->playhead.past &&
+        follow_say(engine->follow, d->selected, &words)) {
+        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
+        return;
+    }
+    if (logs_last_event(d, shown_events(d), &event) == d->playhead.history.count) return;
+    if (!logs_same_day(&d->view->header.logs, event.t_us, d->now_us)) {
+        logs_add_date(&d->view->header.logs, event.t_us, &words);
+        text_add_char(&words, ' ');
+    }
+    logged_add_time(&d->view->header.logs, &event, &span);
+    text_addf(&words, "%s  ", span.at + (span.at[0] == ' '));
+    logged_say(&d->view->header, &names, &event, false, &words);
+    span = text_in(span.at, span.bytes);
+    logged_add_span(&d->view->header.logs, &event, &span);
+    if (event.logged.inferred)
+        text_addf(&words, " (inferred%s%s)", span.length > 0 ? ": " : "", span.at);
+    draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_PLAIN, words.at);
+}
+
+void logs_status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    if (layout->title.rows > 0) {
+        const char *system = d->view->header.logs.system; /* --follow may not know it yet */
+        struct strip title = { .separator = "   " };
+        strip_add(&title, 5, STYLE_STATUS, "ringleader");
+        strip_add(&title, 8, STYLE_STATUS, "logs%s%s", system[0] != '\0' ? " of " : "", system);
+        strip_add(&title, 4, STYLE_STATUS, "%u member%s", d->view->nodes, plural(d->view->nodes));
+        add_clock_items(d, &title, STYLE_STATUS);
+        strip_draw_bar(&title, cells, layout->title, STYLE_STATUS);
+    }
+    draw_status(d, layout, cells);
+    draw_message(d, layout->message, cells);
+}
+
+/* ---- pages and keys -------------------------------------------------------------------------- */
+
+const struct page *const logs_pages[] = {
+    &logs_main_page, &logs_lanes_page, &logs_members_page, &why_page, &events_page,
+    &prompt_page,    &help_page,       &search_page,       NULL,
+};
+
+const struct key logs_keys[] = {
+    { "Space", key_pause, "play", "play or hold; long quiet is skipped", .rank = -1,
+      .when = IF_PAST_HELD },
+    { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
+    { ",", key_jump, "back", "step back in time by one event", .rank = -1 },
+    { ".", key_step, "on", "one event forward", .rank = -1, .when = IF_PAST },
+    { "n", key_now, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
+    { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
+    { "t", key_page, "time", "space-time diagram: one row an event, votes as arrows", .rank = 3 },
+    { "b", key_page, "members", "what each member says, and how its clock differs", .rank = 3 },
+    { "Space", key_pause, "pause", .rank = 4, .when = IF_PRESENT },
+    { "e", key_page, "events", "every event, one per line; those of the picked moment first",
+      .rank = 5 },
+    { "Left <", key_jump, "last mark",
+      "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
+      .when = IF_PAST },
+    { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, .when = IF_PAST },
+    { "n", key_now, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
+    { ":", key_page, .help = "theme, speed, save-screen and other words of the dashboard",
+      .rank = 7 },
+    { "+", key_speed, .help = "faster, up to 10 times", .rank = 7 },
+    { "-", key_speed, .help = "slower, down to a hundredth", "_", .rank = 7 },
+    { "=", key_speed, .help = "play at the speed of real time again", .rank = 7 },
+    { "1-9 0", key_select, .help = "select a member (0: the tenth); so does a click", .rank = 7 },
+    { "Tab S-Tab", key_select, .help = "select the next or the previous member", .rank = 7 },
+    { 0 },
 };

@@ -55,7 +55,7 @@ static void put_timer(const struct panel *panel, const char *label, enum style s
     struct short_text figure = figure_time(left_us);
     const int col = text_columns(label) + 1;
     int cols = panel->line.cols - col - text_columns(figure.at) - 1;
-    if (whole_us > 0 && cols < BAR_COLS_MIN && display_is_page()) {
+    if (whole_us > 0 && cols < BAR_COLS_MIN && IN_BROWSER) {
         figure.at[0] = '\0';
         cols = panel->line.cols - col;
     } else if (whole_us <= 0 || cols < BAR_COLS_MIN) {

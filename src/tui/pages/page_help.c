@@ -128,11 +128,11 @@ static void add_first_screen(const struct dashboard *d, struct help *help) {
     if (elect->logs) run = LOGS;
     for (const struct first_line *line = first_screen; line < first_screen + COUNT_OF(first_screen);
          line++) {
-        if ((line->runs & run) == 0 || (display_is_page() && line->label[0] == 'q')) continue;
+        if ((line->runs & run) == 0 || (IN_BROWSER && line->label[0] == 'q')) continue;
         add(help, line->label, line->style, text_temp("%s%s", line->text, narrow ? "" : line->more),
             NULL);
     }
-    if (!display_is_page()) return;
+    if (!IN_BROWSER) return;
     help->sheet.row++;
     add(help, "Not here", STYLE_DIM,
         "threads, programs in other languages, real systems, and commands such as "
@@ -239,7 +239,7 @@ static void add_section(const struct dashboard *d, struct help *help, enum secti
         help->heading = "After : the words of the dashboard";
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
             if (own->help == NULL || (elect->logs && !own->for_logs)) continue;
-            if (display_is_page() && own->run == output_exec) continue;
+            if (IN_BROWSER && own->run == output_exec) continue;
             add_syntax(help, own->word, own->syntax, own->help);
         }
     } else {

@@ -514,7 +514,7 @@ static void key_leave(struct dashboard *d, int code) {
     if (d->playhead.past && d->live) key_now(d, code);
     else if (story_cursor.picked) story_cursor.picked = false;
     else if (player_page(&d->session->player, d->present_us, &page)) library_stop(d);
-    else answer_with(d, "nothing to go back from%s", display_is_page() ? "" : "; q quits");
+    else answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
 }
 
 bool main_click(struct dashboard *d, struct click click) {

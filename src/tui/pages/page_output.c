@@ -91,7 +91,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     struct sheet sheet = { .outer = draw_narrowed(layout->body, OUTPUT_COLS), .margin = 1 };
     struct text title = text_local(48), path = text_local(PATH_BYTES);
     struct text status = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
-    if (state.exec != NULL) {
+    if (!IN_BROWSER && state.exec != NULL) {
         if (state.exec_status < 0) state.exec_status = exec_job_status(state.exec);
         exec_job_output(state.exec, &path);
         text_addf(&title, "exec %s", state.exec_line);
@@ -125,7 +125,7 @@ static bool open_output(struct dashboard *d) {
 
 /* A command lasts no longer than its sheet. */
 static void close_output(void) {
-    exec_job_close(state.exec);
+    if (!IN_BROWSER) exec_job_close(state.exec);
     state.exec = NULL;
     state.drawn = false;
 }
@@ -137,7 +137,7 @@ bool output_exec(struct dashboard *d, const char *line) {
     struct err_info info;
     command += strspn(command, " ");
     if (text_starts(command, "-- ")) command += 3;
-    if (display_is_page()) why_not = "a page has no real systems; " PAGE_ADVICE;
+    if (IN_BROWSER) why_not = "a page has no real systems; " PAGE_ADVICE;
     else if (!d->view->header.elect.system)
         why_not = "only the nodes of a real system can be entered";
     else if (worlds_second(d) != NULL) why_not = "two clusters run: first :beside off";

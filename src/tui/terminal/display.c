@@ -194,10 +194,6 @@ bool display_is_unicode(void) {
     return false;
 }
 
-bool display_is_page(void) {
-    return false;
-}
-
 bool display_is_calm(void) {
     return false;
 }

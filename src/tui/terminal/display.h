@@ -99,10 +99,6 @@ void display_resume(void);
 
 bool display_has_terminal(void);
 bool display_is_unicode(void);
-/* Is it a page in a browser?  That has no threads, processes or shell. */
-bool display_is_page(void);
-/* Ends a sentence about what the browser cannot do. */
-#define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
 /* Does the user prefer reduced motion? */
 bool display_is_calm(void);
 /* In a browser, makes this command line the page's address; elsewhere returns false. */

@@ -21,7 +21,7 @@ int main(int argc, char **argv) {
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
-    for (size_t i = 0; argc > 1 && i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; argc > 1 && i < COUNT_OF(names); i++) {
         if (text_equal(argv[1], names[i]) && subcommand_find(names[i]) == NULL)
             return setup_refuse("a page has no `%s`; " PAGE_ADVICE, names[i]);
     }

@@ -1,13 +1,77 @@
-/* Nodes' programs in a page (run/programs.c, program/process.c): functions of JavaScript, which
- * answer at once.  assets/web/nodes.js is the other half. */
-
+/* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
+ * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops it.
+ */
 #include <stdlib.h>
-#include <string.h>
+#include <time.h>
+#include <unistd.h>
+#include <zstd.h>
 
 #include "program/host.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
+
+/* ---- threads/sys.c, and what WASI's libc lacks (libc/missing.h) ------------------------------ */
+
+/* Nothing can arrive during a wait, so waits return at once and only add to the clock. */
+static int64_t waited_ns;
+
+int64_t sys_now_ns(void) {
+    struct timespec now;
+    ENSURE(clock_gettime(CLOCK_MONOTONIC, &now) == 0);
+    return now.tv_sec * INT64_C(1000000000) + now.tv_nsec;
+}
+
+int64_t sys_real_ns(void) {
+    return sys_now_ns() + waited_ns;
+}
+
+bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
+    for (unsigned i = 0; i < count; i++) fds[i].revents = 0;
+    if (timeout_ns > 0) waited_ns += timeout_ns;
+    return true;
+}
+
+void sys_close(int *fd) {
+    *fd = -1;
+}
+
+/* Only --no-terminal needs it. */
+void sys_still(void) {}
+
+int tcgetpgrp(int fd) {
+
+    return -1;
+}
+
+/* There are no links to follow. */
+char *realpath(const char *path, char *out) {
+
+    return NULL;
+}
+
+/* Where Asyncify saves the call stack during page_wait(). */
+__attribute__((export_name("unwound"))) void *sys_unwound(void);
+void *sys_unwound(void) {
+    static char calls[1 << 14];
+    static struct { char *at, *end; } room = { calls, calls + sizeof calls };
+    return &room;
+}
+
+/* ---- real systems ---------------------------------------------------------------------------- */
+
+const struct builtin systems[] = { { NULL, NULL, NULL, 0, NULL } };
+const int system_count = 0;
+
+bool systems_meant(const struct programs *programs) {
+    return programs->state[0] != '\0';
+}
+
+enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info) {
+    return programs_refuse_system(info);
+}
+
+/* ---- programs: JavaScript functions that answer at once (assets/web/nodes.js) ---------------- */
 
 OF_PAGE("has_program") bool page_has_program(const char *command, size_t length);
 /* Its number, from 1. */
@@ -52,7 +116,7 @@ bool programs_have_twins(uint64_t seed) {
 void programs_from_trace(const char *command) {}
 void programs_instead(const char *command) {}
 
-/* So does a new process: none is reused. */
+/* A new process is just as cheap, so there is no pool. */
 struct pool *pool_open(const struct host *host, bool *records) {
     return NULL;
 }
@@ -89,7 +153,7 @@ void process_freeze(struct process *self, bool frozen) {
     self->frozen = frozen;
 }
 
-/* Of one that fails, `output` keeps why, with a NUL. */
+/* If the program fails, `output` keeps the reason, with a NUL. */
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *output = &self->output;
     if (self->pid == 0) return true;
@@ -136,3 +200,49 @@ bool process_has_files(const struct process *self) {
 void process_trim_log(struct process *self) {}
 void process_log(const struct process *self, struct text *path) {}
 void process_last_stderr(const struct process *self, struct text *out) {}
+
+/* ---- zstd (libc/zstd.h), which has no build for WASI ----------------------------------------- */
+
+/* Packed data is pairs of counts (zeros, others), each pair followed by those other bytes. */
+enum { RUN_MAX = UINT8_MAX };
+
+size_t ZSTD_compressBound(size_t bytes) {
+    return 2 * bytes + 2;
+}
+
+size_t ZSTD_compressCCtx(ZSTD_CCtx *self, void *out, size_t room, const void *data, size_t bytes,
+                         int level) {
+    const uint8_t *from = data, *const end = from + bytes;
+    uint8_t *to = out;
+    while (from < end) {
+        uint8_t zeros = 0;
+        for (; from < end && zeros < RUN_MAX && *from == 0; from++) zeros++;
+        /* A single zero among others costs less than a new pair. */
+        const size_t rest = (size_t)(end - from);
+        size_t others = 0;
+        while (others < rest && others < RUN_MAX &&
+               (from[others] != 0 || (others + 1 < rest && from[others + 1] != 0)))
+            others++;
+        *to++ = zeros;
+        *to++ = (uint8_t)others;
+        memcpy(to, from, others);
+        to += others;
+        from += others;
+    }
+    return (size_t)(to - (uint8_t *)out);
+}
+
+size_t ZSTD_decompressDCtx(ZSTD_DCtx *self, void *out, size_t room, const void *data,
+                           size_t bytes) {
+    const uint8_t *from = data, *const end = from + bytes;
+    uint8_t *to = out, *const last = to + room;
+    while (from < end) {
+        const size_t zeros = from[0], others = from[1];
+        if ((size_t)(last - to) < zeros + others) return 0;
+        memset(to, 0, zeros);
+        memcpy(to + zeros, from + 2, others);
+        to += zeros + others;
+        from += 2 + others;
+    }
+    return (size_t)(to - (uint8_t *)out);
+}

@@ -1,10 +1,11 @@
-/* The browser's buttons, in place of the footer.  What a key does and when it is useful is in the
- * tables of keys; this file only says where its button stands. */
-#include <string.h>
-
+/* What the browser has besides the screen: buttons, and text for screen readers. */
 #include "tui/pages/pages.h"
-#include "web/frame.h"
+#include "tui/pages/scene.h"
+#include "web/page.h"
 
+/* ---- buttons, in place of the footer --------------------------------------------------------- */
+
+/* The tables of keys say what a key does and when it is useful; this only places its button. */
 enum { PLACES = 4 };
 
 /* Of the rows for a page and a place, the first useful one is shown; else the last, in grey.
@@ -62,7 +63,7 @@ struct shown {
     bool useful;
 };
 
-/* The clock and the dead take the place of the leader only when nothing else would happen. */
+/* Step, resume and revive replace the kill button only if the run is stuck without them. */
 static bool is_called_for(const struct dashboard *d, int code) {
     const struct state *state = d->view->state;
     if (page_on_top(d) != &main_page) return true;
@@ -93,7 +94,7 @@ static void place_buttons(const struct dashboard *d, struct shown shown[PLACES])
     const struct page *page = page_on_top(d);
     bool placed = false;
     for (int i = 0; i < PLACES; i++) shown[i] = (struct shown){ CODE_NONE, "", false };
-    for (size_t i = 0; i < sizeof buttons / sizeof buttons[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(buttons); i++) {
         struct shown *place = &shown[buttons[i].place];
         if (buttons[i].page != page || place->useful) continue;
         *place = button_for(d, buttons[i].code, buttons[i].word);
@@ -122,11 +123,11 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
 /* A lesson goes on in the last place; what it asks for comes first. */
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
-    struct text astray = text_local(ANSWER_BYTES);
+    struct text off_track = text_local(ANSWER_BYTES);
     if (d->on_top_count > 0 || !(is_reading(d) || playlist_waits(d))) return;
     shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
     if (!player_page(&d->session->player, d->present_us, &page)) return;
-    if (lesson_off_track(d, &astray)) return;
+    if (lesson_off_track(d, &off_track)) return;
     struct shown asked = { CODE_NONE, "press", true };
     if (page.wants == PAGE_DEED) asked = button_for_request(d, page.text);
     if (page.wants == PAGE_KEY) asked.code = code_by_name(page.text, strlen(page.text));
@@ -136,21 +137,6 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
     _Static_assert((int)CHOICES_MAX <= (int)PLACES, "a place for each");
     for (int i = 0; page.wants == PAGE_GUESS && i < page.choice_count; i++)
         shown[i] = (struct shown){ '1' + i, "answer", true };
-}
-
-/* Those of its label; nodes are chosen by a click. */
-static void write_keys(const struct key *key, struct writer *json) {
-    const char *at = key->label;
-    if (strcmp(at, "1-9") == 0) at = "1 2 3";
-    if (strcmp(at, "arrows") == 0) at = key->also;
-    writer_begin(json, NULL, '[');
-    for (; *at != '\0'; at += strspn(at, " ")) {
-        const size_t length = strcspn(at, " ");
-        const int code = code_by_name(at, length);
-        if (code != CODE_NONE) writer_put(json, NULL, code_name(code));
-        at += length;
-    }
-    writer_end(json);
 }
 
 /* Is it in the list behind "more"? */
@@ -165,7 +151,7 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     if (key->press == key_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
         key == &input_keys[0] || key == &input_keys[1])
         return false;
-    for (size_t i = 0; i < sizeof of_lessons / sizeof of_lessons[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(of_lessons); i++) {
         if (key->press == of_lessons[i] && d->session->player.count == 0) return false;
     }
     if (key_if_useful(d, key) != CODE_NONE) return true;
@@ -202,10 +188,132 @@ void buttons_write(struct dashboard *d, struct writer *json) {
         const char *word = keys[i]->word != NULL ? keys[i]->word : "";
         if (!is_listed(d, keys[i])) continue;
         writer_begin(json, NULL, '[');
-        write_keys(keys[i], json);
+
+        /* The keys in its label; nodes are chosen by a click. */
+        const char *at = keys[i]->label;
+        if (strcmp(at, "1-9") == 0) at = "1 2 3";
+        if (strcmp(at, "arrows") == 0) at = keys[i]->also;
+        writer_begin(json, NULL, '[');
+        for (; *at != '\0'; at += strspn(at, " ")) {
+            const size_t length = strcspn(at, " ");
+            const int code = code_by_name(at, length);
+            if (code != CODE_NONE) writer_put(json, NULL, code_name(code));
+            at += length;
+        }
+        writer_end(json);
         writer_put(json, NULL, keys[i] == &cut_page.key ? "cut one link" : word);
         writer_put(json, NULL, keys[i]->help != NULL ? keys[i]->help : "");
         writer_end(json);
     }
+    writer_end(json);
+}
+
+/* ---- screen readers -------------------------------------------------------------------------- */
+
+enum { SHEET_BYTES = 4096 };
+
+/* The words in these rows, without lines and gaps. */
+static void add_rows(const struct cells *cells, int from, int to, struct text *out) {
+    bool gap = false;
+    for (int at = from * cells->cols; at < to * cells->cols; at++) {
+        const struct cell *cell = &cells->cell[at / cells->cols][at % cells->cols];
+        const uint32_t rune = cell->rune;
+        gap |= at % cells->cols == 0;
+        if (rune == ' ' || (rune >= 0x2500 && rune < 0x25a0)) {
+            gap = true;
+            continue;
+        }
+        if (gap && out->length > 0) text_add_char(out, ' ');
+        cell_add_text(cell, out);
+        gap = false;
+    }
+}
+
+/* "B: follower, term 2, follows A, does not reach C D. " */
+static void say_node(const struct dashboard *d, uint8_t node, struct text *out) {
+    const struct state *state = d->view->state;
+    const uint8_t leader = state_acknowledged(state, node, d->now_us);
+    struct node_set unreached = SET_EMPTY;
+    text_addf(out, "%s: %s, term %u", node_name(node),
+              status_word(state_status(state, node, d->now_us)), (unsigned)state->node[node].term);
+    if (leader != NODE_NONE && leader != node) text_addf(out, ", follows %s", node_name(leader));
+    for (uint8_t other = 0; other < d->view->nodes; other++) {
+        if (other != node && !cuts_reach(&state->cuts, node, other))
+            unreached = set_with(unreached, other);
+    }
+    if (!set_is_empty(unreached)) text_add(out, ", does not reach ");
+    if (!set_is_empty(unreached)) text_add_set(out, unreached, " ");
+    text_add(out, ". ");
+}
+
+/* What a key has opened or moved, as it is at this moment. */
+static void say_opened(const struct dashboard *d, struct text *out) {
+    const struct page *page = page_on_top(d);
+    struct layout layout;
+    layout_of(d, &layout);
+    if (layout.too_small) return;
+    if (page == &search_page && d->on_top[d->on_top_count - 2] == &menu_page) page = &menu_page;
+    if (page->speak != NULL) {
+        page->speak(d, out);
+    } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
+        add_rows(&d->cells, layout.message.row, d->cells.rows, out);
+    } else if (page == &help_page) {
+        add_rows(&d->cells, 0, layout.message.row - layout.timeline.rows, out);
+    } else if (page == &main_page) {
+        if (d->playhead.past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).at);
+        else if (d->paused) text_add(out, "The clock stands. ");
+        text_add(out, "Selected is ");
+        say_node(d, d->selected, out);
+    } else if (page == &beliefs_page) {
+        for (uint8_t node = 0; node < d->view->nodes; node++) say_node(d, node, out);
+        text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
+                  node_name(beliefs_cursor()));
+    } else if (page == &prompt_page) {
+        text_add(out, prompt_error());
+    } else if (page->kind != PAGE_INPUT) {
+        add_rows(&d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
+    }
+}
+
+static void write_story(const struct story *story, const char *before, struct writer *json) {
+    for (int i = 0; i < story->count; i++) {
+        struct story_step once = story->step[i];
+        struct text words = text_local(ANSWER_BYTES);
+        once.times = 1;
+        text_add(&words, before);
+        story_step_say(&once, &words);
+        writer_put(json, NULL, words.at);
+    }
+}
+
+static void write_lesson(const struct dashboard *d, struct writer *json) {
+    struct player_page page;
+    struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
+    if (!is_reading(d) || !player_page(&d->session->player, d->present_us, &page)) return;
+    for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
+    for (int i = 0; i < page.choice_count; i++)
+        text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
+    writer_put(json, NULL, d->session->player.here.remark);
+    writer_put(json, NULL, words.at);
+    const bool off_track = reader_say_wants(d, &page, &wants);
+    const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
+    if (off_track || !by_itself) writer_put(json, NULL, wants.at);
+}
+
+void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
+    static char opened[SHEET_BYTES];
+    const struct story story = story_shown(d);
+    if (keyed) {
+        struct text text = text_in(opened, sizeof opened);
+        say_opened(d, &text);
+    }
+    writer_begin(json, "says", '[');
+    writer_put(json, NULL, d->answer_echo ? "" : d->answer); /* the story tells what is echoed */
+    writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
+    writer_put(json, NULL, opened);
+    write_lesson(d, json);
+    write_story(&story, "", json);
+    if (d->second != NULL)
+        write_story(&second_view(d->second, d->now_us)->story, "in the second world ", json);
     writer_end(json);
 }

@@ -1,0 +1,250 @@
+/* The page as the dashboard's display, in place of tui/terminal. */
+#include <stdlib.h>
+
+#include "tui/pages/pages.h"
+#include "web/page.h"
+
+/* ---- a screen as JSON, for assets/web/page.js ------------------------------------------------ */
+
+static bool is_foreign(const struct cells *cells, int row, int col) {
+    if (col >= cells->cols) return false;
+    const struct cell *cell = &cells->cell[row][col];
+    return cell_is_foreign(cell) || (col + 1 < cells->cols && cell[1].rune == RUNE_RIGHT_HALF);
+}
+
+/* A sign that a font may lack stands alone, so that it cannot push its neighbours aside.  Foreign
+ * words stay together, so that the browser can join and order their letters. */
+static bool continues_piece(const struct cells *cells, int row, int first, int col) {
+    const struct cell *a = &cells->cell[row][first], *b = &cells->cell[row][col];
+    if (b->rune == RUNE_RIGHT_HALF) return true;
+    if (cell_look(a) != cell_look(b) || (cells->under[row][first].on != CLICK_NOTHING) !=
+                                            (cells->under[row][col].on != CLICK_NOTHING))
+        return false;
+    if (is_foreign(cells, row, first)) return is_foreign(cells, row, col + (b->rune == ' '));
+    if (a->rune < 0x80) return b->rune < 0x80 && b->mark[0] == 0;
+    return a->rune == b->rune && b->mark[0] == 0 && picture_stroke(a->rune) != NULL;
+}
+
+/* Returns the column after it. */
+static int write_piece(struct writer *json, const struct cells *cells, int row, int first) {
+    char buffer[CELLS_ROW_BYTES];
+    struct text text = text_in(buffer, sizeof buffer);
+    const struct cell *line = cells->cell[row];
+    int col = first;
+    do cell_add_text(&line[col++], &text);
+    while (col < cells->cols && continues_piece(cells, row, first, col));
+    writer_begin(json, NULL, '[');
+    writer_put(json, NULL, buffer);
+    writer_put(json, NULL, cell_look(&line[first]));
+    writer_put(json, NULL, (cells->under[row][first].on != CLICK_NOTHING) ? 1 : 0);
+    if (is_foreign(cells, row, first)) writer_put(json, NULL, col - first);
+    writer_end(json);
+    return col;
+}
+
+/* An object:
+ *   lines     the rows, each a list of pieces [TEXT, LOOK, FLAGS, COLUMNS]; a piece is ASCII, one
+ *             character repeated, or foreign text.  FLAGS: 1 a click does something there.  COLUMNS
+ *             is only given for foreign text
+ *   looks     by LOOK, [INK, PAPER, ATTRIBUTES] with 0xRRGGBB and THEME_BOLD and the like; and
+ *   keyLook   the LOOK of keys; and
+ *   strokes   {CHARACTER: [WIDTH, PATH]} of picture_stroke(); all three only if `themed`
+ *   timeline  its row, or -1
+ *   typing    a line is typed
+ *   wrong     what is wrong with it
+ *   scrolls   the wheel has a meaning
+ *   projector
+ * and what buttons_write() and spoken_write() add.
+ * keyed, themed: since the last frame a key was pressed; the theme has changed */
+static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
+    const struct cells *cells = &d->cells;
+    const struct page *page = page_on_top(d);
+    struct writer json = { .out = out, .json = true };
+    struct layout layout;
+    layout_of(d, &layout);
+    writer_begin(&json, NULL, '{');
+    writer_begin(&json, "lines", '[');
+    for (int row = 0; row < cells->rows; row++) {
+        writer_begin(&json, NULL, '[');
+        for (int col = 0; col < cells->cols;) col = write_piece(&json, cells, row, col);
+        writer_end(&json);
+    }
+    writer_end(&json);
+    if (themed) {
+        writer_begin(&json, "looks", '[');
+        for (int i = 0; i < 2 * STYLE_COUNT; i++) {
+            const struct theme_look look = theme_look(d->theme, d->depth, (enum style)(i / 2));
+            writer_begin(&json, NULL, '[');
+            writer_put(&json, NULL, theme_ink(d->theme, look));
+            writer_put(&json, NULL, theme_paper(d->theme, look));
+            writer_put(&json, NULL, look.attributes ^ (i % 2 != 0 ? THEME_REVERSE : 0));
+            writer_end(&json);
+        }
+        writer_end(&json);
+        writer_put(&json, "keyLook", 2 * STYLE_KEY);
+        enum { LINES_FIRST = 0x2500, LINES_END = 0x25a0 }; /* Unicode's box drawing and blocks */
+        writer_begin(&json, "strokes", '{');
+        for (uint32_t rune = LINES_FIRST; rune < LINES_END; rune++) {
+            const struct picture_stroke *stroke = picture_stroke(rune);
+            struct text name = text_local(CELL_BYTES + 1);
+            if (stroke == NULL) continue;
+            cell_add_text(&(struct cell){ .rune = rune }, &name);
+            writer_begin(&json, name.at, '[');
+            writer_put(&json, NULL, stroke->width);
+            writer_put(&json, NULL, stroke->path);
+            writer_end(&json);
+        }
+        writer_end(&json);
+    }
+    writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
+    writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
+    writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
+    writer_bool(&json, "scrolls", key_find(d, CODE_WHEEL_UP) != NULL, NULL);
+    writer_put(&json, "projector", d->projector);
+    buttons_write(d, &json);
+    spoken_write(d, keyed, &json);
+    writer_end(&json);
+}
+
+/* ---- the display ----------------------------------------------------------------------------- */
+
+enum { CALM_FRAME_US = 2000000 }; /* between frames, with reduced motion */
+
+static bool ascii;
+static bool opened, theme_chosen;
+static bool keyed = true; /* since the last frame */
+
+static bool prefers(const char *what) {
+    return page_prefers(what, strlen(what));
+}
+
+enum err display_open(const struct display_options *options, struct err_info *info) {
+    (void)info;
+    ascii = options->ascii;
+    if (!opened) theme_chosen = options->theme != THEME_DARK; /* then it is remembered */
+    opened = true;
+    return ERR_NONE;
+}
+
+bool display_has_terminal(void) {
+    return true;
+}
+
+bool display_is_calm(void) {
+    return prefers("calm");
+}
+
+bool display_is_unicode(void) {
+    return !ascii;
+}
+
+bool display_link(const char *line) {
+    page_link(line, strlen(line));
+    return true;
+}
+
+void display_size(int *rows, int *cols) {
+    page_size(rows, cols);
+    *rows = clamp(*rows, 1, CELLS_ROWS_MAX);
+    *cols = clamp(*cols, 1, CELLS_COLS_MAX);
+}
+
+void display_theme(enum theme theme) {
+    (void)theme;
+    theme_chosen = true;
+}
+
+/* Uses the browser's theme until the user chooses one. */
+static void follow_theme(struct dashboard *d) {
+    if (theme_chosen || options_has(d->next->given, "theme")) return;
+    const bool light = prefers("light");
+    if (prefers("forced")) d->theme = THEME_MONO;
+    else if (prefers("contrast")) d->theme = light ? THEME_COLOUR_BLIND_LIGHT : THEME_CONTRAST;
+    else d->theme = light ? THEME_LIGHT : THEME_DARK;
+}
+
+static uint32_t mix(uint32_t hash, uint32_t value) {
+    return (hash ^ value) * 16777619u;
+}
+
+static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
+    struct story story = view->story;
+    story_time(&story, view->state, now_us);
+    hash = mix(mix(hash, (uint32_t)story.began_us), (uint32_t)story.count);
+    for (uint8_t i = 0; i < view->nodes; i++) {
+        const struct state_node *node = &view->state->node[i];
+        hash = mix(mix(hash, state_status(view->state, i, now_us)), node->term);
+        hash = mix(mix(hash, node->voted), node->follows);
+    }
+    return hash;
+}
+
+/* A hash that changes with every event but the passing of time and heartbeats. */
+static uint32_t news_hash(const struct dashboard *d) {
+    uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
+    hash = mix(mix(hash, (uint32_t)strlen(d->answer)), time_stands(d));
+    hash = mix_view(hash, d->view, d->now_us);
+    if (d->second == NULL) return hash;
+    return mix_view(hash, second_view(d->second, d->now_us), second_time_us(d->second, d->now_us));
+}
+
+bool display_draw(const struct cells *cells) {
+    static struct sent {
+        enum theme theme;
+        uint32_t news;
+        int64_t real_us;
+    } sent = { .theme = THEME_COUNT };
+    struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
+    const uint32_t news = news_hash(d);
+    const bool only_moves = !keyed && !time_stands(d) && news == sent.news;
+    if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;
+    follow_theme(d);
+    char *json = NULL;
+    size_t length = 0;
+    FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
+    if (out == NULL) return false;
+    frame_write(d, keyed, d->theme != sent.theme, out);
+    const bool whole = fclose(out) == 0;
+    if (whole) page_frame(json, length);
+    free(json);
+    if (!whole) return false;
+    sent = (struct sent){ d->theme, news, d->real_us };
+    keyed = false;
+    return true;
+}
+
+void display_wait(int ms, int *keys) {
+    page_wait(ms);
+    *keys = 1;
+}
+
+enum term_answer display_read(int keys, struct term_key *out) {
+    char name[16];
+    (void)keys;
+    if (!page_key(name, sizeof name, &out->row, &out->col)) return TERM_NOTHING;
+    out->code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
+    keyed = true;
+    return TERM_KEY;
+}
+
+/* ---- what only a terminal needs ------------------------------------------------------------ */
+
+void display_close(void) {}
+void display_redraw(void) {}
+void display_suspend(void) {}
+void display_resume(void) {}
+void display_release_signals(void) {}
+void display_reopen_stdin(void) {}
+
+void display_resize(int rows, int cols) {
+    (void)rows, (void)cols;
+}
+
+enum err display_catch_signals(struct err_info *info) {
+    (void)info;
+    return ERR_NONE;
+}
+
+struct display_signals display_take_signals(void) {
+    return (struct display_signals){ 0 };
+}
