@@ -184,6 +184,7 @@ void text_add_time(struct text *self, int64_t us);
 struct short_text {
     char at[32];
 };
+struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 struct short_text short_time(int64_t us);           /* as text_add_time() */
 struct short_text short_set(struct node_set set);   /* "A B C", "nobody" */
 struct short_text short_names(struct node_set set); /* "A, B and C", "nobody" */

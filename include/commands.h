@@ -58,7 +58,8 @@ struct option_row {
     enum option_type type;
     char letter; /* of the short form; 0: there is none */
     uint64_t min, max;
-    const char *const *words; /* ends with NULL */
+    const char *const *words;   /* ends with NULL */
+    const char *(*word)(int i); /* instead, for a list that is computed; NULL after the last */
 };
 
 #define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })

@@ -23,11 +23,9 @@ enum theme {
 /* What a screen can be saved as, in the order of `snapshot --format`. */
 enum picture_format { PICTURE_TEXT, PICTURE_ANSI, PICTURE_SVG };
 
-/* The words of --theme and --view; each list ends with NULL. */
-extern const char *const theme_names[];
-extern const char *view_names[];
-enum { VIEW_HELP_BYTES = 200 };
-extern char view_help[VIEW_HELP_BYTES];
+extern const char *const theme_names[]; /* ends with NULL */
+/* The i-th word of --view; NULL: no more. */
+const char *view_name(int i);
 
 /* ==== The commands of the dashboard; they return the exit code. */
 

@@ -149,15 +149,15 @@ void why_logged(const struct trace_header *header, const struct event *event, st
 /* ==== Times, terms and names for narrow places */
 
 /* At most six columns: "85 ms", "230 ms" (steps of 10 ms), "1.2 s", "73 s", "12 min". */
-void words_add_duration(struct text *out, int64_t us);
-void words_add_clock(struct text *out, int64_t us);   /* "12.3 s", "1:23.4", "1:02:03.4" */
-void words_add_hours(struct text *out, int64_t us);   /* "1:02:03" */
-void words_add_term(struct text *out, uint32_t term); /* at most five columns: "12345", "123k" */
+struct short_text words_duration(int64_t us);
+struct short_text words_clock(int64_t us);   /* "12.3 s", "1:23.4", "1:02:03.4" */
+struct short_text words_hours(int64_t us);   /* "1:02:03" */
+struct short_text words_term(uint32_t term); /* at most five columns: "12345", "123k" */
 /* "A, B and C"; "nobody" for none, "7 nodes" for many. */
-void words_add_names(struct text *out, struct node_set set);
+struct short_text words_names(struct node_set set);
 
 /* For use as arguments of a format; each result is valid for 16 more calls. */
-const char *why_names(struct node_set set); /* as words_add_names() */
+const char *why_names(struct node_set set); /* as words_names() */
 const char *why_clock(int64_t us);          /* "0.390 s" */
 
 #endif

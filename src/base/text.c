@@ -51,11 +51,12 @@ void text_copy(char *out, size_t bytes, const char *string) {
 
 bool text_is_hidden(uint32_t code) {
     static const uint32_t hidden[][2] = {
-        { 0x00, 0x1f },     { 0x7f, 0x9f },       /* controls */
-        { 0xad, 0xad },     { 0x61c, 0x61c },     /* soft hyphen, Arabic letter mark */
-        { 0x180e, 0x180e }, { 0x200b, 0x200f },   /* of no width, or a direction */
-        { 0x2028, 0x202e }, { 0x2060, 0x206f },   /* ends of lines, directions */
-        { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb },   /* byte order mark, annotations */
+        { 0x00, 0x1f },     { 0x7f, 0x9f },     /* controls */
+        { 0xad, 0xad },     { 0x61c, 0x61c },   /* soft hyphen, Arabic letter mark */
+        { 0x180e, 0x180e }, { 0x200b, 0x200b }, /* spaces of no width; the joiners after it stay */
+        { 0x200e, 0x200f },                     /* direction marks */
+        { 0x2028, 0x202e }, { 0x2060, 0x206f }, /* ends of lines, directions */
+        { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb }, /* byte order mark, annotations */
         { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* no characters, tags */
     };
     for (size_t i = 0; i < COUNT_OF(hidden); i++) {
@@ -337,6 +338,16 @@ struct short_text short_duration(int64_t us) {
     struct short_text out;
     struct text text = text_in(out.at, sizeof out.at);
     text_add_duration(&text, us);
+    return out;
+}
+
+struct short_text short_format(const char *format, ...) {
+    struct short_text out;
+    struct text text = text_in(out.at, sizeof out.at);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
     return out;
 }
 

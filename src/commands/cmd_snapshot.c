@@ -5,7 +5,7 @@
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "ansi", "svg"),
     AT_OPTION,
-    { "view", "PAGE", view_help, TAKES_WORD, .words = view_names },
+    { "view", "PAGE", NULL, TAKES_WORD, .word = view_name },
     { 0 },
 };
 

@@ -430,7 +430,7 @@ static void watch(struct work *work, bool shows_progress, int64_t from_us) {
             const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
             text_addf(&pace, per_second < 10 ? ", %.1f a second, " : ", %.0f a second, ",
                       per_second);
-            words_add_duration(&pace, left_us < 1e15 ? (int64_t)left_us : TIME_NEVER);
+            text_add(&pace, words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).at);
             text_add(&pace, " left");
         }
         print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,

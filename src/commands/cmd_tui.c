@@ -41,7 +41,7 @@ static const struct option_row options[] = {
     { "at", "DUR", "begin at this cluster time, paused", .type = TAKES_DURATION },
     { "node", "X", "begin with this node selected", TAKES_WORD,
       .words = WORD_LIST("A", "B", "C", "D", "E", "F", "G", "H", "I", "J") },
-    { "view", "PAGE", view_help, TAKES_WORD, .words = view_names },
+    { "view", "PAGE", NULL, TAKES_WORD, .word = view_name },
     { "mark", "MARK", "written by :link, to notice a run that differs", .type = TAKES_TEXT },
     { "strict", "", "exit 1 after a violation", .type = TAKES_NOTHING },
     { "notes", "FILE", "write the speaker's notes of each page there: a file, or another terminal",

@@ -72,18 +72,22 @@ static const struct option_row *find_option(const struct subcommand *self, const
     return NULL;
 }
 
+static const char *word_of(const struct option_row *row, int i) {
+    if (row->word != NULL) return row->word(i);
+    return row->words != NULL ? row->words[i] : NULL;
+}
+
 int option_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
     int count = 0;
     if (row->type == TAKES_SETTING) return setting_words((enum setting)row->min, words);
-    for (; row->words != NULL && row->words[count] != NULL; count++)
-        words[count] = row->words[count];
+    for (; word_of(row, count) != NULL; count++) words[count] = word_of(row, count);
     return count;
 }
 
 void option_join_words(const struct option_row *row, struct text *out) {
-    for (const char *const *word = row->words; *word != NULL; word++) {
-        if (word != row->words) text_add(out, word[1] == NULL ? " or " : ", ");
-        text_add(out, *word);
+    for (int i = 0; word_of(row, i) != NULL; i++) {
+        if (i > 0) text_add(out, word_of(row, i + 1) == NULL ? " or " : ", ");
+        text_add(out, word_of(row, i));
     }
 }
 
@@ -116,17 +120,17 @@ static bool read_bytes(struct option_value *value) {
 static bool read_value(const struct option_row *row, struct option_value *value) {
     const char *text = value->text;
     int64_t us = 0;
-    unsigned word = 0;
+    int word = 0;
     char *end;
-    while (row->words != NULL && !text_equal(row->words[word], text)) {
-        if (row->words[++word] == NULL) return false;
+    while (word_of(row, word) != NULL && !text_equal(word_of(row, word), text)) {
+        if (word_of(row, ++word) == NULL) return false;
     }
     switch (row->type) {
     case TAKES_NOTHING:
     case TAKES_TEXT:
     case TAKES_TEXTS:
     case TAKES_SETTING: return true;
-    case TAKES_WORD: value->number = word; return true;
+    case TAKES_WORD: value->number = (uint64_t)word; return true;
     case TAKES_WORDS: value->number |= UINT64_C(1) << word; return true;
     case TAKES_PROPERTIES: value->number |= UINT64_C(1) << property_by_name(text); return true;
     case TAKES_NUMBER:

@@ -1,12 +1,10 @@
 /* Traces as files: writing them, reading them, and telling them from logs. */
-#include "run.h"
-
 #include <errno.h>
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
+
+#include "run/operands.h"
 
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
 enum { LINE_MAX_BYTES = 1 << 20 }; /* ours are shorter; a later version may write more */
@@ -154,11 +152,7 @@ enum engine_answer recording_next(struct recording *self, struct event *out, enu
     if (IN_BROWSER || self->reader == NULL) {
         const enum engine_answer answer = next_of_trace(self, out, err, info);
         if (answer != ENGINE_EVENT) return answer;
-    } else if (log_recording_next(self->told, out)) {
-        self->lines.line_no = out->seq + 1;
-    } else {
-        self->has_verdict = true;
-        self->verdict = self->told->verdict;
+    } else if (!operands_next_logged(self, out)) {
         return ENGINE_END;
     }
     self->t_us = out->t_us;
@@ -168,24 +162,10 @@ enum engine_answer recording_next(struct recording *self, struct event *out, enu
 
 void recording_close(struct recording *self) {
     lines_close(&self->lines);
-    if (IN_BROWSER) return;
-    if (self->told != NULL) log_recording_close(self->told);
-    if (self->account != NULL) account_close(self->account);
-    free(self->told);
-    free(self->account);
-    log_reader_close(self->reader);
-    self->told = NULL;
-    self->account = NULL;
-    self->reader = NULL;
+    if (!IN_BROWSER) operands_close_logs(self);
 }
 
 /* ---- a trace, or logs? ------------------------------------------------------------------ */
-
-enum content {
-    CONTENT_TRACE,
-    CONTENT_OTHER,   /* a log, if anything */
-    CONTENT_NOTHING, /* empty, or unreadable */
-};
 
 /* Is it a line of a trace?  It may be torn, or reformatted by another program. */
 static bool is_record(const char *line, size_t bytes) {
@@ -206,9 +186,8 @@ static bool is_record(const char *line, size_t bytes) {
     return signs > 1;
 }
 
-/* Opens the file and looks at two lines, for the first may be damaged.  The caller closes it. */
-static enum err peek(struct lines *file, const char *path, enum content *out,
-                     struct err_info *info) {
+enum err operands_peek(struct lines *file, const char *path, enum content *out,
+                       struct err_info *info) {
     enum err err = lines_open(file, path, LINE_MAX_BYTES, info);
     if (err == ERR_NONE) err = lines_peek(file, info);
     *out = CONTENT_NOTHING;
@@ -235,7 +214,7 @@ static bool sniff(const char *path, enum content *out) {
     struct lines file;
     *out = CONTENT_OTHER;
     if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode))) return true;
-    const enum err err = peek(&file, path, out, &(struct err_info){ "" });
+    const enum err err = operands_peek(&file, path, out, &(struct err_info){ "" });
     lines_close(&file);
     return err != ERR_NO_MEMORY;
 }
@@ -245,55 +224,8 @@ bool recording_is_trace(const char *path) {
     return sniff(path, &content) && content == CONTENT_TRACE;
 }
 
-const char *recording_name_pipe(const char *path, int number, struct text *out) {
-    if (text_equal(path, "-")) return "stdin";
-    if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/")) return path;
-    text_addf(out, "pipe%d", number);
-    return out->at;
-}
-
-/* Reads operand `at` as a log.  A pipe that turns out to be a trace is left open in self->lines. */
-static enum err read_log(struct recording *self, const struct options *line, int at,
-                         const char **trace, struct err_info *info) {
-    const char *path = line->operands[at];
-    struct stat about;
-    if (!text_equal(path, "-") &&
-        (stat(path, &about) != 0 || S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)))
-        return log_reader_path(self->reader, path, info);
-
-    struct lines *file = &self->lines;
-    enum content content;
-    enum err err = peek(file, path, &content, info);
-    if (err != ERR_NONE) return err;
-    const bool may_be_trace = line->operand_count == 1 && !text_equal(line->command, "outage");
-    if (content == CONTENT_TRACE || (content == CONTENT_NOTHING && may_be_trace)) {
-        *trace = file->path;
-        if (at == 0) return ERR_NONE;
-        return err_say(info, ERR_USAGE,
-                       "%.150s is a trace and %.150s is not: name either a trace or logs", *trace,
-                       line->operands[0]);
-    }
-
-    if (text_equal(line->command, "replay") && text_equal(path, "-") && file->file_bytes == 0 &&
-        isatty(STDERR_FILENO))
-        fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
-    struct text name = text_local(16);
-    err = log_reader_descriptor(self->reader, recording_name_pipe(path, at + 1, &name), file->fd,
-                                file->buffer, file->end, info);
-    lines_close(file);
-    return err;
-}
-
-struct account_options recording_options(const struct options *line) {
-    return (struct account_options){ .system = options_text(line, "system"),
-                                     .group = options_text(line, "group"),
-                                     .timeout_us = options_us(line, "timeout", 0) };
-}
-
-/* Finds an operand that is a trace (*trace), or else reads all as logs and opens their account.
- *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
-static enum err read_operands(struct recording *self, const struct options *line,
-                              bool empty_is_trace, const char **trace, struct err_info *info) {
+enum err operands_read(struct recording *self, const struct options *line, bool empty_is_trace,
+                       const char **trace, struct err_info *info) {
     REQUIRE(line->operand_count > 0);
     memset(self, 0, sizeof *self);
     *trace = empty_is_trace ? line->operands[0] : NULL;
@@ -305,33 +237,7 @@ static enum err read_operands(struct recording *self, const struct options *line
         *trace = line->operands[i];
         break;
     }
-    if (*trace != NULL) return ERR_NONE;
-
-    enum err err = logs_read(&self->reader, options_text(line, "rules"), NULL, 0, info);
-    for (int i = 0; err == ERR_NONE && *trace == NULL && i < line->operand_count; i++)
-        err = read_log(self, line, i, trace, info);
-    if (err == ERR_NONE && *trace == NULL) err = log_reader_check(self->reader, info);
-    if (err != ERR_NONE || *trace != NULL) return err;
-
-    struct text name = text_in(self->name, sizeof self->name);
-    text_addf(&name, "%.40s", text_equal(line->operands[0], "-") ? "stdin" : line->operands[0]);
-    if (line->operand_count > 1) text_addf(&name, " and %d more", line->operand_count - 1);
-    self->lines.path = self->name;
-
-    const struct account_options options = recording_options(line);
-    const struct facts *facts = log_reader_facts(self->reader);
-    self->account = calloc(1, sizeof *self->account);
-    if (facts == NULL || self->account == NULL) return ERR_NO_MEMORY;
-    return account_open(self->account, facts, &options, info);
-}
-
-enum err recording_tell(struct recording *self) {
-    self->told = calloc(1, sizeof *self->told);
-    if (self->told == NULL || log_recording_open(self->told, self->account) != ERR_NONE)
-        return ERR_NO_MEMORY;
-    self->header = self->told->header;
-    text_copy(self->header.program, sizeof self->header.program, program_version);
-    return ERR_NONE;
+    return *trace != NULL ? ERR_NONE : operands_read_logs(self, line, trace, info);
 }
 
 enum err recording_take(struct recording *self, const struct options *line, struct err_info *info) {
@@ -344,31 +250,17 @@ enum err recording_take(struct recording *self, const struct options *line, stru
     }
 
     const char *trace;
-    enum err err = read_operands(self, line, true, &trace, info);
+    enum err err = operands_read(self, line, true, &trace, info);
     if (err == ERR_NONE && trace == NULL) {
         err = recording_tell(self);
     } else if (err == ERR_NONE && line->operand_count > 1 && !text_equal(line->command, "verify")) {
         err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
                       line->command, trace);
     } else if (err == ERR_NONE) {
-        log_reader_close(self->reader);
-        self->reader = NULL;
+        operands_close_logs(self);
         if (self->lines.buffer == NULL) return recording_open(self, line->operands[0], info);
         err = read_header(self, info); /* of a pipe that is open already */
     }
-    if (err != ERR_NONE) recording_close(self);
-    return err;
-}
-
-enum err recording_take_logs(struct recording *self, const struct options *line,
-                             struct err_info *info) {
-    const char *trace;
-    enum err err = read_operands(self, line, false, &trace, info);
-    if (err == ERR_NONE && trace != NULL)
-        err = err_say(info, ERR_USAGE,
-                      "%.150s is a trace, not a log: `ringleader verify` judges it, and "
-                      "`ringleader replay` shows it",
-                      trace);
     if (err != ERR_NONE) recording_close(self);
     return err;
 }

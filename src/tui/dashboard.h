@@ -131,6 +131,6 @@ typedef void key_function(struct dashboard *d, int code);
 key_function key_pause, key_step, key_jump, key_now, key_speed;
 key_function key_library, key_elections, key_worlds, key_worlds_choose, key_branches;
 key_function key_read_on, key_continue, key_act_again, key_playlist;
-key_function key_undo, key_save, key_picture, key_notes, key_quit;
+key_function key_undo, key_save, key_picture, key_notes, key_close, key_suspend, key_quit;
 
 #endif

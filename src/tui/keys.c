@@ -100,7 +100,7 @@ void key_undo(struct dashboard *d, int code) {
     command_print(&undone, &answer);
     if (undone.kind == COMMAND_KILL && !state->elect.system) {
         text_add(&answer, "; ");
-        words_add_names(&answer, undone.who);
+        text_add(&answer, words_names(undone.who).at);
         text_add(&answer,
                  set_count(undone.who) > 1 ? " return as followers" : " returns as a follower");
     }
@@ -147,7 +147,7 @@ static void scroll(struct dashboard *d, int code) {
     self->top = clamp(self->top + key_lines(d, code), 0, self->top_max);
 }
 
-static void leave(struct dashboard *d, int code) {
+void key_close(struct dashboard *d, int code) {
     (void)code;
     if (d->on_top_count > 0) page_close(d);
     else d->page = pages_of(d)[0];
@@ -254,7 +254,7 @@ static const struct key scroll_keys[] = {
 };
 
 static const struct key dialog_keys[] = {
-    { "Esc", leave, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { "Esc", key_close, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
     { 0 },
 };
 
@@ -264,8 +264,8 @@ static const struct key global_keys[] = {
     { "click",
       .help = "select the node, pick the message, press the key, go to the time under the mouse",
       .rank = 8 },
-    { "Esc", leave, "close", "one step back: close or cancel, return to now, leave a lesson", "^G",
-      .rank = 9, KEY_PINNED },
+    { "Esc", key_close, "close", "one step back: close or cancel, return to now, leave a lesson",
+      "^G", .rank = 9, KEY_PINNED },
     { "?", key_page, "help", "this help (also F1)", "F1", .rank = 9, KEY_PINNED },
     { "q", key_quit, "quit", "quit, from anywhere but text (there F10, or :q)", .rank = 9,
       KEY_PINNED | KEY_TERMINAL },

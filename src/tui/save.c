@@ -111,7 +111,7 @@ static void write_snapshot(struct dashboard *d, const struct options *options, F
     d->rows = (int)options_second(options, "size", 24);
     d->cols = (int)options_number(options, "size", 80);
     d->ascii = options_has(options, "ascii");
-    (void)page_open_named(d, view_names[options_number(options, "view", 0)]);
+    if (options_has(options, "view")) page_open_named(d, options_text(options, "view"));
     screen_draw(d);
     picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
                   d->theme, d->depth, out);

@@ -14,21 +14,11 @@ const struct page *const pages[] = {
         NULL,
 };
 
-const char *view_names[COUNT_OF(pages)];
-char view_help[VIEW_HELP_BYTES];
-
-/* Before main(), because the tables of options point at both. */
-__attribute__((constructor)) static void list_views(void) {
-    struct text help = text_in(view_help, sizeof view_help);
-    int count = 0;
-    for (int i = 0; pages[i] != NULL; i++) {
-        if (pages[i]->name != NULL) view_names[count++] = pages[i]->name;
+const char *view_name(int i) {
+    for (const struct page *const *page = pages; *page != NULL; page++) {
+        if ((*page)->name != NULL && i-- == 0) return (*page)->name;
     }
-    for (int i = 0; i < count; i++) {
-        text_add_separator(&help, i, count, " or ");
-        text_addf(&help, "%s%s", view_names[i], i == 0 ? " (default)" : "");
-    }
-    text_add(&help, ": the page to show");
+    return NULL;
 }
 
 const struct page *const *pages_of(const struct dashboard *d) {
@@ -53,7 +43,7 @@ void page_open(struct dashboard *d, const struct page *page) {
     }
     REQUIRE(d->on_top_count < (int)(sizeof d->on_top / sizeof d->on_top[0]));
     d->on_top[d->on_top_count++] = page;
-    if (page->scroll != NULL) *page->scroll = (struct scroll){ 0, INT16_MAX }; /* until drawn */
+    if (page->scroll != NULL) *page->scroll = (struct scroll){ 0, SCROLL_NOT_DRAWN };
 }
 
 void page_close(struct dashboard *d) {

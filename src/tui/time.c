@@ -262,7 +262,7 @@ static struct text say_hit(struct dashboard *d) {
     text_add(&answer, "until ");
     condition_print(&d->breakpoint.condition, &answer);
     text_add(&answer, ": true at ");
-    words_add_clock(&answer, d->breakpoint.true_us);
+    text_add(&answer, words_clock(d->breakpoint.true_us).at);
     text_add(&answer, "; Space to continue");
     return answer;
 }
@@ -285,13 +285,7 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
     if (to_us >= head->last_us && playhead_now(head)) return;
     head->playing = to_us < head->last_us || d->reading;
     playhead_to(head, to_us);
-
-    const struct fold *fold = folds_before(&head->folds, head->t_us, false);
-    if (fold == NULL || head->t_us >= fold->to_us) return;
-    struct text answer = answer_begin(d, false);
-    words_add_duration(&answer, fold->to_us - head->t_us);
-    text_add(&answer, " skipped, in which no leader changed");
-    playhead_to(head, fold->to_us);
+    folds_skip(d);
 }
 
 void play_past(struct dashboard *d) {

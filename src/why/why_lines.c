@@ -76,40 +76,37 @@ void why_add_short(const struct why *why, struct text *out) {
 
 /* ---- times, terms and names ------------------------------------------------------------------ */
 
-void words_add_duration(struct text *out, int64_t us) {
+struct short_text words_duration(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS, s = ms / 1000, hours = s / 3600;
-    if (s == 0) text_addf(out, "%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
-    else if (s < 10) text_addf(out, "%d.%d s", (int)s, (int)(ms % 1000 / 100));
-    else if (s < 100) text_addf(out, "%d s", (int)s);
-    else if (s / 60 < 100) text_addf(out, "%d min", (int)(s / 60));
-    else if (hours < 100) text_addf(out, "%d h", (int)hours);
-    else text_addf(out, "%d d", (int)time_min(hours / 24, 999));
+    if (s == 0) return short_format("%d ms", (int)(ms < 100 ? ms : ms - ms % 10));
+    if (s < 10) return short_format("%d.%d s", (int)s, (int)(ms % 1000 / 100));
+    if (s < 100) return short_format("%d s", (int)s);
+    if (s / 60 < 100) return short_format("%d min", (int)(s / 60));
+    if (hours < 100) return short_format("%d h", (int)hours);
+    return short_format("%d d", (int)time_min(hours / 24, 999));
 }
 
-void words_add_hours(struct text *out, int64_t us) {
+struct short_text words_hours(int64_t us) {
     const int64_t s = us / US_PER_S;
-    text_addf(out, "%" PRId64 ":%02d:%02d", s / 3600, (int)(s / 60 % 60), (int)(s % 60));
+    return short_format("%" PRId64 ":%02d:%02d", s / 3600, (int)(s / 60 % 60), (int)(s % 60));
 }
 
-void words_add_clock(struct text *out, int64_t us) {
-    us = time_max(us, 0);
-    const int64_t s = us / US_PER_S;
-    if (s >= 3600) words_add_hours(out, us);
-    else if (s >= 60) text_addf(out, "%d:%02d", (int)(s / 60), (int)(s % 60));
-    else text_add_int(out, s);
-    text_addf(out, ".%d%s", (int)(us % US_PER_S / (US_PER_S / 10)), s < 60 ? " s" : "");
+struct short_text words_clock(int64_t us) {
+    const int64_t s = time_max(us, 0) / US_PER_S;
+    const int tenths = (int)(time_max(us, 0) % US_PER_S / (US_PER_S / 10));
+    if (s >= 3600) return short_format("%s.%d", words_hours(us).at, tenths);
+    if (s >= 60) return short_format("%d:%02d.%d", (int)(s / 60), (int)(s % 60), tenths);
+    return short_format("%d.%d s", (int)s, tenths);
 }
 
-void words_add_term(struct text *out, uint32_t term) {
-    if (term_is_named(term)) text_add(out, short_term(term).at);
-    else if (term < 100000) text_add_uint(out, term);
-    else if (term < 10000000) text_addf(out, "%uk", term / 1000);
-    else text_addf(out, "%uM", term / 1000000);
+struct short_text words_term(uint32_t term) {
+    if (term_is_named(term) || term < 100000) return short_term(term);
+    if (term < 10000000) return short_format("%uk", term / 1000);
+    return short_format("%uM", term / 1000000);
 }
 
-void words_add_names(struct text *out, struct node_set set) {
-    if (set_count(set) > 5) text_addf(out, "%u nodes", set_count(set));
-    else text_add(out, short_names(set).at);
+struct short_text words_names(struct node_set set) {
+    return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
 }
 
 enum { SCRATCH_COUNT = 17, SCRATCH_BYTES = 48 };
@@ -141,19 +138,13 @@ const char *why_votes(const struct state *state, struct node_set set) {
 }
 
 const char *why_countdown(int64_t us) {
-    struct text text = text_in(scratch(), SCRATCH_BYTES);
-    words_add_duration(&text, us);
-    return text.at;
+    return text_format(scratch(), SCRATCH_BYTES, "%s", words_duration(us).at);
 }
 
 const char *why_term(uint32_t term) {
-    struct text text = text_in(scratch(), SCRATCH_BYTES);
-    words_add_term(&text, term);
-    return text.at;
+    return text_format(scratch(), SCRATCH_BYTES, "%s", words_term(term).at);
 }
 
 const char *why_names(struct node_set set) {
-    struct text text = text_in(scratch(), SCRATCH_BYTES);
-    words_add_names(&text, set);
-    return text.at;
+    return text_format(scratch(), SCRATCH_BYTES, "%s", words_names(set).at);
 }

@@ -25,8 +25,8 @@ void why_sort(struct why *out);
 /* Like why_names(). */
 const char *why_time(int64_t us);      /* "120 ms" */
 const char *why_ago(int64_t us);       /* "120 ms ago", "just now" */
-const char *why_countdown(int64_t us); /* as words_add_duration() */
-const char *why_term(uint32_t term);   /* as words_add_term() */
+const char *why_countdown(int64_t us); /* as words_duration() */
+const char *why_term(uint32_t term);   /* as words_term() */
 /* "2 of 5": how many of the voters are in the set. */
 const char *why_votes(const struct state *state, struct node_set set);
 

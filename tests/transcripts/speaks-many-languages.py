@@ -2,7 +2,8 @@
 import json
 import sys
 
-WHY = ["我是领导者，因为大家都投了我", "أنا أتبع القائد", "मैं नेता के साथ हूँ", "👑 is A ✅", "a\u202eb"]
+WHY = ["我是领导者，因为大家都投了我", "أنا أتبع القائد", "मैं नेता के साथ हूँ", "👑 is A ✅", "a\u202eb",
+       "می\u200cروم 👩\u200d💻"]
 
 for line in sys.stdin:
     body = json.loads(line)["body"]

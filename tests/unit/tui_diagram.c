@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "tui/view/diagram.h"
+#include "tui/pages/diagram.h"
 #include "trace_scene.h"
 
 enum { A, B, C, D, E };

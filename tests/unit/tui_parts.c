@@ -23,7 +23,7 @@ static void durations_are_rounded_alike_and_never_wide(void **state) {
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char buffer[40];
         struct text words = text_in(buffer, sizeof buffer);
-        words_add_duration(&words, cases[i].us);
+        text_add(&words, words_duration(cases[i].us).at);
         assert_string_equal(buffer, cases[i].said);
         assert_true(words.length <= 6);
     }
@@ -32,18 +32,18 @@ static void durations_are_rounded_alike_and_never_wide(void **state) {
 static void clocks_and_terms_keep_their_shape(void **state) {
     char buffer[40];
     struct text words = text_in(buffer, sizeof buffer);
-    words_add_clock(&words, 12345678);
+    text_add(&words, words_clock(12345678).at);
     text_add_char(&words, '|');
-    words_add_clock(&words, 83400000);
+    text_add(&words, words_clock(83400000).at);
     text_add_char(&words, '|');
-    words_add_clock(&words, INT64_C(3723400000));
+    text_add(&words, words_clock(INT64_C(3723400000)).at);
     assert_string_equal(buffer, "12.3 s|1:23.4|1:02:03.4");
     words = text_in(buffer, sizeof buffer);
-    words_add_term(&words, 99999);
+    text_add(&words, words_term(99999).at);
     text_add_char(&words, '|');
-    words_add_term(&words, 100000);
+    text_add(&words, words_term(100000).at);
     text_add_char(&words, '|');
-    words_add_term(&words, UINT32_MAX);
+    text_add(&words, words_term(UINT32_MAX).at);
     assert_string_equal(buffer, "99999|100k|4294M");
 }
 

@@ -173,7 +173,7 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
         for (int col = 1; col < lanes->time_cols; col++) {
             cells_put(lanes->cells, lanes->rect, row, col, U'╌', STYLE_FRAME);
         }
-        words_add_duration(&words, event.t_us - t_us);
+        text_add(&words, words_duration(event.t_us - t_us).at);
         text_add(&words, same_day ? " later" : " later, ");
         if (!same_day) logs_add_date(logs, event.t_us, &words);
         draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,

@@ -102,7 +102,7 @@ static void add_term(const struct show *show, uint8_t node, struct text *out) {
     const uint32_t term = logs_term(show->view->state, node);
     if (term == TERM_NONE) return;
     text_addf(out, "%s%s ", out->length > 0 ? ", " : "", show->view->header.logs.term);
-    words_add_term(out, term);
+    text_add(out, words_term(term).at);
 }
 
 static void draw_remark(const struct show *show, uint8_t node, struct rect rect, int row) {

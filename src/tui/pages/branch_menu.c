@@ -14,13 +14,13 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
         text_add(&name, branch->session->recorded ? "the recording" : "the first");
     } else {
         text_addf(&name, "from %d at ", branch->parent + 1);
-        words_add_clock(&name, branch->fork_us);
+        text_add(&name, words_clock(branch->fork_us).at);
         command_print(&branch->did, &help);
         text_add(&help, "; ");
     }
 
     text_add(&help, "up to ");
-    words_add_clock(&help, playhead->last_us);
+    text_add(&help, words_clock(playhead->last_us).at);
     text_add(&help,
              leader == NODE_NONE ? ": no leader" : text_temp(": %s leads", node_name(leader)));
     if (leader != NODE_NONE && end->node[leader].lease_term != TERM_NONE)

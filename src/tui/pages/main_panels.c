@@ -78,7 +78,7 @@ static void put_term(const struct panel *panel) {
     struct text label = text_local(24);
     if (!node->started) text_add(&label, "not started");
     else if (!scene->programs || node->term != TERM_NONE)
-        text_addf(&label, "term %s", figure_term(node->term).at);
+        text_addf(&label, "term %s", words_term(node->term).at);
     else if (listens)
         text_addf(&label, elect->system ? "follows %s" : "hears %s", node_name(node->follows));
     else if (panel->status == STATUS_LEADER) text_add(&label, "leads");
@@ -359,44 +359,6 @@ void scene_draw_panel(const struct scene *self, uint8_t node) {
     cells_end(self->cells);
 }
 
-/* ---- the writes of a real system's clients ---- */
-
-/* The last minute.  It grows to the right, then moves by whole cells so that no gap flickers. */
-static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect) {
-    if (rect.cols <= 0) return;
-    const int64_t cell_us = 60 * US_PER_S / rect.cols, last = self->now_us / cell_us;
-    const int64_t first = last < rect.cols ? 0 : last - rect.cols + 1;
-    for (int64_t i = first; i <= last; i++) {
-        const int col = (int)(i - first);
-        const enum write_fate fate =
-            writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
-        if (fate == WRITES_KEPT) cells_put(self->cells, rect, 0, col, U'━', STYLE_GOOD);
-        else if (fate == WRITES_GONE) cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
-        else if (i * cell_us <= self->now_us - WRITES_LAG_US)
-            cells_put(self->cells, rect, 0, col, U'·', STYLE_DIM);
-    }
-}
-
-void scene_draw_writes(const struct scene *self, struct rect rect) {
-    enum { NAME_COLS = 2, COUNT_COLS = 28 };
-    const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
-    int row = 0;
-    if (rect.rows > self->view->nodes) {
-        int col = cells_text(self->cells, rect, 0, 0, STYLE_DIM, "writes of the last minute:");
-        col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ confirmed");
-        cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ gone");
-    }
-    for (uint8_t node = 0; row < rect.rows; node++, row++) {
-        const struct node_writes *writes = &self->state->writes.node[node];
-        cells_text(self->cells, rect, row, 0, STYLE_TITLE, node_name(node));
-        draw_writes_bar(self, node,
-                        (struct rect){ rect.row + row, rect.col + NAME_COLS, 1, bar_cols });
-        draw_text_cut(self->cells, rect, row, NAME_COLS + bar_cols + 1, COUNT_COLS - 1,
-                      writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
-                      figure_writes(writes->confirmed, writes->gone));
-    }
-}
-
 /* ---- a panel in one row ---- */
 
 void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
@@ -415,7 +377,7 @@ void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
             cells_text(self->cells, rect, 0, panel.line.col - rect.col, STYLE_WARN, "disk hangs ");
     panel.line.cols = end - panel.line.col;
     if (!self->programs && panel.line.cols > VOTE) panel.line.cols = VOTE;
-    if (self->view->header.elect.clients) draw_writes_bar(self, node, panel.line);
+    if (self->view->header.elect.clients) scene_draw_writes_bar(self, node, panel.line);
     else put_line(&panel, 1);
     panel.line.col += VOTE + GAP;
     panel.line.cols = end - panel.line.col;

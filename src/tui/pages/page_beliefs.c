@@ -88,17 +88,17 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
     if (field == LEADER) return add_leader(d, node, out);
     if (field == HEARD) {
         if (n->live && n->follows != NODE_NONE && n->follows != node && n->beat_us != TIME_PAST)
-            words_add_duration(out, time_minus(d->now_us, n->beat_us));
+            text_add(out, words_duration(time_minus(d->now_us, n->beat_us)).at);
         return STYLE_PLAIN;
     }
     if (field == PROMISE && n->live) {
         if (d->now_us < n->promise_us)
-            words_add_duration(out, time_minus(n->promise_us, d->now_us));
+            text_add(out, words_duration(time_minus(n->promise_us, d->now_us)).at);
         else text_add(out, "free");
         return d->now_us < n->promise_us ? STYLE_PLAIN : STYLE_GOOD;
     }
     if (field == LEASE && state_leads(state, node, d->now_us)) {
-        words_add_duration(out, time_minus(n->lease_us, d->now_us));
+        text_add(out, words_duration(time_minus(n->lease_us, d->now_us)).at);
         return STYLE_LEADER;
     }
     if (field == LEASE && set_has(state_lapsed(state, d->now_us), node)) {

@@ -18,13 +18,6 @@ static struct {
     uint64_t seen; /* the view's count of lines at the last frame */
 } state;
 
-/* Lines of a view's log, newest first. */
-struct list {
-    const struct view *view;
-    int count;
-    const struct view_line *line[VIEW_NOTABLE_MAX];
-};
-
 /* ---- which lines ----------------------------------------------------------------------------- */
 
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
@@ -64,8 +57,8 @@ static bool matches(const struct view *view, const struct view_line *line, const
 }
 
 /* Valid until the next call. */
-static const struct list *list_of(const struct view *view, const char *filter) {
-    static struct list list;
+static const struct event_list *list_of(const struct view *view, const char *filter) {
+    static struct event_list list;
     list.view = view;
     list.count = 0;
     for (int back = 0; back < view_log_count(view); back++) {
@@ -131,7 +124,7 @@ static struct sign sign_of(const struct event *event) {
 /* "12.345", or "2:46:40" where that would be too long. */
 static void add_clock(struct text *out, int64_t t_us) {
     const int64_t ms = (t_us > 0 ? t_us : 0) / US_PER_MS;
-    if (ms >= 10000000) words_add_hours(out, t_us);
+    if (ms >= 10000000) text_add(out, words_hours(t_us).at);
     else text_addf(out, "%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
 }
 
@@ -167,7 +160,7 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
 }
 
 /* All but the `back` newest lines, from the bottom up; if there are few, they start at the top. */
-static void draw_list(const struct dashboard *d, const struct list *list, int back,
+static void draw_list(const struct dashboard *d, const struct event_list *list, int back,
                       struct rect rect, struct cells *cells) {
     int row = 0;
     for (int i = back; i < list->count && row < rect.rows; i++)
@@ -186,36 +179,8 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
     draw_list(d, list_of(view, ""), 0, rect, cells);
 }
 
-/* For log files: with the time of day, and a cursor that stays in the middle if it can. */
-static void draw_list_of_logs(const struct dashboard *d, const struct list *list, struct rect rect,
-                              struct cells *cells) {
-    enum { WIDE_COLS = 60, SECONDS_COLS = 9 };
-    const struct logs_header *logs = &d->view->header.logs;
-    const int rows = list->count < rect.rows ? list->count : rect.rows;
-    const int time_cols = rect.cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
-    int lowest = state.back > rows / 2 ? state.back - rows / 2 : 0;
-    if (lowest > list->count - rows) lowest = list->count - rows;
-    for (int row = 0; row < rows; row++) {
-        const int at = lowest + rows - 1 - row;
-        const struct view_line *line = list->line[at];
-        struct text right = text_local(64);
-        if (line->times > 1) text_addf(&right, " ×%u", line->times);
-        if (!logs_same_day(logs, line->event.t_us, d->now_us) && rect.cols >= WIDE_COLS) {
-            text_add(&right, "  ");
-            logs_add_date(logs, line->event.t_us, &right);
-        }
-        const struct rect time = { rect.row + row, rect.col, 1, time_cols };
-        const struct rect words = { time.row, rect.col + time_cols + 1, 1,
-                                    rect.cols - time_cols - 2 - text_columns(right.at) };
-        logs_draw_time(d, &line->event, time, cells);
-        logs_draw_event(d, &line->event, false, words, cells);
-        draw_text_right(cells, rect, row, rect.cols - 1, STYLE_DIM, right.at);
-        if (at == state.back) cells_mark(cells, rect, row, 0, rect.cols, true);
-    }
-}
-
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    const struct list *list = list_of(d->view, state.filter.text);
+    const struct event_list *list = list_of(d->view, state.filter.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
     const bool logs = d->view->header.elect.logs, filtered = state.filter.length > 0;
@@ -238,7 +203,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                   view_log_count(d->view));
     if (state.back > 0) text_addf(&position, "%s%d newer below", filtered ? "  " : "", state.back);
     const struct rect rect = draw_sheet(cells, outer, "events", position.at);
-    if (logs) draw_list_of_logs(d, list, rect, cells);
+    if (logs) event_list_draw_logs(d, list, state.back, rect, cells);
     else draw_list(d, list, state.back, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
@@ -249,13 +214,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 }
 
 size_t events_picked(const struct dashboard *d) {
-    const struct list *list = list_of(d->view, state.filter.text);
+    const struct event_list *list = list_of(d->view, state.filter.text);
     return state.back < list->count ? (size_t)list->line[state.back]->event.seq - 1 : SIZE_MAX;
 }
 
 /* The lowest line. */
 static void speak(const struct dashboard *d, struct text *out) {
-    const struct list *list = list_of(d->view, state.filter.text);
+    const struct event_list *list = list_of(d->view, state.filter.text);
     if (state.back >= list->count) return;
     text_addf(out, "%s: ", short_time(list->line[state.back]->event.t_us).at);
     add_line(d->view, list->line[state.back], out);
@@ -265,7 +230,7 @@ static void speak(const struct dashboard *d, struct text *out) {
 
 /* It opens at the events of the picked beat, if there is one. */
 static bool open_events(struct dashboard *d) {
-    const struct list *list = list_of(d->view, "");
+    const struct event_list *list = list_of(d->view, "");
     line_set(&state.filter, "");
     state.seen = d->view->notable_count;
     state.back = 0;

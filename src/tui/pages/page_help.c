@@ -239,7 +239,7 @@ static void add_section(const struct dashboard *d, struct help *help, enum secti
         help->heading = "After : the words of the dashboard";
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
             if (own->help == NULL || (elect->logs && !own->for_logs)) continue;
-            if (IN_BROWSER && own->run == output_exec) continue;
+            if (IN_BROWSER && own->run == exec_command) continue;
             add_syntax(help, own->word, own->syntax, own->help);
         }
     } else {

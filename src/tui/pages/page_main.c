@@ -7,31 +7,14 @@ struct story_cursor story_cursor;
 /* ---- figures ---- */
 
 struct short_text figure_time(int64_t us) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    if (us >= US_PER_S) words_add_duration(&text, us);
-    else text_addf(&text, "0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
-    return out;
-}
-
-struct short_text figure_term(uint32_t term) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    words_add_term(&text, term);
-    return out;
+    if (us >= US_PER_S) return words_duration(us);
+    return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
 }
 
 struct short_text figure_letters(struct node_set set) {
     struct short_text out;
     struct text text = text_in(out.at, sizeof out.at);
     text_add_set(&text, set, NULL);
-    return out;
-}
-
-struct short_text figure_names(struct node_set set) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    words_add_names(&text, set);
     return out;
 }
 
@@ -43,16 +26,8 @@ struct short_text figure_dots(int votes, int need) {
 }
 
 struct short_text figure_votes(const struct state *state, struct node_set voters) {
-    struct short_text out;
-    text_format(out.at, sizeof out.at, "%u of %u votes", state_votes(state, voters),
-                set_count(state_voters(state)));
-    return out;
-}
-
-const char *figure_writes(uint64_t confirmed, uint64_t gone) {
-    static char out[80];
-    return text_format(out, sizeof out, gone > 0 ? "%s confirmed, %s gone" : "%s confirmed",
-                       short_count(confirmed).at, short_count(gone).at);
+    return short_format("%u of %u votes", state_votes(state, voters),
+                        set_count(state_voters(state)));
 }
 
 /* ---- the headline ---- */
@@ -107,7 +82,7 @@ static enum style add_candidates(const struct scene *self, struct headline *out)
         const uint32_t term = state->node[set_first(all)].term;
         add_line(out, text_temp(one ? "◆ %s is a candidate" : "◆ %s are candidates",
                                 figure_letters(all).at));
-        if (one && term != TERM_NONE) add_line(out, text_temp("in term %s", figure_term(term).at));
+        if (one && term != TERM_NONE) add_line(out, text_temp("in term %s", words_term(term).at));
         return STYLE_ELECTED;
     }
     const uint8_t node = best_candidate(self);
@@ -166,15 +141,15 @@ static enum style add_leaders(const struct scene *self, struct headline *out) {
         for (uint8_t i = 0; i < self->view->nodes; i++) {
             if (!set_has(leaders, i)) continue;
             text_addf(&terms, "%s%s in term %s", i == leader ? "" : ", ", node_name(i),
-                      figure_term(state->node[i].term).at);
+                      words_term(state->node[i].term).at);
         }
-        add_line(out, text_temp("★ %s lead", figure_names(leaders).at));
+        add_line(out, text_temp("★ %s lead", words_names(leaders).at));
         add_line(out, terms.at);
         style = STYLE_WARN;
     } else if (set_count(leaders) > 1) {
         add_line(out, "SPLIT BRAIN");
         add_line(out, text_temp(set_count(leaders) == 2 ? "%s both lead" : "%s all lead",
-                                figure_names(leaders).at));
+                                words_names(leaders).at));
         style = STYLE_BAD;
     } else if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
         add_line(out, text_temp("★ %s leads for %s more", node_name(leader),
@@ -187,7 +162,7 @@ static enum style add_leaders(const struct scene *self, struct headline *out) {
         const uint32_t term = self->programs ? node->term : node->lease_term;
         add_line(out, text_temp("★ %s leads", node_name(leader)));
         if (!self->programs || term != TERM_NONE)
-            add_line(out, text_temp("term %s", figure_term(term).at));
+            add_line(out, text_temp("term %s", words_term(term).at));
         if (self->programs) since = figure_time(self->now_us - node->changed_us);
     }
     add_line(out, text_temp("for %s", since.at));

@@ -1,7 +1,7 @@
-/* The end of what the selected node's program has written to stderr, or the output of `:exec`. */
+/* The end of what the selected node's program has written to stderr. */
 #include <stdio.h>
 
-#include "tui/pages/pages.h"
+#include "tui/pages/scene.h"
 #include "tui/terminal/display.h"
 
 enum {
@@ -14,10 +14,6 @@ enum {
 
 static struct {
     struct scroll scroll;
-    bool drawn;
-    struct exec_job *exec; /* owned; NULL: the page shows stderr */
-    int exec_status;       /* negative while it runs */
-    char exec_line[TYPED_BYTES];
     struct {
         char text[EVENT_TEXT_BYTES];
         int64_t read_us; /* real time; 0: never */
@@ -26,24 +22,6 @@ static struct {
 
 /* ---- the last line, for a node's panel ------------------------------------------------------- */
 
-/* The message of a JSON line, or what follows the time of day and the marks behind it. */
-static void add_message_of(const char *line, struct text *out) {
-    static const char key[] = "\"msg\":\"";
-    const char *at = strstr(line, key);
-    if (at != NULL) {
-        text_add_n(out, at + strlen(key), strcspn(at + strlen(key), "\""));
-        return;
-    }
-    for (at = line; *at != '\0'; at++) {
-        if (strspn(at, "0123456789:") >= 8 && at[2] == ':' && at[5] == ':') break;
-    }
-    while (*at != '\0' && (strchr("0123456789[<*#-", *at) != NULL || text_starts(at, "UTC "))) {
-        at += strcspn(at, " \t");
-        at += strspn(at, " \t");
-    }
-    text_add(out, *at != '\0' ? at : line);
-}
-
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = state.last[node].read_us;
     const bool runs = d->live && d->view->header.elect.programs;
@@ -51,7 +29,7 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
         struct text last = text_in(state.last[node].text, sizeof state.last[node].text);
         struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
         engine_stderr(&d->session->engine, node, &line, &path);
-        if (d->view->header.elect.system) add_message_of(line.at, &last);
+        if (d->view->header.elect.system) system_log_message(line.at, &last);
         else text_add(&last, line.at);
         state.last[node].read_us = d->real_us;
     }
@@ -87,75 +65,41 @@ static void add_lines(struct sheet *sheet, const char *text) {
     }
 }
 
-static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+void tail_draw(const struct tail *self, const struct layout *layout, struct cells *cells) {
     struct sheet sheet = { .outer = draw_narrowed(layout->body, OUTPUT_COLS), .margin = 1 };
-    struct text title = text_local(48), path = text_local(PATH_BYTES);
-    struct text status = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
-    if (!IN_BROWSER && state.exec != NULL) {
-        if (state.exec_status < 0) state.exec_status = exec_job_status(state.exec);
-        exec_job_output(state.exec, &path);
-        text_addf(&title, "exec %s", state.exec_line);
-        text_addf(&status, state.exec_status < 0 ? "running; Esc stops it" : "exit status %d",
-                  state.exec_status);
-    } else {
-        if (d->live) engine_stderr(&d->session->engine, d->selected, &last, &path);
-        text_addf(&title, "%s of %s", d->view->header.elect.system ? "log" : "stderr",
-                  node_name(d->selected));
-        text_add(&status, path.length > 0 ? path.at : "it is kept only while the programs run");
-    }
-    const char *text = read_tail(path.at);
+    struct scroll *scroll = self->scroll;
+    const char *text = read_tail(self->path);
     add_lines(&sheet, text);
     sheet.row++; /* for the status */
-    if (!state.drawn || state.scroll.top >= state.scroll.top_max) state.scroll.top = sheet.row;
-    state.drawn = true;
-    sheet_frame(&sheet, cells, &state.scroll, title.at, NULL);
+    if (scroll->top_max == SCROLL_NOT_DRAWN || scroll->top >= scroll->top_max)
+        scroll->top = sheet.row;
+    sheet_frame(&sheet, cells, scroll, self->title, NULL);
     draw_text_cut(cells, sheet.inner, sheet.inner.rows - 1, 1, sheet.inner.cols - 2,
-                  state.exec != NULL && state.exec_status > 0 ? STYLE_ERROR : STYLE_DIM, status.at);
+                  self->failed ? STYLE_ERROR : STYLE_DIM, self->status);
     sheet.inner.rows--;
     add_lines(&sheet, text);
-    if (*text == '\0' && path.length > 0 && state.exec == NULL)
-        sheet_add(&sheet, STYLE_DIM, NULL, STYLE_DIM, "it has written nothing there");
+    if (*text == '\0' && self->if_empty != NULL)
+        sheet_add(&sheet, STYLE_DIM, NULL, STYLE_DIM, self->if_empty);
+}
+
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
+    if (d->live) engine_stderr(&d->session->engine, d->selected, &last, &path);
+    const struct tail tail = {
+        .title = text_temp("%s of %s", d->view->header.elect.system ? "log" : "stderr",
+                           node_name(d->selected)),
+        .path = path.at,
+        .status = path.length > 0 ? path.at : "it is kept only while the programs run",
+        .if_empty = path.length > 0 ? "it has written nothing there" : NULL,
+        .scroll = &state.scroll,
+    };
+    tail_draw(&tail, layout, cells);
 }
 
 static bool open_output(struct dashboard *d) {
     if (!d->view->header.elect.programs)
         answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");
     return d->view->header.elect.programs;
-}
-
-/* A command lasts no longer than its sheet. */
-static void close_output(void) {
-    if (!IN_BROWSER) exec_job_close(state.exec);
-    state.exec = NULL;
-    state.drawn = false;
-}
-
-bool output_exec(struct dashboard *d, const char *line) {
-    const uint8_t node = (uint8_t)((line[0] & ~32) - 'A');
-    const char *command = line + strcspn(line, " "), *why_not = why_not_act(d);
-    const bool named = command == line + 1 && node < d->view->nodes;
-    struct err_info info;
-    command += strspn(command, " ");
-    if (text_starts(command, "-- ")) command += 3;
-    if (IN_BROWSER) why_not = "a page has no real systems; " PAGE_ADVICE;
-    else if (!d->view->header.elect.system)
-        why_not = "only the nodes of a real system can be entered";
-    else if (worlds_second(d) != NULL) why_not = "two clusters run: first :beside off";
-    else if (!d->live) why_not = "this is a recording: nothing runs";
-    else if (d->paused) why_not = "all members are frozen: first let the clock run";
-
-    if (why_not != NULL) {
-        answer_refuse(d, "%s", why_not);
-    } else if (!named || *command == '\0') {
-        return answer_refuse(d, "expected a node and a command: exec B redis-cli role");
-    } else {
-        text_copy(state.exec_line, sizeof state.exec_line, line);
-        state.exec_status = -1;
-        state.exec = exec_job_open(node, command, &info);
-        if (state.exec != NULL) page_open(d, &output_page);
-        else answer_refuse(d, "%s", info.text);
-    }
-    return true;
 }
 
 static const struct key keys[] = {
@@ -171,7 +115,6 @@ const struct page output_page = {
     .keys = keys,
     .draw = draw,
     .open = open_output,
-    .close = close_output,
     .scroll = &state.scroll,
     .state = &state,
     .state_bytes = sizeof state,

@@ -77,7 +77,7 @@ const struct prompt_word prompt_words[] = {
       "a second world with the same faults: quorum none, raft, python3 node.py, built-in",
       run_beside, .name = worlds_name },
     { "exec", "exec NODE COMMAND",
-      "run a command inside a node of a real system: exec B redis-cli role", .run = output_exec },
+      "run a command inside a node of a real system: exec B redis-cli role", .run = exec_command },
     { "stop", "stop", "stop the scenario; what it did stays", .action = library_stop },
     { "until", "until [CONDITION | off]",
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
@@ -127,7 +127,7 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
         struct text hint = text_in(out->hint, sizeof out->hint);
         text_addf(&hint, "%s: %s", own->syntax, own->help != NULL ? own->help : "quit");
     }
-    for (uint8_t i = 0; own->run == output_exec && i < nodes; i++)
+    for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
         candidates_offer(out, node_name(i), rest, typed);
     for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
         candidates_offer(out, own->name(i), rest, typed);

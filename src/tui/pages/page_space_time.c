@@ -3,7 +3,7 @@
 #include <inttypes.h>
 
 #include "tui/pages/pages.h"
-#include "tui/view/diagram.h"
+#include "tui/pages/diagram.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */
@@ -541,7 +541,7 @@ static void write_route(struct pen *w, const struct route *route) {
         if (hop->fate == FATE_UNDER_WAY) {
             text_add(&text, "under way");
         } else if (hop->fate == FATE_ARRIVED) {
-            words_add_duration(&text, hop->end_us - hop->sent.sent_us);
+            text_add(&text, words_duration(hop->end_us - hop->sent.sent_us).at);
             if (hop->got_vote) text_add(&text, " ✓");
             else if (hop->sent.to == hop->sent.origin) text_add(&text, " back");
         } else {

@@ -121,6 +121,7 @@ enum page_kind {
     PAGE_INPUT,  /* a dialog in which text is typed; see input_open() */
 };
 
+enum { SCROLL_NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */
 struct scroll {
     int top, top_max; /* the first line that is shown */
 };
@@ -290,6 +291,14 @@ int story_step_in_row(const struct story *story, int picked, int rows, int row);
 /* The node in whose column the cursor of the beliefs is. */
 uint8_t beliefs_cursor(void);
 
+/* Lines of a view's log, newest first. */
+struct event_list {
+    const struct view *view;
+    int count;
+    const struct view_line *line[VIEW_NOTABLE_MAX];
+};
+void event_list_draw_logs(const struct dashboard *d, const struct event_list *list, int cursor,
+                          struct rect rect, struct cells *cells);
 /* The newest events, one a line. */
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
                  struct cells *cells);
@@ -298,8 +307,15 @@ size_t events_picked(const struct dashboard *d);
 
 /* The last line that the node's program wrote to stderr; "" if there is none. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
+/* A sheet with the end of a file, which it follows unless it is scrolled up. */
+struct tail {
+    const char *title, *path, *status, *if_empty; /* if_empty may be NULL */
+    bool failed;                                  /* the status is an error */
+    struct scroll *scroll;
+};
+void tail_draw(const struct tail *self, const struct layout *layout, struct cells *cells);
 /* `:exec NODE COMMAND`.  False: the answer says what is wrong with the line. */
-bool output_exec(struct dashboard *d, const char *line);
+bool exec_command(struct dashboard *d, const char *line);
 
 enum { MENU_ROWS_MAX = 96 };
 struct menu {

@@ -44,8 +44,6 @@ void scene_draw_messages(const struct scene *self);
 void scene_draw_panel(const struct scene *self, uint8_t node);
 /* The same in one row, for screens that have no room for the stage. */
 void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect);
-/* One bar for each node that shows its clients' writes, under a legend if there is a row for it. */
-void scene_draw_writes(const struct scene *self, struct rect rect);
 /* Which world this is and whether it is safe, in one row (status.c). */
 void scene_draw_status(const struct scene *self, struct rect rect);
 /* The colour of a token of the built-in election. */
@@ -57,13 +55,22 @@ struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *l
 /* ---- figures ---- */
 
 struct short_text figure_time(int64_t us);             /* "0.2 s", "12 s": it changes calmly */
-struct short_text figure_term(uint32_t term);          /* "7", "100k" */
 struct short_text figure_letters(struct node_set set); /* "ABC" */
-struct short_text figure_names(struct node_set set);   /* "A and B", "6 nodes" */
 struct short_text figure_dots(int votes, int need);    /* "●●○" */
 /* "2 of 5 votes" */
 struct short_text figure_votes(const struct state *state, struct node_set voters);
+
+/* ---- real systems (systems/system_parts.c) ---- */
+
 /* "695 confirmed, 194 gone"; valid until the next call. */
 const char *figure_writes(uint64_t confirmed, uint64_t gone);
+/* One node's writes as a bar; those of all nodes, under a legend if there is a row for it. */
+void scene_draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect);
+void scene_draw_writes(const struct scene *self, struct rect rect);
+/* Items for the title and the status line. */
+void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip);
+void system_add_writes(const struct dashboard *d, struct strip *strip);
+/* A line of its log without the time and other prefixes. */
+void system_log_message(const char *line, struct text *out);
 
 #endif

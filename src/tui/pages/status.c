@@ -13,7 +13,7 @@ static struct short_text exact_time(int64_t us, bool unit) {
     struct short_text out;
     struct text text = text_in(out.at, sizeof out.at);
     const bool hours = us >= 3600 * US_PER_S;
-    if (hours) words_add_hours(&text, us);
+    if (hours) text_add(&text, words_hours(us).at);
     else text_add_int(&text, us / US_PER_S);
     text_addf(&text, ".%03d%s", (int)(us / US_PER_MS % 1000), unit && !hours ? " s" : "");
     return out;
@@ -29,7 +29,7 @@ static void add_clock(const struct dashboard *d, bool marked, enum style style,
     if (past && d->live) {
         text = strip_begin(strip, marked ? 11 : 19, STYLE_WARN);
         if (!marked) text_addf(&text, "%s PAST ", sign);
-        words_add_duration(&text, newest_us(d) - d->now_us);
+        text_add(&text, words_duration(newest_us(d) - d->now_us).at);
         text_add(&text, " back, n now");
     } else if (past) {
         strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s of %s",
@@ -44,7 +44,7 @@ static void add_clock(const struct dashboard *d, bool marked, enum style style,
     if (past && !d->live) return;
     text = strip_begin(strip, 6, style);
     if (past || (d->paused && !d->ended)) text_add(&text, exact_time(d->now_us, true).at);
-    else words_add_clock(&text, d->now_us);
+    else text_add(&text, words_clock(d->now_us).at);
 }
 
 /* How the run departs from the protocol, and what will stop it. */
@@ -68,20 +68,6 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     condition_print(&d->breakpoint.condition, &text);
 }
 
-/* "Redis 7.0.15, short time-outs"; a long name is shortened until all of it fits. */
-static void add_system(const struct dashboard *d, int weight, enum style style,
-                       struct strip *strip) {
-    if (d->view->header.programs.system[0] == '\0') return;
-    struct trace_header header = d->view->header;
-    struct text text = strip_begin(strip, weight, style);
-    for (size_t bytes = sizeof header.programs.system; bytes > 1; bytes--) {
-        text_copy(header.programs.system, bytes, d->view->header.programs.system);
-        text = text_in(text.at, text.bytes);
-        header_add_system(&header, &text);
-        if (!text.cut && text_columns(text.at) <= d->cols - 2) return;
-    }
-}
-
 void title_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
@@ -91,7 +77,7 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     struct strip strip = { .separator = "   " };
     if (rect.rows == 0) return;
     strip_add(&strip, 5, style, "ringleader");
-    add_system(d, 20, style, &strip);
+    system_add_name(d, 20, style, &strip);
     add_setup(d, behind ? style : STYLE_TITLE, &strip);
     strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
     if (details) strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
@@ -123,7 +109,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     bool lingers;
     const struct node_set leaders = leaders_shown(state, d->now_us, &lingers);
-    const struct short_text names = figure_names(leaders);
+    const struct short_text names = words_names(leaders);
     if (!writes_ready(&state->writes)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
@@ -135,7 +121,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;
         strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
-                  names.at, figure_term(term).at);
+                  names.at, words_term(term).at);
     }
 }
 
@@ -155,16 +141,9 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 9, STYLE_PLAIN, "the dead are struck off");
     strip_add(strip, 8, STYLE_PLAIN, "%u live", set_count(state_live(state)));
 
-    const struct writes *writes = &state->writes;
     if (elect->clients) {
-        const int64_t stopped_us = writes_stopped_us(writes, d->now_us);
-        const bool lost = writes->gone > 0;
-        if (stopped_us > 0)
-            strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
-                      (long)(stopped_us / US_PER_S));
-        strip_add(strip, lost ? 16 : 14, lost ? STYLE_BAD : STYLE_PLAIN, "%s",
-                  figure_writes(writes->confirmed, writes->gone));
-    } else if (writes_ready(writes)) {
+        system_add_writes(d, strip);
+    } else if (writes_ready(&state->writes)) {
         const int64_t outage_us = state_availability(state, d->now_us).longest.length_us;
         if (outage_us >= OUTAGE_MIN_US)
             strip_add(strip, 1, STYLE_PLAIN, "longest outage %s", figure_time(outage_us).at);
@@ -210,7 +189,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
         struct text text = strip_begin(strip, 2, style);
         text_addf(&text, "%s broken %s", property_info[first].title,
                   expected ? "as expected" : "at ");
-        if (!expected) words_add_clock(&text, view->property[first].first_us);
+        if (!expected) text_add(&text, words_clock(view->property[first].first_us).at);
         if (count > 1) text_addf(&text, " +%d", count - 1);
         strip_add(strip, 15, style, "UNSAFE ✗");
     } else if (!view->header.elect.system) {
@@ -315,7 +294,7 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     add_leader(d, &strip);
     add_counts(d, &strip);
     if (no_title) {
-        add_system(d, 12, STYLE_PLAIN, &strip);
+        system_add_name(d, 12, STYLE_PLAIN, &strip);
         add_clock(d, true, STYLE_DIM, &strip);
     }
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);

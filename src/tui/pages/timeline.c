@@ -26,21 +26,16 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     return span_us;
 }
 
-/* A fold that overlaps these columns; NULL: none. */
-static const struct fold *fold_in(const struct folds *folds, int from, int to) {
-    const struct fold *fold = folds_before(folds, folds_real_us(folds, column_us(to)) - 1, false);
-    return fold != NULL && fold->shown_us + FOLD_SHOWN_US > column_us(from) ? fold : NULL;
-}
-
 /* "//3 d//": the length of each fold, if it fits. */
 static void label_folds(const struct folds *folds, struct cells *cells) {
     for (int col = 0, from = 0; folds->count > 0 && col <= line.rect.cols; col++) {
         if (cells_at(cells, line.rect, 0, col) == '/') continue;
-        const struct fold *fold = fold_in(folds, from, col);
-        struct text length = text_local(24);
-        if (col > from && fold != NULL) words_add_duration(&length, fold->to_us - fold->from_us);
-        const int first = from + (col - from - (int)length.length) / 2;
-        if (first > from) (void)cells_text(cells, line.rect, 0, first, STYLE_DIM, length.at);
+        const struct fold *fold = folds_within(folds, column_us(from), column_us(col));
+        if (col > from && fold != NULL) {
+            const struct short_text length = words_duration(fold->to_us - fold->from_us);
+            const int first = from + (col - from - text_columns(length.at)) / 2;
+            if (first > from) cells_text(cells, line.rect, 0, first, STYLE_DIM, length.at);
+        }
         from = col + 1;
     }
 }
@@ -71,7 +66,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         if (to_us <= first_us) cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
-        else if (fold_in(folds, col, col + 1) != NULL)
+        else if (folds_within(folds, from_us, to_us) != NULL)
             cells_put(cells, rect, 0, col, '/', STYLE_DIM);
         else if (from_us < now_us) cells_put(cells, rect, 0, col, U'━', STYLE_BAR);
         else cells_put(cells, rect, 0, col, from_us < end_us ? U'╌' : ' ', STYLE_BAR_EMPTY);
@@ -87,7 +82,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 
     const uint32_t read_permille = d->session->engine.read_permille;
     struct text label = text_local(24);
-    if (!d->reading) words_add_duration(&label, folds_real_us(folds, line.span_us));
+    if (!d->reading) text_add(&label, words_duration(folds_real_us(folds, line.span_us)).at);
     else text_addf(&label, read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
     draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.at);
 }

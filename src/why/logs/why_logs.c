@@ -147,7 +147,7 @@ void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool 
     }
     text_addf(out, "last %s ", heard);
     if (ago_us < 10 * US_PER_S) text_addf(out, "%d s", (int)(ago_us / US_PER_S));
-    else words_add_duration(out, ago_us);
+    else text_add(out, words_duration(ago_us).at);
     text_add(out, " ago");
 }
 

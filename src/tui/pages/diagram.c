@@ -1,4 +1,4 @@
-#include "tui/view/diagram.h"
+#include "tui/pages/diagram.h"
 
 enum {
     SCAN_MAX = 20000, /* events that one search looks at */

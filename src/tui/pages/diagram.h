@@ -1,10 +1,10 @@
-/* tui/view/diagram.h - what the space-time diagram shows, collected from the history.
+/* tui/pages/diagram.h - what the space-time diagram shows, collected from the history.
  *
  * Events in; lanes, messages and marks out.  It knows nothing of cells.  In all functions, `end`
  * is the number of events that may be looked at: those up to the playhead.
  */
-#ifndef TUI_VIEW_DIAGRAM_H
-#define TUI_VIEW_DIAGRAM_H
+#ifndef TUI_PAGES_DIAGRAM_H
+#define TUI_PAGES_DIAGRAM_H
 
 #include "run.h"
 

@@ -1,0 +1,67 @@
+/* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output. */
+#include "tui/pages/pages.h"
+
+static struct {
+    struct scroll scroll;
+    struct exec_job *job; /* owned; it lasts as long as the sheet is open */
+    int status;           /* negative while it runs */
+    char line[TYPED_BYTES];
+} state;
+
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    struct text path = text_local(300);
+    char title[48];
+    (void)d;
+    if (state.status < 0) state.status = exec_job_status(state.job);
+    exec_job_output(state.job, &path);
+    const struct tail tail = {
+        .title = text_format(title, sizeof title, "exec %s", state.line),
+        .path = path.at,
+        .status =
+            state.status < 0 ? "running; Esc stops it" : text_temp("exit status %d", state.status),
+        .failed = state.status > 0,
+        .scroll = &state.scroll,
+    };
+    tail_draw(&tail, layout, cells);
+}
+
+static void stop(void) {
+    exec_job_close(state.job);
+}
+
+static const struct page exec_page = {
+    .title = "Program output",
+    .kind = PAGE_SHEET,
+    .key = { .label = "o", .press = key_close },
+    .draw = draw,
+    .close = stop,
+    .scroll = &state.scroll,
+};
+
+bool exec_command(struct dashboard *d, const char *line) {
+    const uint8_t node = (uint8_t)((line[0] & ~32) - 'A');
+    const char *command = line + strcspn(line, " "), *why_not = why_not_act(d);
+    const bool named = command == line + 1 && node < d->view->nodes;
+    struct err_info info;
+    command += strspn(command, " ");
+    if (text_starts(command, "-- ")) command += 3;
+    if (IN_BROWSER) why_not = "a page has no real systems; " PAGE_ADVICE;
+    else if (!d->view->header.elect.system)
+        why_not = "only the nodes of a real system can be entered";
+    else if (worlds_second(d) != NULL) why_not = "two clusters run: first :beside off";
+    else if (!d->live) why_not = "this is a recording: nothing runs";
+    else if (d->paused) why_not = "all members are frozen: first let the clock run";
+
+    if (why_not != NULL) {
+        answer_refuse(d, "%s", why_not);
+    } else if (!named || *command == '\0') {
+        return answer_refuse(d, "expected a node and a command: exec B redis-cli role");
+    } else {
+        text_copy(state.line, sizeof state.line, line);
+        state.status = -1;
+        state.job = exec_job_open(node, command, &info);
+        if (state.job != NULL) page_open(d, &exec_page);
+        else answer_refuse(d, "%s", info.text);
+    }
+    return true;
+}
