@@ -8,13 +8,13 @@
 
 #include "judge.h"
 
-/* ==== What the lines of a system's log mean: a file assets/systems/NAME.logs, read.
+/* ==== Rules: what the lines of a system's log mean, from assets/systems/NAME.logs.
  *
- * Its language is described in assets/manual/logs.md.  A line of it is one of
+ * The language is described in assets/manual/logs.md.  A line is one of
  *
  *     # logs: TITLE
  *     = SETTING VALUE
- *     MEANING... [DELAY] ["WORDS"]  PATTERN        two blanks or more stand before the pattern
+ *     MEANING... [DELAY] ["WORDS"]  PATTERN        with two or more blanks before the pattern
  */
 
 /* symbol, word, may repetitions be folded into one fact?, what a line of this meaning says */
@@ -58,12 +58,12 @@ enum meaning {
 };
 #define MEANS(symbol) (UINT32_C(1) << MEANS_##symbol)
 
-/* One end of a delay: so many thousandths of the time-out T, plus a fixed time: "2T", "T-2s". */
+/* One bound of a delay: thousandths of the time-out T plus a fixed time, as in "2T" or "T-2s". */
 struct delay_end {
     int32_t permille;
     int64_t plus_us;
 };
-/* How long before a line it happened, what the line tells of: "0.9T..2T", "1s..4s", "2T". */
+/* How long before the line its event happened: "0.9T..2T", "1s..4s", "2T". */
 struct delay {
     bool given;
     struct delay_end least, most;
@@ -75,11 +75,11 @@ struct log_rule {
     uint32_t means;                /* MEANS() of each of its meanings */
     char sends[LOG_WORD_BYTES];    /* `>ask`: a message of this name left for {who}; or "" */
     char receives[LOG_WORD_BYTES]; /* `<ask`: one came from {who}; or "" */
-    struct delay delay;            /* with `timeout`: T is so many times {long}, "2T" */
+    struct delay delay;            /* with `timeout`: T as a multiple of {long}, "2T" */
     char words[LOG_WORDS_BYTES];   /* for the story, "its disk was slow"; or "" */
     const struct log_system *system;
     int line;            /* in its file, from 1 */
-    const char *pattern; /* as it stands there */
+    const char *pattern; /* as written there */
 };
 
 /* `= leads WORD`: what it takes to act as the leader. */
@@ -107,14 +107,14 @@ struct log_system {
     int rule_count;
 };
 
-/* ==== Log files, read: the few lines that mean something, and when each log was written
- * to.  All else is counted and forgotten.
+/* ==== Facts: the few lines that match a rule, and when each log was written to.  All other lines
+ * are only counted.
  *
- * Times are microseconds since 1970 by the clock of whoever wrote the line: UTC if its stamp has a
- * zone, else the wall time as though it were UTC.
+ * Times are microseconds since 1970 on the writer's clock: UTC if the stamp has a zone, else the
+ * wall time counted as UTC.
  */
 
-/* Both ends belong to it. */
+/* Both ends are inclusive. */
 struct span {
     int64_t from_us, to_us;
 };
@@ -122,39 +122,39 @@ struct span {
 #define FACT_NO_TERM UINT32_MAX
 enum { FACT_TEXT_BYTES = 200 };
 
-/* A line that a rule fits.  Strings are never NULL, "" where the pattern has no such field; equal
- * names are the same pointer.  They live as long as the facts. */
+/* A line that matches a rule.  Strings are never NULL, but "" if the pattern has no such field.
+ * Equal names are the same pointer.  They live as long as the facts. */
 struct fact {
-    struct span at; /* when it was written: a stamp of whole seconds leaves a second, less what the
-                       lines around it tell; a line without a stamp lies between them */
+    struct span at; /* when it was written: within the precision of its stamp, narrowed by the
+                       lines around it */
     const struct log_rule *rule;
     const char *me, *who, *as; /* {ip} {port} is `who`, "ip:port"; beside {who} it is `as` */
     const char *group, *key;
     uint32_t term;   /* {term}, {hex}; FACT_NO_TERM */
     uint32_t count;  /* {count}; 0 */
     int64_t long_us; /* {long}, {ms}, {s}; -1 */
-    /* Lines that say the same again and again, at a steady pace, are one fact. */
+    /* Equal lines repeated at a steady pace are folded into one fact. */
     uint32_t times;  /* 1 or more */
     int64_t last_us; /* of the last of them; at.from_us if there is one */
     uint64_t line_no;
-    const char *text; /* the line for people: what fits of it, with the part that the rule fits */
+    const char *text; /* a readable excerpt that includes the match */
 };
 
-/* What one writer has written into one file, while its clock did not go back. */
+/* What one process wrote into one file, between backward jumps of its clock. */
 struct log {
     const char *path;   /* as it was given or found; "stdin"; of --follow the command */
-    const char *stem;   /* the file's name up to its first dot, or what tells it from others */
+    const char *stem;   /* the part of the path that distinguishes it from the others */
     const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
-    bool resumes;       /* the log before it in the list is of the same file and source, and between
-                           them the stamps go back: a clock has jumped, or files were joined */
-    bool echoes;        /* … and it has the last line of that one, too: they were joined */
-    bool zoned, dated;  /* its stamps tell a zone; a year (else that is guessed from the file) */
+    bool resumes;       /* it continues the previous log in the list, after the stamps went back:
+                           the clock jumped, or files were concatenated */
+    bool echoes;        /* … and it repeats that log's last line, so they were concatenated */
+    bool zoned, dated;  /* its stamps have a zone; a year (else guessed from the file) */
     int32_t zone_s;     /* east of UTC, if zoned */
-    bool newest_first;  /* so it was written; here all is oldest first */
+    bool newest_first;  /* in the file; here everything is oldest first */
     struct fact *facts; /* of all systems, in the order in which they happened */
     size_t fact_count;
-    /* When it has lines, oldest first, at least one.  Between two spans it has none, for half a
-     * second or more.  In a long log short pauses far from any fact are forgotten. */
+    /* When it has lines, oldest first; at least one span.  The gaps are half a second or longer.
+     * In a long log, short gaps far from any fact are dropped. */
     struct span *spans;
     size_t span_count;
 };
@@ -164,7 +164,7 @@ struct facts {
     size_t log_count;
     uint64_t lines;             /* all that are not empty */
     uint64_t unstamped;         /* of these, without a time */
-    uint64_t damaged;           /* of these, cut in half, too long or no text */
+    uint64_t damaged;           /* of these, truncated, too long or not text */
     const char *const *skipped; /* files of a folder that are no logs */
     size_t skipped_count;
 };
@@ -342,98 +342,10 @@ uint64_t account_lines(const struct account *self);
 /* By how much its `ahead_us` may be wrong; TIME_NEVER: by any amount. */
 int64_t member_within_us(const struct member *self);
 
-/* ==== Memory for what is kept of logs: strings that are freed together, lists that grow;
- * and parts of a line, which are not kept. */
-
-/* A part of somebody else's text; all 0: none. */
-struct piece {
-    const char *at;
-    size_t length;
-};
-
-static inline struct piece piece_between(const char *from, const char *to) {
-    return (struct piece){ from, (size_t)(to - from) };
-}
-static inline struct piece piece_of(const char *string) {
-    return (struct piece){ string, strlen(string) };
-}
-static inline bool piece_equal(struct piece a, struct piece b) {
-    return a.length == b.length && (a.length == 0 || memcmp(a.at, b.at, a.length) == 0);
-}
-static inline bool piece_is(struct piece piece, const char *string) {
-    return piece_equal(piece, piece_of(string));
-}
-/* Where a part that is not empty first stands in it; NULL. */
-const char *piece_find(struct piece piece, struct piece part);
-/* Is it one of these words, each of which has a blank behind it: "ts time "? */
-bool piece_among(struct piece piece, const char *words);
-
-/* ASCII, whatever the locale. */
-static inline bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-static inline bool is_lower(char c) {
-    return c >= 'a' && c <= 'z';
-}
-static inline bool is_upper(char c) {
-    return c >= 'A' && c <= 'Z';
-}
-static inline bool is_letter(char c) {
-    return is_lower((char)(c | 0x20));
-}
-static inline bool is_wordy(char c) {
-    return is_letter(c) || is_digit(c) || c == '_';
-}
-static inline bool is_blank(char c) {
-    return c == ' ' || c == '\t';
-}
-static inline const char *behind_blanks(const char *at) {
-    while (is_blank(*at)) at++;
-    return at;
-}
-static inline const char *behind_digits(const char *at) {
-    while (is_digit(*at)) at++;
-    return at;
-}
-
-/* All 0: empty. */
-struct pool {
-    struct pool_block *block; /* the newest */
-    const char **names;       /* a hash table */
-    size_t name_count, name_room;
-};
-
-/* A copy with a NUL behind it, until pool_free().  NULL: no memory. */
-char *pool_copy(struct pool *self, struct piece text);
-/* The same, but equal texts (without a NUL in them) are one pointer. */
-const char *pool_name(struct pool *self, struct piece text);
-void pool_free(struct pool *self);
-
-/* A list that grows; all 0: empty.  Its owner frees `at`. */
-#define LIST(type)                                                                                 \
-    struct {                                                                                       \
-        type *at;                                                                                  \
-        size_t count, room;                                                                        \
-    }
-/* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
-/* Makes room for one more.  False: no memory, and it is as it was. */
-#define list_grow(list)                                                                            \
-    ((list)->count < (list)->room || list_widen(&(list)->at, &(list)->room, sizeof *(list)->at))
-#define list_add(list, ...)                                                                        \
-    (list_grow(list) ? ((list)->at[(list)->count++] = __VA_ARGS__, true) : false)
-/* After a list was copied with `=`: gives the copy rows of its own.  False: no memory, and the copy
- * is empty. */
-#define list_detach(list) list_own(&(list)->at, &(list)->count, &(list)->room, sizeof *(list)->at)
-/* NOLINTEND(bugprone-sizeof-expression) */
-
-bool list_widen(void *pointer, size_t *room, size_t row_bytes);
-bool list_own(void *pointer, size_t *count, size_t *room, size_t row_bytes);
-
-/* ==== From the bytes of log files to `struct facts`.
+/* ==== The reader: from the bytes of log files to `struct facts`.
  *
- * First all rules are added, then logs are read: by their paths, or piece by piece as they come.
- * Every function that fails says why in *info, in one sentence; any of them may answer
- * ERR_NO_MEMORY, after which the reader is only good for log_reader_close().
+ * Add all rules first, then read logs by path or feed them in pieces.  A function that fails
+ * explains why in *info.  After ERR_NO_MEMORY the reader can only be closed.
  */
 
 struct log_reader;
@@ -442,43 +354,40 @@ struct log_input; /* a file or a command whose bytes are fed */
 struct log_reader *log_reader_open(void);       /* NULL: no memory */
 void log_reader_close(struct log_reader *self); /* NULL is allowed; frees inputs and facts, too */
 
-/* Adds the rules of one system, in the place of earlier ones of the same name.  Only before the
- * first log is read or line explained.
- *   path  of their file; the system is called as that is, without folder and `.logs`
- *   text  copied
+/* Adds the rules of one system, replacing any with the same name.  The name is `path` without
+ * folder and `.logs`; `text` is copied.  Only allowed before the first line is read or explained.
  * ERR_USAGE: "PATH:LINE:COLUMN: what is wrong". */
 enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
                           size_t length, struct err_info *info);
 
-/* Reads a file, compressed or not, all files below a folder, or standard input ("-").  A file that
- * is empty or has no line with a time is skipped (see log_reader_check()), as is all in a folder
- * that is no log.  ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text.  ERR_READ. */
+/* Reads a file (compressed or not), all files below a folder, or standard input ("-").  Files
+ * without any time stamp are skipped, as is anything in a folder that is not a log.
+ * ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text.  ERR_READ. */
 enum err log_reader_path(struct log_reader *self, const char *path, struct err_info *info);
-/* The same of an open descriptor, to its end; it is left open.
- *   path  what it is called: "stdin"
- *   head  the bytes that the caller has taken from it already; NULL if head_bytes is 0 */
+/* The same for a descriptor, which stays open.  `path` is its name in messages.  `head` holds the
+ * bytes that the caller has already read from it, if any. */
 enum err log_reader_descriptor(struct log_reader *self, const char *path, int fd, const char *head,
                                size_t head_bytes, struct err_info *info);
-/* When all is read.  ERR_TRACE, with the name of the first that was skipped: none was a log. */
+/* Call after reading.  ERR_TRACE: none of the inputs was a log. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info);
 
-/* A log that is still written; any number may be open.  It is the reader's.  NULL: no memory.
- *   path, stem  for `struct log`, copied; stem NULL: it follows from the path */
+/* Adds a log that is still growing; the reader owns it.  `path` and `stem` are copied.  If `stem`
+ * is NULL, it is derived from the path.  NULL: no memory. */
 struct log_input *log_reader_input(struct log_reader *self, const char *path, const char *stem);
-/* Its next bytes, not compressed, in pieces of any size.  A line counts once it is whole. */
+/* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info);
-/* No more will come: a last line without an end counts, too. */
+/* Ends the input.  An unfinished last line counts too. */
 enum err log_input_end(struct log_input *self, struct err_info *info);
 
-/* All that was read so far; there may be no log in it.  NULL: no memory.  It may be asked for again
- * and again.  The lists are valid until it is asked for the next time, whatever is fed meanwhile,
- * and so is the `text` of a fact; other strings, rules and systems as long as the reader. */
+/* Everything read so far, possibly no logs at all.  NULL: no memory.  The lists and the `text` of
+ * facts are valid until the next call, even if more is fed.  Other strings, rules and systems live
+ * as long as the reader. */
 const struct facts *log_reader_facts(struct log_reader *self);
 
 enum { LOG_FITS_MAX = 16 };
 
-/* What one line is taken for. */
+/* How one line is understood. */
 struct log_explanation {
     bool stamped;      /* it has a time; else `at`, `zoned`, `dated` and `zone_s` say nothing */
     struct span at;    /* as in `struct fact` */
@@ -486,11 +395,11 @@ struct log_explanation {
     bool has_day;      /* else it is a time of day alone */
     int32_t zone_s;
     const char *source; /* as in `struct log` */
-    const char *text;   /* what the patterns are looked for in; valid until the next line */
+    const char *text;   /* what patterns are matched against; valid until the next line */
     struct fact facts[LOG_FITS_MAX]; /* one for each rule that counts */
     int fact_count;
 };
-/* It leaves the facts as they are. */
+/* Does not change the facts. */
 enum err log_reader_explain(struct log_reader *self, const char *line, struct log_explanation *out,
                             struct err_info *info);
 

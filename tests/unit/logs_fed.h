@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "logs/input.h"
+#include "logs/parsing.h"
 
 #define LOG_RULES                                                                                  \
     "leader  became leader{ at term |}{term}\n"                                                    \

@@ -3,7 +3,6 @@
 #include <unistd.h>
 #include <zstd.h>
 
-#include "logs/stems.h"
 #include "unit/logs_fed.h"
 
 static void stems_tell_members_apart(void **state) {

@@ -4,17 +4,125 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "run.h"
 
-#define TURN_NS INT64_C(20000000)  /* of reading: keys wait so long */
-#define REFILL_NS INT64_C(2000000) /* for the writer of a pipe that was full */
+#define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */
+#define REFILL_NS INT64_C(2000000) /* time for the writer of a full pipe to refill it */
 enum { READ_BYTES = 1 << 16, FULL_BYTES = 1 << 13 };
 
-/* ---- opening ---------------------------------------------------------------------------- */
+/* ---- guessing member names; a host in the lines themselves takes precedence ------------------ */
+
+enum { COMMAND_WORDS_MAX = 64 };
+
+/* The words of a command up to its first pipe or redirection.  Quotes count as blanks. */
+struct command_words {
+    char text[PROGRAM_COMMAND_BYTES];
+    const char *at[COMMAND_WORDS_MAX];
+    int count;
+};
+
+static void split(const char *command, const char *blanks, struct command_words *out) {
+    char *rest = NULL;
+    text_copy(out->text, sizeof out->text, command);
+    out->text[strcspn(out->text, "|>")] = '\0';
+    out->count = 0;
+    for (const char *word = strtok_r(out->text, blanks, &rest);
+         word != NULL && out->count < COMMAND_WORDS_MAX; word = strtok_r(NULL, blanks, &rest))
+        out->at[out->count++] = word;
+}
+
+static const char *after_last(const char *word, char sign) {
+    const char *at = strrchr(word, sign);
+    return at != NULL ? at + 1 : word;
+}
+
+/* Each word in `list` has a blank on both sides. */
+static bool is_among(const char *word, const char *list) {
+    struct text padded = text_local(40);
+    text_addf(&padded, " %s ", word);
+    return !padded.cut && strstr(list, padded.at) != NULL;
+}
+
+/* The index of the first word from `from` on that is in the list, or words->count. */
+static int find(const struct command_words *words, int from, const char *list) {
+    while (from < words->count && !is_among(after_last(words->at[from], '/'), list)) from++;
+    return from;
+}
+
+/* The first word after `at` that is neither an option nor an option's value.  `letters` and `names`
+ * are the short and long options that take a value. */
+static const char *operand(const struct command_words *words, int at, const char *letters,
+                           const char *names) {
+    while (++at < words->count) {
+        const char *word = words->at[at], *letter = strpbrk(word, letters);
+        if (word[0] != '-') return word;
+        at += word[1] == '-' ? is_among(word + 2, names) : letter != NULL && letter[1] == '\0';
+    }
+    return NULL;
+}
+
+static const char *logs_operand(const struct command_words *words, const char *programs) {
+    return operand(words, find(words, find(words, 0, programs), " logs "), "cn",
+                   " container context namespace since since-time tail until ");
+}
+
+/* Uses the base name up to its first dot, or all of an address. */
+static void set_name(struct feed *self, const char *word) {
+    const char *name = after_last(word, '/');
+    const bool address = name[strspn(name, "0123456789.")] == '\0';
+    struct text text = text_in(self->name, sizeof self->name);
+    text_add_n(&text, name, address ? strlen(name) : strcspn(name, "."));
+}
+
+static void name_command(struct feed *self) {
+    struct command_words words;
+    split(self->path, " \t\n;&'\"", &words);
+    const char *host =
+        operand(&words, find(&words, 0, " ssh autossh "), "BbcDEeFIiJLlMmOoPpQRSWw", "");
+    const char *word = logs_operand(&words, " kubectl oc ");
+    if (word == NULL && host != NULL) word = after_last(host, '@');
+    if (word == NULL) word = logs_operand(&words, " docker podman nerdctl crictl docker-compose ");
+    /* Else the last word that names a log, or the last that is neither an option nor a sleep. */
+    const char *last = "";
+    for (int i = 0; i < words.count; i++) {
+        const char *each = words.at[i];
+        if (text_equal(each, "sleep") && *last != '\0') i++;
+        else if (each[0] != '-' && !text_equal(each, "2") && /* 2>&1 */
+                 (strstr(each, ".log") != NULL || strstr(last, ".log") == NULL))
+            last = each;
+    }
+    set_name(self, word != NULL ? word : last);
+}
+
+void feeds_name(struct feeds *self) {
+    bool all_same = self->count > 1;
+    for (int i = 0; i < self->count; i++) {
+        struct feed *feed = &self->feed[i];
+        struct text pipe = text_local(16);
+        if (feed->kind == FEED_COMMAND) name_command(feed);
+        else set_name(feed, recording_name_pipe(feed->path, i + 1, &pipe));
+        all_same &= text_equal(feed->name, self->feed[0].name);
+    }
+    for (int i = 0; i < self->count; i++) {
+        struct feed *feed = &self->feed[i];
+        if (all_same) { /* a/etcd.log, b/etcd.log: use the first word that differs */
+            struct command_words own, other;
+            int same = 0;
+            split(feed->path, " \t\n;&'\"/", &own);
+            split(self->feed[i == 0].path, " \t\n;&'\"/", &other);
+            while (same < own.count && same < other.count &&
+                   text_equal(own.at[same], other.at[same]))
+                same++;
+            if (same < own.count) set_name(feed, own.at[same]);
+        }
+        if (feed->name[0] == '\0') text_format(feed->name, sizeof feed->name, "log%d", i + 1);
+    }
+}
+
+/* ---- opening --------------------------------------------------------------------------------- */
 
 static enum err add_feed(struct feeds *self, const char *path, struct err_info *info) {
     struct stat about;
@@ -39,7 +147,7 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
     return ERR_NONE;
 }
 
-/* Not its rotated parts: they do not grow. */
+/* Rotated parts do not grow. */
 static int is_growing(const struct dirent *file) {
     const char *dot = strrchr(file->d_name, '.');
     return file->d_name[0] != '.' && dot != NULL && text_equal(dot, ".log");
@@ -74,7 +182,7 @@ static enum err start_command(struct feed *self, struct err_info *info) {
     return err == ERR_NONE ? process_start(&self->process, &programs_launcher, line.at, info) : err;
 }
 
-/* Stdin may be the shell's, too, and stays as it is: nothing is read before poll() has seen it. */
+/* Stdin may be shared with the shell, so it stays blocking.  It is only read after poll(). */
 static enum err open_pipe(struct feed *self, struct err_info *info) {
     const bool is_stdin = text_equal(self->path, "-");
     self->process.out = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
@@ -98,7 +206,7 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *
     for (struct feed *feed = self->feed; err == ERR_NONE && feed < self->feed + self->count;
          feed++) {
         err = (feed->kind == FEED_PIPE ? open_pipe : start_command)(feed, info);
-        /* files are called what they are called when they do not grow */
+        /* files are named as they are without --follow */
         feed->input =
             log_reader_input(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);
         if (feed->input == NULL && err == ERR_NONE) err = ERR_NO_MEMORY;
@@ -106,48 +214,32 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *
     return err;
 }
 
-static void hang_up(struct feed *self) {
-    if (self->process.out >= 0) close(self->process.out);
-    self->process.out = -1;
-}
-
 void feeds_close(struct feeds *self) {
     for (int i = 0; i < self->count; i++) {
-        hang_up(&self->feed[i]);
+        sys_close(&self->feed[i].process.out);
         process_close(&self->feed[i].process);
     }
     self->count = 0;
 }
 
-/* ---- reading ---------------------------------------------------------------------------- */
-
-static void keep_tail(struct feed *self, const char *bytes, size_t length) {
-    const size_t taken = length < FEED_TAIL_BYTES ? length : FEED_TAIL_BYTES;
-    const size_t kept =
-        self->tail_bytes + taken < FEED_TAIL_BYTES ? self->tail_bytes : FEED_TAIL_BYTES - taken;
-    memmove(self->tail, self->tail + self->tail_bytes - kept, kept);
-    memcpy(self->tail + kept, bytes + length - taken, taken);
-    self->tail_bytes = kept + taken;
-}
+/* ---- reading --------------------------------------------------------------------------------- */
 
 static enum err read_one(struct feeds *self, struct feed *feed, struct err_info *info) {
     static char bytes[READ_BYTES];
-    const ssize_t length = read(feed->process.out, bytes, sizeof bytes);
-    if (length == 0 || (length < 0 && errno != EAGAIN && errno != EINTR)) hang_up(feed);
-    if (length <= 0) return ERR_NONE;
+    const ssize_t got = read(feed->process.out, bytes, sizeof bytes);
+    if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) sys_close(&feed->process.out);
+    if (got <= 0) return ERR_NONE;
+    const size_t length = (size_t)got;
     self->news = true;
     self->behind |= length >= FULL_BYTES;
-    keep_tail(feed, bytes, (size_t)length);
-    return log_input_feed(feed->input, bytes, (size_t)length, info);
-}
 
-/* What a command has put into the background may write on. */
-static enum err look_at_end(struct feeds *self, struct feed *feed, struct err_info *info) {
-    if (feed->ended || feed->process.out >= 0) return ERR_NONE;
-    process_reap(&feed->process);
-    if (feed->process.pid != 0) return ERR_NONE;
-    feed->ended = self->news = true;
-    return log_input_end(feed->input, info);
+    const size_t taken = length < FEED_TAIL_BYTES ? length : FEED_TAIL_BYTES;
+    const size_t kept =
+        feed->tail_bytes + taken < FEED_TAIL_BYTES ? feed->tail_bytes : FEED_TAIL_BYTES - taken;
+    memmove(feed->tail, feed->tail + feed->tail_bytes - kept, kept);
+    memcpy(feed->tail + kept, bytes + length - taken, taken);
+    feed->tail_bytes = kept + taken;
+    return log_input_feed(feed->input, bytes, length, info);
 }
 
 enum err feeds_read(struct feeds *self, struct err_info *info) {
@@ -160,36 +252,35 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
         (void)sys_poll(fds, (unsigned)self->count, self->behind ? REFILL_NS : 0);
         self->behind = false;
         for (int i = 0; err == ERR_NONE && i < self->count; i++) {
-            if (fds[i].revents != 0) err = read_one(self, &self->feed[i], info);
-            if (err == ERR_NONE) err = look_at_end(self, &self->feed[i], info);
+            struct feed *feed = &self->feed[i];
+            if (fds[i].revents != 0) err = read_one(self, feed, info);
+            /* It has only ended once its output is closed too: a background job may write on. */
+            if (err != ERR_NONE || feed->ended || feed->process.out >= 0) continue;
+            process_reap(&feed->process);
+            if (feed->process.pid != 0) continue;
+            feed->ended = self->news = true;
+            err = log_input_end(feed->input, info);
         }
     } while (err == ERR_NONE && self->behind && sys_real_ns() < until_ns);
     return err;
 }
 
-/* ---- the end of one ----------------------------------------------------------------------- */
-
-/* What ssh and sudo say when they would have asked. */
-static const char *remedy(const char *words) {
+void feed_say_end(const struct feed *self, struct text *out) {
+    /* What ssh and sudo print when they cannot prompt, and what to do about it. */
     static const char *const remedies[][2] = {
         { "Host key verification failed", "connect once by hand" },
         { "Permission denied (", "log in with a key (ssh-add)" },
         { "password is required", "let sudo run it without a password" },
         { "terminal is required", "let sudo run it without a password" },
     };
-    for (size_t i = 0; i < sizeof remedies / sizeof remedies[0]; i++) {
-        if (strstr(words, remedies[i][0]) != NULL) return remedies[i][1];
-    }
-    return NULL;
-}
-
-void feed_say_end(const struct feed *self, struct text *out) {
     struct text words = text_local(FEED_TAIL_BYTES + 1);
     const bool failed = self->process.status != 0;
     stderr_last_line(self->tail, self->tail_bytes, &words);
     text_addf(out, "%s: ", self->name);
-    if (failed && remedy(words.at) != NULL) {
-        text_addf(out, "no prompts here, so %s", remedy(words.at));
+    size_t i = 0;
+    while (i < COUNT_OF(remedies) && strstr(words.at, remedies[i][0]) == NULL) i++;
+    if (failed && i < COUNT_OF(remedies)) {
+        text_addf(out, "no prompts here, so %s", remedies[i][1]);
     } else if (failed) {
         text_add(out, "ended with ");
         process_describe_exit(&self->process, out);

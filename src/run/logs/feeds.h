@@ -14,35 +14,34 @@ enum { FEEDS_MAX = 3 * NODES_MAX, FEED_TAIL_BYTES = 512 };
 
 struct feed {
     char path[PROGRAM_COMMAND_BYTES]; /* as in `struct log` */
-    char name[MEMBER_NAME_BYTES];     /* of its member, as far as the path tells */
+    char name[MEMBER_NAME_BYTES];     /* of its member, guessed from the path */
     enum { FEED_COMMAND, FEED_FILE, FEED_PIPE } kind;
-    struct process process;  /* of a pipe it only has `out` */
-    struct log_input *input; /* the reader's */
+    struct process process;  /* a pipe only uses `out` */
+    struct log_input *input; /* owned by the reader */
     bool ended;
     size_t tail_bytes;
-    char tail[FEED_TAIL_BYTES]; /* the last that came */
+    char tail[FEED_TAIL_BYTES]; /* the most recent output */
 };
 
 struct feeds {
     int count;
     struct feed feed[FEEDS_MAX];
-    bool news;   /* something has come, or one has ended; for the caller to clear */
-    bool behind; /* the last feeds_read() has left something unread */
+    bool news;   /* data has arrived or a feed has ended; the caller clears it */
+    bool behind; /* the last feeds_read() left data unread */
 };
 
-/* Starts all of them, into zeroed memory; reader is borrowed.  ERR_USAGE, and the errors of
- * process_start().  feeds_close() is needed all the same. */
+/* Starts all feeds.  `self` must be zeroed; `reader` is borrowed.  Fails with ERR_USAGE or as
+ * process_start().  Call feeds_close() even after a failure. */
 enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *operands, int count,
                     struct err_info *info);
-/* Gives the reader what has come, for some milliseconds at most.  Errors are the reader's. */
+/* Passes new data to the reader, for a few milliseconds at most.  Errors are the reader's. */
 enum err feeds_read(struct feeds *self, struct err_info *info);
 void feeds_close(struct feeds *self);
 
-/* Of one that has ended: "b: ssh: connect to host b port 22: Connection refused (status 255)". */
+/* Why a feed has ended: "b: ended with status 255: ssh: connect to host b port 22: …". */
 void feed_say_end(const struct feed *self, struct text *out);
 
-/* Gives each a name by its path and kind: the pod of kubectl, the host of ssh, a container, a file.
- * Those of one member have the same. */
+/* Names each feed after its kubectl pod, ssh host, container or file. */
 void feeds_name(struct feeds *self);
 
 #endif

@@ -1,27 +1,26 @@
-#include "logs.h"
-
-#include <stdint.h>
+/* Searching in pieces of text, the string pool and growable lists. */
 #include <stdlib.h>
+
+#include "logs/pool.h"
 
 enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64, FIRST_ROWS = 16 };
 
 struct pool_block {
     struct pool_block *older;
-    size_t used, room;
+    size_t used, capacity;
     char bytes[];
 };
 
-static bool is_common(char c) {
-    return c == ' ' || c == 'e' || c == 't' || c == 'a' || c == 'o' || c == 'i' || c == 'n' ||
-           c == 's' || c == 'r';
-}
-
-/* For lines and parts this short, memmem() takes longer to begin than this to end. */
+/* Faster than memmem() on lines this short. */
 const char *piece_find(struct piece piece, struct piece part) {
+    static const bool common[256] = {
+        [' '] = true, ['e'] = true, ['t'] = true, ['a'] = true, ['o'] = true,
+        ['i'] = true, ['n'] = true, ['s'] = true, ['r'] = true
+    };
     if (piece.length < part.length) return NULL;
     const char *end = piece.at + (piece.length - part.length) + 1;
-    size_t rare = 0; /* the first of its bytes that is not of the most common ones */
-    while (rare + 1 < part.length && is_common(part.at[rare])) rare++;
+    size_t rare = 0; /* search for the first byte that is not a common one */
+    while (rare + 1 < part.length && common[(unsigned char)part.at[rare]]) rare++;
     for (const char *at = piece.at; at < end; at++) {
         at = memchr(at + rare, part.at[rare], (size_t)(end - at));
         if (at == NULL) break;
@@ -47,11 +46,11 @@ bool piece_among(struct piece piece, const char *words) {
 
 char *pool_copy(struct pool *self, struct piece text) {
     struct pool_block *block = self->block;
-    if (block == NULL || block->room - block->used <= text.length) {
-        const size_t room = text.length < BLOCK_BYTES ? BLOCK_BYTES : text.length + 1;
-        block = malloc(sizeof *block + room);
+    if (block == NULL || block->capacity - block->used <= text.length) {
+        const size_t capacity = text.length < BLOCK_BYTES ? BLOCK_BYTES : text.length + 1;
+        block = malloc(sizeof *block + capacity);
         if (block == NULL) return NULL;
-        *block = (struct pool_block){ .older = self->block, .room = room };
+        *block = (struct pool_block){ .older = self->block, .capacity = capacity };
         self->block = block;
     }
     char *copy = block->bytes + block->used;
@@ -61,34 +60,31 @@ char *pool_copy(struct pool *self, struct piece text) {
     return copy;
 }
 
-/* Where the name is, or belongs.  The hash is FNV-1a. */
-static const char **slot_of(const char **names, size_t room, struct piece text) {
+/* The slot that holds the name, or the free one for it.  The hash is FNV-1a. */
+static const char **slot_of(const char **names, size_t capacity, struct piece text) {
     uint32_t hash = 2166136261u;
     for (size_t i = 0; i < text.length; i++) hash = (hash ^ (unsigned char)text.at[i]) * 16777619u;
-    size_t i = hash & (room - 1);
-    while (names[i] != NULL && !piece_is(text, names[i])) i = (i + 1) & (room - 1);
+    size_t i = hash & (capacity - 1);
+    while (names[i] != NULL && !piece_is(text, names[i])) i = (i + 1) & (capacity - 1);
     return &names[i];
-}
-
-static bool widen_names(struct pool *self) {
-    const size_t room = self->name_room > 0 ? 2 * self->name_room : FIRST_NAMES;
-    const char **names = calloc(room, sizeof *names);
-    if (names == NULL) return false;
-    for (size_t i = 0; i < self->name_room; i++) {
-        const char *name = self->names[i];
-        if (name != NULL) *slot_of(names, room, piece_of(name)) = name;
-    }
-    free(self->names);
-    self->names = names;
-    self->name_room = room;
-    return true;
 }
 
 const char *pool_name(struct pool *self, struct piece text) {
     static const char none[] = "";
     if (text.length == 0) return none;
-    if (2 * self->name_count >= self->name_room && !widen_names(self)) return NULL;
-    const char **slot = slot_of(self->names, self->name_room, text);
+    if (2 * self->name_count >= self->name_capacity) {
+        const size_t capacity = self->name_capacity > 0 ? 2 * self->name_capacity : FIRST_NAMES;
+        const char **names = calloc(capacity, sizeof *names);
+        if (names == NULL) return NULL;
+        for (size_t i = 0; i < self->name_capacity; i++) {
+            const char *name = self->names[i];
+            if (name != NULL) *slot_of(names, capacity, piece_of(name)) = name;
+        }
+        free(self->names);
+        self->names = names;
+        self->name_capacity = capacity;
+    }
+    const char **slot = slot_of(self->names, self->name_capacity, text);
     if (*slot == NULL) {
         *slot = pool_copy(self, text);
         self->name_count++;
@@ -106,24 +102,24 @@ void pool_free(struct pool *self) {
     *self = (struct pool){ 0 };
 }
 
-bool list_widen(void *pointer, size_t *room, size_t row_bytes) {
-    const size_t wider = *room < FIRST_ROWS ? FIRST_ROWS : 2 * *room;
+bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
+    const size_t wider = *capacity < FIRST_ROWS ? FIRST_ROWS : 2 * *capacity;
     void *rows;
     memcpy(&rows, pointer, sizeof rows);
     rows = realloc(rows, wider * row_bytes);
     if (rows == NULL) return false;
     memcpy(pointer, &rows, sizeof rows);
-    *room = wider;
+    *capacity = wider;
     return true;
 }
 
-bool list_own(void *pointer, size_t *count, size_t *room, size_t row_bytes) {
+bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes) {
     void *theirs, *ours = *count > 0 ? malloc(*count * row_bytes) : NULL;
     const bool good = ours != NULL || *count == 0;
     memcpy(&theirs, pointer, sizeof theirs);
     if (ours != NULL) memcpy(ours, theirs, *count * row_bytes);
     else *count = 0;
     memcpy(pointer, &ours, sizeof ours);
-    *room = *count;
+    *capacity = *count;
     return good;
 }

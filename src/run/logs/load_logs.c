@@ -1,3 +1,4 @@
+/* Opens a log reader with the built-in rules and the user's, and prints `outage --explain`. */
 #include "run.h"
 
 #include <limits.h>
@@ -5,7 +6,7 @@
 
 enum { RULES_BYTES_MAX = 1 << 18 };
 
-/* ---- reading -------------------------------------------------------------------------------- */
+/* ---- reading --------------------------------------------------------------------------------- */
 
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
     struct lines lines;
@@ -26,7 +27,11 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     return err == ERR_TRACE ? ERR_USAGE : err;
 }
 
-static enum err add_rules(struct log_reader *reader, const char *rules, struct err_info *info) {
+enum err logs_read(struct log_reader **out, const char *rules, const char *const *paths, int count,
+                   struct err_info *info) {
+    struct log_reader *reader = log_reader_open();
+    *out = NULL;
+    if (reader == NULL) return err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
     enum err err = ERR_NONE;
     for (const struct builtin *row = log_rules; err == ERR_NONE && row->name != NULL; row++)
         err = log_reader_rules(reader, row->name, row->bytes, row->length, info);
@@ -37,23 +42,15 @@ static enum err add_rules(struct log_reader *reader, const char *rules, struct e
         if (length > 0) err = add_rules_file(reader, path.at, info);
         rules += length + (rules[length] == ',');
     }
-    return err;
-}
-
-enum err logs_read(struct log_reader **out, const char *rules, const char *const *paths, int count,
-                   struct err_info *info) {
-    struct log_reader *reader = log_reader_open();
-    enum err err = reader != NULL ? add_rules(reader, rules, info)
-                                  : err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
     for (int i = 0; err == ERR_NONE && i < count; i++)
         err = log_reader_path(reader, paths[i], info);
     if (err == ERR_NONE && count > 0) err = log_reader_check(reader, info);
     if (err != ERR_NONE) log_reader_close(reader);
-    *out = err == ERR_NONE ? reader : NULL;
+    else *out = reader;
     return err;
 }
 
-/* ---- explaining ----------------------------------------------------------------------------- */
+/* ---- explaining ------------------------------------------------------------------------------ */
 
 static void print_row(const char *name, const char *value) {
     if (*value != '\0') print(stdout, "%-8s %s\n", name, value);
@@ -78,7 +75,12 @@ static void print_time(const struct log_explanation *line) {
     print_row("time", words.at);
 }
 
-static void print_meanings(const struct log_rule *rule) {
+static void print_fact(const struct fact *fact) {
+    const struct log_rule *rule = fact->rule;
+    struct text length = text_local(32);
+    print(stdout, "\n");
+    print_row("system", rule->system->title);
+    print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
     static const char *const meanings[] = {
 #define X(symbol, word, folds, says) word ": " says,
         MEANINGS(X)
@@ -92,15 +94,6 @@ static void print_meanings(const struct log_rule *rule) {
     if (rule->sends[0] != '\0')
         print(stdout, "%-8s a message `%s` leaves for {who}\n", "means", rule->sends);
     print_row("words", rule->words);
-}
-
-static void print_fact(const struct fact *fact) {
-    const struct log_rule *rule = fact->rule;
-    struct text length = text_local(32);
-    print(stdout, "\n");
-    print_row("system", rule->system->title);
-    print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
-    print_meanings(rule);
     print_row("{me}", fact->me);
     print_row("{who}", fact->who);
     print_row("{as}", fact->as);
@@ -113,13 +106,13 @@ static void print_fact(const struct fact *fact) {
 }
 
 enum err logs_explain(struct log_reader *reader, const char *line, struct err_info *info) {
-    struct log_explanation told;
-    const enum err err = log_reader_explain(reader, line, &told, info);
+    struct log_explanation result;
+    const enum err err = log_reader_explain(reader, line, &result, info);
     if (err != ERR_NONE) return err;
-    print_time(&told);
-    print_row("writer", told.source);
-    print_row("text", behind_blanks(told.text));
-    for (int i = 0; i < told.fact_count; i++) print_fact(&told.facts[i]);
-    if (told.fact_count == 0) print(stdout, "\nNo rule fits this text.\n");
+    print_time(&result);
+    print_row("writer", result.source);
+    print_row("text", result.text + strspn(result.text, " \t"));
+    for (int i = 0; i < result.fact_count; i++) print_fact(&result.facts[i]);
+    if (result.fact_count == 0) print(stdout, "\nNo rule fits this text.\n");
     return ERR_NONE;
 }
