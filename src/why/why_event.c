@@ -233,7 +233,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_CLOCK] = { "no rule: the whole process did not run (suspended, lid closed)",
                       "that time is left out of the cluster's clock, so no lease runs out by it",
                       "by the wall clock every lease and promise would have ended at once",
-                      "src/README.md: D6" },
+                      "src/DECISIONS.md: D6" },
 };
 
 static void explain_start(const struct state *state, const struct event *event, struct why *out) {
