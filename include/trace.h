@@ -12,7 +12,8 @@
 
 /* ==== Commands: statements of a scenario, with `leader` and the like resolved to names.
  *
- * To add a fault, add a row to COMMANDS and its effect to ring/ring.c.
+ * To add a fault, add a row to COMMANDS, and its effect to ring_command() in ring/ring.c or, if it
+ * cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands.
  */
 
 /* What follows a command's word. */
@@ -30,38 +31,41 @@ enum command_shape {
     SHAPE_TEXT,     /* the rest of the line */
 };
 
-/* symbol, word, shape, syntax, help */
+/* symbol, word, shape, does it cut links until `heal`?, syntax, help */
 #define COMMANDS(X)                                                                                \
-    X(KILL, "kill", SHAPE_WHO, "kill WHO... [mid-answer]",                                         \
+    X(KILL, "kill", SHAPE_WHO, false, "kill WHO... [mid-answer]",                                  \
       "crash; mid-answer: a program dies between two lines of its next answer")                    \
-    X(REVIVE, "revive", SHAPE_WHO, "revive WHO...", "start again from stable storage")             \
-    X(STALL, "stall", SHAPE_WHO, "stall WHO... [mid-duty]",                                        \
+    X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...", "start again from stable storage")      \
+    X(STALL, "stall", SHAPE_WHO, false, "stall WHO... [mid-duty]",                                 \
       "freeze a node where it stands; mid-duty: between its next look at the lease and its write") \
-    X(WAKE, "wake", SHAPE_WHO, "wake WHO...", "let a stalled node continue")                       \
-    X(RESIGN, "resign", SHAPE_WHO, "resign WHO...",                                                \
+    X(WAKE, "wake", SHAPE_WHO, false, "wake WHO...", "let a stalled node continue")                \
+    X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO...",                                         \
       "a leader gives up its lease and hands over; a program is told so, and may")                 \
-    X(TELL, "tell", SHAPE_MESSAGE, "tell WHO... {\"type\": ...}",                                  \
+    X(TELL, "tell", SHAPE_MESSAGE, false, "tell WHO... {\"type\": ...}",                           \
       "send a program a message from ringleader; what it does then is up to it")                   \
-    X(PARTITION, "partition", SHAPE_GROUPS, "partition WHO... | WHO... [| ...]",                   \
+    X(PARTITION, "partition", SHAPE_GROUPS, true, "partition WHO... | WHO... [| ...]",             \
       "only nodes in the same group reach each other; nodes not named form one more group")        \
-    X(ISOLATE, "isolate", SHAPE_WHO, "isolate WHO...", "cut a node from all others")               \
-    X(HEAL, "heal", SHAPE_HEAL, "heal [WHO WHO]", "restore all links, or those between two")       \
-    X(CUT, "cut", SHAPE_CUT, "cut WHO WHO | cut WHO > WHO", "cut a link both ways, or one way")    \
-    X(DELAY, "delay", SHAPE_DURATION, "delay DUR [WHO > WHO]", "extra delay of each message")      \
-    X(LOSS, "loss", SHAPE_PERCENT, "loss PERCENT [WHO > WHO]", "messages lost")                    \
-    X(DUPLICATE, "duplicate", SHAPE_PERCENT, "duplicate PERCENT [WHO > WHO]",                      \
+    X(ISOLATE, "isolate", SHAPE_WHO, true, "isolate WHO...", "cut a node from all others")         \
+    X(HEAL, "heal", SHAPE_HEAL, false, "heal [WHO WHO]",                                           \
+      "restore all links, or those between two")                                                   \
+    X(CUT, "cut", SHAPE_CUT, true, "cut WHO WHO | cut WHO > WHO",                                  \
+      "cut a link both ways, or one way")                                                          \
+    X(DELAY, "delay", SHAPE_DURATION, false, "delay DUR [WHO > WHO]",                              \
+      "extra delay of each message")                                                               \
+    X(LOSS, "loss", SHAPE_PERCENT, false, "loss PERCENT [WHO > WHO]", "messages lost")             \
+    X(DUPLICATE, "duplicate", SHAPE_PERCENT, false, "duplicate PERCENT [WHO > WHO]",               \
       "messages delivered twice")                                                                  \
-    X(REORDER, "reorder", SHAPE_PERCENT, "reorder PERCENT [WHO > WHO]",                            \
+    X(REORDER, "reorder", SHAPE_PERCENT, false, "reorder PERCENT [WHO > WHO]",                     \
       "messages held back so that later ones overtake them")                                       \
-    X(DRIFT, "drift", SHAPE_DRIFT, "drift WHO PPM",                                                \
+    X(DRIFT, "drift", SHAPE_DRIFT, false, "drift WHO PPM",                                         \
       "the node's clock runs this much too fast (negative: too slow)")                             \
-    X(DISK, "disk", SHAPE_DISK, "disk WHO... slow DUR|fails|hangs|works",                          \
+    X(DISK, "disk", SHAPE_DISK, false, "disk WHO... slow DUR|fails|hangs|works",                   \
       "a program's `store` takes so long, and it does nothing else until then; or keeps nothing")  \
-    X(SHUTDOWN, "shutdown", SHAPE_WHO, "shutdown WHO...",                                          \
+    X(SHUTDOWN, "shutdown", SHAPE_WHO, false, "shutdown WHO...",                                   \
       "stop a member of a real system cleanly, with SIGTERM")                                      \
-    X(READ, "read", SHAPE_PLAIN, "read",                                                           \
+    X(READ, "read", SHAPE_PLAIN, false, "read",                                                    \
       "the clients of a real system read back what was confirmed, as soon as one node leads")      \
-    X(NOTE, "note", SHAPE_TEXT, "note TEXT", "a remark for the trace")
+    X(NOTE, "note", SHAPE_TEXT, false, "note TEXT", "a remark for the trace")
 
 /* Other words for `disk WHO... hangs` and `disk WHO... works`: word, hangs, syntax, help */
 #define DISK_VERBS(X)                                                                              \
@@ -70,7 +74,7 @@ enum command_shape {
     X("free", false, "free disk WHO...", "the disk works again, and what has waited is written")
 
 enum command_kind {
-#define X(symbol, word, shape, syntax, help) COMMAND_##symbol,
+#define X(symbol, ...) COMMAND_##symbol,
     COMMANDS(X)
 #undef X
     COMMAND_COUNT
@@ -79,6 +83,7 @@ enum command_kind {
 extern const struct command_info {
     const char *word, *syntax, *help;
     enum command_shape shape;
+    bool cuts;
 } command_info[COMMAND_COUNT];
 
 #define NOTE_WARNING "warning: " /* the last note that begins so is repeated with the verdict */

@@ -51,8 +51,7 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
 static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
-    if (command->kind == COMMAND_PARTITION || command->kind == COMMAND_ISOLATE ||
-        command->kind == COMMAND_CUT || command->kind == COMMAND_HEAL) {
+    if (command_info[command->kind].cuts || command->kind == COMMAND_HEAL) {
         self->kept = state_claimants(before);
         self->cut_us = event->t_us;
     }

@@ -1,7 +1,7 @@
 /* Reads and prints commands, by the shape of their row in COMMANDS. */
 #include "trace.h"
 
-#define X(symbol, word, shape, syntax, help) { word, syntax, help, shape },
+#define X(symbol, word, shape, cuts, syntax, help) { word, syntax, help, shape, cuts },
 const struct command_info command_info[] = { COMMANDS(X) };
 #undef X
 

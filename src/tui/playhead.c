@@ -31,8 +31,7 @@ static enum mark mark_of(const struct event *event) {
         if (command == COMMAND_KILL) return MARK_KILL;
         if (command == COMMAND_STALL || (command == COMMAND_DISK && event->command.hangs))
             return MARK_STALL;
-        if (command == COMMAND_CUT || command == COMMAND_PARTITION || command == COMMAND_ISOLATE)
-            return MARK_CUT;
+        if (command_info[command].cuts) return MARK_CUT;
         return MARK_OTHER;
     case EVENT_ROLE:
         if (event->word[0] != '\0') /* reported by a program */

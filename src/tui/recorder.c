@@ -135,8 +135,7 @@ static int heal(const struct recorder *self, int fault, const struct state *stat
 static int repair(const struct recorder *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *was = &self->row[fault].command;
-    if (was->kind == COMMAND_PARTITION || was->kind == COMMAND_ISOLATE || was->kind == COMMAND_CUT)
-        return heal(self, fault, state, out);
+    if (command_info[was->kind].cuts) return heal(self, fault, state, out);
 
     if (was->kind == COMMAND_KILL || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
         const bool stall = was->kind == COMMAND_STALL;

@@ -28,11 +28,8 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
     [COMMAND_WAKE] = { .what_if = "left stalled, it would be skipped" },
     [COMMAND_RESIGN] = { .what_if = "killed instead, it would leave the others bound until their "
                                     "promises end" },
-    [COMMAND_PARTITION] = { .what_if = "`heal` (the key h) restores all links" },
-    [COMMAND_ISOLATE] = { .what_if = "`heal` (the key h) restores all links" },
     [COMMAND_CUT] = { .so = "messages or their acknowledgements are lost, so each skips the other "
-                            "(rule 7)",
-                      .what_if = "`heal` (the key h) restores all links" },
+                            "(rule 7)" },
     [COMMAND_HEAL] = { .so = "messages get through again, and nodes that were skipped take part",
                        .what_if = "without it, only a group with a quorum can have a leader" },
 };
@@ -59,6 +56,7 @@ static void explain_command(const struct state *state, const struct command *com
     const char *word = command_word(command->kind);
     why_so(out, "%s: %s", word, command_info[command->kind].help);
     say_fixed(&by_command[command->kind], out);
+    if (command_info[command->kind].cuts) why_if(out, "`heal` (the key h) restores all links");
     if (shape == SHAPE_DURATION || shape == SHAPE_PERCENT) why_if(out, "`%s 0` turns it off", word);
 
     if (command->kind == COMMAND_ISOLATE) {
