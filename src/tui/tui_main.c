@@ -152,7 +152,8 @@ int tui_main(const struct options *options) {
     char warning[ANSWER_BYTES] = "";
     if (keys == NULL) config_read(&choices, warning);
     line = *options;
-    if (!options_has(&line, "theme"))
+    /* Unless a theme is chosen the option stays unset, so that a browser can use its own. */
+    if (!options_has(&line, "theme") && choices.theme != THEME_DARK)
         options_set(&line, (struct option_value){ "theme", .number = choices.theme });
     if (!options_has(&line, "speed"))
         options_set(&line, (struct option_value){ "speed", .number = choices.speed_permille });

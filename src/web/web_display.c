@@ -111,7 +111,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
 enum { CALM_FRAME_US = 2000000 }; /* between frames, with reduced motion */
 
 static bool ascii;
-static bool opened, theme_chosen;
+static bool theme_chosen;
 static bool keyed = true; /* since the last frame */
 
 static bool prefers(const char *what) {
@@ -121,8 +121,7 @@ static bool prefers(const char *what) {
 enum err display_open(const struct display_options *options, struct err_info *info) {
     (void)info;
     ascii = options->ascii;
-    if (!opened) theme_chosen = options->theme != THEME_DARK; /* then it is remembered */
-    opened = true;
+
     return ERR_NONE;
 }
 
@@ -199,6 +198,7 @@ bool display_draw(const struct cells *cells) {
     const bool only_moves = !keyed && !time_stands(d) && news == sent.news;
     if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;
     follow_theme(d);
+
     char *json = NULL;
     size_t length = 0;
     FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;

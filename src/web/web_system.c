@@ -139,7 +139,7 @@ void process_kill(struct process *self) {
     self->output.begin = self->output.end = 0;
 }
 
-void process_end(struct process *self, int64_t patience_ns) {
+void process_end(struct process *self, int64_t timeout_ns) {
     process_kill(self);
 }
 

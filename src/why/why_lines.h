@@ -1,6 +1,6 @@
 /* Building an answer line by line. */
-#ifndef WHY_LINES_H
-#define WHY_LINES_H
+#ifndef WHY_WHY_LINES_H
+#define WHY_WHY_LINES_H
 
 #include "why.h"
 

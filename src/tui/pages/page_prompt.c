@@ -54,9 +54,9 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     (void)rest;
     if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
         return refuse(d, &error);
-    if (choices.speed_permille != UINT32_MAX) set_speed(d, choices.speed_permille);
     d->theme = choices.theme;
-    display_theme(d->theme);
+    if (choices.speed_permille != UINT32_MAX) set_speed(d, choices.speed_permille);
+    else display_theme(d->theme);
     return true;
 }
 
