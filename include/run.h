@@ -443,6 +443,8 @@ FILE *output_open(const struct options *line, const char *path, enum output_kind
  *   below  only below the working directory, and not through links: a script of keys may be hostile
  */
 FILE *output_new(const char *path, bool below, struct err_info *info);
+/* Says "cannot write PATH: REASON", and returns `err`. */
+enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info);
 /* Flushes it, and closes it unless it is stdout.  ERR_WRITE. */
 enum err output_close(FILE *file, const char *path, struct err_info *info);
 
@@ -533,6 +535,8 @@ struct scenario *setup_load(const char *path, struct complaints *wrong);
 struct scenario *setup_load_builtin(const char *name, struct complaints *wrong);  /* must exist */
 struct scenario *setup_load_written(const char *lines, struct complaints *wrong); /* --scenario */
 bool setup_is_file(const char *path);
+/* Reads at most `bytes` of a file or of stdin (-).  Returns an exit code, and sets errno. */
+int setup_read(const char *path, char *out, size_t bytes, size_t *length);
 /* Lays `over` over the header of the scenario (NULL: the defaults), derives timers and checks all.
  */
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,

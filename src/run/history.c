@@ -2,7 +2,6 @@
 #include "run.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <zstd.h>
 
 enum { LEVEL = 1, CACHED = 2 };

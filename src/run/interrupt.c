@@ -29,7 +29,7 @@ void signals_install(void) {
     sigemptyset(&action.sa_mask);
     sigemptyset(&last.sa_mask);
     sigaction(SIGALRM, &last, NULL);
-    for (size_t i = 0; i < sizeof ending / sizeof ending[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(ending); i++) {
         struct sigaction before;
         sigaction(ending[i], NULL, &before);
         /* nohup and friends: what was ignored stays ignored */

@@ -1,6 +1,5 @@
 /* Reading a parsed command line; commands/parse.c fills it in. */
 #include <sched.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "run.h"

@@ -1,12 +1,8 @@
 #include "run.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <limits.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -19,7 +15,7 @@ static const struct {
     [OUTPUT_NOTES] = { "file of speaker's notes", OUTPUT_NOTES_BEGIN },
 };
 
-static enum err refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
+enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
     return err_say(info, err, "cannot write %.200s: %s", path, reason);
 }
 
@@ -29,7 +25,7 @@ static enum err refuse(const char *path, enum err err, const char *reason, struc
 static bool is_same(const char *path, const struct stat *status) {
     struct stat other;
     if (path == NULL) return false;
-    const int failed = strcmp(path, "-") == 0 ? fstat(STDIN_FILENO, &other) : stat(path, &other);
+    const int failed = text_equal(path, "-") ? fstat(STDIN_FILENO, &other) : stat(path, &other);
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
 
@@ -42,7 +38,7 @@ enum err output_check(const struct options *line, const char *path, enum output_
                   (kind != OUTPUT_TRACE && is_same(options_text(line, "trace"), &status));
     for (int i = 0; i < line->operand_count; i++) in_use |= is_same(line->operands[i], &status);
     if (in_use)
-        return refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
+        return output_refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
     if (status.st_size == 0 || options_has(line, "force")) return ERR_NONE;
 
     char head[40] = "";
@@ -51,7 +47,7 @@ enum err output_check(const struct options *line, const char *path, enum output_
         file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
     if (file >= 0) close(file);
     if (same_kind) return ERR_NONE;
-    return refuse(
+    return output_refuse(
         path, ERR_USAGE,
         text_temp("it exists and is no %s; name another file, or add --force", kinds[kind].name),
         info);
@@ -62,8 +58,8 @@ enum err output_check(const struct options *line, const char *path, enum output_
 FILE *output_open(const struct options *line, const char *path, enum output_kind kind,
                   struct err_info *info) {
     if (output_check(line, path, kind, info) != ERR_NONE) return NULL;
-    FILE *file = strcmp(path, "-") == 0 ? stdout : fopen(path, "we");
-    if (file == NULL) (void)refuse(path, ERR_WRITE, strerror(errno), info);
+    FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
+    if (file == NULL) output_refuse(path, ERR_WRITE, strerror(errno), info);
     return file;
 }
 
@@ -87,7 +83,7 @@ FILE *output_new(const char *path, bool below, struct err_info *info) {
         if (file != NULL) return file;
         reason = errno == EEXIST ? "it exists already" : strerror(errno);
     }
-    (void)refuse(path, ERR_WRITE, reason, info);
+    output_refuse(path, ERR_WRITE, reason, info);
     return NULL;
 }
 
@@ -101,70 +97,7 @@ enum err output_close(FILE *file, const char *path, struct err_info *info) {
     const bool written = fflush(file) == 0 && !ferror(file);
     if (!written) output_note(file);
     if ((file == stdout || fclose(file) == 0) && written) return ERR_NONE;
-    return refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
-}
-
-/* ---- the logs of a real system ------------------------------------------------------- */
-
-static void name_logs(const struct options *line, const char *run, struct text *out) {
-    text_add(out, options_text(line, "logs"));
-    if (run != NULL) output_trace_name("/%", run, out);
-}
-
-/* The next file that a run may have left, also one of more nodes: A.log, A.sentinel.log. */
-static const char *next_log(DIR *folder) {
-    _Static_assert(NODES_MAX == 10, "A to J");
-    for (const struct dirent *file; folder != NULL && (file = readdir(folder)) != NULL;) {
-        if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
-            fnmatch("*.log", file->d_name, 0) == 0)
-            return file->d_name;
-    }
-    return NULL;
-}
-
-enum err output_check_logs(const struct options *line, const char *run,
-                           const struct trace_header *header, struct err_info *info) {
-    struct text path = text_local(PATH_MAX);
-    enum err err = ERR_NONE;
-    if (!options_has(line, "logs")) return ERR_NONE;
-    if (!header->elect.system)
-        return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
-    name_logs(line, run, &path);
-    DIR *folder = opendir(path.at);
-    if (folder == NULL)
-        return errno == ENOENT ? ERR_NONE
-                               : refuse(path.at, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
-                                        strerror(errno), info);
-    const char *log = options_has(line, "force") ? NULL : next_log(folder);
-    if (log != NULL)
-        err = err_say(info, ERR_USAGE,
-                      "--logs: %.200s has %.60s already; name another folder, or add --force",
-                      path.at, log);
-    closedir(folder);
-    return err;
-}
-
-enum err output_open_logs(const struct options *line, const char *run, struct trace_header *header,
-                          struct err_info *info) {
-    struct text path = text_local(PATH_MAX);
-    char whole[PATH_MAX];
-    enum err err = output_check_logs(line, run, header, info);
-    if (err != ERR_NONE || !options_has(line, "logs")) return err;
-    name_logs(line, run, &path);
-    const bool made = (mkdir(options_text(line, "logs"), 0777) == 0 || errno == EEXIST) &&
-                      (mkdir(path.at, 0777) == 0 || errno == EEXIST);
-    DIR *folder = made && realpath(path.at, whole) != NULL ? opendir(whole) : NULL;
-    if (folder == NULL) return refuse(path.at, ERR_WRITE, strerror(errno), info);
-    if (strlen(whole) >= sizeof header->log_folder)
-        err = refuse(path.at, ERR_WRITE, strerror(ENAMETOOLONG), info);
-    for (const char *log; err == ERR_NONE && (log = next_log(folder)) != NULL;) {
-        if (unlinkat(dirfd(folder), log, 0) != 0)
-            err = err_say(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.at, log,
-                          strerror(errno));
-    }
-    closedir(folder);
-    text_copy(header->log_folder, sizeof header->log_folder, whole);
-    return err;
+    return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
 }
 
 /* ---- stdout -------------------------------------------------------------------------- */

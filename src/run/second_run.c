@@ -2,7 +2,6 @@
 #include "run.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 /* About 25 ms of work: catching up must not delay a key, and programs answer slowly. */
 enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };

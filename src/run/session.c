@@ -1,9 +1,7 @@
-/* One run: events from the engine go through the monitor, and the scenario answers with commands.
- */
+/* One run: the monitor judges the engine's events, and the scenario answers with commands. */
 #include "run.h"
 
 #include <errno.h>
-#include <string.h>
 
 /* ---- events ----------------------------------------------------------------------------- */
 

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <stdarg.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -124,22 +123,30 @@ bool setup_is_file(const char *path) {
     return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) && access(path, R_OK) == 0;
 }
 
+int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
+    FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
+    *length = file != NULL ? fread(out, 1, bytes, file) : 0;
+    const int error = file == NULL || ferror(file) ? errno : 0;
+    if (file != NULL && file != stdin) fclose(file);
+    errno = error;
+    if (error == 0) return EXIT_HOLDS;
+    return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
+}
+
 struct scenario *setup_load(const char *path, struct complaints *wrong) {
     if (builtin_find(path) != NULL && !setup_is_file(path)) return setup_load_builtin(path, wrong);
     clear(wrong, path);
-    FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
-    const size_t length = file != NULL ? fread(loaded, 1, sizeof loaded, file) : 0;
-    const int error = file == NULL || ferror(file) ? errno : 0;
-    if (file != NULL && file != stdin) fclose(file);
-    if (error == 0) return parse(loaded, length, wrong);
+    size_t length;
+    const int code = setup_read(path, loaded, sizeof loaded, &length);
+    if (code == EXIT_HOLDS) return parse(loaded, length, wrong);
+    const char *reason = strerror(errno);
 
     const char *names[100];
     int count = 0;
     for (; count < builtin_count && count < 100; count++) names[count] = builtins[count].name;
-    const bool missing = error == ENOENT || error == EISDIR || error == ENOTDIR;
-    setup_complain(wrong, missing ? EXIT_USAGE : EXIT_ENVIRONMENT, 0, 0,
-                   text_temp("cannot read %.300s: %s%s", path, strerror(error),
-                             did_you_mean(path, names, count)));
+    setup_complain(
+        wrong, code, 0, 0,
+        text_temp("cannot read %.300s: %s%s", path, reason, did_you_mean(path, names, count)));
     return NULL;
 }
 
@@ -280,8 +287,7 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
         return wrong->exit == EXIT_HOLDS;
     }
 
-    /* Programs need timers only because scenarios count in them.  A real system's P is a failover.
-     */
+    /* Programs need timers only as units for scenarios.  A real system's P is a failover. */
     struct timers timers = { .hop_us = all.timers.hop_us, .drift_ppm = all.timers.drift_ppm };
     out->programs = all.programs;
     if (nodes.system) {

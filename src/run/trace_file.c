@@ -1,7 +1,6 @@
 /* Traces as files: writing them, reading them, and telling them from logs. */
 #include <errno.h>
 #include <inttypes.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "run/operands.h"
@@ -174,7 +173,7 @@ static bool is_record(const char *line, size_t bytes) {
     struct json_member member;
     size_t wrong;
     int signs = 0; /* an event has two */
-    for (size_t i = 0; i < sizeof begins / sizeof begins[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(begins); i++) {
         const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
         if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0) return true;
     }

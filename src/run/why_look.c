@@ -5,8 +5,7 @@ enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message 
 
 /* ---- which event ------------------------------------------------------------------- */
 
-/* Is it the node's own event, a message that it sent, got or should have got, or about all nodes?
- */
+/* Is it the node's own event, a message from it or to it, or about all nodes? */
 static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
     switch ((int)event->kind) {
@@ -60,7 +59,7 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
 
 /* What may come between the events of one step of a node: verdicts about them, and the HOPACK,
  * which in the explorer arrives at once. */
-static bool is_interlude(const struct event *event, uint8_t node) {
+static bool is_in_between(const struct event *event, uint8_t node) {
     if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT) return true;
     return event->message == MESSAGE_HOPACK && event->node != node;
 }
@@ -85,7 +84,7 @@ static size_t find_cause(const struct history *history, size_t number, const str
     for (size_t at = number; at > history->first;) {
         history_get(history, --at, cause);
         if (cause->t_us != event->t_us) break;
-        if (is_interlude(cause, event->node)) continue;
+        if (is_in_between(cause, event->node)) continue;
         if (cause->node != event->node) break;
         /* After rule 5 or rule 1, the rest of the step is caused by that rule. */
         if (cause->kind == EVENT_SIGN && cause->leader == cause->node) break;
@@ -96,7 +95,7 @@ static size_t find_cause(const struct history *history, size_t number, const str
     return number;
 }
 
-/* What came of a token that arrived, or of a leader that signed for another: the first event after
+/* The result of a token that arrived, or of a leader voting for another: the first event after
  * it in the same step that gives a reason. */
 static bool find_answer(const struct history *history, size_t number, const struct event *event,
                         struct event *answer) {
@@ -105,7 +104,7 @@ static bool find_answer(const struct history *history, size_t number, const stru
     while (++number < history->count) {
         history_get(history, number, answer);
         const bool same = answer->message == event->message && answer->origin == event->origin;
-        if (is_interlude(answer, event->node)) continue;
+        if (is_in_between(answer, event->node)) continue;
         if (answer->t_us != event->t_us || answer->node != event->node) return false;
         switch ((int)answer->kind) {
         case EVENT_SIGN: return answer->leader != answer->node; /* else rule 5 */

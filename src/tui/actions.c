@@ -1,8 +1,5 @@
 /* Notes what the user does as the lines of --do, and writes links that repeat it. */
-#include <string.h>
-
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
 
 enum { LINK_BYTES = 4 * ACTIONS_BYTES };
 enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean something else */
@@ -20,13 +17,11 @@ struct short_text actions_time(int64_t t_us) {
 /* The moment at t_us after `count` events: "2.5s", or "2.5s -3" before the last 3 of that time. */
 static struct short_text moment(const struct dashboard *d, int64_t t_us, size_t count) {
     const size_t all = history_until(&d->playhead.history, t_us);
-    struct short_text out = actions_time(t_us);
-    if (count < all)
-        (void)text_format(out.at, sizeof out.at, "%s -%zu", actions_time(t_us).at, all - count);
-    return out;
+    if (count >= all) return actions_time(t_us);
+    return short_format("%s -%zu", actions_time(t_us).at, all - count);
 }
 
-/* A blank at the end of *out means that a time stands there, and the line belongs to it. */
+/* A blank at the end of *out means that it ends with a time, to which the line belongs. */
 void actions_add(struct text *out, const char *line) {
     const int last = out->length > 0 ? out->at[out->length - 1] : ' ';
     if (last != ' ') text_add(out, last == '\\' ? " ; " : "; ");
@@ -99,17 +94,13 @@ void actions_truncate(struct dashboard *d, size_t length) {
 /* ---- links ------------------------------------------------------------------------------ */
 
 struct short_text link_mark(const struct dashboard *d) {
-    struct short_text out;
     const uint32_t digest = digest_add(d->recorder->digest, d->now_us);
-    (void)text_format(out.at, sizeof out.at, "%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
-    return out;
+    return short_format("%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
 }
 
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
-    struct event event;
-    if (!history_has(&d->playhead.history, number)) return;
-    history_get(&d->playhead.history, number, &event);
-    text_addf(out, " %s", moment(d, event.t_us, number + 1).at);
+    if (history_has(&d->playhead.history, number))
+        text_addf(out, " %s", moment(d, event_at(d, number).t_us, number + 1).at);
 }
 
 static void add_option(struct text *out, const char *name, const char *value) {

@@ -1,10 +1,8 @@
-#include "tui/config.h"
-
+/* What is kept between sessions: the user's defaults, and which lessons are done. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -142,10 +140,9 @@ bool progress_has(const struct builtin *scenario) {
     return done[scenario - builtins];
 }
 
-/* how: O_APPEND or O_TRUNC.  Creates the folders on the way, private as XDG asks.  Returns NULL, or
+/* how: O_APPEND or O_EXCL.  Creates the folders on the way, private as XDG asks.  Returns NULL, or
  * why it failed. */
-static const char *write_progress(int how, const struct text *text) {
-    char *path = progress.path;
+static const char *write_progress(char *path, int how, const struct text *text) {
     for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
         *slash = '\0';
         (void)mkdir(path, 0700);
@@ -167,7 +164,7 @@ void progress_add(const struct builtin *scenario) {
     const bool open_line = progress.length > 0 && progress.bytes[progress.length - 1] != '\n';
     text_add(&line, open_line ? "\n" : "");
     text_addf(&line, "%s\n", scenario->name);
-    write_progress(O_APPEND, &line);
+    write_progress(progress.path, O_APPEND, &line);
 }
 
 void progress_forget(struct dashboard *d) {
@@ -181,7 +178,13 @@ void progress_forget(struct dashboard *d) {
         text_add_n(&kept, line, length);
         text_add(&kept, "\n");
     }
-    if (kept.length < progress.length) wrong = write_progress(O_TRUNC, &kept);
+    if (kept.length < progress.length) { /* in one step, so that a failure loses no line */
+        char fresh[PATH_MAX + 16];
+        (void)snprintf(fresh, sizeof fresh, "%s.%d", progress.path, (int)getpid());
+        wrong = write_progress(fresh, O_EXCL, &kept);
+        if (wrong == NULL && rename(fresh, progress.path) != 0) wrong = strerror(errno);
+        if (wrong != NULL) unlink(fresh);
+    }
     if (wrong == NULL) answer_with(d, "forgotten: no lesson is done");
     else answer_refuse(d, "cannot write %s: %s", progress.path, wrong);
 }

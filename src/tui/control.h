@@ -12,7 +12,7 @@ struct dashboard;
 struct page;
 struct next_run;
 
-enum { TYPED_BYTES = 200 }; /* a line at the prompt */
+enum { TYPED_BYTES = 200, ANSWER_BYTES = 200 }; /* a line at the prompt, and the answer to it */
 
 /* ==== The frame loop (loop.c) */
 
@@ -20,9 +20,9 @@ enum { TYPED_BYTES = 200 }; /* a line at the prompt */
 bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next);
 void dashboard_close(struct dashboard *d);
 /* Shows it until it is over, and restores the terminal.  A recording opens at at_us (0: just before
- * things go wrong).  `warning` is shown first, unless it is "".  Returns the exit code; the caller
- * reports a failed session. */
-int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning);
+ * things go wrong).  `warning` is shown first, unless it is "".  `cast` records it, unless it is
+ * NULL.  Returns the exit code; the caller reports a failed session. */
+int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast);
 /* Takes what has happened, as much as one turn of the loop allows. */
 void take_events(struct dashboard *d);
 /* From now on this session's events go to the playhead that is shown, which will be this one. */
@@ -146,6 +146,8 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
 /* Forks at the moment that is shown, and shows the new branch. */
 bool branch_here(struct dashboard *d, const struct command *did);
 void branch_show(struct dashboard *d, int to);
+/* Shows this branch, as a user's choice. */
+void branch_choose(struct dashboard *d, int to);
 /* Closes all but the first `count`.  Unless that is 0, one of those must be shown. */
 void branches_drop(struct dashboard *d, int count);
 
@@ -187,7 +189,8 @@ struct lesson {
     } detour;
 };
 
-/* Is a page of a lesson on the screen? */
+/* Is a page of a lesson on the screen?  lesson_page() also returns it. */
+bool lesson_page(const struct dashboard *d, struct player_page *out);
 bool is_reading(const struct dashboard *d);
 /* After anything that may turn a page: clock, selection and screen follow it. */
 void lesson_follow(struct dashboard *d);
@@ -204,10 +207,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out);
 /* The second run has failed: a lesson that uses it goes on without. */
 void lesson_lose_world(struct dashboard *d);
 /* Rows for the lesson's page, the same for all of up to three lines; 0: there is none. */
-int reader_rows(const struct dashboard *d);
-/* Draws its text and choices, unless cells is NULL.  Returns the rows that they need. */
-int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
-                enum style style);
+int lesson_rows(const struct dashboard *d);
 
 /* ==== The run that is shown, and the one that replaces it (next_run.c) */
 
@@ -257,11 +257,8 @@ void library_stop(struct dashboard *d);
 
 enum { NOTES_BYTES = 4096 };
 
-struct playlist {
-    bool finished;                     /* this ring's own scenario has reached its last page */
-    const struct scenario_line *noted; /* the page whose notes were written last; NULL */
-};
-
+/* A run begins. */
+void playlist_reset(void);
 /* The first lesson that is not done; -1: all are. */
 int playlist_next_lesson(void);
 /* "act 2 of 3", "lesson 2 of 9", or nothing. */
@@ -281,6 +278,35 @@ void playlist_follow(struct dashboard *d);
 int notes_open(const struct options *options);
 /* The `speaker` lines of the current page. */
 void notes_say(const struct dashboard *d, struct text *out);
+
+/* ==== The user's defaults (config.c): $XDG_CONFIG_HOME/ringleader/config, which is only read
+ *
+ * Its lines are `theme NAME` and `speed X`, as at the prompt.  Scripts of keys never read it: what
+ * they see must not depend on who runs them. */
+
+struct choices {
+    enum theme theme;
+    uint32_t speed_permille; /* of the cluster's clock; 0: automatic */
+};
+
+/* Applies one line, without its line break.  False: *out is unchanged, and *error says why. */
+bool config_parse(const char *line, size_t length, struct choices *out,
+                  struct statement_error *error);
+/* Reads every valid line.  `wrong` gets the first mistake as "FILE:LINE:COLUMN: ...", or "". */
+void config_read(struct choices *out, char wrong[ANSWER_BYTES]);
+
+/* ==== Progress (config.c): $XDG_STATE_HOME/ringleader/done, or the file of --progress
+ *
+ * It lists the built-in scenarios that were played to their last page; other lines are kept.  With
+ * --keys only --progress is used.  If the file is unusable, progress lasts until the program ends.
+ */
+
+/* Call it before the others. */
+void progress_read(const struct options *options);
+bool progress_has(const struct builtin *scenario);
+void progress_add(const struct builtin *scenario);
+/* Forgets all progress, and says so in the answer. */
+void progress_forget(struct dashboard *d);
 
 /* ==== What the user has done, as the lines of --do (actions.c), and doing it again (seek.c)
  *

@@ -1,7 +1,5 @@
 #include "tui/dashboard.h"
 
-#include "tui/terminal/display.h"
-
 /* ---- answers -------------------------------------------------------------------------- */
 
 struct text answer_begin(struct dashboard *d, bool bad) {
@@ -28,6 +26,10 @@ bool answer_refuse(struct dashboard *d, const char *format, ...) {
     text_vaddf(&text, format, arguments);
     va_end(arguments);
     return false;
+}
+
+bool refuse_earlier(struct dashboard *d, const char *words) {
+    return answer_refuse(d, "%s", playhead_none_before(&d->playhead, words));
 }
 
 /* ---- acting on the ring ------------------------------------------------------------------- */
@@ -58,7 +60,7 @@ bool may_act(struct dashboard *d) {
     struct layout layout;
     if (d->seek.active) return true; /* it was allowed when the link was made */
     layout_of(d, &layout);
-    /* nothing is done that could not be seen */
+    /* refuse what the user could not see */
     const char *why_not = layout.too_small ? "not done: too small" : why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
@@ -81,10 +83,10 @@ void show_moment(struct dashboard *d) {
 }
 
 void layout_of(const struct dashboard *d, struct layout *out) {
-    layout_compute(d->rows, d->cols, d->view->nodes, reader_rows(d), out);
+    layout_compute(d->rows, d->cols, d->view->nodes, lesson_rows(d), out);
     if (IN_BROWSER) out->message.rows += out->footer.rows; /* it has buttons instead */
     if (!d->projector) return;
     out->body.rows += out->timeline.rows;
-    out->reader.row += out->timeline.rows;
+    out->lesson.row += out->timeline.rows;
     out->timeline.rows = 0;
 }

@@ -10,16 +10,10 @@
 #include <stdio.h>
 
 #include "tui/control.h"
-#include "tui/draw/draw.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
 
-enum { ANSWER_BYTES = 200 };
-
-struct page; /* tui/pages/pages.h */
-
 struct dashboard {
-    struct event_sink sink; /* receives the events of the session; must be first */
     /* ---- the run */
     struct session *session;   /* the branch that is shown */
     struct playhead playhead;  /* all events so far, and where among them the screen is */
@@ -29,9 +23,7 @@ struct dashboard {
     struct seek seek;
     struct breakpoint breakpoint;
     struct lesson lesson;
-    struct playlist playlist;
     struct second_run *second; /* owned; NULL: there is one world */
-    struct second_run *hidden; /* owned: a real second cluster that runs on while it is not shown */
     int64_t present_us;        /* cluster time now, wherever the screen is looking */
     bool up_to_date;           /* all that happened by then is in the history */
     bool live;                 /* false: a recording is shown */
@@ -68,12 +60,10 @@ struct dashboard {
 
     /* ---- ending, and what runs besides the keyboard */
     bool over;
-    bool suspending; /* ^Z: give the terminal back and stop */
     int code;
     struct next_run *next; /* this run, and the one that replaces it */
     struct played played;
     struct script *script; /* keys from a file; NULL: none, or over */
-    struct cast *cast;     /* NULL: nothing is recorded */
 
     /* ---- from here on, members are kept when another run begins */
     bool projector; /* large and bright, for a lecture hall */
@@ -89,8 +79,25 @@ static inline const struct state_node *selected_node(const struct dashboard *d) 
     return &d->view->state->node[d->selected];
 }
 
+/* Requires: the history has it. */
+static inline struct event event_at(const struct dashboard *d, size_t number) {
+    struct event event;
+    return *history_get(&d->playhead.history, number, &event);
+}
+
+/* The current step of the scenario.  False: none plays.  out may be NULL. */
+static inline bool scenario_step(const struct dashboard *d, struct player_page *out) {
+    struct player_page unused;
+    return player_page(&d->session->player, d->present_us, out != NULL ? out : &unused);
+}
+
+/* The one of `:play`, or else the run's own; NULL: none. */
+static inline const struct scenario *current_scenario(const struct dashboard *d) {
+    return d->played.scenario != NULL ? d->played.scenario : d->session->scenario;
+}
+
 /* True if only a key would move the time that is shown. */
-static inline bool time_stands(const struct dashboard *d) {
+static inline bool time_is_stopped(const struct dashboard *d) {
     return d->playhead.past ? !d->playhead.playing : !d->live || d->paused || d->ended;
 }
 
@@ -102,6 +109,8 @@ void answer_with(struct dashboard *d, const char *format, ...)
 /* Returns false. */
 bool answer_refuse(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+/* Refuses with playhead_none_before(). */
+bool refuse_earlier(struct dashboard *d, const char *words);
 /* Clears the answer and returns it for the caller to fill. */
 struct text answer_begin(struct dashboard *d, bool bad);
 

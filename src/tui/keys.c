@@ -1,14 +1,12 @@
 /* The keys that pages share, and how a key or a click finds its function. */
-#include "tui.h"
 #include "tui/logs/logs.h"
-#include "tui/terminal/display.h"
 
 /* ---- faults ---------------------------------------------------------------------------------- */
 
 static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
     struct command command = command_of(kind);
     command.who = set_of(node);
-    (void)act_on_ring(d, &command, 1);
+    act_on_ring(d, &command, 1);
 }
 
 /* k kills, s stalls or wakes. */
@@ -50,8 +48,7 @@ static void toggle_disk(struct dashboard *d, int code) {
     (void)code;
     disk.command.who = set_of(d->selected);
     disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
-    if (statement_suits(&disk, &d->view->state->elect, &error))
-        (void)act_on_ring(d, &disk.command, 1);
+    if (statement_suits(&disk, &d->view->state->elect, &error)) act_on_ring(d, &disk.command, 1);
     else answer_refuse(d, "%s", error.message);
 }
 
@@ -67,13 +64,13 @@ static void isolate(struct dashboard *d, int code) {
         if (other == d->selected) continue;
         heal[count++] = (struct command){ .kind = COMMAND_HEAL, .x = d->selected, .y = other };
     }
-    (void)act_on_ring(d, heal, count);
+    act_on_ring(d, heal, count);
 }
 
 static void heal(struct dashboard *d, int code) {
     const struct command command = command_of(COMMAND_HEAL);
     (void)code;
-    if (cuts_any(&d->view->state->cuts)) (void)act_on_ring(d, &command, 1);
+    if (cuts_any(&d->view->state->cuts)) act_on_ring(d, &command, 1);
     else if (set_is_empty(d->view->state->hung_disks)) answer_refuse(d, "no link is cut");
     else answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
 }
@@ -98,12 +95,9 @@ void key_undo(struct dashboard *d, int code) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
-    if (undone.kind == COMMAND_KILL && !state->elect.system) {
-        text_add(&answer, "; ");
-        text_add(&answer, words_names(undone.who).at);
-        text_add(&answer,
-                 set_count(undone.who) > 1 ? " return as followers" : " returns as a follower");
-    }
+    if (undone.kind == COMMAND_KILL && !state->elect.system)
+        text_addf(&answer, "; %s %s", words_names(undone.who).at,
+                  set_count(undone.who) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
 }
 
@@ -111,13 +105,13 @@ void key_undo(struct dashboard *d, int code) {
 
 int key_lines(const struct dashboard *d, int code) {
     enum { WHEEL_LINES = 3 };
-    const int leaf = d->rows / 3 > 1 ? d->rows / 3 : 1;
+    const int page_rows = d->rows / 3 > 1 ? d->rows / 3 : 1;
     switch (code) {
     case CODE_HOME: return -INT16_MAX;
     case CODE_END: return INT16_MAX;
-    case CODE_PAGE_UP: return -leaf;
+    case CODE_PAGE_UP: return -page_rows;
     case CODE_PAGE_DOWN:
-    case ' ': return leaf;
+    case ' ': return page_rows;
     case CODE_WHEEL_UP: return -WHEEL_LINES;
     case CODE_WHEEL_DOWN: return WHEEL_LINES;
     case CODE_UP:
@@ -139,7 +133,7 @@ bool key_to_node(struct dashboard *d, int code, uint8_t *node) {
 }
 
 void key_select(struct dashboard *d, int code) {
-    (void)key_to_node(d, code, &d->selected);
+    key_to_node(d, code, &d->selected);
 }
 
 static void scroll(struct dashboard *d, int code) {
@@ -157,12 +151,6 @@ void key_quit(struct dashboard *d, int code) {
     (void)code;
     if (IN_BROWSER) answer_refuse(d, "close the tab to quit; :restart starts over");
     else d->over = true;
-}
-
-static void suspend(struct dashboard *d, int code) {
-    (void)code;
-    if (display_has_terminal()) d->suspending = true;
-    else answer_refuse(d, "--no-terminal: there is none to give back");
 }
 
 static void redraw(struct dashboard *d, int code) {
@@ -271,7 +259,7 @@ static const struct key global_keys[] = {
       KEY_PINNED | KEY_TERMINAL },
     { "F10", key_quit, .flags = KEY_TERMINAL },
     { "^L", redraw, .help = "redraw the whole screen", "Resize", .rank = 9 },
-    { "^Z", suspend, .help = "suspend the program; fg comes back", .rank = 9, KEY_TERMINAL },
+    { "^Z", key_suspend, .help = "suspend the program; fg comes back", .rank = 9, KEY_TERMINAL },
     { 0 },
 };
 
@@ -318,7 +306,7 @@ static int collect(const struct dashboard *d, const struct page *page, bool shar
         shared ? global_keys : NULL,
     };
     int count = 0;
-    for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(tables); i++) {
         for (const struct key *key = tables[i]; key != NULL && key->label != NULL; key++) {
             if ((key->flags & absent) != 0 || (typing && key->label[1] == '\0')) continue;
             REQUIRE(count < KEYS_MAX);
@@ -503,7 +491,7 @@ void key_press(struct dashboard *d, const struct term_key *pressed) {
         (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && playlist_has_clicker(d);
     const bool is_text = (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
     const struct key *key = is_clicker ? find(d, &main_page, true, code) : key_find(d, code);
-    if (key == NULL || key->press != redraw) (void)answer_begin(d, false);
+    if (key == NULL || key->press != redraw) answer_begin(d, false);
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {

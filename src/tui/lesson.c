@@ -1,15 +1,13 @@
 /* Keeps the screen in step with the page of a lesson. */
-#include <string.h>
-
 #include "tui/pages/pages.h"
 
-static bool page_of(const struct dashboard *d, struct player_page *out) {
-    return player_page(&d->session->player, d->present_us, out) && out->line_count > 0;
+bool lesson_page(const struct dashboard *d, struct player_page *out) {
+    return scenario_step(d, out) && out->line_count > 0;
 }
 
 bool is_reading(const struct dashboard *d) {
     struct player_page page;
-    return page_of(d, &page);
+    return lesson_page(d, &page);
 }
 
 /* ---- detours ---------------------------------------------------------------------------- */
@@ -40,7 +38,7 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
     bool allowed = true;
     for (int i = 0; i < count; i++) allowed &= player_allows(player, &commands[i]);
     if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands)) return true;
-    (void)answer_begin(d, false); /* no branch is possible: act on the lesson's own ring */
+    answer_begin(d, false); /* no branch is possible: act on the lesson's own ring */
     d->lesson.differs = true;
     return true;
 }
@@ -77,7 +75,7 @@ static bool is_blocked(const struct dashboard *d, const struct player_page *page
 bool lesson_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
-    if (!page_of(d, &page)) return false;
+    if (!lesson_page(d, &page)) return false;
     if (d->session->player.detour && page.wants == PAGE_RIDDLE) {
         text_add(out, "not solved yet; go on, or Enter for the ring as it was");
     } else if (d->session->player.detour) {
@@ -108,8 +106,7 @@ static void restore_look(struct dashboard *d) {
 bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
     struct text line = text_local(32);
-    if (!player_page(&d->session->player, d->present_us, &page) ||
-        !player_key(&d->session->player, code_name(*code)))
+    if (!scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
         return false;
     text_addf(&line, "press %s", code_name(*code));
     *code = CODE_NONE;
@@ -141,7 +138,7 @@ bool lesson_key(struct dashboard *d, int *code) {
         lesson->detour.branches = 0;
     }
     restore_look(d);
-    if (page_of(d, &page) && is_blocked(d, &page)) set_paused(d, false);
+    if (lesson_page(d, &page) && is_blocked(d, &page)) set_paused(d, false);
     d->lesson.asked = SET_EMPTY;
     d->lesson.keyed = false;
     *code = CODE_NONE;
@@ -193,11 +190,11 @@ void lesson_follow(struct dashboard *d) {
     if (lesson->detour.branches > 0) { /* a riddle was solved on the detour, or the lesson ended */
         for (int i = 0; i < d->branches.at; i++) {
             if (i == lesson->detour.home || i >= lesson->detour.branches)
-                (void)session_play(d->branches.branch[i].session, NULL, NULL);
+                session_play(d->branches.branch[i].session, NULL, NULL);
         }
         lesson->detour.branches = 0;
     }
-    if (!page_of(d, &page)) {
+    if (!lesson_page(d, &page)) {
         hold_clock(d, false);
         lesson->page = NULL;
         return;
@@ -219,67 +216,4 @@ void lesson_follow(struct dashboard *d) {
     hold_clock(d, player->here.pauses && (page.wants == PAGE_KEY || page.wants == PAGE_DEED ||
                                           page.wants == PAGE_GUESS));
     select_asked(d);
-}
-
-/* ---- drawing a page --------------------------------------------------------------------- */
-
-struct pen {
-    struct cells *cells; /* NULL: only count rows */
-    struct rect rect;
-    int row, col;
-};
-
-static void new_line(struct pen *pen) {
-    if (pen->col > 0) pen->row++;
-    pen->col = 0;
-}
-
-static void write_wrapped(struct pen *pen, enum style style, const char *at) {
-    for (; *at != '\0'; at += strspn(at, " ")) {
-        struct text word = text_local(EVENT_TEXT_BYTES);
-        text_add_n(&word, at, strcspn(at, " "));
-        at += strcspn(at, " ");
-        if (pen->col + text_columns(word.at) > pen->rect.cols) new_line(pen);
-        if (pen->cells != NULL)
-            (void)cells_text(pen->cells, pen->rect, pen->row, pen->col, style, word.at);
-        pen->col += text_columns(word.at) + 1;
-    }
-}
-
-int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
-                enum style style) {
-    struct pen pen = { .cells = cells, .rect = rect };
-    bool fits = true;
-    for (int i = 0; i < page->line_count; i++) fits &= text_columns(page->line[i]) <= rect.cols;
-    for (int i = 0; i < page->line_count; i++) {
-        if (fits && cells != NULL) (void)cells_text(cells, rect, i, 0, style, page->line[i]);
-        if (fits) pen.row++;
-        else write_wrapped(&pen, style, page->line[i]);
-    }
-    new_line(&pen);
-
-    const bool row_each = pen.row + page->choice_count <= rect.rows;
-    for (int i = 0; i < page->choice_count; i++) {
-        if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols) new_line(&pen);
-        pen.col += 2;
-        if (cells != NULL) cells_begin(cells, CLICK_KEY, (uint32_t)('1' + i));
-        write_wrapped(&pen, STYLE_KEY, text_temp("%d", i + 1));
-        write_wrapped(&pen, style, page->choice[i]);
-        if (cells != NULL) cells_end(cells);
-    }
-    new_line(&pen);
-    return pen.row;
-}
-
-int reader_rows(const struct dashboard *d) {
-    enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
-    const int cols = d->cols > 3 ? d->cols - 2 : 1;
-    struct player_page page;
-    if (!page_of(d, &page)) return 0;
-    const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
-    /* A phone has rows to spare for the request and the remark to wrap. */
-    if (cols < LINE_COLS && d->rows >= TALL_ROWS)
-        needed += d->session->player.here.remark[0] != '\0' ? 2 : 1;
-    return 2 + (needed > usual ? needed : usual);
 }

@@ -1,12 +1,9 @@
 /* The menus of scenarios and of elections, and playing a scenario on the running ring. */
 #include <glob.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 
 #include "tui/pages/pages.h"
-#include "tui/config.h"
-#include "tui/terminal/display.h"
 
 const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
@@ -20,7 +17,7 @@ bool library_check_name(struct dashboard *d, const char *name) {
 bool library_play(struct dashboard *d, const char *name) {
     struct complaints wrong;
     if (!may_act(d)) return false;
-    (void)playhead_now(&d->playhead);
+    playhead_now(&d->playhead);
     if (!library_check_name(d, name)) return false;
     struct scenario *scenario = setup_load(name, &wrong);
     if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
@@ -39,13 +36,12 @@ bool library_play(struct dashboard *d, const char *name) {
 }
 
 void library_stop(struct dashboard *d) {
-    struct player_page page;
-    if (!player_page(&d->session->player, d->present_us, &page)) {
+    if (!scenario_step(d, NULL)) {
         answer_refuse(d, "no scenario is playing; L lists them");
         return;
     }
     actions_note(d, "stop");
-    (void)session_play(d->session, NULL, NULL);
+    session_play(d->session, NULL, NULL);
     lesson_follow(d); /* ends a detour and releases the clock before the next key */
     answer_with(d, "scenario stopped; what it did stays, and L opens it again");
 }
@@ -55,7 +51,7 @@ void library_stop(struct dashboard *d) {
 static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
 
 static void open_scenario(struct dashboard *d, const struct menu *menu) {
-    (void)next_open(d, sources[menu->at]);
+    next_open(d, sources[menu->at]);
 }
 
 /* Adds it if it matches, under a heading unless *section is its own.  False: the menu is full. */
@@ -106,7 +102,7 @@ static void fill(struct menu *menu, const char *search) {
         const bool done = progress_has(&builtins[i]);
         const char *mark = done ? "✓" : " ";
         if (IN_BROWSER && text_equal(builtins[i].section, "exercises")) continue; /* grade */
-        (void)add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
+        add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
         if (at == 0 && !done && *search == '\0') at = menu->count - 1;
     }
     add_own_files(menu, search);
@@ -116,7 +112,7 @@ static void fill(struct menu *menu, const char *search) {
 
 void key_library(struct dashboard *d, int code) {
     (void)code;
-    (void)menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
+    menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
 /* ---- the menu of elections -------------------------------------------------------------- */
@@ -125,8 +121,8 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
     settings_init(&over);
-    (void)settings_set_program(&over, menu->at == 0 ? "none" : gallery[menu->at - 1].name, &error);
-    (void)next_again(d, &over);
+    settings_set_program(&over, menu->at == 0 ? "none" : gallery[menu->at - 1].name, &error);
+    next_again(d, &over);
 }
 
 void key_elections(struct dashboard *d, int code) {

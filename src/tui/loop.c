@@ -1,10 +1,8 @@
 /* The frame loop: takes events, keys and signals, and draws. */
 #include <signal.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
 
 /* Real time. */
 enum {
@@ -22,9 +20,11 @@ enum {
 enum { KEYS_PER_TURN = 512, EVENTS_PER_TURN = 5000 };
 
 static struct {
-    int64_t opened_us, drawn_us,
-        taken_us;       /* real time: the start, the last frame, the last events */
-    bool unpainted;     /* the terminal was not ready for the last frame */
+    struct dashboard *d;                   /* for on_event() */
+    int64_t opened_us, drawn_us, taken_us; /* real time: the start, the last frame and events */
+    struct cast *cast;                     /* NULL: nothing is recorded */
+    bool unpainted;                        /* the terminal was not ready for the last frame */
+    bool suspending;                       /* ^Z was pressed */
     int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
 } loop;
 
@@ -32,15 +32,17 @@ static struct {
 
 /* The session's sink: the history needs the state before the event. */
 static void on_event(struct event_sink *sink, const struct event *event) {
-    struct dashboard *d = (struct dashboard *)sink; /* its first member */
-    const int64_t shown_us = d->playhead.t_us;
-    playhead_add(&d->playhead, event);
-    if (d->playhead.t_us != shown_us) say_forgotten(d, shown_us);
+    struct playhead *head = &loop.d->playhead;
+    const int64_t shown_us = head->t_us;
+    (void)sink;
+    playhead_add(head, event);
+    if (head->t_us != shown_us) say_forgotten(loop.d, shown_us);
 }
 
 void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session) {
-    d->sink.put = on_event;
-    session->to = &d->sink;
+    static struct event_sink sink = { .put = on_event };
+    loop.d = d;
+    session->to = &sink;
     history_follow(&playhead->history, &session->monitor.state);
 }
 
@@ -87,7 +89,7 @@ void take_events(struct dashboard *d) {
     lesson_follow(d);
     if (!d->ended && !d->playhead.recorded) pace_update(d);
     show_moment(d);
-    if (!d->ended) (void)breakpoint_check(d, d->present_us);
+    if (!d->ended) breakpoint_check(d, d->present_us);
 }
 
 /* Moves the playhead of a recording to where it opens: the time asked for, the first incident of
@@ -120,7 +122,7 @@ static void end_by_signal(struct dashboard *d, int signal) {
 /* Gives the terminal back and stops until the shell continues the process. */
 static void suspend(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
-    d->suspending = false;
+    loop.suspending = false;
     if (pauses) set_paused(d, true);
     display_suspend();
     if (pauses) set_paused(d, false);
@@ -129,6 +131,12 @@ static void suspend(struct dashboard *d) {
     end_by_signal(d, signal);
     if (signal == 0) display_resume(); /* else the terminal is no longer ours */
     d->changed = true;
+}
+
+void key_suspend(struct dashboard *d, int code) {
+    (void)code;
+    if (display_has_terminal()) loop.suspending = true;
+    else answer_refuse(d, "--no-terminal: there is none to give back");
 }
 
 static void take_keys(struct dashboard *d, int revents) {
@@ -142,7 +150,7 @@ static void take_keys(struct dashboard *d, int revents) {
     }
     for (int i = 0; i < count && !d->over; i++) {
         key_press(d, &keys[i]);
-        if (d->suspending) suspend(d);
+        if (loop.suspending) suspend(d);
     }
 }
 
@@ -155,7 +163,7 @@ static void draw(struct dashboard *d) {
     screen_draw(d);
     loop.unpainted = !display_draw(&d->cells);
     loop.drawn_us = clock_now_us();
-    if (d->cast != NULL) cast_frame(d->cast, &d->cells, d->theme, d->depth, loop.drawn_us);
+    if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, d->depth, loop.drawn_us);
     d->changed = !caught_up;
 }
 
@@ -207,7 +215,7 @@ static void turn(struct dashboard *d) {
     if (keys != 0) take_keys(d, keys);
     playlist_follow(d);
 
-    if (d->real_us >= answer_ends_us(d)) (void)answer_begin(d, false);
+    if (d->real_us >= answer_ends_us(d)) answer_begin(d, false);
     if (d->first_start && d->real_us - loop.opened_us >= FIRST_START_US) {
         d->first_start = false;
         d->changed = true;
@@ -234,6 +242,7 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     d->reading = !d->live;
     d->speed_permille = d->past_speed_permille = (uint32_t)options_number(options, "speed", 1000);
     pages_reset(d);
+    playlist_reset();
 
     d->recorder = calloc(1, sizeof *d->recorder);
     if (d->recorder == NULL || !playhead_open(&d->playhead, &session->header, !d->live)) {
@@ -266,7 +275,7 @@ static void open_recording(struct dashboard *d, int64_t at_us) {
     show_moment(d);
 }
 
-int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
+int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const struct options *options = &d->next->options;
     const bool no_terminal = options_has(options, "no-terminal"), first = d->next->number == 1;
     const struct display_options display = {
@@ -293,6 +302,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
     display_size(&d->rows, &d->cols);
     d->real_us = loop.opened_us = clock_now_us();
     loop.drawn_us = d->real_us - FRAME_MIN_US;
+    loop.cast = cast;
     d->changed = true;
     d->first_start = first && !d->session->recorded && !d->readonly && d->script == NULL &&
                      d->session->player.count == 0;
@@ -306,10 +316,10 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning) {
     draw(d);
 
     while (!d->over) turn(d);
-    end_by_signal(
-        d, display_take_signals().ending); /* it may have failed a write before it was seen */
+    /* A signal may have made a write fail before the loop saw it. */
+    end_by_signal(d, display_take_signals().ending);
     display_close();
-    script_report(d, stderr);
+    script_report(d);
     display_release_signals();
     return d->code;
 }

@@ -1,9 +1,7 @@
 /* Prepares the dashboard's first run, and each one that replaces it. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "tui/dashboard.h"
-#include "tui/terminal/display.h"
 
 /* The settings that say what the nodes run. */
 #define SETTINGS_OF_NODES (1u << SETTING_PROGRAM | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)
@@ -151,7 +149,7 @@ static int check_acts(struct next_run *self) {
         if (!prepare(&act)) {
             code = exit_code_worse(code, setup_say(&act.wrong));
             if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
-                (void)setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
+                setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
         }
         free(act.scenario);
     }
@@ -193,8 +191,7 @@ static void number_output(struct next_run *self, const char *option, struct text
     options_set(&self->options, (struct option_value){ option, .text = path.at });
 }
 
-/* Tries everything that can fail, and then ends the run that is shown.  Else it restores *before.
- */
+/* Tries everything that can fail, then ends the run that is shown; or restores *before. */
 static bool begin(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next;
     struct err_info why;
@@ -232,16 +229,14 @@ bool next_open(struct dashboard *d, const char *name) {
 
 bool next_act(struct dashboard *d, int act) {
     const struct next_run before = *d->next;
-    (void)choose_act(d->next, act,
-                     &(struct statement_error){ 0 }); /* next_first() has checked it */
+    struct statement_error unused; /* next_first() has checked it */
+    choose_act(d->next, act, &unused);
     return begin(d, &before);
 }
 
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
-    struct player_page page;
-    const bool plays =
-        d->played.scenario != NULL && player_page(&d->session->player, d->present_us, &page);
+    const bool plays = d->played.scenario != NULL && scenario_step(d, NULL);
     if (!may_begin(d)) return false;
     if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
         return answer_refuse(d, "the scenario came from stdin: it cannot be read again");

@@ -43,7 +43,7 @@ static bool is_election(const struct state *state, int64_t now_us) {
     return false;
 }
 
-/* When the next node stands, as far as promises tell.  One whose time came while it was stalled or
+/* When the next node stands, judging by its promises.  One whose time came while it was stalled or
  * dead stands at once; one that has let its time pass has other reasons. */
 static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;

@@ -3,7 +3,7 @@
 #include "tui/pages/pages.h"
 
 /* Real time after which a paste is over, even if its end never came. */
-enum { SILENCE_US = 400000 };
+enum { TIMEOUT_US = 400000 };
 
 static struct paste {
     bool active;
@@ -24,7 +24,7 @@ static void end(struct dashboard *d) {
 }
 
 int64_t paste_due_us(void) {
-    return paste.active ? paste.last_us + SILENCE_US : TIME_NEVER;
+    return paste.active ? paste.last_us + TIMEOUT_US : TIME_NEVER;
 }
 
 void paste_time(struct dashboard *d) {

@@ -1,27 +1,14 @@
 #include "tui/playhead.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 /* ---- marks ------------------------------------------------------------------------------ */
-
-/* An event of logs has the mark of its sign. */
-static enum mark mark_of_logged(const struct event *event) {
-    static const char *const signs[MARK_OTHER] = {
-        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
-        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
-    };
-    enum mark kind = 0;
-    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
-    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
-    return kind;
-}
 
 /* MARK_COUNT: it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
     switch ((int)event->kind) {
-    case EVENT_LOG: return mark_of_logged(event);
+    case EVENT_LOG: return logs_mark_of(event);
     case EVENT_VIOLATION: return MARK_VIOLATION;
     case EVENT_EXPECT: return event->met ? MARK_COUNT : MARK_VIOLATION;
     case EVENT_STOP: return MARK_KILL;

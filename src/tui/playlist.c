@@ -1,14 +1,19 @@
 /* Scenarios in a row (a lecture or the course), and the speaker's notes of each page. */
 #include <errno.h>
 #include <fcntl.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "tui/pages/pages.h"
-#include "tui/config.h"
 
 static int notes_fd = -1;
+static bool finished;                     /* this ring's own scenario has reached its last page */
+static const struct scenario_line *noted; /* the page whose notes were written last; NULL: none */
+
+void playlist_reset(void) {
+    finished = false;
+    noted = NULL;
+}
 
 /* ---- where we are ----------------------------------------------------------------------- */
 
@@ -76,9 +81,7 @@ static bool is_on_last_page(const struct dashboard *d) {
 
 bool playlist_waits(const struct dashboard *d) {
     const struct place place = place_of(d);
-    struct player_page page;
-    return place.at + 1 < place.count && (place.lecture || d->playlist.finished) &&
-           !player_page(&d->session->player, d->present_us, &page);
+    return place.at + 1 < place.count && (place.lecture || finished) && !scenario_step(d, NULL);
 }
 
 static void say_end(bool lecture, struct text *out) {
@@ -128,7 +131,7 @@ void key_playlist(struct dashboard *d, int code) {
     const struct place place = place_of(d);
     int at = code == CODE_HOME ? 0 : place.at + 1;
     if (code == '[') at = place.at == 0 || place.aside ? place.at : place.at - 1;
-    (void)begin_at(d, at);
+    begin_at(d, at);
 }
 
 /* As on a music player: to the beginning of this one, and from there to the one before. */
@@ -141,9 +144,9 @@ void key_act_again(struct dashboard *d, int code) {
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
     if (player_page(player, d->present_us, &page)) under_way = page.line_count > 0 && page.step > 1;
 
-    if (place.count > 0 && under_way) (void)begin_at(d, place.at);
+    if (place.count > 0 && under_way) begin_at(d, place.at);
     else if (place.count > 0 || !is_reading(d)) key_playlist(d, '[');
-    else (void)next_again(d, NULL);
+    else next_again(d, NULL);
 }
 
 /* Enter, when no page has taken it. */
@@ -173,8 +176,7 @@ static int page_from(const struct scenario *scenario, int line) {
 
 static struct pages find_pages(const struct dashboard *d) {
     const struct player *player = &d->session->player;
-    const struct scenario *it =
-        d->played.scenario != NULL ? d->played.scenario : d->session->scenario;
+    const struct scenario *it = current_scenario(d);
     struct pages at = { .scenario = it };
     if (it == NULL) return at;
     at.first = page_from(it, 0);
@@ -211,9 +213,8 @@ int notes_open(const struct options *options) {
         notes_fd =
             open(path, O_WRONLY | O_CREAT | O_APPEND | O_NONBLOCK | O_NOCTTY | O_CLOEXEC, 0666);
     if (!visible && notes_fd < 0) {
-        err_info_say(&info, "cannot write %.200s: %s", path,
-                     errno == ENXIO ? "nobody reads it" : strerror(errno));
-        return setup_fail(ERR_WRITE, &info);
+        const char *reason = errno == ENXIO ? "nobody reads it" : strerror(errno);
+        return setup_fail(output_refuse(path, ERR_WRITE, reason, &info), &info);
     }
     if (isatty(notes_fd) && fstat(notes_fd, &its) == 0 && fstat(STDOUT_FILENO, &ours) == 0)
         visible =
@@ -228,9 +229,8 @@ static void write_notes(struct dashboard *d, const struct player_page *shown) {
     const struct pages at = find_pages(d);
     if (at.scenario == NULL) return;
     const struct scenario_line *line = at.scenario->line;
-    if (d->playlist.noted == &line[at.current] || (d->playlist.noted != NULL && shown == NULL))
-        return;
-    d->playlist.noted = &line[at.current];
+    if (noted == &line[at.current] || (noted != NULL && shown == NULL)) return;
+    noted = &line[at.current];
 
     struct text text = text_local(NOTES_BYTES);
     text_add(&text, OUTPUT_NOTES_BEGIN);
@@ -261,5 +261,5 @@ void playlist_follow(struct dashboard *d) {
     const bool own = d->played.scenario == NULL;
     const struct builtin *builtin = own ? place_of(d).builtin : builtin_find(d->played.name);
     if (builtin != NULL && !d->actions.borrowed) progress_add(builtin);
-    d->playlist.finished |= own;
+    finished |= own;
 }

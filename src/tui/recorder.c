@@ -1,5 +1,4 @@
-/* The commands of a run and their outcomes: undoing the last fault, and saving all as a scenario.
- */
+/* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
 #include "tui/control.h"
 
 #define NOT_PROMISED "# not promised as things are: "
@@ -74,8 +73,7 @@ void recorder_event(struct recorder *self, const struct event *event, const stru
 
 /* ---- undoing the last fault ------------------------------------------------------------- */
 
-/* Of a fault of messages, clocks or disks; 0 for all other rows, and for a repair like `loss 0%`.
- */
+/* Of a fault of messages, clocks or disks; 0 for other rows and for repairs like `loss 0%`. */
 static int64_t strength(const struct recorded *row) {
     const struct command *command = &row->command;
     if (row->kind != RECORDED_COMMAND) return 0;
@@ -109,7 +107,7 @@ static struct cuts cuts_before(const struct recorder *self, int end, uint8_t nod
     struct cuts cuts;
     cuts_init(&cuts, nodes);
     for (int i = 0; i < end; i++) {
-        if (self->row[i].kind == RECORDED_COMMAND) (void)cuts_command(&cuts, &self->row[i].command);
+        if (self->row[i].kind == RECORDED_COMMAND) cuts_command(&cuts, &self->row[i].command);
     }
     return cuts;
 }

@@ -1,6 +1,5 @@
 /* Saving the run as a scenario and the screen as a picture, and the `snapshot` command.  Saving
  * never overwrites a file and never leaves half of one. */
-#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -62,7 +61,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
 
 void key_save(struct dashboard *d, int code) {
     (void)code;
-    if (!link_to_page(d)) (void)save_scenario(d, "");
+    if (!link_to_page(d)) save_scenario(d, "");
 }
 
 bool save_screen(struct dashboard *d, const char *path) {
@@ -83,7 +82,7 @@ bool save_screen(struct dashboard *d, const char *path) {
 
 void key_picture(struct dashboard *d, int code) {
     (void)code;
-    (void)save_screen(d, "");
+    save_screen(d, "");
 }
 
 /* ---- `snapshot`: one screen of a trace, without a terminal ---- */
@@ -107,7 +106,7 @@ static bool read_until(struct dashboard *d, int64_t at_us, FILE *errors) {
 
 static void write_snapshot(struct dashboard *d, const struct options *options, FILE *out) {
     d->playhead.past = false; /* show it as the present */
-    (void)answer_begin(d, false);
+    answer_begin(d, false);
     d->rows = (int)options_second(options, "size", 24);
     d->cols = (int)options_number(options, "size", 80);
     d->ascii = options_has(options, "ascii");
@@ -127,13 +126,13 @@ int snapshot_main(const struct options *options, FILE *out, FILE *errors) {
     int64_t at_us = TIME_NEVER;
     struct err_info info = { "" };
     if (options_moment(options, "at", &session.header, &at_us, &info) != ERR_NONE) {
-        (void)session_close(&session);
+        session_close(&session);
         return setup_fail(ERR_USAGE, &info);
     }
     if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     const bool shows = read_until(&dashboard, at_us, errors);
     if (shows) write_snapshot(&dashboard, options, out);
     dashboard_close(&dashboard);
-    (void)session_close(&session);
+    session_close(&session);
     return shows ? EXIT_HOLDS : setup_fail(session.err, &session.info);
 }

@@ -1,9 +1,5 @@
 /* The stack of open pages, and the whole screen drawn from it. */
-#include <string.h>
-
-#include "tui.h"
 #include "tui/logs/logs.h"
-#include "tui/terminal/display.h"
 
 /* ---- which pages are open -------------------------------------------------------------------- */
 
@@ -41,7 +37,7 @@ void page_open(struct dashboard *d, const struct page *page) {
         d->page = page;
         return;
     }
-    REQUIRE(d->on_top_count < (int)(sizeof d->on_top / sizeof d->on_top[0]));
+    REQUIRE(d->on_top_count < (int)COUNT_OF(d->on_top));
     d->on_top[d->on_top_count++] = page;
     if (page->scroll != NULL) *page->scroll = (struct scroll){ 0, SCROLL_NOT_DRAWN };
 }
@@ -163,9 +159,10 @@ static void draw_too_small(const struct dashboard *d, const struct layout *layou
                            struct cells *cells) {
     const struct rect rect = { 0, 0, cells->rows, cells->cols };
     const bool refused = d->answer_bad && d->answer[0] != '\0';
-    struct text has = text_local(48), needs = text_local(48);
-    text_addf(&has, "%s is %dx%d,", IN_BROWSER ? "the page" : "terminal", rect.cols, rect.rows);
-    text_addf(&needs, "needs at least %dx%d", layout->cols_needed, layout->rows_needed);
+    const struct short_text has =
+        short_format("%s is %dx%d,", IN_BROWSER ? "the page" : "terminal", rect.cols, rect.rows);
+    const struct short_text needs =
+        short_format("needs at least %dx%d", layout->cols_needed, layout->rows_needed);
     const char *lines[] = { has.at, needs.at, IN_BROWSER ? "" : "q quits" };
     if (text_columns(needs.at) > rect.cols) {
         lines[0] = "needs";
@@ -176,8 +173,8 @@ static void draw_too_small(const struct dashboard *d, const struct layout *layou
     for (int i = 0; i < 3; i++) {
         const int spare = rect.cols - text_columns(lines[i]);
         const enum style last = refused ? STYLE_ERROR : STYLE_DIM;
-        (void)cells_text(cells, rect, top + i, spare > 0 ? spare / 2 : 0,
-                         i < 2 ? STYLE_PLAIN : last, lines[i]);
+        cells_text(cells, rect, top + i, spare > 0 ? spare / 2 : 0, i < 2 ? STYLE_PLAIN : last,
+                   lines[i]);
     }
 }
 
@@ -212,7 +209,7 @@ void screen_draw(struct dashboard *d) {
         } else {
             title_draw(d, &layout, cells);
             status_draw(d, &layout, cells);
-            reader_draw(d, &layout, cells);
+            lesson_pane_draw(d, &layout, cells);
         }
         d->page->draw(d, &layout, cells);
         notes_draw(d, &layout, cells);

@@ -2,7 +2,6 @@
 #include "tui/script.h"
 
 #include <errno.h>
-#include <string.h>
 
 #include "tui/pages/pages.h"
 
@@ -167,38 +166,33 @@ uint32_t script_parse(struct script *self, const char *bytes, size_t length,
     return 0;
 }
 
-int script_load(struct script *self, const char *path, bool has_terminal, FILE *errors) {
+int script_load(struct script *self, const char *path, bool has_terminal) {
     static char bytes[SCRIPT_BYTES_MAX];
-    const bool from_stdin = strcmp(path, "-") == 0;
-    if (from_stdin && has_terminal) {
-        print(errors, "ringleader: --keys -: the dashboard has stdin for itself; name a file, or "
-                      "add --no-terminal\n");
-        return EXIT_USAGE;
-    }
-    FILE *file = from_stdin ? stdin : fopen(path, "re");
-    const size_t length = file != NULL ? fread(bytes, 1, sizeof bytes, file) : 0;
-    const int reason = file == NULL || ferror(file) ? errno : 0;
-    if (file != NULL && !from_stdin) (void)fclose(file);
-    if (reason != 0) {
-        print(errors, "ringleader: cannot read %s: %s\n", path, strerror(reason));
-        const bool wrong_name = reason == ENOENT || reason == ENOTDIR || reason == EISDIR;
-        return wrong_name ? EXIT_USAGE : EXIT_ENVIRONMENT;
+    const bool from_stdin = text_equal(path, "-");
+    size_t length;
+    if (from_stdin && has_terminal)
+        return setup_refuse(
+            "--keys -: the dashboard has stdin for itself; name a file, or add --no-terminal");
+    const int code = setup_read(path, bytes, sizeof bytes, &length);
+    if (code != EXIT_HOLDS) {
+        print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
+        return code;
     }
     if (from_stdin) path = "stdin";
     if (length == sizeof bytes) {
-        print(errors, "%s:1:1: the file is larger than %d bytes\n", path, SCRIPT_BYTES_MAX - 1);
+        print(stderr, "%s:1:1: the file is larger than %d bytes\n", path, SCRIPT_BYTES_MAX - 1);
         return EXIT_USAGE;
     }
     struct statement_error error;
     const uint32_t line = script_parse(self, bytes, length, &error);
     if (line != 0) {
-        print(errors, "%s:%u:%u: %s\n", path, line, error.column, error.message);
+        print(stderr, "%s:%u:%u: %s\n", path, line, error.column, error.message);
         return EXIT_USAGE;
     }
     self->path = path;
     for (const struct script_step *step = self->step; step < self->step + self->count; step++) {
         if (!has_terminal || step->kind != SCREEN || strcmp(step->text, "-") != 0) continue;
-        print(errors,
+        print(stderr,
               "%s:%u:%u: the dashboard has stdout for itself; name a file, or add --no-terminal\n",
               path, step->line, step->column);
         return EXIT_USAGE;
@@ -230,7 +224,7 @@ static bool fail(struct dashboard *d, int code) {
 }
 
 static bool write_screen(struct dashboard *d, const char *path) {
-    if (strcmp(path, "-") == 0) {
+    if (text_equal(path, "-")) {
         picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, stdout);
         (void)fflush(stdout);
         output_note(stdout);
@@ -300,11 +294,11 @@ void script_play(struct dashboard *d) {
     }
 }
 
-void script_report(const struct dashboard *d, FILE *errors) {
+void script_report(const struct dashboard *d) {
     const struct script *self = d->script;
     if (self == NULL || self->failure.text[0] == '\0') return;
     const struct script_step *step = &self->step[self->at];
-    print(errors, "%s:%u:%u: %s%s\n", self->path, step->line, step->column, self->failure.text,
+    print(stderr, "%s:%u:%u: %s%s\n", self->path, step->line, step->column, self->failure.text,
           step->kind == SCREEN ? "" : "; the screen shows:");
-    if (step->kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, errors);
+    if (step->kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, stderr);
 }

@@ -42,12 +42,12 @@ struct script {
 uint32_t script_parse(struct script *self, const char *bytes, size_t length,
                       struct statement_error *error);
 /* Reads and parses a file.  `-` is stdin, which is refused if there is a terminal.  Prints errors
- * to `errors` and returns the exit code. */
-int script_load(struct script *self, const char *path, bool has_terminal, FILE *errors);
+ * on stderr and returns the exit code. */
+int script_load(struct script *self, const char *path, bool has_terminal);
 /* Plays d->script as far as it can go now; at its end sets d->script to NULL.  A failure ends the
  * dashboard with EXIT_VIOLATED or EXIT_ENVIRONMENT. */
 void script_play(struct dashboard *d);
 /* Prints why d->script has failed, if it has.  Call it once the terminal is restored. */
-void script_report(const struct dashboard *d, FILE *errors);
+void script_report(const struct dashboard *d);
 
 #endif

@@ -67,7 +67,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         const char *name = "";
         const size_t length = reader_any(in, &name);
         const int code = code_by_name(name, length);
-        (void)reader_node(in, &d->selected);
+        reader_node(in, &d->selected);
         if (code == CODE_NONE || !key_press_again(d, code))
             return reader_fail_with(in, "no lesson waits for this key");
     } else if (text_equal(word, "return")) {
@@ -163,7 +163,7 @@ static void apply_view(struct dashboard *d) {
         options_number(given, "node", options_has(given, "mark") ? 0 : d->selected);
     if (node < d->view->nodes) d->selected = (uint8_t)node;
     else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
-    if (options_has(given, "view")) (void)page_open_named(d, options_text(given, "view"));
+    if (options_has(given, "view")) page_open_named(d, options_text(given, "view"));
 }
 
 void seek_stop(struct dashboard *d, bool pause) {
@@ -172,7 +172,7 @@ void seek_stop(struct dashboard *d, bool pause) {
     d->seek.active = false;
     pace_apply(d);
     set_paused(d, pause || d->playhead.past || d->lesson.holds);
-    (void)answer_begin(d, false);
+    answer_begin(d, false);
     apply_view(d);
 }
 
@@ -184,7 +184,7 @@ static void do_instant(struct dashboard *d) {
         struct text text = text_in(line, sizeof line);
         const char *next = scenario_next_line(d->seek.rest, d->seek.end, &text);
         reader_init(&in, line, text.length, d->view->nodes);
-        if (text.cut) (void)reader_fail_with(&in, "the line is too long");
+        if (text.cut) reader_fail_with(&in, "the line is too long");
         if (must_wait(d, &in)) return;
         d->seek.lines++;
         d->seek.rest = next;
@@ -197,7 +197,7 @@ static void do_instant(struct dashboard *d) {
 
 static void step(struct dashboard *d) {
     const struct options *given = d->next->given;
-    if (d->seek.timed || d->seek.to_us > d->present_us) (void)playhead_now(&d->playhead);
+    if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(&d->playhead);
     take_events(d);
     playlist_follow(d);
     if (d->ended) seek_stop(d, true);

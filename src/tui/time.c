@@ -131,9 +131,7 @@ void key_jump(struct dashboard *d, int code) {
     const bool forward = code == '.' || code == '>' || code == CODE_RIGHT;
     const char *what = to == JUMP_MARK ? "mark" : "event";
     if (playhead_jump(&d->playhead, to, forward, d->present_us)) show_moment(d);
-    else if (!forward)
-        answer_refuse(d, "%s",
-                      playhead_none_before(&d->playhead, text_temp("no earlier %s", what)));
+    else if (!forward) refuse_earlier(d, text_temp("no earlier %s", what));
     else if (!d->playhead.past)
         answer_refuse(d, "this is the present: nothing has happened after it; , goes back");
     else if (!d->playhead.recorded) answer_refuse(d, "no later %s yet; n returns to now", what);
@@ -261,9 +259,7 @@ static struct text say_hit(struct dashboard *d) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "until ");
     condition_print(&d->breakpoint.condition, &answer);
-    text_add(&answer, ": true at ");
-    text_add(&answer, words_clock(d->breakpoint.true_us).at);
-    text_add(&answer, "; Space to continue");
+    text_addf(&answer, ": true at %s; Space to continue", words_clock(d->breakpoint.true_us).at);
     return answer;
 }
 
@@ -292,8 +288,7 @@ void play_past(struct dashboard *d) {
     int64_t real_us = time_min(d->real_us - d->played_us, PLAY_TURN_MAX_US);
     d->played_us = d->real_us;
     while (real_us > 0 && d->playhead.past && d->playhead.playing) {
-        /* A breakpoint needs steps of 1 ms; automatic speed a quarter of a hop, to see each token.
-         */
+        /* A breakpoint needs steps of 1 ms; automatic speed needs a quarter of a hop. */
         const uint32_t permille = speed_now(d);
         const int64_t fine_us = d->breakpoint.active ? 0 : d->view->header.elect.timers.hop_us / 4;
         int64_t turn_us = real_us;
@@ -306,6 +301,6 @@ void play_past(struct dashboard *d) {
         show_moment(d);
         if (!is_hit(&d->breakpoint, d->view->state, d->now_us)) continue;
         go_to(d, d->breakpoint.true_us);
-        (void)say_hit(d);
+        say_hit(d);
     }
 }

@@ -3,8 +3,6 @@
 #include <unistd.h>
 
 #include "tui/dashboard.h"
-#include "tui/config.h"
-#include "tui/terminal/display.h"
 
 /* These outlast a run. */
 static struct next_run next;
@@ -51,7 +49,6 @@ static int refuse_without_terminal(const struct options *options, const char *st
 
 /* For the first run; a later one reports this on the screen. */
 static int check_beside(const struct trace_header *first) {
-
     struct err_info why;
     if (next.number > 1 || !options_has(next.given, "beside")) return EXIT_HOLDS;
     if (first->elect.logs) return setup_refuse("--beside: logs cannot be simulated");
@@ -103,8 +100,7 @@ static int show_session(struct session *session, const char *warning) {
 
     if (!dashboard_open(&dashboard, session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     dashboard.script = options_has(options, "keys") ? &script : NULL;
-    dashboard.cast = cast.file != NULL ? &cast : NULL;
-    code = dashboard_run(&dashboard, at_us, warning);
+    code = dashboard_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
     dashboard_close(&dashboard);
     return code;
 }
@@ -119,7 +115,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
-    (void)setup_say(&next.wrong); /* only warnings are left */
+    setup_say(&next.wrong); /* only warnings are left */
     if (!replay || follows) signals_install();
     /* Without a terminal only threads and growing logs need real time. */
     if (options_has(given, "no-terminal") && !follows &&
@@ -144,7 +140,7 @@ int tui_main(const struct options *options) {
         return refuse_without_terminal(options, !in ? "stdin" : "stdout");
     if (no_terminal && keys == NULL)
         return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
-    int code = keys != NULL ? script_load(&script, keys, !no_terminal, stderr) : EXIT_HOLDS;
+    int code = keys != NULL ? script_load(&script, keys, !no_terminal) : EXIT_HOLDS;
 
     /* The user's defaults do not apply to a script, which must always do the same. */
     static struct options line;

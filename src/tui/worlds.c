@@ -1,14 +1,15 @@
 /* Two worlds side by side: choosing, opening and following the second run. */
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
+
+static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */
 
 struct second_run *worlds_second(const struct dashboard *d) {
-    return d->second != NULL ? d->second : d->hidden;
+    return d->second != NULL ? d->second : hidden;
 }
 
 void worlds_close(struct dashboard *d) {
     second_close(worlds_second(d));
-    d->second = d->hidden = NULL;
+    d->second = hidden = NULL;
 }
 
 /* A real system cannot repeat what has happened already. */
@@ -64,15 +65,15 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
 void key_worlds(struct dashboard *d, int code) {
     const struct elect_config *first = &d->session->header.elect;
     struct second_run *shown = d->second;
-    if (first->system && worlds_second(d) != NULL) { /* stopped, it could not come back */
-        d->second = d->hidden;
-        d->hidden = shown;
+    if (first->system && worlds_second(d) != NULL) { /* hide it: it could not be restarted */
+        d->second = hidden;
+        hidden = shown;
         if (shown != NULL)
             answer_with(d, "the second cluster runs on, unseen; :beside off stops it");
     } else if (shown != NULL) {
         worlds_close(d);
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
-        (void)worlds_open(d, &d->next->second);
+        worlds_open(d, &d->next->second);
     } else if (first->system) {
         key_worlds_choose(d, code);
     } else { /* the opposite quorum; next to programs the built-in election */
@@ -80,7 +81,7 @@ void key_worlds(struct dashboard *d, int code) {
         settings_init(&over);
         over.given = 1u << (first->programs ? SETTING_PROGRAM : SETTING_QUORUM);
         over.quorum = first->policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
-        (void)worlds_open(d, &over);
+        worlds_open(d, &over);
     }
 }
 
@@ -96,7 +97,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
     if (menu->at == menu->count - 1) prompt_begin(d, "beside ");
-    else if (second_parse(&over, menu->row[menu->at].name, &error)) (void)worlds_choose(d, &over);
+    else if (second_parse(&over, menu->row[menu->at].name, &error)) worlds_choose(d, &over);
 }
 
 void key_worlds_choose(struct dashboard *d, int code) {

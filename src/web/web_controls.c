@@ -295,7 +295,7 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
     writer_put(json, NULL, d->session->player.here.remark);
     writer_put(json, NULL, words.at);
-    const bool off_track = reader_say_wants(d, &page, &wants);
+    const bool off_track = lesson_say_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
     if (off_track || !by_itself) writer_put(json, NULL, wants.at);
 }

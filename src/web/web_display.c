@@ -181,7 +181,7 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
 /* A hash that changes with every event but the passing of time and heartbeats. */
 static uint32_t news_hash(const struct dashboard *d) {
     uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
-    hash = mix(mix(hash, (uint32_t)strlen(d->answer)), time_stands(d));
+    hash = mix(mix(hash, (uint32_t)strlen(d->answer)), time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
     if (d->second == NULL) return hash;
     return mix_view(hash, second_view(d->second, d->now_us), second_time_us(d->second, d->now_us));
@@ -195,7 +195,7 @@ bool display_draw(const struct cells *cells) {
     } sent = { .theme = THEME_COUNT };
     struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
     const uint32_t news = news_hash(d);
-    const bool only_moves = !keyed && !time_stands(d) && news == sent.news;
+    const bool only_moves = !keyed && !time_is_stopped(d) && news == sent.news;
     if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;
     follow_theme(d);
 

@@ -15,7 +15,7 @@ static void every_row_belongs_to_one(void **state) {
                 struct layout l;
                 layout_compute(rows, 80, nodes, reader, &l);
                 if (l.too_small) continue;
-                const struct rect all[] = { l.title,    l.status,  l.body,  l.reader,
+                const struct rect all[] = { l.title,    l.status,  l.body,  l.lesson,
                                             l.timeline, l.message, l.footer };
                 int row = 0;
                 for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {

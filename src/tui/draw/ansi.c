@@ -5,7 +5,6 @@
 #include "tui/draw/draw.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 enum {
     GAP_MAX = 4,            /* rewriting so few unchanged cells is shorter than skipping them */

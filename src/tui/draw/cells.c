@@ -1,8 +1,6 @@
 /* The grid of cells, and the frames, bars and texts that pages draw on it. */
 #include "tui/draw/draw.h"
 
-#include <string.h>
-
 bool cell_is_foreign(const struct cell *cell) {
     const bool latin = cell->rune >= ' ' && cell->rune < 0x300;
     const bool symbol = cell->rune >= 0x2000 && cell->rune < 0x2800; /* all our glyphs */
@@ -261,4 +259,11 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
         draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.at : text);
     }
     return row;
+}
+
+void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
+    if (self->col + text_columns(piece) > self->rect.cols) pen_break(self);
+    if (self->cells != NULL)
+        draw_text_cut(self->cells, self->rect, self->row, self->col, self->rect.cols, style, piece);
+    self->col += text_columns(piece) + gap;
 }

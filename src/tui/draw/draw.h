@@ -155,6 +155,21 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
 /* The middle `cols` columns of a rectangle, or all of it. */
 struct rect draw_narrowed(struct rect rect, int cols);
 
+/* Fills a rectangle with pieces of text that are never broken. */
+struct pen {
+    struct cells *cells; /* NULL: only count rows */
+    struct rect rect;
+    int row, col;
+};
+
+/* Starts a new row if the piece does not fit into this one, and leaves `gap` columns behind it. */
+void pen_write(struct pen *self, enum style style, const char *piece, int gap);
+/* Starts a new row, unless this one is empty. */
+static inline void pen_break(struct pen *self) {
+    self->row += self->col > 0;
+    self->col = 0;
+}
+
 /* ---- the rows around a page (layout.c) ---- */
 
 enum { LAYOUT_COLS_MIN = 30, LAYOUT_BOXED_COLS = 100 };
@@ -166,11 +181,11 @@ struct layout {
     bool boxed;                                           /* pages have room for frames */
     struct rect title, status, timeline, message, footer; /* no rows: not shown */
     struct rect body;                                     /* where the page draws */
-    struct rect reader;                                   /* a lesson's text, below the body */
+    struct rect lesson;                                   /* a lesson's text, below the body */
 };
 
-/* The reader gets as many of `reader_rows` as the nodes leave free. */
-void layout_compute(int rows, int cols, uint8_t nodes, int reader_rows, struct layout *out);
+/* The lesson gets as many of `lesson_rows` as the nodes leave free. */
+void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out);
 
 /* ---- a strip: one row of items, of which the least important are left out (layout.c) ---- */
 

@@ -1,10 +1,8 @@
 /* What goes where when room is short: the rows around a page, and the items within a row. */
 #include "tui/draw/draw.h"
 
-#include <string.h>
-
 /* As the screen gets lower, first the timeline is left out, then the title. */
-void layout_compute(int rows, int cols, uint8_t nodes, int reader_rows, struct layout *out) {
+void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out) {
     *out = (struct layout){ .rows_needed = nodes + 3, .cols_needed = LAYOUT_COLS_MIN };
     out->too_small = rows < out->rows_needed || cols < out->cols_needed;
     if (out->too_small) return;
@@ -15,9 +13,9 @@ void layout_compute(int rows, int cols, uint8_t nodes, int reader_rows, struct l
     out->footer = (struct rect){ rows - 1, 0, 1, cols };
     if (rows >= nodes + 11) out->timeline = (struct rect){ --bottom, 0, 1, cols };
     const int room = bottom - top - nodes;
-    const int reader = reader_rows < room ? reader_rows : room;
-    out->reader = (struct rect){ bottom - reader, 0, reader, cols };
-    out->body = (struct rect){ top, 0, bottom - reader - top, cols };
+    const int lesson = lesson_rows < room ? lesson_rows : room;
+    out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };
+    out->body = (struct rect){ top, 0, bottom - lesson - top, cols };
     out->boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
 }
 

@@ -1,8 +1,6 @@
 /* A screen as a file: plain text, coloured text or an SVG picture. */
 #include "tui/draw/draw.h"
 
-#include <string.h>
-
 enum { CELL_WIDTH = 9, CELL_HEIGHT = 19, BASELINE = 14, MARGIN = 12 }; /* pixels */
 
 /* Vertical lines reach a little into the next row, or viewers that smooth edges show a seam. */
@@ -33,7 +31,7 @@ static const struct picture_stroke strokes[] = {
 };
 
 const struct picture_stroke *picture_stroke(uint32_t rune) {
-    for (size_t i = 0; rune >= U'─' && i < sizeof strokes / sizeof strokes[0]; i++) {
+    for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
         if (strokes[i].rune == rune) return &strokes[i];
     }
     return NULL;
@@ -180,9 +178,9 @@ void picture_write(const struct cells *cells, enum picture_format format, enum t
 bool picture_format(const char *path, enum picture_format *out) {
     const char *dot = strrchr(path, '.');
     if (dot == NULL || dot == path || dot[-1] == '/') return false;
-    if (strcmp(dot, ".txt") == 0) *out = PICTURE_TEXT;
-    else if (strcmp(dot, ".ans") == 0) *out = PICTURE_ANSI;
-    else if (strcmp(dot, ".svg") == 0) *out = PICTURE_SVG;
+    if (text_equal(dot, ".txt")) *out = PICTURE_TEXT;
+    else if (text_equal(dot, ".ans")) *out = PICTURE_ANSI;
+    else if (text_equal(dot, ".svg")) *out = PICTURE_SVG;
     else return false;
     return true;
 }

@@ -105,7 +105,7 @@ char theme_ascii(uint32_t rune) {
         { U"←↑→↓▸◂·–…×»", "<^>v><.-~x>" },                   /* arrows, punctuation */
     };
     if (rune >= ' ' && rune <= '~') return (char)rune;
-    for (size_t row = 0; row < sizeof table / sizeof table[0]; row++) {
+    for (size_t row = 0; row < COUNT_OF(table); row++) {
         for (size_t i = 0; table[row].glyphs[i] != 0; i++) {
             if (table[row].glyphs[i] == rune) return table[row].ascii[i];
         }

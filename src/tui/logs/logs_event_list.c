@@ -1,5 +1,17 @@
-/* The sheet of events, for log files. */
+/* Events of log files: their marks on the timeline, and the sheet that lists them. */
 #include "tui/logs/logs.h"
+
+/* An event of logs has the mark of its sign. */
+enum mark logs_mark_of(const struct event *event) {
+    static const char *const signs[MARK_OTHER] = {
+        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
+        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
+    };
+    enum mark kind = 0;
+    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
+    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
+    return kind;
+}
 
 /* With the time of day, and a cursor that stays in the middle if it can. */
 void event_list_draw_logs(const struct dashboard *d, const struct event_list *list, int cursor,

@@ -54,7 +54,7 @@ static void add_event(struct diagram *self, const struct state *state, const str
     switch ((int)event->kind) {
     case EVENT_SEND: add_arrow(self, arrow_of(event, number)); return;
     case EVENT_DELIVER:
-    case EVENT_DROP: (void)end_arrow(self->arrow, self->arrow_count, event); return;
+    case EVENT_DROP: end_arrow(self->arrow, self->arrow_count, event); return;
     case EVENT_FOLLOW:
     case EVENT_ALARM:
     case EVENT_READY:
@@ -109,13 +109,13 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
         add_event(self, &state, &event, at);
         state_event(&state, &event);
     }
-    (void)fill_rows(self, &state, row, bottom_us);
+    fill_rows(self, &state, row, bottom_us);
 
     /* messages that have not ended yet end below the window, or are still under way */
     bool pending = false;
     for (int i = 0; i < self->arrow_count; i++) pending |= self->arrow[i].fate == FATE_UNDER_WAY;
     for (const size_t from = at; pending && at < end && at < from + BELOW_MAX; at++)
-        (void)end_arrow(self->arrow, self->arrow_count, history_get(history, at, &event));
+        end_arrow(self->arrow, self->arrow_count, history_get(history, at, &event));
     for (struct arrow *arrow = self->arrow; arrow < self->arrow + self->arrow_count; arrow++) {
         if (arrow->fate != FATE_UNDER_WAY) continue;
         arrow->end_us = time_max(arrow->sent.sent_us + state.elect.timers.hop_us, self->now_us + 1);

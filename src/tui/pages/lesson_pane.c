@@ -1,10 +1,58 @@
-/* Below the page, while a lesson plays: its text, and what it waits for.  Also a speaker's notes.
- */
+/* Below the page, while a lesson plays: its text and its request.  Also the speaker's notes. */
 #include "tui/pages/pages.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
 
-bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out) {
+static void write_wrapped(struct pen *pen, enum style style, const char *at) {
+    for (; *at != '\0'; at += strspn(at, " ")) {
+        struct text word = text_local(EVENT_TEXT_BYTES);
+        text_add_n(&word, at, strcspn(at, " "));
+        at += strcspn(at, " ");
+        pen_write(pen, style, word.at, 1);
+    }
+}
+
+/* Draws its text and choices, unless cells is NULL.  Returns the rows that they need. */
+static int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
+                       enum style style) {
+    struct pen pen = { .cells = cells, .rect = rect };
+    bool fits = true;
+    for (int i = 0; i < page->line_count; i++) fits &= text_columns(page->line[i]) <= rect.cols;
+    for (int i = 0; i < page->line_count; i++) {
+        if (fits && cells != NULL) cells_text(cells, rect, i, 0, style, page->line[i]);
+        if (fits) pen.row++;
+        else write_wrapped(&pen, style, page->line[i]);
+    }
+    pen_break(&pen);
+
+    const bool row_each = pen.row + page->choice_count <= rect.rows;
+    for (int i = 0; i < page->choice_count; i++) {
+        if (row_each || pen.col + 4 + text_columns(page->choice[i]) > rect.cols) pen_break(&pen);
+        pen.col += 2;
+        if (cells != NULL) cells_begin(cells, CLICK_KEY, (uint32_t)('1' + i));
+        write_wrapped(&pen, STYLE_KEY, text_temp("%d", i + 1));
+        write_wrapped(&pen, style, page->choice[i]);
+        if (cells != NULL) cells_end(cells);
+    }
+    pen_break(&pen);
+    return pen.row;
+}
+
+int lesson_rows(const struct dashboard *d) {
+    enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
+    const int cols = d->cols > 3 ? d->cols - 2 : 1;
+    struct player_page page;
+    if (!lesson_page(d, &page)) return 0;
+    const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
+    int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    /* A phone has rows to spare for the request and the remark to wrap. */
+    if (cols < LINE_COLS && d->rows >= TALL_ROWS)
+        needed += d->session->player.here.remark[0] != '\0' ? 2 : 1;
+    return 2 + (needed > usual ? needed : usual);
+}
+
+bool lesson_say_request(const struct dashboard *d, const struct player_page *page,
+                        struct text *out) {
     if (lesson_off_track(d, out)) return true;
     if (playlist_say_last_page(d, out)) return false;
     switch (page->wants) {
@@ -34,13 +82,13 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
                          struct cells *cells, struct rect rect, int spare) {
     const struct player *player = &d->session->player;
     struct text text = text_local(TEXT_BYTES);
-    const bool off_track = reader_say_wants(d, page, &text);
+    const bool off_track = lesson_say_request(d, page, &text);
     const enum style style = off_track ? STYLE_WARN : STYLE_KEY;
     const int rows = spare > 0 && text_columns(text.at) > rect.cols - 4 ? 2 : 1;
     const int row = rect.rows - rows, col = 6 + text_columns(text.at);
-    (void)cells_text(cells, rect, row, 1, style, "▸");
-    (void)draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0,
-                     style, text.at);
+    cells_text(cells, rect, row, 1, style, "▸");
+    draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
+               text.at);
 
     const bool remarks = player->here.remark[0] != '\0';
     const char *remark =
@@ -50,22 +98,20 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     if (spare >= rows && col + text_columns(remark) >= rect.cols) {
         rect.rows = row;
         const bool two = spare > rows && text_columns(remark) > rect.cols - 2;
-        (void)draw_lines(cells, rect, row - (two ? 2 : 1), tone, remark);
+        draw_lines(cells, rect, row - (two ? 2 : 1), tone, remark);
     } else if (rows == 1 && col < rect.cols - 2) {
         draw_text_cut(cells, rect, row, col, rect.cols - col - 1, tone, remark);
     }
 }
 
-void reader_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    const struct scenario *plays =
-        d->played.scenario != NULL ? d->played.scenario : d->session->scenario;
-    struct rect rect = layout->reader;
+void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    struct rect rect = layout->lesson;
     struct player_page page;
-    if (rect.rows == 0 || !player_page(&d->session->player, d->present_us, &page)) return;
-    if (rect.rows == reader_rows(d)) { /* else the text needs this row */
+    if (rect.rows == 0 || !scenario_step(d, &page)) return;
+    if (rect.rows == lesson_rows(d)) { /* else the text needs this row */
         struct text title = text_local(TEXT_BYTES);
         if (d->played.scenario == NULL && rect.cols >= 60) playlist_say_place(d, &title);
-        text_addf(&title, "%s%s", title.length > 0 ? ": " : "", plays->header.name);
+        text_addf(&title, "%s%s", title.length > 0 ? ": " : "", current_scenario(d)->header.name);
         rect = draw_frame(cells, rect, false, STYLE_FRAME, title.at,
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));
     }
@@ -80,7 +126,7 @@ void reader_draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (fits) return;
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = words.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
-    (void)cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
+    cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
 }
 
 /* For rehearsing: it covers the top of the page, and all keys keep working. */
@@ -92,8 +138,8 @@ void notes_draw(struct dashboard *d, const struct layout *layout, struct cells *
     struct rect rect = layout->body;
     for (char *end = notes.at; (end = strchr(end, '\n')) != NULL;) *end = ' ';
     int rows = 2;
-    for (const char *at = notes.at; *at != '\0'; rows++) (void)draw_wrap(at, rect.cols - 4, &at);
+    for (const char *at = notes.at; *at != '\0'; rows++) draw_wrap(at, rect.cols - 4, &at);
     if (rows < rect.rows) rect.rows = rows;
     rect = draw_sheet(cells, rect, "speaker's notes", "N hides them");
-    (void)draw_lines(cells, rect, 0, STYLE_PLAIN, notes.at);
+    draw_lines(cells, rect, 0, STYLE_PLAIN, notes.at);
 }

@@ -1,6 +1,4 @@
 /* Main page: the panel of each node, for the built-in election and for programs alike. */
-#include <string.h>
-
 #include "tui/pages/scene.h"
 
 enum {
@@ -170,7 +168,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     const uint8_t leader = panel->state->follows;
     if (panel->status == STATUS_LEADER) return brief ? "\"I lead!\"" : "\"I am the leader!\"";
     if (panel->status == STATUS_ELECTED) return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
-    if (system && strcmp(panel->report->role, "unknown") == 0) return "does not answer";
+    if (system && text_equal(panel->report->role, "unknown")) return "does not answer";
     if (system && panel->state->silent) return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
         return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
@@ -297,14 +295,14 @@ static struct node_set members_of(const struct scene *self, int side) {
 }
 
 /* " CDE · 3 of 5 " or " CDE 3/5 ": the votes of a side.  The dialog adds the key of its group. */
-static const char *side_label(const struct scene *self, int side, bool brief, char out[64]) {
+static struct short_text side_label(const struct scene *self, int side, bool brief) {
     const struct node_set members = members_of(self, side), voters = state_voters(self->state);
-    struct text text = text_in(out, 64);
-    if (page_on_top(self->d) == &partition_page)
-        text_addf(&text, " %u:", links_group(self->in_first[set_first(members)]) + 1u);
-    text_addf(&text, brief ? " %s %u/%u " : " %s · %u of %u ", figure_letters(members).at,
-              set_count(set_and(members, voters)), set_count(voters));
-    return out;
+    const char *key = page_on_top(self->d) != &partition_page
+                          ? ""
+                          : text_temp(" %u:", links_group(self->in_first[set_first(members)]) + 1u);
+    return short_format(brief ? "%s %s %u/%u " : "%s %s · %u of %u ", key,
+                        figure_letters(members).at, set_count(set_and(members, voters)),
+                        set_count(voters));
 }
 
 /* Red if several lead; the colour of a token that it has just sent; else that of its side. */
@@ -341,12 +339,11 @@ void scene_draw_panel(const struct scene *self, uint8_t node) {
     }
     put_head(&panel, outer, frame);
     if (self->sides > 1 && set_has(members_of(self, side), node)) {
-        char label[64];
         bool brief = false; /* on all panels, if the longest label does not fit */
         for (int i = 0; i < self->sides; i++)
-            brief |= text_columns(side_label(self, i, false, label)) > outer.cols - 4;
+            brief |= text_columns(side_label(self, i, false).at) > outer.cols - 4;
         draw_text_right(self->cells, outer, outer.rows - 1, outer.cols - 2, frame,
-                        side_label(self, side, brief, label));
+                        side_label(self, side, brief).at);
     }
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     /* A single row does without the term: the headline has the leader's. */

@@ -2,8 +2,6 @@
  *
  * Tokens of the built-in election follow the ring.  Messages of programs do that only between
  * neighbours; the others go across the middle, behind the texts. */
-#include <string.h>
-
 #include "tui/pages/scene.h"
 
 enum {
@@ -104,7 +102,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const int64_t whole_us = flight->due_us - flight->sent_us;
     const int64_t gone_us = self->now_us - flight->sent_us;
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
-    const bool too_fast = !time_stands(self->d) && hop_us * 1000 / READABLE_US < speed;
+    const bool too_fast = !time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes) return false;
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
         return false;

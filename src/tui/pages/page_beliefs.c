@@ -134,14 +134,13 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
     const enum node_status status = state_status(d->view->state, node, d->now_us);
     const bool here = node == d->selected;
     if (here) cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
-    (void)cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
-    (void)cells_text(cells, rect, 0, 3, status_style(status), status_glyph(status));
+    cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
+    cells_text(cells, rect, 0, 3, status_style(status), status_glyph(status));
     if (t->has_words)
-        (void)cells_text(cells, rect, 0, NAME_COLS, status_style(status), status_word(status));
+        cells_text(cells, rect, 0, NAME_COLS, status_style(status), status_word(status));
     for (uint8_t to = 0; to < d->view->nodes; to++) {
         const int col = t->link_col + to * t->link_cols;
-        if (to == node)
-            (void)cells_text(cells, rect, 0, col, status_style(status), status_glyph(status));
+        if (to == node) cells_text(cells, rect, 0, col, status_style(status), status_glyph(status));
         else draw_link(d, node, to, (struct rect){ rect.row, rect.col + col, 1, 2 }, cells);
         if (here && to == cursor_to) cells_mark(cells, rect, 0, col, 2, true);
     }
@@ -149,7 +148,7 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
         struct text text = text_local(32);
         if (t->col[field] == 0 || field == BAR) continue;
         const enum style style = add_field(d, node, (enum field)field, &text);
-        (void)cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.at : "–");
+        cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.at : "–");
     }
     if (t->col[BAR] > 0 && n->live)
         draw_bar(cells, rect, 0, t->col[BAR], t->bar_cols, STYLE_BAR,
@@ -202,7 +201,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     for (uint8_t i = 0; listed && i < nodes; i++, row++) {
         const enum node_status status = state_status(state, i, d->now_us);
         why_node(d->view, i, d->now_us, &why);
-        (void)cells_text(cells, rect, row, 1, status_style(status), status_glyph(status));
+        cells_text(cells, rect, row, 1, status_style(status), status_glyph(status));
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,
                       why.line[0].text);
     }
@@ -233,14 +232,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                           "who believes what", "");
 
     const struct columns t = fit_table(d->view, rect);
-    (void)cells_text(cells, rect, 0, 1, STYLE_DIM, t.has_words ? "from    to" : "to");
+    cells_text(cells, rect, 0, 1, STYLE_DIM, t.has_words ? "from    to" : "to");
     for (int field = 0; field < FIELDS; field++) {
-        if (t.col[field] > 0)
-            (void)cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
+        if (t.col[field] > 0) cells_text(cells, rect, 0, t.col[field], STYLE_DIM, headings[field]);
     }
     for (uint8_t i = 0; i < d->view->nodes; i++) {
-        (void)cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
-                         i == cursor_to ? STYLE_KEY : STYLE_TITLE, node_name(i));
+        cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
+                   i == cursor_to ? STYLE_KEY : STYLE_TITLE, node_name(i));
         draw_row(d, &t, i, cells);
     }
     rect.row += table_rows;
@@ -255,7 +253,7 @@ uint8_t beliefs_cursor(void) {
 }
 
 static void move(struct dashboard *d, int code) {
-    (void)key_to_node(d, code, code == CODE_UP || code == CODE_DOWN ? &d->selected : &cursor_to);
+    key_to_node(d, code, code == CODE_UP || code == CODE_DOWN ? &d->selected : &cursor_to);
 }
 
 static void toggle_link(struct dashboard *d, int code) {

@@ -68,10 +68,10 @@ static const struct event_list *list_of(const struct view *view, const char *fil
     return &list;
 }
 
-static bool is_in_picked_beat(const struct view_line *line) {
+static bool is_in_picked_step(const struct view_line *line) {
     if (!story_cursor.picked || line->event.seq == 0) return false;
-    const struct story_step *beat = &story_cursor.story.step[story_cursor.at];
-    return line->event.seq - 1 >= beat->first && line->event.seq - 1 <= beat->last;
+    const struct story_step *step = &story_cursor.story.step[story_cursor.at];
+    return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
 }
 
 /* ---- drawing --------------------------------------------------------------------------------- */
@@ -122,10 +122,10 @@ static struct sign sign_of(const struct event *event) {
 }
 
 /* "12.345", or "2:46:40" where that would be too long. */
-static void add_clock(struct text *out, int64_t t_us) {
-    const int64_t ms = (t_us > 0 ? t_us : 0) / US_PER_MS;
-    if (ms >= 10000000) text_add(out, words_hours(t_us).at);
-    else text_addf(out, "%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
+static struct short_text time_of(int64_t t_us) {
+    const int64_t ms = time_max(t_us, 0) / US_PER_MS;
+    if (ms >= 10000000) return words_hours(t_us);
+    return short_format("%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
 }
 
 /* Returns the rows it takes.  With cells NULL it only counts them. */
@@ -133,29 +133,26 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                       int row, struct cells *cells) {
     const bool wraps = rect.cols < WRAP_COLS && rect.rows >= WRAP_ROWS;
     const struct sign sign = sign_of(&line->event);
-    struct text text = text_local(LINE_BYTES), time = text_local(32), repeats = text_local(56);
+    struct text text = text_local(LINE_BYTES), repeats = text_local(56);
     int rows = wraps ? 0 : 1, room = rect.cols - TEXT_COL - 1;
     if (wraps || cells != NULL) add_line(view, line, &text);
     if (wraps && line->times > 1) text_addf(&text, " ×%u", line->times);
-    for (const char *at = text.at; wraps && *at != '\0'; rows++) (void)draw_wrap(at, room, &at);
+    for (const char *at = text.at; wraps && *at != '\0'; rows++) draw_wrap(at, room, &at);
     if (cells == NULL) return rows;
 
-    add_clock(&time, line->event.t_us);
-    draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time.at);
-    (void)cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
+    draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).at);
+    cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
     if (wraps) {
         const struct rect right = { rect.row, rect.col + TEXT_COL - 1, rect.rows, room + 2 };
-        (void)draw_lines(cells, right, row, sign.text_style, text.at);
+        draw_lines(cells, right, row, sign.text_style, text.at);
         return rows;
     }
-    if (line->times > 1) { /* this part is never cut off */
-        text_addf(&repeats, "  ×%u, last ", line->times);
-        add_clock(&repeats, line->last_us);
-    }
+    if (line->times > 1) /* this part is never cut off */
+        text_addf(&repeats, "  ×%u, last %s", line->times, time_of(line->last_us).at);
     room -= text_columns(repeats.at);
     if (room > text_columns(text.at)) room = text_columns(text.at);
     draw_text_cut(cells, rect, row, TEXT_COL, room, sign.text_style, text.at);
-    (void)cells_text(cells, rect, row, TEXT_COL + room, STYLE_DIM, repeats.at);
+    cells_text(cells, rect, row, TEXT_COL + room, STYLE_DIM, repeats.at);
     return rows;
 }
 
@@ -168,8 +165,8 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
     if (row > rect.rows) row = rect.rows;
     for (int i = back; i < list->count && row > 0; i++) {
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
-        (void)draw_entry(list->view, list->line[i], rect, row, cells);
-        if (list->view == d->view && is_in_picked_beat(list->line[i]))
+        draw_entry(list->view, list->line[i], rect, row, cells);
+        if (list->view == d->view && is_in_picked_step(list->line[i]))
             cells_mark(cells, rect, row, 0, TIME_COLS + 1, true);
     }
 }
@@ -210,7 +207,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                       filtered ? "no line contains this; Esc shows all again"
                                : "nothing has happened yet");
     if (page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == &events_page)
-        (void)line_draw(&state.filter, '/', TYPED_BYTES, layout->message, cells);
+        line_draw(&state.filter, '/', TYPED_BYTES, layout->message, cells);
 }
 
 size_t events_picked(const struct dashboard *d) {
@@ -228,14 +225,14 @@ static void speak(const struct dashboard *d, struct text *out) {
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-/* It opens at the events of the picked beat, if there is one. */
+/* It opens at the events of the picked step, if there is one. */
 static bool open_events(struct dashboard *d) {
     const struct event_list *list = list_of(d->view, "");
     line_set(&state.filter, "");
     state.seen = d->view->notable_count;
     state.back = 0;
     for (int i = list->count; i-- > 0;) {
-        if (is_in_picked_beat(list->line[i])) state.back = i;
+        if (is_in_picked_step(list->line[i])) state.back = i;
     }
     return true;
 }

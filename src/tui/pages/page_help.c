@@ -1,6 +1,5 @@
 /* The help: one screen with what matters most, sections with the rest, and a search. */
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
 
 enum {
     HELP_COLS = 78,
@@ -41,7 +40,7 @@ static void add(struct help *help, const char *label, enum style style, const ch
 
 /* "SYNTAX: what it does", with the syntax only if it says more than the word. */
 static void add_syntax(struct help *help, const char *word, const char *syntax, const char *text) {
-    add(help, word, STYLE_KEY, strcmp(syntax, word) == 0 ? text : text_temp("%s: %s", syntax, text),
+    add(help, word, STYLE_KEY, text_equal(syntax, word) ? text : text_temp("%s: %s", syntax, text),
         NULL);
 }
 
@@ -266,7 +265,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                                     .margin = 2,
                                     .highlight = searching ? state.search.text : NULL } };
     struct sheet *sheet = &help.sheet;
-    struct text title = text_local(TYPED_BYTES + 32), matches = text_local(32);
+    struct text title = text_local(TYPED_BYTES + 32);
     if (cells->cols >= HELP_COLS + 8) sheet->outer = draw_narrowed(sheet->outer, HELP_COLS);
     sheet->label_cols = sheet->outer.cols < NARROW_COLS ? 12 : 17;
     if (!searching && state.section == FIRST_SCREEN) sheet->label_cols = 9;
@@ -280,8 +279,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
     const int cursor = 3 + (int)title.length + state.search.cursor;
     text_add(&title, state.search.text);
-    text_addf(&matches, "%d of %d match", help.found, help.entries);
-    sheet_frame(sheet, cells, &state.scroll, title.at, searching ? matches.at : NULL);
+    const char *matches = text_temp("%d of %d match", help.found, help.entries);
+    sheet_frame(sheet, cells, &state.scroll, title.at, searching ? matches : NULL);
     if (typing) cells_mark(cells, sheet->outer, 0, cursor, 1, true);
     fill(d, &help);
     if (help.found == 0)

@@ -26,7 +26,7 @@ static int toggle_commands(const struct state *state, uint8_t x, uint8_t y, bool
 
 void links_toggle(struct dashboard *d, uint8_t x, uint8_t y) {
     struct command commands[LINK_COMMANDS_MAX];
-    (void)act_on_ring(d, commands, toggle_commands(d->view->state, x, y, true, commands));
+    act_on_ring(d, commands, toggle_commands(d->view->state, x, y, true, commands));
 }
 
 int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_MAX]) {
@@ -60,7 +60,7 @@ static void apply(struct dashboard *d, int code) {
     (void)code;
     page_close(d);
     if (count == 0) answer_refuse(d, "all nodes are in one group: nothing to cut");
-    else if (may_act(d)) (void)act_on_ring(d, commands, count);
+    else if (may_act(d)) act_on_ring(d, commands, count);
 }
 
 /* The statement and what it means, in the row of answers unless a refusal is shown there. */
@@ -88,7 +88,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
     draw_erase(cells, rect);
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.at);
-    if (rect.rows > 1) (void)draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.at);
+    if (rect.rows > 1) draw_lines(cells, rect, 1, STYLE_PLAIN, meaning.at);
     else draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.at);
 }
 
@@ -103,7 +103,7 @@ static bool open_partition(struct dashboard *d) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set side[NODES_MAX];
     if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
-        (void)cuts_command(&cuts, &asked[0]);
+        cuts_command(&cuts, &asked[0]);
     if (cuts_sides(&cuts, side) == 1) {
         const uint8_t leader = state_leader(state, d->now_us);
         const uint8_t first = leader != NODE_NONE ? leader : d->selected;
@@ -179,7 +179,7 @@ static void choose_other(struct dashboard *d, int code) {
     const bool is_step = code < '0' || code > 'j'; /* these pass over the selected node */
     uint8_t other = cut.other;
     if (!key_to_node(d, code, &other)) return;
-    if (other == d->selected && is_step) (void)key_to_node(d, code, &other);
+    if (other == d->selected && is_step) key_to_node(d, code, &other);
     if (other != d->selected) cut.other = other;
     else answer_refuse(d, "a link has two ends: choose another node");
 }

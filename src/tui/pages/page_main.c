@@ -267,8 +267,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
     }
 }
 
-/* Keys to try, in place of the story, until the first key is pressed.  False: they are not shown.
- */
+/* Keys to try, in place of the story, until a key is pressed.  False: they are not shown. */
 static bool draw_first_steps(const struct scene *self, struct rect rect) {
     static const char *const lines[][2] = { { "K", "kill the leader" },
                                             { "p", "cut the ring in two" },
@@ -315,7 +314,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->cuts = view->state->cuts;
     for (int i = 0, count = links_commands(d, planned); i < count; i++) {
         partners_apply(&partners, &planned[i]);
-        (void)cuts_command(&out->cuts, &planned[i]);
+        cuts_command(&out->cuts, &planned[i]);
     }
     out->sides = cuts_sides(&out->cuts, out->side);
 }
@@ -361,7 +360,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
     scene_draw_writes(self, rect);
-    if (!display_is_calm() || time_stands(d)) scene_draw_messages(self);
+    if (!display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
 }
 
 /* ---- two worlds ---- */
@@ -485,10 +484,9 @@ static void key_go(struct dashboard *d, int code) {
 
 /* Leaves what was begun last. */
 static void key_leave(struct dashboard *d, int code) {
-    struct player_page page;
     if (d->playhead.past && d->live) key_now(d, code);
     else if (story_cursor.picked) story_cursor.picked = false;
-    else if (player_page(&d->session->player, d->present_us, &page)) library_stop(d);
+    else if (scenario_step(d, NULL)) library_stop(d);
     else answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
 }
 

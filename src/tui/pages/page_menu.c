@@ -74,8 +74,7 @@ static struct menu_layout lay_out(const struct layout *layout) {
         const char *help = menu->row[i].help;
         if (menu->row[i].kind != MENU_CHOICE || text_columns(help) <= out.help_cols) continue;
         int rows = 0;
-        for (; *help != '\0' && rows < DETAIL_ROWS_MAX; rows++)
-            (void)draw_wrap(help, cols - 2, &help);
+        for (; *help != '\0' && rows < DETAIL_ROWS_MAX; rows++) draw_wrap(help, cols - 2, &help);
         if (rows > out.detail_rows) out.detail_rows = rows;
     }
     out.rule_rows = out.detail_rows > 0 && out.outer.rows - 2 >= RULE_ROWS_MIN;
@@ -98,14 +97,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct menu_layout at = lay_out(layout);
     const bool typing =
         page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == &menu_page;
-    /* the cursor is in sight, and so is a little of what follows */
+    /* show the cursor and a few rows below it */
     const int ahead = menu->at + at.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;
     const int first = end > at.list_rows ? end - at.list_rows : 0;
-    struct text title = text_local(TYPED_BYTES + 32);
-    text_addf(&title, typing ? "search /%s" : "%s", typing ? state.search.text : state.title);
+    const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;
     const struct rect rect =
-        draw_sheet(cells, at.outer, title.at, first + at.list_rows < menu->count ? "more ↓" : "");
+        draw_sheet(cells, at.outer, title, first + at.list_rows < menu->count ? "more ↓" : "");
     if (typing) cells_mark(cells, at.outer, 0, 11 + state.search.cursor, 1, true);
 
     for (int i = 0; i < at.list_rows && first + i < menu->count; i++) {
@@ -129,7 +127,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         cells_put(cells, at.outer, top, rect.cols + 1, U'┤', STYLE_KEY);
     }
     const struct rect detail = { rect.row, rect.col + indent, rect.rows, rect.cols - indent };
-    (void)draw_lines(cells, detail, top, STYLE_PLAIN, menu->row[menu->at].help);
+    draw_lines(cells, detail, top, STYLE_PLAIN, menu->row[menu->at].help);
 }
 
 static void speak(const struct dashboard *d, struct text *out) {

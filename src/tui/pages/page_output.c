@@ -2,7 +2,6 @@
 #include <stdio.h>
 
 #include "tui/pages/scene.h"
-#include "tui/terminal/display.h"
 
 enum {
     TAIL_BYTES = 32768,

@@ -1,7 +1,5 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
-#include "tui/config.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
 
 enum { HISTORY_MAX = 50 };
 
@@ -31,7 +29,7 @@ static bool run_restart(struct dashboard *d, const char *rest) {
 static bool run_beside(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
-    if (strcmp(rest, "off") == 0) worlds_close(d);
+    if (text_equal(rest, "off")) worlds_close(d);
     else if (*rest == '\0') key_worlds_choose(d, CODE_NONE);
     else if (second_parse(&over, rest, &error)) return worlds_choose(d, &over);
     else return refuse(d, &error);
@@ -124,8 +122,8 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
         settings_complete(rest, typed, out);
         if (out->start > 0 || typed == 0) return;
     } else {
-        struct text hint = text_in(out->hint, sizeof out->hint);
-        text_addf(&hint, "%s: %s", own->syntax, own->help != NULL ? own->help : "quit");
+        text_format(out->hint, sizeof out->hint, "%s: %s", own->syntax,
+                    own->help != NULL ? own->help : "quit");
     }
     for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
         candidates_offer(out, node_name(i), rest, typed);
@@ -133,7 +131,7 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
         candidates_offer(out, own->name(i), rest, typed);
 }
 
-/* What could stand at the cursor. */
+/* What could be typed at the cursor. */
 static void find_candidates(const struct dashboard *d, struct candidates *out) {
     const struct line *line = &prompt.line;
     const bool logs = d->view->header.elect.logs;
@@ -191,7 +189,7 @@ static void complete(struct dashboard *d, int code) {
 
 static void add_to_history(void) {
     const int last = prompt.history_count - 1;
-    if (last >= 0 && strcmp(prompt.history[last], prompt.line.text) == 0) return;
+    if (last >= 0 && text_equal(prompt.history[last], prompt.line.text)) return;
     if (prompt.history_count == HISTORY_MAX)
         memmove(prompt.history, prompt.history + 1, (size_t)--prompt.history_count * TYPED_BYTES);
     memcpy(prompt.history[prompt.history_count++], prompt.line.text, TYPED_BYTES);
@@ -254,7 +252,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (!may_act(d)) return false;
     add_to_history();
     if (statement->kind == STATEMENT_EXPECT) {
-        (void)prompt_expect(d, statement);
+        prompt_expect(d, statement);
         return true;
     }
 
@@ -266,7 +264,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (count == 0) return answer_refuse(d, "that names no node at the moment");
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         answer_refuse(d, "%s", warning.at);
-    (void)act_on_ring(d, commands, count);
+    act_on_ring(d, commands, count);
     return true;
 }
 
@@ -325,7 +323,7 @@ static void accept(struct dashboard *d, int code) {
     page_close(d);
     if (run_line(d)) return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);
-    (void)answer_begin(d, false);
+    answer_begin(d, false);
     page_open(d, &prompt_page);
 }
 

@@ -168,13 +168,12 @@ static void draw_lane(const struct canvas *c, int lane) {
     const int col = lane_col(c, lane);
     cells_begin(c->cells, CLICK_NODE, node);
     if (lane == d->view->nodes) {
-        (void)cells_text(c->cells, c->head, 0, col, STYLE_DIM, node_name(node));
+        cells_text(c->cells, c->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
-        if (selected) (void)cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
-        (void)cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
-                         node_name(node));
-        (void)cells_text(
+        if (selected) cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
+        cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE, node_name(node));
+        cells_text(
             c->cells, c->head, 0, col + 1, status_style(status),
             text_temp("%s%s", status_glyph(status), c->spacing >= 11 ? status_word(status) : ""));
     }
@@ -314,7 +313,7 @@ static void draw_label(const struct canvas *c, const struct stroke *s) {
         const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
         if (rune >= '0' && rune <= 'z') return; /* another label */
     }
-    if (cols <= c->spacing - 4) (void)cells_text(c->cells, c->rect, row, col, s->style, word);
+    if (cols <= c->spacing - 4) cells_text(c->cells, c->rect, row, col, s->style, word);
 }
 
 static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool picked) {
@@ -400,8 +399,7 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
     const bool bad = mark->kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
-    struct event event;
-    history_get(&c->d->playhead.history, mark->number, &event);
+    const struct event event = event_at(c->d, mark->number);
     if (mark->kind == EVENT_COMMAND) command_print(&event.command, &text);
     else if (mark->kind != EVENT_VIOLATION) text_addf(&text, "not met: %s", event.text);
     else
@@ -429,8 +427,7 @@ static void draw_marks(const struct canvas *c) {
             const struct sign sign = sign_of(mark);
             const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
             if (pass < 0 && sign.word != NULL && text_columns(sign.word) <= c->spacing - 2)
-                (void)cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style,
-                                 sign.word);
+                cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style, sign.word);
             if (pass <= 0 || pass != sign.weight) continue;
             put(c, row, lane_col(c, lane), sign.rune, sign.style);
             if (lane == 0) put(c, row, lane_col(c, c->d->view->nodes), sign.rune, sign.style);
@@ -440,26 +437,11 @@ static void draw_marks(const struct canvas *c) {
 
 /* ---- the detail: a legend, or words about the picked event ----------------------------------- */
 
-struct pen {
-    struct cells *cells;
-    struct rect rect;
-    int row, col;
-};
-
-/* A piece is never broken; it follows the one before if it fits into that row. */
-static void write_piece(struct pen *w, enum style style, const char *text) {
-    const int width = text_columns(text), room = w->rect.cols - 2;
-    if (w->col > 0 && w->col + width > room) {
-        w->row++;
-        w->col = 0;
-    }
-    draw_text_cut(w->cells, w->rect, w->row, 1 + w->col, room - w->col, style, text);
-    w->col += width + 2;
-}
-
 static void write_paragraph(struct pen *w, enum style style, const char *text) {
-    w->row = draw_lines(w->cells, w->rect, w->row + (w->col > 0), style, text);
-    w->col = 0;
+    const struct rect with_margins = { w->rect.row, w->rect.col - 1, w->rect.rows,
+                                       w->rect.cols + 2 };
+    pen_break(w);
+    w->row = draw_lines(w->cells, with_margins, w->row, style, text);
 }
 
 static void write_legend(const struct dashboard *d, struct pen *w) {
@@ -493,7 +475,7 @@ static void write_legend(const struct dashboard *d, struct pen *w) {
     unsigned run = d->view->header.elect.programs ? PROGRAMS : RING;
     if (d->view->header.elect.system) run = state.acks ? SYSTEM_ALL : SYSTEM;
     for (size_t i = 0; i < COUNT_OF(legend); i++) {
-        if ((legend[i].runs & run) != 0) write_piece(w, legend[i].style, legend[i].text);
+        if ((legend[i].runs & run) != 0) pen_write(w, legend[i].style, legend[i].text, 2);
     }
     write_paragraph(w, STYLE_DIM,
                     "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
@@ -547,7 +529,7 @@ static void write_route(struct pen *w, const struct route *route) {
         } else {
             text_addf(&text, "%s %s", lost ? "✗" : "×", drop_table[hop->reason].name);
         }
-        write_piece(w, i == route->picked ? STYLE_SELECTED : style, text.at);
+        pen_write(w, i == route->picked ? STYLE_SELECTED : style, text.at, 2);
     }
 }
 
@@ -579,9 +561,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct history *history = &d->playhead.history;
     const bool system = d->view->header.elect.system;
     struct canvas c = lay_out(d);
-    struct pen pen = { cells, c.detail, 0, 0 };
+    struct pen pen = { cells, draw_narrowed(c.detail, c.detail.cols - 2), 0, 0 };
     struct text heading = text_local(TEXT_BYTES);
-    struct event event;
     c.cells = cells;
     diagram.top_us = c.top_us;
     diagram.row_us = c.row_us;
@@ -599,7 +580,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || system ? "the last election" : "nothing since");
     else if (d->playhead.past) text_add(&heading, ", up to the playhead");
-    (void)draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
+    draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
     if (c.rect.rows == 0) return;
 
     draw_times(&c);
@@ -611,7 +592,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         write_legend(d, &pen);
         return;
     }
-    const int row = row_at(&c, history_get(history, state.pick, &event)->t_us);
+    const struct event event = event_at(d, state.pick);
+    const int row = row_at(&c, event.t_us);
     cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
     put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
     write_picked(d, &pen, &event, &route);
@@ -635,9 +617,9 @@ static void hold(const struct canvas *c, int64_t top_us, bool may_follow) {
 
 static void scroll(struct dashboard *d, int code) {
     const struct canvas c = lay_out(d);
-    const int leaf = c.rect.rows > 3 ? c.rect.rows - 2 : 1;
+    const int page_rows = c.rect.rows > 3 ? c.rect.rows - 2 : 1;
     int rows = key_lines(d, code);
-    if (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) rows = rows < 0 ? -leaf : leaf;
+    if (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) rows = rows < 0 ? -page_rows : page_rows;
     hold(&c, code == CODE_HOME ? 0 : c.top_us + rows * c.row_us, rows > 0);
 }
 
@@ -665,7 +647,6 @@ static void toggle_acks(struct dashboard *d, int code) {
 /* The picked event, or else the middle, stays on the screen. */
 static void zoom(struct dashboard *d, int code) {
     struct canvas c = lay_out(d);
-    struct event event;
     const int wanted = clamp(state.zoom + (code == 'X' ? -1 : 1), c.scale - SCALES + 1, c.scale);
     int64_t middle_us = c.top_us + c.rect.rows * c.row_us / 2;
     if (wanted == state.zoom) {
@@ -673,7 +654,7 @@ static void zoom(struct dashboard *d, int code) {
         return;
     }
     state.zoom = wanted;
-    if (state.picked) middle_us = history_get(&d->playhead.history, state.pick, &event)->t_us;
+    if (state.picked) middle_us = event_at(d, state.pick).t_us;
     c = lay_out(d);
     if (state.held) hold(&c, middle_us - c.rect.rows * c.row_us / 2, false);
 }
@@ -681,8 +662,7 @@ static void zoom(struct dashboard *d, int code) {
 /* Picks the event and holds the window, which moves only to keep the event two rows from its ends.
  * After a click it moves only if the detail, which grows, would cover the event. */
 static void pick(struct dashboard *d, size_t number, bool clicked) {
-    struct event event;
-    const int64_t t_us = history_get(&d->playhead.history, number, &event)->t_us;
+    const int64_t t_us = event_at(d, number).t_us;
     state.top_us = lay_out(d).top_us;
     state.picked = state.held = true;
     state.pick = number;
@@ -706,15 +686,12 @@ static void pick_next(struct dashboard *d, int code) {
     if (state.picked && state.pick < end) at = state.pick;
     if (diagram_step(history, end, d->selected, state.acks, forward, &at)) pick(d, at, false);
     else if (forward) answer_refuse(d, "nothing later on this node's lane; End follows");
-    else
-        answer_refuse(d, "%s",
-                      playhead_none_before(&d->playhead, "nothing earlier on this node's lane"));
+    else refuse_earlier(d, "nothing earlier on this node's lane");
 }
 
 static bool click(struct dashboard *d, struct click what) {
-    struct event event;
     if (what.on != CLICK_EVENT || !history_has(&d->playhead.history, what.number)) return false;
-    history_get(&d->playhead.history, what.number, &event);
+    const struct event event = event_at(d, what.number);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
     if (node < d->view->nodes) d->selected = node;
     pick(d, what.number, true);
@@ -722,18 +699,17 @@ static bool click(struct dashboard *d, struct click what) {
 }
 
 static bool is_picked(const struct dashboard *d) {
-    (void)lay_out(d);
+    lay_out(d);
     return state.picked;
 }
 
 static void go_there(struct dashboard *d, int code) {
-    struct event event;
     if (!is_picked(d)) {
         key_read_on(d, code);
         return;
     }
     page_open(d, &main_page);
-    go_to(d, history_get(&d->playhead.history, state.pick, &event)->t_us);
+    go_to(d, event_at(d, state.pick).t_us);
 }
 
 static void write_link(const struct dashboard *d, struct text *out) {
@@ -749,13 +725,13 @@ static void write_link(const struct dashboard *d, struct text *out) {
 
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     int64_t steps;
-    (void)lay_out(d);
-    if (strcmp(word, "acks") == 0) {
+    lay_out(d);
+    if (text_equal(word, "acks")) {
         state.acks = true;
-    } else if (strcmp(word, "top") == 0) {
+    } else if (text_equal(word, "top")) {
         state.newest = true;
         state.held = reader_duration(in, &state.top_us);
-    } else if (strcmp(word, "pick") == 0) {
+    } else if (text_equal(word, "pick")) {
         return state.picked = actions_read_event(d, in, &state.pick);
     } else if (reader_int(in, WANT_END, -ZOOM_MAX, ZOOM_MAX, &steps)) {
         state.zoom = (int)steps;

@@ -22,11 +22,9 @@ static const char none_yet[] = "nothing has happened to this node yet";
 
 /* ---- asking ---------------------------------------------------------------------------------- */
 
-/* The node's standing at the moment that is shown, and no event yet. */
-static void ask_standing(struct dashboard *d, uint8_t node) {
+/* The node's status at the moment that is shown, and no event yet. */
+static void ask_status(struct dashboard *d, uint8_t node) {
     const struct elect_config *elect = &d->view->header.elect;
-    struct text question = text_in(state.question, sizeof state.question);
-    struct text heading = text_in(state.node_heading, sizeof state.node_heading);
     state.node = d->selected = node;
     state.shown_us = d->now_us;
     state.found = state.split = false;
@@ -35,21 +33,21 @@ static void ask_standing(struct dashboard *d, uint8_t node) {
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, HEADING_BYTES, playhead_none_before(&d->playhead, none_yet));
 
-    if (elect->logs) text_add(&question, "what do the logs say?");
+    struct text time = text_local(HEADING_BYTES);
+    if (elect->logs) logs_add_time(&d->view->header.logs, d->now_us, 1, &time);
+    else text_add(&time, why_clock(d->now_us));
+    text_format(state.node_heading, HEADING_BYTES, "at %s, when you asked", time.at);
+
+    struct text question = text_in(state.question, sizeof state.question);
+    const bool leads = state_leads(d->view->state, node, d->now_us);
+    if (elect->logs) text_addf(&question, "what do the logs say?");
     else if (elect->programs) text_addf(&question, "what does %s say?", node_name(node));
-    else
-        text_addf(&question, "why does %s%s lead?", node_name(node),
-                  state_leads(d->view->state, node, d->now_us) ? "" : " not");
-    text_add(&heading, "at ");
-    if (elect->logs) logs_add_time(&d->view->header.logs, d->now_us, 1, &heading);
-    else text_add(&heading, why_clock(d->now_us));
-    text_add(&heading, ", when you asked");
+    else text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
 static void ask_event(struct dashboard *d, size_t number) {
-    static struct event event;
-    struct text heading = text_in(state.event_heading, sizeof state.event_heading);
-    history_get(&d->playhead.history, number, &event);
+    const struct event event = event_at(d, number);
+    struct text heading = text_in(state.event_heading, HEADING_BYTES);
     why_look(&d->playhead.history, number, &state.of_event);
     state.scroll.top = 0;
     state.found = true;
@@ -68,7 +66,7 @@ static void ask_event(struct dashboard *d, size_t number) {
 /* With the last thing that happened to it. */
 static void ask_node(struct dashboard *d, uint8_t node) {
     const size_t end = shown_events(d);
-    ask_standing(d, node);
+    ask_status(d, node);
     if (end == 0) return;
     const size_t last = why_find(&d->playhead.history, end, end, node, false, WHY_STEPS_TURNS);
     if (last < end) ask_event(d, last);
@@ -76,27 +74,24 @@ static void ask_node(struct dashboard *d, uint8_t node) {
 
 /* Two leaders: about the one with the later term, and the violation that it caused. */
 static void ask_split(struct dashboard *d, struct node_set leaders) {
-    static struct event event;
     const size_t end = shown_events(d);
-    ask_standing(d, state_leader(d->view->state, d->now_us));
-    struct text question = text_in(state.question, sizeof state.question);
-    text_addf(&question, "why do %s lead at once?", why_names(leaders));
+    ask_status(d, state_leader(d->view->state, d->now_us));
+    text_format(state.question, sizeof state.question, "why do %s lead at once?",
+                words_names(leaders).at);
     state.split = true;
     size_t at = end;
     do {
         at = why_find(&d->playhead.history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
         if (at == end) return;
-    } while (history_get(&d->playhead.history, at, &event)->kind != EVENT_VIOLATION);
+    } while (event_at(d, at).kind != EVENT_VIOLATION);
     ask_event(d, at);
 }
 
 /* Log files: about an event, and about its member if it has one. */
 static void ask_logged(struct dashboard *d, size_t number) {
-    static struct event event;
     const bool found = history_has(&d->playhead.history, number);
-    const uint8_t node =
-        found ? history_get(&d->playhead.history, number, &event)->node : d->selected;
-    ask_standing(d, node < d->view->nodes ? node : d->selected);
+    const uint8_t node = found ? event_at(d, number).node : d->selected;
+    ask_status(d, node < d->view->nodes ? node : d->selected);
     if (node >= d->view->nodes) state.of_node.count = 0;
     if (found) ask_event(d, number);
 }
@@ -125,9 +120,9 @@ static void write_link(const struct dashboard *d, struct text *out) {
 static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
     uint8_t node = NODE_NONE;
     size_t number = SIZE_MAX;
-    (void)reader_node(in, &node);
+    reader_node(in, &node);
     if (reader_more(in) && !actions_read_event(d, in, &number)) return false;
-    (void)page_open_named(d, word);
+    page_open_named(d, word);
     if (node != NODE_NONE) ask_node(d, node);
     if (history_has(&d->playhead.history, number)) ask_event(d, number);
     return true;
@@ -175,13 +170,10 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->row++;
     sheet_add(sheet, STYLE_TITLE, NULL, STYLE_TITLE, "The protocol (ringleader list protocol)");
     for (int i = 0; i < PROTOCOL_COUNT; i++) {
-        const enum protocol_rule rule = (enum protocol_rule)i;
-        struct text label = text_local(16);
-        text_addf(&label, "rule %d", i);
-        sheet_add(sheet, STYLE_KEY, label.at, i == state.of_event.rule ? STYLE_KEY : STYLE_TITLE,
-                  protocol_table[rule].name);
-        sheet_add(sheet, STYLE_DIM, "  on", STYLE_PLAIN, protocol_table[rule].when);
-        sheet_add(sheet, STYLE_DIM, "  do", STYLE_PLAIN, protocol_table[rule].what);
+        sheet_add(sheet, STYLE_KEY, text_temp("rule %d", i),
+                  i == state.of_event.rule ? STYLE_KEY : STYLE_TITLE, protocol_table[i].name);
+        sheet_add(sheet, STYLE_DIM, "  on", STYLE_PLAIN, protocol_table[i].when);
+        sheet_add(sheet, STYLE_DIM, "  do", STYLE_PLAIN, protocol_table[i].what);
     }
     sheet_add(sheet, STYLE_PLAIN, NULL, STYLE_PLAIN, PROTOCOL_ORDER);
 }
@@ -202,8 +194,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 /* False: there is none, and the answer says so. */
 static bool has_event(struct dashboard *d) {
     if (state.found && history_has(&d->playhead.history, state.number)) return true;
-    answer_refuse(d, "%s", playhead_none_before(&d->playhead, none_yet));
-    return false;
+    return refuse_earlier(d, none_yet);
 }
 
 static void other_event(struct dashboard *d, int code) {
@@ -217,9 +208,7 @@ static void other_event(struct dashboard *d, int code) {
     else if (found < history->count) ask_event(d, found);
     else if (logs) answer_refuse(d, forward ? "nothing later" : "nothing earlier");
     else if (forward) answer_refuse(d, "nothing later happened to this node");
-    else
-        answer_refuse(d, "%s",
-                      playhead_none_before(&d->playhead, "nothing earlier happened to this node"));
+    else refuse_earlier(d, "nothing earlier happened to this node");
 }
 
 static void other_node(struct dashboard *d, int code) {
@@ -228,11 +217,10 @@ static void other_node(struct dashboard *d, int code) {
 }
 
 static void go_there(struct dashboard *d, int code) {
-    static struct event event;
     (void)code;
     if (!has_event(d)) return;
     page_home(d);
-    go_to(d, history_get(&d->playhead.history, state.number, &event)->t_us);
+    go_to(d, event_at(d, state.number).t_us);
 }
 
 static const struct key keys[] = {

@@ -14,7 +14,7 @@
  *         size_t at = history_find(history, HISTORY_TURNS, history->first, true, &event);
  *         for (int row = 0; at < shown_events(d) && row < rect.rows;) {
  *             if (event.kind == EVENT_STOP)
- *                 (void)cells_text(cells, rect, row++, 1, STYLE_PLAIN,
+ *                 cells_text(cells, rect, row++, 1, STYLE_PLAIN,
  *                     text_temp("%s at %s", node_name(event.node), short_time(event.t_us).at));
  *             at = history_find(history, HISTORY_TURNS, at + 1, true, &event);
  *         }
@@ -46,7 +46,6 @@
 #define TUI_PAGES_PAGES_H
 
 #include "tui/dashboard.h"
-#include "tui/draw/draw.h"
 
 /* ==== The list.  The first page is home; the help lists the others in this order. */
 
@@ -261,16 +260,17 @@ bool save_screen(struct dashboard *d, const char *path);
 
 /* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
 bool paste_takes(struct dashboard *d, int code);
-/* Ends a paste that has fallen silent, which is due at paste_due_us() in real time. */
+/* Ends a paste after a timeout, which is due at paste_due_us() in real time. */
 void paste_time(struct dashboard *d);
 int64_t paste_due_us(void);
 
 /* ==== What single pages offer to others */
 
 /* Around every page. */
-page_function title_draw, status_draw, reader_draw, notes_draw, timeline_draw;
+page_function title_draw, status_draw, lesson_pane_draw, notes_draw, timeline_draw;
 /* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
-bool reader_say_wants(const struct dashboard *d, const struct player_page *page, struct text *out);
+bool lesson_say_request(const struct dashboard *d, const struct player_page *page,
+                        struct text *out);
 /* Goes to the mark in this column of the timeline, or to its time. */
 void timeline_go(struct dashboard *d, uint32_t column);
 
@@ -361,7 +361,4 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement);
 
 /* Opens the help with only the lines that contain `search`.  Returns true. */
 bool help_open(struct dashboard *d, const char *search);
-/* Shows this branch, as a user's choice. */
-void branch_choose(struct dashboard *d, int to);
-
 #endif

@@ -2,7 +2,6 @@
  *
  * The number before each item's style is its weight: narrow screens leave out the lightest. */
 #include <inttypes.h>
-#include <string.h>
 
 #include "tui/pages/scene.h"
 
@@ -10,13 +9,9 @@
 
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    const bool hours = us >= 3600 * US_PER_S;
-    if (hours) text_add(&text, words_hours(us).at);
-    else text_add_int(&text, us / US_PER_S);
-    text_addf(&text, ".%03d%s", (int)(us / US_PER_MS % 1000), unit && !hours ? " s" : "");
-    return out;
+    const int ms = (int)(us / US_PER_MS % 1000);
+    if (us >= 3600 * US_PER_S) return short_format("%s.%03d", words_hours(us).at, ms);
+    return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
 /* marked: another item says already that the clock is paused or in the past. */
@@ -24,13 +19,11 @@ static void add_clock(const struct dashboard *d, bool marked, enum style style,
                       struct strip *strip) {
     const char *sign = d->playhead.playing ? "▸" : "‖";
     const bool past = d->playhead.past;
-    struct text text;
     strip->right = true;
     if (past && d->live) {
-        text = strip_begin(strip, marked ? 11 : 19, STYLE_WARN);
-        if (!marked) text_addf(&text, "%s PAST ", sign);
-        text_add(&text, words_duration(newest_us(d) - d->now_us).at);
-        text_add(&text, " back, n now");
+        strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s back, n now",
+                  marked ? "" : text_temp("%s PAST ", sign),
+                  words_duration(newest_us(d) - d->now_us).at);
     } else if (past) {
         strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s of %s",
                   marked ? "" : text_temp("REPLAY %s ", sign), exact_time(d->now_us, false).at,
@@ -38,13 +31,13 @@ static void add_clock(const struct dashboard *d, bool marked, enum style style,
     } else if (!marked && (d->ended || d->paused)) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
-    text = strip_begin(strip, 5, style);
+    struct text text = strip_begin(strip, 5, style);
     speed_say(d, &text);
     if (past && why_not_act(d) == NULL) strip_add(strip, 1, style, "a fault here makes a branch");
     if (past && !d->live) return;
-    text = strip_begin(strip, 6, style);
-    if (past || (d->paused && !d->ended)) text_add(&text, exact_time(d->now_us, true).at);
-    else text_add(&text, words_clock(d->now_us).at);
+    const bool exact = past || (d->paused && !d->ended);
+    strip_add(strip, 6, style, "%s",
+              (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).at);
 }
 
 /* How the run departs from the protocol, and what will stop it. */
@@ -227,20 +220,20 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
         return;
     }
     const struct state *state = d->view->state;
-    struct node_set ailing = set_minus(set_all(state->elect.nodes), state_live(state));
+    struct node_set faulty = set_minus(set_all(state->elect.nodes), state_live(state));
     const char *action = "r revives";
     if (remedy == REMEDY_WAKE) {
-        ailing = set_minus(state_live(state), state_awake(state));
+        faulty = set_minus(state_live(state), state_awake(state));
         action = "s wakes";
     } else if (remedy == REMEDY_FREE) {
-        ailing = state->hung_disks;
+        faulty = state->hung_disks;
         action = "d frees";
     }
     /* Prefer the leader, then the selected node, then one whose vote counts. */
-    const struct node_set voters = set_and(ailing, state_voters(state));
+    const struct node_set voters = set_and(faulty, state_voters(state));
     uint8_t node = state_leader(state, d->now_us);
-    if (node == NODE_NONE || !set_has(ailing, node)) node = d->selected;
-    if (!set_has(ailing, node)) node = set_first(set_is_empty(voters) ? ailing : voters);
+    if (node == NODE_NONE || !set_has(faulty, node)) node = d->selected;
+    if (!set_has(faulty, node)) node = set_first(set_is_empty(voters) ? faulty : voters);
     if (node == d->selected) text_addf(out, "; %s %s", action, node_name(node));
     else text_addf(out, "; %d %s %s", (node + 1) % 10, action, node_name(node));
 }

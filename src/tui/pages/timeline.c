@@ -74,16 +74,16 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     }
     label_folds(folds, cells);
     if (forgotten > (int)sizeof " forgotten ")
-        (void)cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
+        cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
     if (d->playhead.past) cells_mark(cells, rect, 0, playhead, 1, true);
     for (int col = 0; col < rect.cols && column_us(col) <= end_us; col++)
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
 
     const uint32_t read_permille = d->session->engine.read_permille;
-    struct text label = text_local(24);
-    if (!d->reading) text_add(&label, words_duration(folds_real_us(folds, line.span_us)).at);
-    else text_addf(&label, read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
+    struct short_text label = words_duration(folds_real_us(folds, line.span_us));
+    if (d->reading)
+        label = short_format(read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
     draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.at);
 }
 

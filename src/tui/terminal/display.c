@@ -83,7 +83,7 @@ static void prepare_keys(void) {
     mouseinterval(0); /* report presses at once */
     define_key("\033[200~", KEY_PASTE_BEGIN);
     define_key("\033[201~", KEY_PASTE_END);
-    for (size_t i = 0; i < sizeof arrows / sizeof arrows[0]; i++) { /* terminals send either form */
+    for (size_t i = 0; i < COUNT_OF(arrows); i++) { /* terminals send either form */
         define_key((const char[]){ '\033', '[', "ABCDHF"[i], '\0' }, arrows[i]);
         define_key((const char[]){ '\033', 'O', "ABCDHF"[i], '\0' }, arrows[i]);
     }
@@ -125,7 +125,7 @@ static enum err start_curses(int pipe_out, struct err_info *info) {
     const char *const names[] = { "rmkx", "cnorm", "rmcup" };
     sequence = text_in(leave_sequence, sizeof leave_sequence);
     text_add(&sequence, MODES_OFF);
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
         const char *value = capability(names[i]);
         if (value != NULL) text_add_n(&sequence, value, strcspn(value, "$")); /* $<5> is a delay */
     }
@@ -186,7 +186,7 @@ bool display_is_unicode(void) {
         return utf8;
     }
     const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
-    for (size_t i = 0; i < sizeof variables / sizeof variables[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(variables); i++) {
         const char *name = getenv(variables[i]);
         if (name == NULL || name[0] == '\0') continue;
         return strcasestr(name, "utf-8") != NULL || strcasestr(name, "utf8") != NULL;

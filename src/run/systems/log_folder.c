@@ -1,0 +1,71 @@
+/* --logs: the folder in which the members of a real system keep their logs. */
+#include <dirent.h>
+#include <errno.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "run.h"
+
+static void name_logs(const struct options *line, const char *run, struct text *out) {
+    text_add(out, options_text(line, "logs"));
+    if (run != NULL) output_trace_name("/%", run, out);
+}
+
+/* The next file that a run may have left, also one of more nodes: A.log, A.sentinel.log. */
+static const char *next_log(DIR *folder) {
+    _Static_assert(NODES_MAX == 10, "A to J");
+    for (const struct dirent *file; folder != NULL && (file = readdir(folder)) != NULL;) {
+        if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
+            fnmatch("*.log", file->d_name, 0) == 0)
+            return file->d_name;
+    }
+    return NULL;
+}
+
+enum err output_check_logs(const struct options *line, const char *run,
+                           const struct trace_header *header, struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    enum err err = ERR_NONE;
+    if (!options_has(line, "logs")) return ERR_NONE;
+    if (!header->elect.system)
+        return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
+    name_logs(line, run, &path);
+    DIR *folder = opendir(path.at);
+    if (folder == NULL)
+        return errno == ENOENT ? ERR_NONE
+                               : output_refuse(path.at, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                                               strerror(errno), info);
+    const char *log = options_has(line, "force") ? NULL : next_log(folder);
+    if (log != NULL)
+        err = err_say(info, ERR_USAGE,
+                      "--logs: %.200s has %.60s already; name another folder, or add --force",
+                      path.at, log);
+    closedir(folder);
+    return err;
+}
+
+enum err output_open_logs(const struct options *line, const char *run, struct trace_header *header,
+                          struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    char whole[PATH_MAX];
+    enum err err = output_check_logs(line, run, header, info);
+    if (err != ERR_NONE || !options_has(line, "logs")) return err;
+    name_logs(line, run, &path);
+    const bool made = (mkdir(options_text(line, "logs"), 0777) == 0 || errno == EEXIST) &&
+                      (mkdir(path.at, 0777) == 0 || errno == EEXIST);
+    DIR *folder = made && realpath(path.at, whole) != NULL ? opendir(whole) : NULL;
+    if (folder == NULL) return output_refuse(path.at, ERR_WRITE, strerror(errno), info);
+    if (strlen(whole) >= sizeof header->log_folder)
+        err = output_refuse(path.at, ERR_WRITE, strerror(ENAMETOOLONG), info);
+    for (const char *log; err == ERR_NONE && (log = next_log(folder)) != NULL;) {
+        if (unlinkat(dirfd(folder), log, 0) != 0)
+            err = err_say(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.at, log,
+                          strerror(errno));
+    }
+    closedir(folder);
+    text_copy(header->log_folder, sizeof header->log_folder, whole);
+    return err;
+}
