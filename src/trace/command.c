@@ -9,7 +9,7 @@ const struct command_info command_info[] = { COMMANDS(X) };
 const char *const who_words[] = { WHO_WORDS(X) };
 #undef X
 
-#define X(word, hangs, syntax, help) [hangs] = { word, syntax, help, SHAPE_DISK },
+#define X(word, hangs, syntax, help) [hangs] = { word, syntax, help, SHAPE_DISK, false },
 static const struct command_info disk_verbs[] = { DISK_VERBS(X) };
 #undef X
 
