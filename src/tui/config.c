@@ -4,6 +4,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "tui/pages/pages.h"
@@ -179,8 +180,8 @@ void progress_forget(struct dashboard *d) {
         text_add(&kept, "\n");
     }
     if (kept.length < progress.length) { /* in one step, so that a failure loses no line */
-        char fresh[PATH_MAX + 16];
-        (void)snprintf(fresh, sizeof fresh, "%s.%d", progress.path, (int)getpid());
+        char fresh[PATH_MAX + 24];
+        (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
         wrong = write_progress(fresh, O_EXCL, &kept);
         if (wrong == NULL && rename(fresh, progress.path) != 0) wrong = strerror(errno);
         if (wrong != NULL) unlink(fresh);
