@@ -169,179 +169,6 @@ struct facts {
     size_t skipped_count;
 };
 
-/* ==== What happened, as far as the logs of a cluster tell: who led when, how long
- * nobody could act, whether two led, how the clocks differ.
- *
- * Times are microseconds since 1970, UTC if the logs have a zone, on one clock: that of the member
- * `reference`.  What is not known exactly is a span within which it lies.
- */
-
-enum { MEMBER_NAME_BYTES = 64 };
-
-/* A fact, with members for its names and on the common clock. */
-struct entry {
-    struct span at;
-    int64_t last_us; /* of its last repetition */
-    const struct fact *fact;
-    const struct log *log;
-    uint32_t means; /* its rule's; who follows or names itself `leads` */
-    uint32_t term;  /* its own, or for `leader` that of the candidacy before; FACT_NO_TERM */
-    uint8_t member; /* who wrote it */
-    uint8_t who;    /* whom it speaks of; NODE_NONE: nobody, or nobody known */
-    bool watcher;   /* written by a watcher beside the member: no sign that the member lives */
-    const struct entry *cause; /* of a message that came: where it left, if that is logged; NULL */
-};
-
-struct member {
-    char name[MEMBER_NAME_BYTES];
-    bool has_log;       /* else others speak of it */
-    bool only_watches;  /* a watcher, beside which no member is known: it never leads */
-    struct span logs;   /* from the first line to the last, a watcher's too */
-    struct span *wrote; /* when the member itself has lines, oldest first */
-    size_t wrote_count;
-    /* How far its clock is ahead of the reference's, at the end: the best guess, and the bounds
-     * (TIME_PAST, TIME_NEVER: none). */
-    int64_t ahead_us;
-    struct span ahead;
-    int64_t jump_us, jumped_us; /* its clock has moved against the others by this much, the most of
-                                   all times, and about when; 0: it has not */
-};
-
-/* Why somebody could act no longer: symbol, name in JSON, is it inferred? */
-#define ENDINGS(X)                                                                                 \
-    X(NONE, "open", false)         /* it leads when the logs end */                                \
-    X(UNKNOWN, "unknown", true)    /* no log tells what became of it */                            \
-    X(GAVE_WAY, "gave way", false) /* to a higher term, or to another leader */                    \
-    X(RESIGNED, "resigned", false)                                                                 \
-    X(STOPPED, "stopped", false)                                                                   \
-    X(PAUSED, "paused", false)    /* it says itself that it did not run */                         \
-    X(DIED, "died", true)         /* its log stops, and goes on with a start or not at all */      \
-    X(FROZEN, "frozen", true)     /* its log stops, and goes on later */                           \
-    X(CUT_OFF, "cut off", true)   /* it lives, but has lost the others or they have lost it */     \
-    X(SILENT, "silent", true)     /* the others hear it no more: dead, frozen or cut off */        \
-    X(REPLACED, "replaced", true) /* another leads, and nothing tells why */
-
-enum ending {
-#define X(symbol, name, inferred) ENDING_##symbol,
-    ENDINGS(X)
-#undef X
-};
-const char *ending_name(enum ending ending);
-bool ending_is_inferred(enum ending ending);
-
-/* A time in which one member could act as the leader, without a break. */
-struct reign {
-    uint8_t member;
-    uint32_t term;     /* FACT_NO_TERM */
-    struct span from;  /* it became the leader, or went on after a break */
-    struct span ready; /* from then on it could act */
-    struct span until; /* … and then no longer */
-    struct span said;  /* until then it took itself for the leader, and ran; not before `until` */
-    enum ending ending;
-    bool before;  /* it led before the logs tell of it: `from` is where they begin to */
-    bool hearsay; /* only the others say that it led */
-    bool again;   /* it goes on after a break, unelected */
-    /* Where leaders act alone: the others lost it then, yet it led on.  Else all 0. */
-    struct span deserted;
-    uint8_t other;              /* GAVE_WAY, RESIGNED, REPLACED: to whom, by whom; NODE_NONE */
-    uint8_t clock;              /* whose clock `until` was read off */
-    bool assumed;               /* … and others' were taken to agree with that */
-    int64_t noticed_us;         /* that member noticed the end so much later at least */
-    const struct entry *reason; /* the line that says why it gave way, resigned or stopped; NULL */
-    const struct entry *began;  /* the line that shows it; of `again` perhaps NULL */
-    const struct entry *ended; /* the line that shows `until`, or from which it is inferred; NULL */
-    const struct entry *quit;  /* its own line that it leads no more; NULL */
-};
-
-/* How long something lasted. */
-struct length {
-    int64_t least_us, most_us;
-    bool assumed; /* … if two clocks agree, which the logs cannot tell */
-};
-
-/* A time in which nobody could act. */
-struct gap {
-    struct span from, until;
-    struct length length;
-    const struct reign *before, *after; /* NULL: the logs begin in it, or end */
-    bool one_side;                      /* only for those who could not reach `before` */
-    bool unsure; /* somebody whose log is missing may have led: it lasts 0 at least */
-};
-
-/* A time in which two said that they lead. */
-struct overlap {
-    const struct reign *older, *newer;
-    struct span from, until;
-    struct length length;
-    bool can_have_acted; /* both; else the older one had no majority */
-    bool proven; /* both can have acted, by their own lines, whatever the clocks: nothing in it is
-                    inferred */
-};
-
-/* Something that happened to a member, leader or not, which it has not logged. */
-struct absence {
-    uint8_t member;
-    enum ending kind; /* PAUSED, DIED, FROZEN, CUT_OFF or SILENT */
-    struct span from;
-    int64_t until_us;         /* it is heard again, or starts; TIME_NEVER: not in these logs */
-    const struct entry *sign; /* the line from which it is inferred */
-};
-
-/* All lists are oldest first. */
-struct account {
-    const struct facts *facts; /* borrowed */
-    const struct log_system *system;
-    const char *group;             /* which election of the logs this is; "": there is only one */
-    const char *groups[4];         /* others, "" behind them … */
-    int group_count;               /* … of so many others */
-    const struct log_system *also; /* another system with leaders in these logs; NULL */
-    struct member member[NODES_MAX];
-    uint8_t members;   /* 1 or more; those with logs come first */
-    uint8_t reference; /* whose clock counts */
-    bool zoned, dated; /* of its logs */
-    int32_t zone_s;
-    struct span logs;    /* from the first line to the last */
-    struct span timeout; /* T, in microseconds */
-    enum { TIMEOUT_ASSUMED, TIMEOUT_MEASURED, TIMEOUT_LOGGED, TIMEOUT_GIVEN } timeout_from;
-    bool timeout_matters;  /* some length rests on it */
-    struct entry *entries; /* of this system and group */
-    size_t entry_count;
-    struct reign *reigns;
-    size_t reign_count;
-    struct gap *gaps;
-    size_t gap_count;
-    struct overlap *overlaps;
-    size_t overlap_count;
-    struct absence *absences;
-    size_t absence_count;
-};
-
-/* What a person has said about the logs; NULL and 0: it is found out. */
-struct account_options {
-    const char *system; /* the name of its rules */
-    const char *group;  /* a part of its name */
-    int64_t timeout_us;
-};
-
-/* ERR_TRACE with a sentence in *info: no line says anything about an election, or the options name
- * what is not there.  ERR_NO_MEMORY.  account_close() is needed all the same.  The account is valid
- * until the facts change. */
-enum err account_open(struct account *self, const struct facts *facts,
-                      const struct account_options *options, struct err_info *info);
-void account_close(struct account *self);
-
-static inline int64_t span_middle(struct span span) {
-    return span.from_us + (span.to_us - span.from_us) / 2;
-}
-/* When the first thing went wrong: the end of the first reign that has one; TIME_NEVER. */
-int64_t account_incident_us(const struct account *self);
-/* Does some length, or the order of two leaders, rest on clocks that are only taken to agree? */
-bool account_assumes_clocks(const struct account *self);
-/* How many lines of the logs its entries stand for. */
-uint64_t account_lines(const struct account *self);
-/* By how much its `ahead_us` may be wrong; TIME_NEVER: by any amount. */
-int64_t member_within_us(const struct member *self);
-
 /* ==== The reader: from the bytes of log files to `struct facts`.
  *
  * Add all rules first, then read logs by path or feed them in pieces.  A function that fails
@@ -403,44 +230,197 @@ struct log_explanation {
 enum err log_reader_explain(struct log_reader *self, const char *line, struct log_explanation *out,
                             struct err_info *info);
 
-/* ==== The account of an outage as a recording: a header, events and a verdict, just
- * as a trace file gives them.
+/* ==== The analysis of a cluster's logs: who led when, how long there was no leader, whether two
+ * led at once, and how the clocks differ.
  *
- * The events are numbered and in the order of time, with the judges' violations among them.  Time 0
- * is `header.logs.began_us` on the clock of the logs.
+ * Times are microseconds since 1970 (UTC if the logs have a zone) on the clock of the member
+ * `reference`.  A time that is not known exactly is a span that contains it.
+ */
+
+enum { MEMBER_NAME_BYTES = 64, STORY_LINES_MAX = 10 };
+
+/* A growable array; zeroed, it is empty.  Its owner frees `at`. */
+#define LIST(type)                                                                                 \
+    struct {                                                                                       \
+        type *at;                                                                                  \
+        size_t count, capacity;                                                                    \
+    }
+typedef LIST(struct span) span_list;
+
+static inline int64_t span_middle(struct span span) {
+    return span.from_us + (span.to_us - span.from_us) / 2;
+}
+
+/* A fact with its names resolved to members and its times on the common clock. */
+struct entry {
+    struct span at;
+    int64_t last_us; /* of its last repetition */
+    const struct fact *fact;
+    const struct log *log;
+    uint32_t means; /* as its rule says, except that a member that names itself `leads` */
+    uint32_t term;  /* its own, or for `leader` that of the last candidacy; or FACT_NO_TERM */
+    uint8_t member; /* who wrote it */
+    uint8_t who;    /* whom it is about, or NODE_NONE */
+    bool watcher;   /* written by the member's watcher, so no proof that the member runs */
+    const struct entry *cause; /* for a received message the line that sent it, or NULL */
+};
+
+struct member {
+    char name[MEMBER_NAME_BYTES];
+    bool has_log;       /* otherwise it is only mentioned by others */
+    bool only_watches;  /* a watcher without a known member: it never leads */
+    struct span logs;   /* from its first line to its last, including its watcher's */
+    span_list activity; /* when the member itself wrote lines, oldest first */
+    /* How far its clock is ahead of the reference at the end of the logs: the best guess, and the
+     * bounds (TIME_PAST, TIME_NEVER: unbounded). */
+    int64_t ahead_us;
+    struct span ahead;
+    int64_t jump_us, jumped_us; /* the largest jump of its clock (0: none), and about when */
+};
+
+/* Why a leader could no longer act. */
+enum ending {
+    ENDING_NONE,     /* it still leads when the logs end */
+    ENDING_UNKNOWN,  /* no log shows what became of it */
+    ENDING_GAVE_WAY, /* to a higher term or to another leader */
+    ENDING_RESIGNED,
+    ENDING_STOPPED,
+    ENDING_PAUSED,   /* it logged that it did not run */
+    ENDING_DIED,     /* its log stops, and resumes with a start or not at all */
+    ENDING_FROZEN,   /* its log stops and resumes later */
+    ENDING_CUT_OFF,  /* it runs, but has lost contact with the others */
+    ENDING_SILENT,   /* the others no longer hear it: dead, frozen or cut off */
+    ENDING_REPLACED, /* another member leads, and nothing shows why */
+};
+
+extern const struct ending_row {
+    const char *name; /* in JSON */
+    bool inferred;
+    enum logged_kind event;
+    const char *words; /* in the report, after the member's name */
+} ending_table[];
+
+/* An unbroken period in which one member could act as the leader. */
+struct tenure {
+    uint8_t member;
+    uint32_t term;       /* or FACT_NO_TERM */
+    struct span from;    /* it became the leader, or resumed */
+    struct span ready;   /* it could act from here … */
+    struct span until;   /* … to here */
+    struct span claimed; /* it ran and believed that it led until here; not before `until` */
+    enum ending ending;
+    bool led_before; /* its election is not in the logs; `from` is the earliest that they show */
+    bool hearsay;    /* only other members say that it led */
+    bool resumed;    /* it continues after an interruption, without an election */
+    struct span isolated; /* when a leader that acts alone lost the others yet led on; or all 0 */
+    uint8_t other;        /* GAVE_WAY, RESIGNED, REPLACED: its successor, or NODE_NONE */
+    uint8_t clock;        /* the member on whose clock `until` was measured */
+    bool assumed;         /* `until` assumes that other clocks agree with that one */
+    int64_t noticed_us;   /* that member noticed the end at least this much later */
+    /* The evidence; each may be NULL, `began` only if it resumed. */
+    const struct entry *began, *ended; /* for `from` and `until` */
+    const struct entry *reason;        /* why it gave way, resigned or stopped */
+    const struct entry *quit;          /* its own line that shows that it no longer leads */
+};
+
+/* A period in which no leader could act. */
+struct gap {
+    struct span from, until;
+    struct duration_range length;
+    const struct tenure *before, *after; /* NULL: the logs begin or end within the gap */
+    bool one_side;                       /* only for those who could not reach `before` */
+    bool unsure;                         /* a member whose log is missing may have led */
+};
+
+/* A period in which two members claimed to lead. */
+struct overlap {
+    const struct tenure *older, *newer;
+    struct span from, until;
+    struct duration_range length;
+    bool can_have_acted; /* both; otherwise the older one had no majority */
+    bool proven;         /* both can have acted, by their own lines and whatever the clocks */
+};
+
+/* An inferred failure of a member, leader or not. */
+struct absence {
+    uint8_t member;
+    enum ending kind; /* PAUSED, DIED, FROZEN, CUT_OFF or SILENT */
+    struct span from;
+    int64_t until_us; /* it is heard again or restarts; TIME_NEVER: not in these logs */
+    const struct entry *evidence;
+};
+
+/* All lists are oldest first. */
+struct analysis {
+    const struct facts *facts; /* borrowed */
+    const struct log_system *system;
+    const struct log_system *also; /* another system with leaders in these logs, or NULL */
+    const char *group;             /* the election that was analysed; "" if there is only one */
+    const char *other_group;       /* the first of the others … */
+    int other_groups;              /* … and their number */
+    struct member member[NODES_MAX];
+    uint8_t members;   /* 1 or more; those with logs come first */
+    uint8_t reference; /* whose clock is the common one */
+    bool zoned, dated; /* as in its `struct log` */
+    int32_t zone_s;
+    struct span logs;    /* from the first line to the last */
+    struct span timeout; /* T, in microseconds */
+    enum { TIMEOUT_ASSUMED, TIMEOUT_MEASURED, TIMEOUT_LOGGED, TIMEOUT_GIVEN } timeout_from;
+    bool timeout_matters;       /* some duration depends on it */
+    LIST(struct entry) entries; /* of this system and group */
+    LIST(struct tenure) tenures;
+    LIST(struct gap) gaps;
+    LIST(struct overlap) overlaps;
+    LIST(struct absence) absences;
+};
+
+/* What the user has specified; NULL or 0: it is taken from the logs. */
+struct analysis_options {
+    const char *system; /* the name of its rules */
+    const char *group;  /* a part of its name */
+    int64_t timeout_us;
+};
+
+/* The result is valid until the facts change.  ERR_TRACE with a message in *info: no line is about
+ * an election, or the options match nothing.  ERR_NO_MEMORY.  Close it after an error, too. */
+enum err analysis_open(struct analysis *self, const struct facts *facts,
+                       const struct analysis_options *options, struct err_info *info);
+void analysis_close(struct analysis *self);
+/* Does a duration, or the order of two leaders, depend on clocks that are only assumed to agree? */
+bool analysis_assumes_clocks(const struct analysis *self);
+/* The number of log lines behind its entries. */
+uint64_t analysis_lines(const struct analysis *self);
+/* The largest possible error of `ahead_us`; TIME_NEVER: unbounded. */
+int64_t member_within_us(const struct member *self);
+
+/* Receives a report line by line, without line breaks; foreign text is made visible. */
+struct line_sink {
+    void (*put)(struct line_sink *self, const char *line);
+};
+
+/* The story of the outage, in at most STORY_LINES_MAX lines unless `all` tenures are wanted. */
+void analysis_report(const struct analysis *analysis, bool all, struct line_sink *to);
+/* What these logs cannot tell, which other log would, and how much was read. */
+void analysis_report_limits(const struct analysis *analysis, struct line_sink *to);
+
+/* ==== An analysis as a recording: a header, events and a verdict, as from a trace file.
+ *
+ * The events are numbered and in order of time, and include the judges' violations.  Time 0 is
+ * `header.logs.began_us` on the common clock.
  */
 
 struct log_recording {
     struct trace_header header;   /* `program` is left to the caller */
-    struct trace_verdict verdict; /* of the events so far: whole behind the last one */
-    struct log_telling *telling;  /* owned */
+    struct trace_verdict verdict; /* of the events so far */
+    struct log_player *player;    /* owned */
 };
 
-/* account: borrowed until the recording is closed.  ERR_NO_MEMORY; then nothing is left open. */
-enum err log_recording_open(struct log_recording *self, const struct account *account);
-/* The same of logs that are still written: a member whose log has no later line stays as it is. */
-enum err log_recording_open_live(struct log_recording *self, const struct account *account);
-/* False: there are no more.  Never fails. */
+/* The analysis is borrowed until the recording is closed.  With `live` the logs are still being
+ * written, so the end of a log means nothing.  ERR_NO_MEMORY; then nothing is left open. */
+enum err log_recording_open(struct log_recording *self, const struct analysis *analysis, bool live);
+/* False: there are no more events. */
 bool log_recording_next(struct log_recording *self, struct event *out);
-/* Also of one that is all zero, or closed. */
+/* The recording may be all zero, or closed already. */
 void log_recording_close(struct log_recording *self);
-
-/* ==== An account in words, for somebody who has been up all night.
- *
- * Times are those of the reference member's log.  What is inferred has "probably" or "about" before
- * it, and a length that is not known exactly is a range.
- */
-
-enum { STORY_LINES_MAX = 10 };
-
-/* Hears the lines one by one, without their line breaks; what is a stranger's is made visible. */
-struct listener {
-    void (*hear)(struct listener *self, const char *line);
-};
-
-/* The story, in STORY_LINES_MAX lines at most unless `all` reigns are wanted. */
-void account_tell(const struct account *account, bool all, struct listener *to);
-/* What these logs cannot tell and which further log would, and what was read. */
-void account_tell_limits(const struct account *account, struct listener *to);
 
 #endif

@@ -251,7 +251,7 @@ struct recording {
     bool of_trace; /* it was opened as a trace, or that was tried */
     /* Of logs; all owned, and NULL for a trace. */
     struct log_reader *reader;
-    struct account *account;
+    struct analysis *analysis;
     struct log_recording *told;
     char name[NAME_BYTES];
 };
@@ -261,7 +261,7 @@ struct recording {
 enum err recording_open(struct recording *self, const char *path, struct err_info *info);
 /* The same of a command's operands: the first trace, or all logs.  Also ERR_USAGE. */
 enum err recording_take(struct recording *self, const struct options *line, struct err_info *info);
-/* The same for logs only, and only as far as their account; recording_tell() makes the events. */
+/* The same for logs only, and only as far as their analysis; recording_tell() makes the events. */
 enum err recording_take_logs(struct recording *self, const struct options *line,
                              struct err_info *info);
 enum err recording_tell(struct recording *self);
@@ -274,7 +274,7 @@ void recording_close(struct recording *self);
 enum err recording_load(const struct options *line, struct trace_header *header,
                         struct history *history, struct err_info *info);
 
-struct account_options recording_options(const struct options *line);
+struct analysis_options recording_options(const struct options *line);
 /* The name of operand `number` (from 1): its path, "stdin", or for /dev/fd/63 "pipe2" in *out. */
 const char *recording_name_pipe(const char *path, int number, struct text *out);
 /* Is this a regular file with a trace? */

@@ -1,174 +1,143 @@
-/* What lies between the reigns, and beside them: times without a leader, times with two, and what
- * happened to those who did not lead. */
-#include <stdlib.h>
+/* What follows from the tenures: periods with no leader or with two, and failures of followers. */
+#include "logs/analysis.h"
 
-#include "logs/inquiry.h"
+enum { NOTICEABLE_US = 100000, MARGIN_US = 2000000 };
 
-enum { NOTICEABLE_US = 100000, SPARE_US = 2000000 };
-
-static const struct reign *reigns_end(const struct account *account) {
-    return account->reigns + account->reign_count;
+static const struct tenure *tenures_end(const struct analysis *analysis) {
+    return analysis->tenures.at + analysis->tenures.count;
 }
 
-/* Whose clock its beginning was read off. */
-static uint8_t clock_of_beginning(const struct reign *reign) {
-    return reign->began != NULL ? reign->began->member : reign->member;
+/* The member on whose clock its beginning was measured. */
+static uint8_t beginning_clock(const struct tenure *tenure) {
+    return tenure->began != NULL ? tenure->began->member : tenure->member;
 }
 
-static struct length length_between(const struct inquiry *self, struct span from,
-                                    uint8_t from_clock, struct span until, uint8_t until_clock) {
-    struct length length = { 0 };
-    from = clocks_carry(self, from, from_clock, until_clock, &length.assumed);
-    length.least_us = later(0, until.from_us - from.to_us);
-    length.most_us = later(0, until.to_us - from.from_us);
+static struct duration_range time_between(const struct analyzer *self, struct span from,
+                                          uint8_t from_clock, struct span until,
+                                          uint8_t until_clock) {
+    struct duration_range length = { 0 };
+    from = clocks_convert(self, from, from_clock, until_clock, &length.assumed);
+    length.least_us = time_max(0, until.from_us - from.to_us);
+    length.most_us = time_max(0, until.to_us - from.from_us);
     return length;
 }
 
-/* ---- nobody ---------------------------------------------------------------------------------- */
+/* ---- no leader ------------------------------------------------------------------------------- */
 
-static void add_gap(struct inquiry *self, struct gap gap) {
-    struct account *account = self->account;
+static void add_gap(struct analyzer *self, struct gap gap) {
     if (gap.length.most_us < NOTICEABLE_US) return;
     if (gap.one_side || gap.unsure) gap.length.least_us = 0;
-    struct gap *added = inquiry_add(self, &account->gaps, &account->gap_count, sizeof gap);
-    if (added != NULL) *added = gap;
+    self->no_memory |= !list_add(&self->analysis->gaps, gap);
 }
 
-/* The logs of so many members go on into it. */
-static int count_witnesses(const struct account *account, const struct gap *gap) {
-    int count = 0;
-    for (uint8_t i = 0; i < account->members; i++) {
-        const struct member *member = &account->member[i];
-        const bool dead = i == gap->before->member && gap->before->ending == ENDING_DIED;
-        count += member->has_log && (dead || member->logs.to_us > gap->from.to_us) &&
-                 member->logs.from_us <= gap->from.to_us;
-    }
-    return count;
-}
-
-/* Who logs, in its last part, that it has no leader; all of them if watchers agree. */
-static struct node_set leaderless(const struct account *account, const struct gap *gap,
-                                  int64_t within_us) {
-    const uint32_t trouble = MEANS_STANDS | MEANS(MISSED) | MEANS(LOST) | MEANS(START);
+/* How many members log near the end of the gap that they have no leader; all if watchers agree. */
+static int count_leaderless(const struct analysis *analysis, const struct gap *gap,
+                            int64_t within_us) {
+    const uint32_t trouble = MEANS_CAMPAIGN | MEANS(MISSED) | MEANS(LOST) | MEANS(START);
     struct node_set set = SET_EMPTY;
-    for (const struct entry *e = entries_from(account, gap->from.from_us);
-         e < entries_end(account) && e->at.from_us <= gap->until.to_us; e++) {
-        if (entry_means(e, MEANS(ELECTED))) return set_all(account->members);
+    const struct entry *e = entries_from(analysis, gap->from.from_us);
+    for (; e < entries_end(analysis) && e->at.from_us <= gap->until.to_us; e++) {
+        if (entry_means(e, MEANS(ELECTED))) return analysis->members;
         if (entry_means(e, trouble) && e->last_us >= gap->until.from_us - within_us)
             set = set_with(set, e->member);
         if (entry_means(e, MEANS(FOLLOWER) | MEANS(FOLLOWS)) && gap->after == NULL)
             set = set_without(set, e->member);
     }
-    return set;
+    return set_count(set);
 }
 
-/* If it lasts longer than a failover takes, somebody whose log is missing may have led meanwhile.
- * Terms rule that out, or the logs of all members; but those who only wait for a lock say nothing
- * of who holds it, and nobody knows how many they are. */
-static bool may_hide_a_leader(const struct account *account, const struct gap *gap) {
-    const int64_t failover_us = delay_span(account, &account->system->silence).to_us + SPARE_US;
-    const struct reign *before = gap->before, *after = gap->after;
-    if (after != NULL && after->before) return true;
+/* In a gap longer than a failover, a member whose log is missing may have led.  Consecutive terms
+ * rule that out, and so do the logs of all members.  But members that only wait for a lock do not
+ * log who holds it, and their number is unknown. */
+static bool may_hide_a_leader(const struct analysis *analysis, const struct gap *gap) {
+    const int64_t failover_us = delay_span(analysis, &analysis->system->silence).to_us + MARGIN_US;
+    const struct tenure *before = gap->before, *after = gap->after;
+    if (after != NULL && after->led_before) return true;
     if (after != NULL && gap->length.least_us <= failover_us) return false;
     if (after != NULL && before->term != FACT_NO_TERM && after->term == before->term + 1)
         return false;
-    const int without = set_count(leaderless(account, gap, failover_us));
-    if (account->system->leading != LEADS_BY_MAJORITY) return without < hearing_needs(account);
-    const bool all = count_witnesses(account, gap) >= later(account->members, 3);
-    return !all && (after != NULL || without < hearing_needs(account));
+    const bool too_few = count_leaderless(analysis, gap, failover_us) < quorum_loss(analysis);
+    if (leads_alone(analysis)) return too_few;
+    int witnesses = 0; /* members whose logs reach into the gap */
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        const struct member *member = &analysis->member[i];
+        const bool dead = i == before->member && before->ending == ENDING_DIED;
+        witnesses += member->has_log && member->logs.from_us <= gap->from.to_us &&
+                     (dead || member->logs.to_us > gap->from.to_us);
+    }
+    return (witnesses < analysis->members || witnesses < 3) && (after != NULL || too_few);
 }
 
-static void gap_after(struct inquiry *self, const struct reign *before, const struct reign *after) {
-    const struct account *account = self->account;
-    const struct span end = { account->logs.to_us, account->logs.to_us };
-    struct gap gap = { .from = before->until,
-                       .until = after != NULL ? after->ready : end,
-                       .before = before,
-                       .after = after };
-    const uint8_t clock = after != NULL ? clock_of_beginning(after) : before->clock;
-    const bool alone = account->system->leading != LEADS_BY_MAJORITY;
+/* `after` is NULL at the end of the logs. */
+static void add_gap_between(struct analyzer *self, const struct tenure *before,
+                            const struct tenure *after) {
+    const struct analysis *analysis = self->analysis;
     const bool to_a_rival = before->reason != NULL && entry_means(before->reason, MEANS(RIVAL));
     if (before->ending == ENDING_NONE || before->ending == ENDING_UNKNOWN || to_a_rival) return;
-    if (after != NULL && after->before)
+    struct gap gap = { before->until, span_at(analysis->logs.to_us), .before = before,
+                       .after = after };
+    if (after != NULL) gap.until = after->ready;
+    if (after != NULL && after->led_before)
         gap.until =
-            (struct span){ later(gap.until.from_us, gap.from.from_us), after->began->at.to_us };
-    gap.length = length_between(self, gap.from, before->clock, gap.until, clock);
+            (struct span){ time_max(gap.until.from_us, gap.from.from_us), after->began->at.to_us };
+    const uint8_t clock = after != NULL ? beginning_clock(after) : before->clock;
+    gap.length = time_between(self, gap.from, before->clock, gap.until, clock);
     gap.length.assumed |= before->assumed;
-    if (after != NULL && clock == before->clock && !after->again && !after->hearsay)
+    if (after != NULL && clock == before->clock && !after->resumed && !after->hearsay)
         gap.length.least_us =
-            earlier(gap.length.most_us, later(gap.length.least_us, before->noticed_us));
-    if (account->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
+            time_min(gap.length.most_us, time_max(gap.length.least_us, before->noticed_us));
+    if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
-    const bool may_live = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
-                          (before->hearsay || complains_within_us(account) == TIME_NEVER);
-    gap.one_side = alone && after != NULL && (may_live || before->said.to_us > gap.until.to_us);
-    gap.unsure = may_hide_a_leader(account, &gap);
+    const bool may_run = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
+                         (before->hearsay || notices_within_us(analysis) == TIME_NEVER);
+    gap.one_side = leads_alone(analysis) && after != NULL &&
+                   (may_run || before->claimed.to_us > gap.until.to_us);
+    gap.unsure = may_hide_a_leader(analysis, &gap);
     add_gap(self, gap);
 }
 
-/* Where leaders act alone: those who had lost it had nobody until they had another. */
-static void gaps_of_one_side(struct inquiry *self) {
-    const struct account *account = self->account;
-    const struct reign *after = account->reigns, *last[NODES_MAX] = { NULL };
-    for (size_t i = 0; i < account->absence_count; i++) {
-        const struct absence *absence = &account->absences[i];
-        for (; after < reigns_end(account) && after->from.to_us < absence->from.to_us; after++)
+/* While an isolated leader acts alone, the other members have none until they elect one. */
+static void add_one_sided_gaps(struct analyzer *self) {
+    const struct analysis *analysis = self->analysis;
+    const struct tenure *after = analysis->tenures.at, *last[NODES_MAX] = { NULL };
+    for (size_t i = 0; i < analysis->absences.count; i++) {
+        const struct absence *absence = &analysis->absences.at[i];
+        for (; after < tenures_end(analysis) && after->from.to_us < absence->from.to_us; after++)
             last[after->member] = after;
-        const struct reign *before = last[absence->member];
-        if (absence->kind != ENDING_CUT_OFF || after == reigns_end(account) || before == NULL)
+        const struct tenure *before = last[absence->member];
+        if (absence->kind != ENDING_CUT_OFF || after == tenures_end(analysis) || before == NULL)
             continue;
-        if (before->deserted.to_us == 0 || before->until.to_us <= after->from.from_us) continue;
-        const uint8_t clock = clock_of_beginning(after);
+        if (before->isolated.to_us == 0 || before->until.to_us <= after->from.from_us) continue;
+        const uint8_t clock = beginning_clock(after);
         add_gap(self, (struct gap){ absence->from, after->ready,
-                                    length_between(self, absence->from, clock, after->ready, clock),
+                                    time_between(self, absence->from, clock, after->ready, clock),
                                     before, after, .one_side = true });
     }
 }
 
-/* The logs begin in the middle of an election that no start has brought about. */
-static void gap_at_the_beginning(struct inquiry *self) {
-    const struct account *account = self->account;
-    const struct reign *after = account->reign_count > 0 ? account->reigns : NULL;
-    const struct span end = { account->logs.to_us, account->logs.to_us };
-    const struct span until = after != NULL ? after->ready : end;
-    for (const struct entry *e = account->entries; e < entries_end(account); e++) {
+/* The logs may begin in the middle of an election that was not caused by a start. */
+static void add_opening_gap(struct analyzer *self) {
+    const struct analysis *analysis = self->analysis;
+    const struct tenure *after = analysis->tenures.count > 0 ? analysis->tenures.at : NULL;
+    const struct span until = after != NULL ? after->ready : span_at(analysis->logs.to_us);
+    for (const struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
         if (entry_means(e, MEANS(START)) || e->at.to_us > until.from_us) return;
-        if (!entry_means(e, MEANS_STANDS | MEANS(HANDED))) continue;
-        const uint8_t clock = after != NULL ? clock_of_beginning(after) : e->member;
+        if (!entry_means(e, MEANS_CAMPAIGN | MEANS(HANDED))) continue;
+        const uint8_t clock = after != NULL ? beginning_clock(after) : e->member;
         add_gap(self,
-                (struct gap){ e->at, until, length_between(self, e->at, e->member, until, clock),
+                (struct gap){ e->at, until, time_between(self, e->at, e->member, until, clock),
                               .after = after });
         return;
     }
 }
 
-static int gaps_by_time(const void *left, const void *right) {
-    const struct gap *a = left, *b = right;
-    const int from = compare(a->from.to_us, b->from.to_us);
-    return from != 0 ? from : compare(a->until.to_us, b->until.to_us);
-}
+/* ---- two leaders ----------------------------------------------------------------------------- */
 
-static void find_gaps(struct inquiry *self) {
-    struct account *account = self->account;
-    const struct reign *last = NULL; /* that acts for longest */
-    gap_at_the_beginning(self);
-    for (const struct reign *reign = account->reigns; reign < reigns_end(account); reign++) {
-        if (last != NULL && reign->ready.to_us > last->until.from_us) gap_after(self, last, reign);
-        if (last == NULL || span_middle(reign->until) >= span_middle(last->until)) last = reign;
-    }
-    if (last != NULL) gap_after(self, last, NULL);
-    gaps_of_one_side(self);
-    if (account->gap_count > 0)
-        qsort(account->gaps, account->gap_count, sizeof *account->gaps, gaps_by_time);
-}
-
-/* ---- two ------------------------------------------------------------------------------------- */
-
-/* One of them has heard the other while it led itself. */
-static bool have_met(const struct account *account, const struct overlap *overlap) {
-    const struct entry *e =
-        entries_from(account, overlap->from.to_us + (overlap->newer->before ? -US_PER_S : 0));
-    for (; e < entries_end(account) && e->at.from_us <= overlap->until.to_us; e++) {
+/* Did one of them hear the other while it was leading itself? */
+static bool have_met(const struct analysis *analysis, const struct overlap *overlap) {
+    const int64_t from_us = overlap->from.to_us - (overlap->newer->led_before ? US_PER_S : 0);
+    const struct entry *e = entries_from(analysis, from_us);
+    for (; e < entries_end(analysis) && e->at.from_us <= overlap->until.to_us; e++) {
         const bool theirs =
             e->member == overlap->older->member || e->member == overlap->newer->member;
         if (theirs && entry_means(e, MEANS(RIVAL)) && entry_means(e, MEANS(LEADS))) return true;
@@ -176,128 +145,113 @@ static bool have_met(const struct account *account, const struct overlap *overla
     return false;
 }
 
-/* Until then it has surely taken itself for the leader: its own log goes on so far. */
-static int64_t vouched_us(const struct account *account, const struct reign *reign) {
-    if (reign->quit != NULL && !entry_means(reign->quit, MEANS(START))) return reign->said.from_us;
-    const struct member *member = &account->member[reign->member];
-    if (member_next_us(member, reign->said.from_us) != TIME_NEVER ||
-        (reign->deserted.to_us == 0 && !reign->before))
-        return reign->said.from_us;
-    return later(reign->from.from_us, member_last_us(member, reign->said.from_us));
+/* Until when it certainly believed that it led, as far as its own log reaches. */
+static int64_t surely_claimed_us(const struct analysis *analysis, const struct tenure *tenure) {
+    const struct member *member = &analysis->member[tenure->member];
+    const int64_t claimed_us = tenure->claimed.from_us;
+    if (tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START))) return claimed_us;
+    if (member_next_us(member, claimed_us) != TIME_NEVER) return claimed_us;
+    if (tenure->isolated.to_us == 0 && !tenure->led_before) return claimed_us;
+    return time_max(tenure->from.from_us, member_last_us(member, claimed_us));
 }
 
-static void overlap_of(struct inquiry *self, const struct reign *older, const struct reign *newer) {
-    struct account *account = self->account;
-    const struct reign *first = older->said.to_us <= newer->said.to_us ? older : newer; /* to end */
-    const bool by_its_word = first->quit != NULL && first->said.from_us == first->quit->at.from_us;
-    struct overlap overlap = {
-        .older = older, .newer = newer, .from = newer->from, .until = first->said
-    };
-    overlap.until.from_us = earlier(vouched_us(account, older), vouched_us(account, newer));
-    overlap.length = length_between(self, overlap.from, clock_of_beginning(newer), overlap.until,
-                                    by_its_word ? first->quit->member : first->clock);
-    /* the coarse stamps of a hand-over show no overlap, nor does the span in which one died */
-    const bool goes_on =
-        older->said.to_us > older->until.to_us ||
-        (older->until.from_us > newer->from.to_us && account->system->leading != LEADS_BY_MAJORITY);
-    const bool may_be = goes_on && first->said.to_us - newer->from.to_us >= US_PER_S;
-    if (overlap.length.least_us < NOTICEABLE_US && !may_be && !have_met(account, &overlap)) return;
-    overlap.can_have_acted =
-        account->system->leading != LEADS_BY_MAJORITY &&
-        (older->until.to_us > newer->from.from_us || older->said.from_us < newer->from.to_us);
-    overlap.proven = overlap.can_have_acted && overlap.length.least_us >= NOTICEABLE_US &&
-                     by_its_word && !older->hearsay && !newer->hearsay &&
-                     (!overlap.length.assumed || have_met(account, &overlap));
-    struct overlap *added =
-        inquiry_add(self, &account->overlaps, &account->overlap_count, sizeof overlap);
-    if (added != NULL) *added = overlap;
+static void add_overlap(struct analyzer *self, const struct tenure *older,
+                        const struct tenure *newer) {
+    struct analysis *analysis = self->analysis;
+    const struct tenure *ends = older->claimed.to_us <= newer->claimed.to_us ? older : newer;
+    const bool logged = ends->quit != NULL && ends->claimed.from_us == ends->quit->at.from_us;
+    struct overlap overlap = { older, newer, .from = newer->from, .until = ends->claimed };
+    overlap.until.from_us =
+        time_min(surely_claimed_us(analysis, older), surely_claimed_us(analysis, newer));
+    overlap.length = time_between(self, overlap.from, beginning_clock(newer), overlap.until,
+                                  logged ? ends->quit->member : ends->clock);
+    /* neither the coarse stamps of a handover nor the uncertain time of a death is an overlap */
+    const bool lingers = older->claimed.to_us > older->until.to_us ||
+                         (older->until.from_us > newer->from.to_us && leads_alone(analysis));
+    const bool possible = lingers && ends->claimed.to_us - newer->from.to_us >= US_PER_S;
+    const bool certain = overlap.length.least_us >= NOTICEABLE_US;
+    if (!certain && !possible && !have_met(analysis, &overlap)) return;
+    overlap.can_have_acted = leads_alone(analysis) && (older->until.to_us > newer->from.from_us ||
+                                                       older->claimed.from_us < newer->from.to_us);
+    overlap.proven = overlap.can_have_acted && certain && logged && !older->hearsay &&
+                     !newer->hearsay && (!overlap.length.assumed || have_met(analysis, &overlap));
+    self->no_memory |= !list_add(&analysis->overlaps, overlap);
 }
 
-static void find_overlaps(struct inquiry *self) {
-    const struct account *account = self->account;
-    const struct reign *last[NODES_MAX] = { NULL };
-    for (const struct reign *reign = account->reigns; reign < reigns_end(account); reign++) {
-        for (uint8_t i = 0; i < account->members; i++) {
-            if (i != reign->member && last[i] != NULL && last[i]->said.to_us >= reign->from.to_us)
-                overlap_of(self, last[i], reign);
-        }
-        last[reign->member] = reign;
-    }
-}
+/* ---- failures of followers ------------------------------------------------------------------- */
 
-/* ---- those who did not lead ------------------------------------------------------------------ */
-
-struct life {
-    const struct entry *last;   /* its last line on what it does */
-    const struct entry *missed; /* the first since then in which another misses it */
-    const struct entry *stands; /* the first of its candidacies while another leads */
-    uint32_t tries;
-    bool ends;                 /* it has said so */
-    const struct reign *reign; /* its last */
+/* What the lines so far say about one member. */
+struct follower {
+    const struct entry *last;     /* its last line on its role */
+    const struct entry *missed;   /* the first line since then in which another member misses it */
+    const struct entry *campaign; /* its first candidacy while another member leads */
+    uint32_t tries;               /* the number of such candidacies */
+    bool stops;                   /* it has logged a shutdown */
+    const struct tenure *tenure;  /* its last one */
 };
 
-/* It starts, and has not said that it ends. */
-static void on_start(struct inquiry *self, const struct life *life, const struct entry *start) {
-    const struct member *member = &self->account->member[start->member];
-    if (life->last == NULL || life->ends || entry_means(life->last, MEANS(START))) return;
-    if (life->reign != NULL && life->reign->ending == ENDING_DIED &&
-        life->reign->until.to_us + US_PER_S >= life->last->at.from_us)
+/* A start without a shutdown before it means that the member died. */
+static void on_start(struct analyzer *self, const struct follower *f, const struct entry *start) {
+    if (f->last == NULL || f->stops || entry_means(f->last, MEANS(START))) return;
+    if (f->tenure != NULL && f->tenure->ending == ENDING_DIED &&
+        f->tenure->until.to_us + US_PER_S >= f->last->at.from_us)
         return;
-    struct span from = member_pause_before(member, start);
-    const struct entry *sign = start;
-    if (life->missed != NULL && life->missed->at.to_us >= from.from_us) {
-        sign = life->missed;
-        from.to_us = earlier(from.to_us, sign->at.to_us);
-        if (entry_means(sign, MEANS(GONE)))
-            from.from_us = later(from.from_us, sign->at.from_us - NOTICEABLE_US);
+    struct span from = member_downtime(&self->analysis->member[start->member], start);
+    const struct entry *line = start;
+    if (f->missed != NULL && f->missed->at.to_us >= from.from_us) {
+        line = f->missed;
+        from.to_us = time_min(from.to_us, line->at.to_us);
+        if (entry_means(line, MEANS(GONE)))
+            from.from_us = time_max(from.from_us, line->at.from_us - NOTICEABLE_US);
     }
-    from.from_us = earlier(from.from_us, from.to_us);
-    absence_add(self,
-                (struct absence){ start->member, ENDING_DIED, from, start->at.from_us, sign });
+    from.from_us = time_min(from.from_us, from.to_us);
+    const struct absence absence = { start->member, ENDING_DIED, from, start->at.from_us, line };
+    self->no_memory |= !list_add(&self->analysis->absences, absence);
 }
 
-/* It has stood again and again beside a leader that the others have kept. */
-static void on_found(struct inquiry *self, struct life *life, int64_t until_us) {
-    const struct account *account = self->account;
-    const struct entry *stands = life->stands;
+/* A member that campaigned repeatedly while the others kept their leader was cut off. */
+static void end_campaign(struct analyzer *self, struct follower *f, int64_t until_us) {
+    struct analysis *analysis = self->analysis;
+    const struct entry *first = f->tries > 1 ? f->campaign : NULL;
+    f->campaign = NULL;
+    f->tries = 0;
+    if (first == NULL) return;
+    if (f->tenure != NULL && f->tenure->ending == ENDING_CUT_OFF &&
+        first->at.from_us - f->tenure->claimed.to_us < suspicion_lasts_us(analysis))
+        return; /* known from its tenure */
+    const struct span delay = delay_span(analysis, &analysis->system->silence);
+    const struct span from = { first->at.from_us - delay.to_us, first->at.to_us - delay.from_us };
+    const struct absence absence = { first->member, ENDING_CUT_OFF, from, until_us, first };
+    self->no_memory |= !list_add(&analysis->absences, absence);
+}
+
+/* `current` is the last tenure of any member that began before this line, or NULL. */
+static void on_own_line(struct analyzer *self, struct follower *f, const struct entry *e,
+                        const struct tenure *current) {
+    const uint32_t in_contact = MEANS(FOLLOWS) | MEANS(LEADER) | MEANS(HEARS) | MEANS(COPIES) |
+                                MEANS(START) | MEANS(FOLLOWER);
+    const struct span paused = { e->at.from_us - e->fact->long_us, e->at.to_us - e->fact->long_us };
     const bool was_leader =
-        life->reign != NULL && stands != NULL && life->reign->ending == ENDING_CUT_OFF &&
-        stands->at.from_us - life->reign->said.to_us < complaint_lasts_us(account);
-    if (stands != NULL && life->tries > 1 && !was_leader) {
-        const struct span delay = delay_span(account, &account->system->silence);
-        const struct span from = { stands->at.from_us - delay.to_us,
-                                   stands->at.to_us - delay.from_us };
-        absence_add(self,
-                    (struct absence){ stands->member, ENDING_CUT_OFF, from, until_us, stands });
+        f->tenure != NULL && f->tenure->until.to_us + US_PER_S >= paused.from_us;
+    const bool has_leader = current != NULL && current->member != e->member &&
+                            current->ready.to_us < e->at.from_us &&
+                            e->at.to_us < current->until.from_us;
+    if (entry_means(e, MEANS(START))) on_start(self, f, e);
+    if (entry_means(e, MEANS(WOKE)) && e->fact->long_us >= US_PER_S && !was_leader) {
+        const struct absence absence = { e->member, ENDING_PAUSED, paused, e->at.from_us, e };
+        self->no_memory |= !list_add(&self->analysis->absences, absence);
     }
-    life->stands = NULL;
-    life->tries = 0;
-}
-
-static void take_own_line(struct inquiry *self, struct life *life, const struct entry *e,
-                          const struct reign *reign) {
-    const bool led = reign != NULL && reign->member != e->member &&
-                     reign->ready.to_us < e->at.from_us && e->at.to_us < reign->until.from_us;
-    const bool leads = life->reign != NULL &&
-                       life->reign->until.to_us + US_PER_S >= e->at.from_us - e->fact->long_us;
-    if (entry_means(e, MEANS(START))) on_start(self, life, e);
-    if (entry_means(e, MEANS(WOKE)) && e->fact->long_us >= US_PER_S && !leads) {
-        const struct span from = { e->at.from_us - e->fact->long_us,
-                                   e->at.to_us - e->fact->long_us };
-        absence_add(self, (struct absence){ e->member, ENDING_PAUSED, from, e->at.from_us, e });
-    }
-    if (entry_means(e, MEANS_STANDS) && led) {
-        if (life->stands == NULL) life->stands = e;
-        life->tries += e->fact->times;
-    } else if (entry_means(e, MEANS(FOLLOWS) | MEANS(LEADER) | MEANS(HEARS) | MEANS(COPIES) |
-                                  MEANS(START) | MEANS(FOLLOWER))) {
-        on_found(self, life, e->at.from_us);
+    if (entry_means(e, MEANS_CAMPAIGN) && has_leader) {
+        if (f->campaign == NULL) f->campaign = e;
+        f->tries += e->fact->times;
+    } else if (entry_means(e, in_contact)) {
+        end_campaign(self, f, e->at.from_us);
     }
     if (entry_means(e, MEANS(START) | MEANS(STOP) | MEANS(STOPPING)))
-        life->ends = !entry_means(e, MEANS(START));
+        f->stops = !entry_means(e, MEANS(START));
     if (!entry_means(e, MEANS_ROLE | MEANS(START))) return;
-    life->last = e;
-    life->missed = NULL;
+    f->last = e;
+    f->missed = NULL;
 }
 
 static int absences_by_time(const void *left, const void *right) {
@@ -306,27 +260,46 @@ static int absences_by_time(const void *left, const void *right) {
     return from != 0 ? from : compare(a->member, b->member);
 }
 
-static void find_absences(struct inquiry *self) {
-    struct account *account = self->account;
-    struct life life[NODES_MAX] = { { 0 } };
-    const struct reign *next = account->reigns, *reign = NULL;
-    for (const struct entry *e = account->entries; e < entries_end(account); e++) {
-        for (; next < reigns_end(account) && next->from.to_us < e->at.from_us; next++)
-            life[next->member].reign = reign = next;
-        if (!e->watcher) take_own_line(self, &life[e->member], e, reign);
+static void find_absences(struct analyzer *self) {
+    struct analysis *analysis = self->analysis;
+    struct follower all[NODES_MAX] = { { 0 } };
+    const struct tenure *next = analysis->tenures.at, *current = NULL;
+    for (const struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
+        for (; next < tenures_end(analysis) && next->from.to_us < e->at.from_us; next++)
+            all[next->member].tenure = current = next;
+        if (!e->watcher) on_own_line(self, &all[e->member], e, current);
         if (e->who == NODE_NONE || entry_is_of(e, e->who)) continue;
-        if (entry_hears(e, e->who)) life[e->who].missed = NULL;
-        else if (entry_means(e, MEANS(GONE) | MEANS(MISSED)) && life[e->who].missed == NULL)
-            life[e->who].missed = e;
+        if (entry_hears(e, e->who)) all[e->who].missed = NULL;
+        else if (entry_means(e, MEANS(GONE) | MEANS(MISSED)) && all[e->who].missed == NULL)
+            all[e->who].missed = e;
     }
-    for (uint8_t i = 0; i < account->members; i++) on_found(self, &life[i], TIME_NEVER);
-    if (account->absence_count > 0)
-        qsort(account->absences, account->absence_count, sizeof *account->absences,
-              absences_by_time);
+    for (uint8_t i = 0; i < analysis->members; i++) end_campaign(self, &all[i], TIME_NEVER);
+    qsort(analysis->absences.at, analysis->absences.count, sizeof(struct absence),
+          absences_by_time);
 }
 
-void gaps_find(struct inquiry *self) {
+static int gaps_by_time(const void *left, const void *right) {
+    const struct gap *a = left, *b = right;
+    const int from = compare(a->from.to_us, b->from.to_us);
+    return from != 0 ? from : compare(a->until.to_us, b->until.to_us);
+}
+
+void gaps_find(struct analyzer *self) {
+    struct analysis *analysis = self->analysis;
+    const struct tenure *latest = NULL, *last[NODES_MAX] = { NULL }; /* latest: ends last so far */
     find_absences(self);
-    find_gaps(self);
-    find_overlaps(self);
+    add_opening_gap(self);
+    for (const struct tenure *t = analysis->tenures.at; t < tenures_end(analysis); t++) {
+        if (latest != NULL && t->ready.to_us > latest->until.from_us)
+            add_gap_between(self, latest, t);
+        if (latest == NULL || span_middle(t->until) >= span_middle(latest->until)) latest = t;
+        for (uint8_t i = 0; i < analysis->members; i++) {
+            if (i != t->member && last[i] != NULL && last[i]->claimed.to_us >= t->from.to_us)
+                add_overlap(self, last[i], t);
+        }
+        last[t->member] = t;
+    }
+    if (latest != NULL) add_gap_between(self, latest, NULL);
+    add_one_sided_gaps(self);
+    qsort(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap), gaps_by_time);
 }

@@ -68,12 +68,7 @@ char *pool_copy(struct pool *self, struct piece text);
 const char *pool_name(struct pool *self, struct piece text);
 void pool_free(struct pool *self);
 
-/* A growable array; zeroed, it is empty.  Its owner frees `at`. */
-#define LIST(type)                                                                                 \
-    struct {                                                                                       \
-        type *at;                                                                                  \
-        size_t count, capacity;                                                                    \
-    }
+/* Operations on a LIST of logs.h. */
 /* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
 /* Makes room for one more.  False: no memory; the list is unchanged. */
 #define list_grow(list)                                                                            \

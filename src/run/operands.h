@@ -13,7 +13,7 @@ enum content {
 /* Opens the file and looks at two lines, as the first may be damaged.  The caller closes it. */
 enum err operands_peek(struct lines *file, const char *path, enum content *out,
                        struct err_info *info);
-/* Finds an operand that is a trace (*trace), or else reads all as logs and opens their account.
+/* Finds an operand that is a trace (*trace), or else reads all as logs and opens their analysis.
  *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
 enum err operands_read(struct recording *self, const struct options *line, bool empty_is_trace,
                        const char **trace, struct err_info *info);

@@ -42,7 +42,7 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
     writer_literal(out, key, digits.at, NULL);
 }
 
-static void put_length(struct writer *out, struct length length) {
+static void put_length(struct writer *out, struct duration_range length) {
     put_seconds(out, "least_s", length.least_us);
     put_seconds(out, "most_s", length.most_us + US_PER_MS - 1);
     writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
@@ -57,31 +57,31 @@ static void put_line(struct writer *out, const char *key, const struct entry *en
     writer_end(out);
 }
 
-static void put_leaders(struct writer *out, const struct account *account) {
+static void put_leaders(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "leaders", '[');
-    for (size_t i = 0; i < account->reign_count; i++) {
-        const struct reign *reign = &account->reigns[i];
+    for (size_t i = 0; i < analysis->tenures.count; i++) {
+        const struct tenure *tenure = &analysis->tenures.at[i];
         writer_begin(out, NULL, '{');
-        writer_put(out, "node", account->member[reign->member].name);
-        if (reign->term != FACT_NO_TERM) writer_put(out, "term", reign->term);
-        put_from_until(out, reign->from, reign->until);
-        put_time(out, "said_until", reign->said.to_us);
-        writer_put(out, "ended", ending_name(reign->ending));
-        writer_bool(out, "inferred", ending_is_inferred(reign->ending), NULL);
-        writer_bool(out, "led_before", reign->before, NULL);
-        writer_bool(out, "went_on", reign->again, NULL);
-        writer_bool(out, "hearsay", reign->hearsay, NULL);
-        put_line(out, "first_line", reign->began);
-        put_line(out, "last_line", reign->ended);
+        writer_put(out, "node", analysis->member[tenure->member].name);
+        if (tenure->term != FACT_NO_TERM) writer_put(out, "term", tenure->term);
+        put_from_until(out, tenure->from, tenure->until);
+        put_time(out, "said_until", tenure->claimed.to_us);
+        writer_put(out, "ended", ending_table[tenure->ending].name);
+        writer_bool(out, "inferred", ending_table[tenure->ending].inferred, NULL);
+        writer_bool(out, "led_before", tenure->led_before, NULL);
+        writer_bool(out, "went_on", tenure->resumed, NULL);
+        writer_bool(out, "hearsay", tenure->hearsay, NULL);
+        put_line(out, "first_line", tenure->began);
+        put_line(out, "last_line", tenure->ended);
         writer_end(out);
     }
     writer_end(out);
 }
 
-static void put_outages(struct writer *out, const struct account *account) {
+static void put_outages(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "outages", '[');
-    for (size_t i = 0; i < account->gap_count; i++) {
-        const struct gap *gap = &account->gaps[i];
+    for (size_t i = 0; i < analysis->gaps.count; i++) {
+        const struct gap *gap = &analysis->gaps.at[i];
         writer_begin(out, NULL, '{');
         put_from_until(out, gap->from, gap->until);
         put_length(out, gap->length);
@@ -92,14 +92,14 @@ static void put_outages(struct writer *out, const struct account *account) {
     writer_end(out);
 }
 
-static void put_two_leaders(struct writer *out, const struct account *account) {
+static void put_two_leaders(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "two_leaders", '[');
-    for (size_t i = 0; i < account->overlap_count; i++) {
-        const struct overlap *overlap = &account->overlaps[i];
+    for (size_t i = 0; i < analysis->overlaps.count; i++) {
+        const struct overlap *overlap = &analysis->overlaps.at[i];
         writer_begin(out, NULL, '{');
         writer_begin(out, "nodes", '[');
-        writer_put(out, NULL, account->member[overlap->older->member].name);
-        writer_put(out, NULL, account->member[overlap->newer->member].name);
+        writer_put(out, NULL, analysis->member[overlap->older->member].name);
+        writer_put(out, NULL, analysis->member[overlap->newer->member].name);
         writer_end(out);
         put_from_until(out, overlap->from, overlap->until);
         put_length(out, overlap->length);
@@ -111,10 +111,10 @@ static void put_two_leaders(struct writer *out, const struct account *account) {
 }
 
 /* A clock of which nothing is known gets no number. */
-static void put_clocks(struct writer *out, const struct account *account) {
+static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "clocks", '[');
-    for (const struct member *member = account->member; member < account->member + account->members;
-         member++) {
+    for (const struct member *member = analysis->member;
+         member < analysis->member + analysis->members; member++) {
         if (!member->has_log || member_within_us(member) == TIME_NEVER) continue;
         writer_begin(out, NULL, '{');
         writer_put(out, "node", member->name);
@@ -128,53 +128,53 @@ static void put_clocks(struct writer *out, const struct account *account) {
     }
     writer_end(out);
     writer_begin(out, "clocks_unknown", '[');
-    for (const struct member *member = account->member; member < account->member + account->members;
-         member++) {
+    for (const struct member *member = analysis->member;
+         member < analysis->member + analysis->members; member++) {
         if (member->has_log && member_within_us(member) == TIME_NEVER)
             writer_put(out, NULL, member->name);
     }
     writer_end(out);
-    writer_bool(out, "assumes_clocks_agree", account_assumes_clocks(account), NULL);
+    writer_bool(out, "assumes_clocks_agree", analysis_assumes_clocks(analysis), NULL);
 }
 
 /* Takes the lines of the story. */
 struct line_writer {
-    struct listener listener; /* first, so that put_story_line() finds the rest */
+    struct line_sink sink; /* first, so that put_story_line() finds the rest */
     struct writer writer;
 };
 
-static void put_story_line(struct listener *listener, const char *line) {
-    writer_show(&((struct line_writer *)listener)->writer, NULL, line, "%s\n");
+static void put_story_line(struct line_sink *sink, const char *line) {
+    writer_show(&((struct line_writer *)sink)->writer, NULL, line, "%s\n");
 }
 
 /* The text has only the story and its limits. */
-static void put_account(const struct account *account, const struct options *options) {
+static void put_analysis(const struct analysis *analysis, const struct options *options) {
     struct line_writer lines = { { put_story_line },
                                  { .out = stdout, .json = options_json(options) } };
     struct writer *out = &lines.writer;
     writer_begin(out, NULL, '{');
-    writer_put(out, "system", account->system->name);
-    writer_put(out, "group", account->group);
-    put_time(out, "from", account->logs.from_us);
-    put_time(out, "until", account->logs.to_us);
-    writer_bool(out, "zone_known", account->zoned, NULL);
-    writer_bool(out, "year_known", account->dated, NULL);
-    put_leaders(out, account);
-    put_outages(out, account);
-    put_two_leaders(out, account);
-    put_clocks(out, account);
+    writer_put(out, "system", analysis->system->name);
+    writer_put(out, "group", analysis->group);
+    put_time(out, "from", analysis->logs.from_us);
+    put_time(out, "until", analysis->logs.to_us);
+    writer_bool(out, "zone_known", analysis->zoned, NULL);
+    writer_bool(out, "year_known", analysis->dated, NULL);
+    put_leaders(out, analysis);
+    put_outages(out, analysis);
+    put_two_leaders(out, analysis);
+    put_clocks(out, analysis);
     writer_begin(out, "lines", '{');
-    writer_put(out, "read", account->facts->lines);
-    writer_put(out, "understood", account_lines(account));
-    writer_put(out, "without_time", account->facts->unstamped);
-    writer_put(out, "damaged", account->facts->damaged);
+    writer_put(out, "read", analysis->facts->lines);
+    writer_put(out, "understood", analysis_lines(analysis));
+    writer_put(out, "without_time", analysis->facts->unstamped);
+    writer_put(out, "damaged", analysis->facts->damaged);
     writer_end(out);
     writer_begin(out, "story", '[');
-    account_tell(account, options_has(options, "all"), &lines.listener);
+    analysis_report(analysis, options_has(options, "all"), &lines.sink);
     writer_end(out);
     writer_text(out, "\n");
     writer_begin(out, "limits", '[');
-    account_tell_limits(account, &lines.listener);
+    analysis_report_limits(analysis, &lines.sink);
     writer_end(out);
     writer_end(out);
 }
@@ -217,7 +217,7 @@ static int outage_main(const struct options *options) {
     enum err err = recording_take_logs(&recording, options, &info);
     if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
-        put_account(recording.account, options);
+        put_analysis(recording.analysis, options);
     recording_close(&recording);
     return setup_fail(err, &info);
 }

@@ -13,17 +13,17 @@ enum {
 /* Times are on the logs' clock, since 1970, unless they are called real. */
 struct follow {
     struct log_reader *reader;
-    struct account_options options;
+    struct analysis_options options;
     struct feeds feeds;
     int64_t ended_us[FEEDS_MAX]; /* 0: not yet */
     bool waits;                  /* no line is about an election yet … */
-    struct err_info why;         /* … and the account's message for that */
+    struct err_info why;         /* … and the error message for that */
     int64_t newest_us;           /* of all lines */
     int64_t ahead_us;            /* the logs' clock minus real time */
     int64_t renewed_real_us, due_real_us;
     /* ---- the current recording */
-    struct account account;
-    struct account shown; /* a shallow copy, with silent members added */
+    struct analysis analysis;
+    struct analysis shown; /* a shallow copy, with silent members added */
     struct log_recording recording;
     struct {
         int64_t ends_us; /* when its last feed ended; TIME_NEVER */
@@ -49,16 +49,16 @@ int64_t follow_now_us(const struct follow *self) {
 
 /* ---- members --------------------------------------------------------------------------------- */
 
-static uint8_t find_member(const struct account *account, const char *name) {
-    for (uint8_t i = 0; i < account->members; i++) {
-        if (text_equal(account->member[i].name, name)) return i;
+static uint8_t find_member(const struct analysis *analysis, const char *name) {
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        if (text_equal(analysis->member[i].name, name)) return i;
     }
     return NODE_NONE;
 }
 
-static void add_member(struct account *account, const char *name, bool has_log) {
-    if (account->members == NODES_MAX || find_member(account, name) != NODE_NONE) return;
-    struct member *member = &account->member[account->members++];
+static void add_member(struct analysis *analysis, const char *name, bool has_log) {
+    if (analysis->members == NODES_MAX || find_member(analysis, name) != NODE_NONE) return;
+    struct member *member = &analysis->member[analysis->members++];
     *member = (struct member){ .has_log = has_log };
     text_copy(member->name, sizeof member->name, name);
 }
@@ -66,14 +66,14 @@ static void add_member(struct account *account, const char *name, bool has_log) 
 /* Until a line is about an election, show only who is logging and when. */
 static void wait_for_election(struct follow *self, const struct facts *facts) {
     static const struct log_system unknown = { .term = "term" };
-    struct account *shown = &self->shown;
+    struct analysis *shown = &self->shown;
     const int64_t day_us = clock_of_day_us();
-    *shown = (struct account){ .facts = facts,
-                               .system = &unknown,
-                               .group = "",
-                               .zoned = true,
-                               .dated = true,
-                               .logs = { day_us, day_us } };
+    *shown = (struct analysis){ .facts = facts,
+                                .system = &unknown,
+                                .group = "",
+                                .zoned = true,
+                                .dated = true,
+                                .logs = { day_us, day_us } };
     for (size_t i = 0; i < facts->log_count; i++) {
         const struct log *log = &facts->logs[i];
         const int64_t from_us = log->spans[0].from_us,
@@ -113,8 +113,8 @@ static void find_ends(struct follow *self) {
         if (feed->ended && self->ended_us[i] <= self->shown.logs.from_us)
             self->ended_us[i] = now_us(self);
         const int64_t ends_us = feed->ended ? self->ended_us[i] : TIME_NEVER;
-        for (size_t k = 0; k < self->shown.entry_count; k++) {
-            const struct entry *entry = &self->shown.entries[k];
+        for (size_t k = 0; k < self->shown.entries.count; k++) {
+            const struct entry *entry = &self->shown.entries.at[k];
             int64_t *member_us = &self->member[entry->member].ends_us;
             if (text_equal(entry->log->path, feed->path))
                 *member_us = time_max(*member_us, ends_us);
@@ -133,16 +133,17 @@ static enum err make_recording(struct follow *self) {
     self->feeds.news = self->has_event = self->over = false;
     self->added = self->seq = 0;
     log_recording_close(&self->recording);
-    account_close(&self->account);
-    memset(&self->account, 0, sizeof self->account);
+    analysis_close(&self->analysis);
+    memset(&self->analysis, 0, sizeof self->analysis);
     const struct facts *facts = log_reader_facts(self->reader);
     if (facts == NULL) return ERR_NO_MEMORY;
     enum err err = ERR_TRACE;
-    if (facts->log_count > 0) err = account_open(&self->account, facts, &self->options, &self->why);
+    if (facts->log_count > 0)
+        err = analysis_open(&self->analysis, facts, &self->options, &self->why);
     if (err == ERR_NO_MEMORY) return err;
     self->waits = err != ERR_NONE;
     if (self->waits) wait_for_election(self, facts);
-    else self->shown = self->account;
+    else self->shown = self->analysis;
     add_silent(self, facts);
 
     /* The clock runs on from the newest line.  If stamps have zone and year, it is never behind the
@@ -155,7 +156,7 @@ static enum err make_recording(struct follow *self) {
     self->newest_us = newest_us;
 
     find_ends(self);
-    if (log_recording_open_live(&self->recording, &self->shown) != ERR_NONE) return ERR_NO_MEMORY;
+    if (log_recording_open(&self->recording, &self->shown, true) != ERR_NONE) return ERR_NO_MEMORY;
     text_copy(self->recording.header.program, sizeof self->recording.header.program,
               program_version);
     return ERR_NONE;
@@ -274,7 +275,7 @@ bool follow_say(const struct follow *self, uint8_t selected, struct text *out) {
 void follow_close(struct follow *self) {
     feeds_close(&self->feeds);
     log_recording_close(&self->recording);
-    account_close(&self->account);
+    analysis_close(&self->analysis);
     log_reader_close(self->reader);
     free(self);
 }

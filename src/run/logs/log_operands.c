@@ -44,10 +44,10 @@ static enum err read_log(struct recording *self, const struct options *line, int
     return err;
 }
 
-struct account_options recording_options(const struct options *line) {
-    return (struct account_options){ .system = options_text(line, "system"),
-                                     .group = options_text(line, "group"),
-                                     .timeout_us = options_us(line, "timeout", 0) };
+struct analysis_options recording_options(const struct options *line) {
+    return (struct analysis_options){ .system = options_text(line, "system"),
+                                      .group = options_text(line, "group"),
+                                      .timeout_us = options_us(line, "timeout", 0) };
 }
 
 enum err operands_read_logs(struct recording *self, const struct options *line, const char **trace,
@@ -63,11 +63,11 @@ enum err operands_read_logs(struct recording *self, const struct options *line, 
     if (line->operand_count > 1) text_addf(&name, " and %d more", line->operand_count - 1);
     self->lines.path = self->name;
 
-    const struct account_options options = recording_options(line);
+    const struct analysis_options options = recording_options(line);
     const struct facts *facts = log_reader_facts(self->reader);
-    self->account = calloc(1, sizeof *self->account);
-    if (facts == NULL || self->account == NULL) return ERR_NO_MEMORY;
-    return account_open(self->account, facts, &options, info);
+    self->analysis = calloc(1, sizeof *self->analysis);
+    if (facts == NULL || self->analysis == NULL) return ERR_NO_MEMORY;
+    return analysis_open(self->analysis, facts, &options, info);
 }
 
 enum err recording_take_logs(struct recording *self, const struct options *line,
@@ -85,7 +85,7 @@ enum err recording_take_logs(struct recording *self, const struct options *line,
 
 enum err recording_tell(struct recording *self) {
     self->told = calloc(1, sizeof *self->told);
-    if (self->told == NULL || log_recording_open(self->told, self->account) != ERR_NONE)
+    if (self->told == NULL || log_recording_open(self->told, self->analysis, false) != ERR_NONE)
         return ERR_NO_MEMORY;
     self->header = self->told->header;
     text_copy(self->header.program, sizeof self->header.program, program_version);
@@ -101,11 +101,11 @@ bool operands_next_logged(struct recording *self, struct event *out) {
 
 void operands_close_logs(struct recording *self) {
     if (self->told != NULL) log_recording_close(self->told);
-    if (self->account != NULL) account_close(self->account);
+    if (self->analysis != NULL) analysis_close(self->analysis);
     free(self->told);
-    free(self->account);
+    free(self->analysis);
     log_reader_close(self->reader);
     self->told = NULL;
-    self->account = NULL;
+    self->analysis = NULL;
     self->reader = NULL;
 }

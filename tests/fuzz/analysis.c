@@ -1,5 +1,5 @@
-/* tests/fuzz/account.c - any bytes as the logs of up to four members: whatever they say, in
- * whatever order and by whatever clocks, the account keeps the promises of logs/account.c.
+/* tests/fuzz/analysis.c - any bytes as the logs of up to four members: whatever they say, in
+ * whatever order and by whatever clocks, the analysis keeps the promises of logs/analysis.c.
  *
  * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
@@ -99,25 +99,25 @@ static bool is_span(struct span span) {
     return span.from_us <= span.to_us && span.from_us > 0 && span.to_us < TIME_NEVER / 2;
 }
 
-static bool is_length(struct length length) {
+static bool is_length(struct duration_range length) {
     return 0 <= length.least_us && length.least_us <= length.most_us &&
            length.most_us < (int64_t)24 * 3600 * US_PER_S;
 }
 
-static void check_account(const struct account *account) {
-    for (size_t i = 0; i < account->reign_count; i++) {
-        const struct reign *reign = &account->reigns[i];
-        must(reign->member < account->members, "a reign of nobody");
-        must(is_span(reign->from) && is_span(reign->until), "a reign out of time");
-        must(reign->from.from_us <= reign->until.to_us, "a reign that ends before it begins");
+static void check_analysis(const struct analysis *analysis) {
+    for (size_t i = 0; i < analysis->tenures.count; i++) {
+        const struct tenure *tenure = &analysis->tenures.at[i];
+        must(tenure->member < analysis->members, "a tenure of nobody");
+        must(is_span(tenure->from) && is_span(tenure->until), "a tenure out of time");
+        must(tenure->from.from_us <= tenure->until.to_us, "a tenure that ends before it begins");
     }
-    for (size_t i = 0; i < account->gap_count; i++) {
-        const struct gap *gap = &account->gaps[i];
+    for (size_t i = 0; i < analysis->gaps.count; i++) {
+        const struct gap *gap = &analysis->gaps.at[i];
         must(is_span(gap->from) && is_span(gap->until), "an outage out of time");
         must(is_length(gap->length), "an outage without a length");
     }
-    for (size_t i = 0; i < account->overlap_count; i++) {
-        const struct overlap *two = &account->overlaps[i];
+    for (size_t i = 0; i < analysis->overlaps.count; i++) {
+        const struct overlap *two = &analysis->overlaps.at[i];
         must(two->older->member != two->newer->member, "a leader beside itself");
         must(is_span(two->from) && is_span(two->until), "two leaders out of time");
         must(is_length(two->length), "two leaders without a length");
@@ -126,25 +126,25 @@ static void check_account(const struct account *account) {
 }
 
 struct counter {
-    struct listener listener;
+    struct line_sink sink;
     int lines;
 };
-static void count_line(struct listener *self, const char *line) {
+static void count_line(struct line_sink *self, const char *line) {
     must(line[0] != '\0', "an empty line");
     ((struct counter *)self)->lines++;
 }
 
-static void check_telling(const struct account *account) {
+static void check_telling(const struct analysis *analysis) {
     struct counter counter = { { count_line }, 0 };
-    account_tell(account, false, &counter.listener);
+    analysis_report(analysis, false, &counter.sink);
     must(counter.lines <= STORY_LINES_MAX, "a long story");
-    account_tell(account, true, &counter.listener);
-    account_tell_limits(account, &counter.listener);
+    analysis_report(analysis, true, &counter.sink);
+    analysis_report_limits(analysis, &counter.sink);
 
     struct log_recording recording;
     struct event event;
     int64_t last_us = 0;
-    must(log_recording_open(&recording, account) == ERR_NONE, "no recording");
+    must(log_recording_open(&recording, analysis, false) == ERR_NONE, "no recording");
     while (log_recording_next(&recording, &event)) {
         must(event.t_us >= last_us, "events out of order");
         last_us = event.t_us;
@@ -155,16 +155,16 @@ static void check_telling(const struct account *account) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (size < 4 || size > 1 + 3 * LINES_MAX) return 0;
     struct log_reader *reader = log_reader_open();
-    struct account account;
+    struct analysis analysis;
     struct err_info info;
     add_rules(reader, data[0]);
     add_lines(reader, data, size);
-    if (account_open(&account, log_reader_facts(reader), &(struct account_options){ 0 }, &info) ==
-        ERR_NONE) {
-        check_account(&account);
-        check_telling(&account);
+    if (analysis_open(&analysis, log_reader_facts(reader), &(struct analysis_options){ 0 },
+                      &info) == ERR_NONE) {
+        check_analysis(&analysis);
+        check_telling(&analysis);
     }
-    account_close(&account);
+    analysis_close(&analysis);
     log_reader_close(reader);
     return 0;
 }
