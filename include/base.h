@@ -177,15 +177,14 @@ struct duration {
 
 void text_add_duration(struct text *self, int64_t us); /* exact: "0s", "1500ms", "250us" */
 void text_add_counted(struct text *self, struct duration duration); /* the same, or "0.5H" */
-/* Rounded down: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */
-void text_add_time(struct text *self, int64_t us);
 
 /* For use as arguments: text_addf(out, "for %s", short_time(us).at). */
 struct short_text {
     char at[32];
 };
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
-struct short_text short_time(int64_t us);           /* as text_add_time() */
+/* Rounded down: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */
+struct short_text short_time(int64_t us);
 struct short_text short_set(struct node_set set);   /* "A B C", "nobody" */
 struct short_text short_names(struct node_set set); /* "A, B and C", "nobody" */
 struct short_text short_duration(int64_t us);       /* as text_add_duration() */

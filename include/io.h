@@ -157,8 +157,7 @@ struct lines {
     uint64_t line_no;                /* 1-based, of the last line */
 };
 
-/* ERR_TRACE: there is no such file; ERR_READ, ERR_NO_MEMORY.  lines_close() is needed all the same.
- */
+/* ERR_TRACE: there is no such file; ERR_READ, ERR_NO_MEMORY.  Call lines_close() in any case. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info);
 /* The next line, its newline included if it has one; *bytes is 0 at the end of the file.  It is
  * valid until the next call.  Errors: ERR_TRACE when it is too long, ERR_READ, ERR_NO_MEMORY. */
@@ -180,9 +179,6 @@ enum err lines_refuse(const struct lines *self, int column, const char *message,
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void print_arguments(FILE *out, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
-
-/* A command that shows a failure again, with the path quoted for a shell, and with our version. */
-void print_again(FILE *out, const char *command, const char *path);
 
 /* In quotes, as JSON; bytes that are not UTF-8 are made visible. */
 void print_quoted(FILE *out, const char *string);

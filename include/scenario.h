@@ -105,8 +105,6 @@ static inline bool settings_run_program(const struct settings *self) {
 }
 
 const char *setting_word(enum setting setting);
-const char *setting_argument(enum setting setting);
-const char *setting_help(enum setting setting);
 enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
 /* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others. */
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);

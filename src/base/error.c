@@ -21,14 +21,10 @@ enum exit_code err_exit_code(enum err err) {
 }
 
 static int severity(int code) {
-    switch (code) {
-    case EXIT_HOLDS: return 0;
-    case EXIT_INCONCLUSIVE: return 1;
-    case EXIT_USAGE: return 2;
-    case EXIT_ENVIRONMENT: return 3;
-    case EXIT_VIOLATED: return 5;
-    default: return 4; /* a signal */
-    }
+    static const int of[] = {
+        [EXIT_INCONCLUSIVE] = 1, [EXIT_USAGE] = 2, [EXIT_ENVIRONMENT] = 3, [EXIT_VIOLATED] = 5
+    };
+    return (size_t)code < COUNT_OF(of) ? of[code] : 4; /* a signal */
 }
 
 int exit_code_worse(int a, int b) {

@@ -254,8 +254,7 @@ bool reader_node(struct reader *self, uint8_t *out) {
     return advance(self);
 }
 
-/* A duration that begins `skip` bytes into the word.  Only WANT_DURATION forbids timers as units.
- */
+/* A duration that begins `skip` bytes into the word.  WANT_DURATION forbids timers as units. */
 static bool read_duration(struct reader *self, size_t skip, enum want want, struct duration *out) {
     struct duration duration;
     if (self->failed ||

@@ -114,9 +114,8 @@ void text_add_shell_word(struct text *self, const char *word) {
         if (*word == '\'') text_add(self, escapes ? "\\'" : "'\\''");
         else if (*word == '\\' && escapes) text_add(self, "\\\\");
         else if (!hidden) text_add_n(self, word, bytes);
-        for (size_t i = 0; hidden && i < bytes; i++) {
+        for (size_t i = 0; hidden && i < bytes; i++)
             text_addf(self, "\\x%02x", (unsigned char)word[i]);
-        }
     }
     text_add(self, quotes ? "'" : "");
 }
@@ -319,10 +318,14 @@ static const struct {
     { "m", 60 * US_PER_S, DURATION_US },
 };
 
+struct short_text short_duration(int64_t us) {
+    if (us % US_PER_S == 0) return short_format("%llds", (long long)(us / US_PER_S));
+    if (us % US_PER_MS == 0) return short_format("%lldms", (long long)(us / US_PER_MS));
+    return short_format("%lldus", (long long)us);
+}
+
 void text_add_duration(struct text *self, int64_t us) {
-    if (us % US_PER_S == 0) text_addf(self, "%llds", (long long)(us / US_PER_S));
-    else if (us % US_PER_MS == 0) text_addf(self, "%lldms", (long long)(us / US_PER_MS));
-    else text_addf(self, "%lldus", (long long)us);
+    text_add(self, short_duration(us).at);
 }
 
 void text_add_counted(struct text *self, struct duration duration) {
@@ -332,13 +335,6 @@ void text_add_counted(struct text *self, struct duration duration) {
     }
     text_add_decimal(self, duration.amount, 1000);
     text_add(self, units[duration.unit].name);
-}
-
-struct short_text short_duration(int64_t us) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_duration(&text, us);
-    return out;
 }
 
 struct short_text short_format(const char *format, ...) {
@@ -352,19 +348,12 @@ struct short_text short_format(const char *format, ...) {
 }
 
 struct short_text short_time(int64_t us) {
-    struct short_text out = { "-" };
-    if (us == TIME_PAST || us == TIME_NEVER) return out;
+    if (us == TIME_PAST || us == TIME_NEVER) return short_format("-");
     const char *sign = us < 0 ? "-" : "";
     const long long size = llabs(us), ms = size / US_PER_MS;
-    if (ms >= 1000)
-        text_format(out.at, sizeof out.at, "%s%lld.%02lld s", sign, ms / 1000, ms % 1000 / 10);
-    else if (ms >= 10) text_format(out.at, sizeof out.at, "%s%lld ms", sign, ms);
-    else text_format(out.at, sizeof out.at, "%s%lld.%lld ms", sign, ms, size % 1000 / 100);
-    return out;
-}
-
-void text_add_time(struct text *self, int64_t us) {
-    text_add(self, short_time(us).at);
+    if (ms >= 1000) return short_format("%s%lld.%02lld s", sign, ms / 1000, ms % 1000 / 10);
+    if (ms >= 10) return short_format("%s%lld ms", sign, ms);
+    return short_format("%s%lld.%lld ms", sign, ms, size % 1000 / 100);
 }
 
 const char *node_name(uint8_t node) {

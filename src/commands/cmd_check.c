@@ -2,7 +2,6 @@
 #include <inttypes.h>
 #include <unistd.h>
 
-#include "commands/counterexample.h"
 #include "commands/report.h"
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
@@ -113,10 +112,9 @@ static enum err search_election(struct check *self, struct err_info *info) {
     struct explore_config *config = &self->config;
     struct explore_result *result = &self->election;
     const bool no_quorum = config->elect.policy == QUORUM_NONE;
-    if (config->whole_answers) {
+    if (config->whole_answers)
         return err_say(info, ERR_USAGE,
                        "check: --whole-answers needs a program for the nodes: -- PROGRAM");
-    }
     if (config->liveness && no_quorum) {
         return err_say(
             info, ERR_USAGE,
@@ -141,18 +139,16 @@ static enum err search_election(struct check *self, struct err_info *info) {
                        explore_starts(config), self->limits.states_max);
     }
 
-    if (!explore_run(config, &self->limits, result)) {
+    if (!explore_run(config, &self->limits, result))
         return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
-    }
     self->stats = result->stats;
     self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
     self->fails = result->violated;
     /* without --terms, no move was meant to be left out */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.no_room == 0 &&
                      (self->stats.beyond_terms == 0 || options_has(self->line, "terms"));
-    if (is_asked(self, PROPERTY_L1) && !result->liveness.judged) {
+    if (is_asked(self, PROPERTY_L1) && !result->liveness.judged)
         self->unjudged.why[PROPERTY_L1] = no_quorum ? UNJUDGED_QUORUM : UNJUDGED_LIVENESS;
-    }
     return ERR_NONE;
 }
 
@@ -171,10 +167,9 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     }
     const uint64_t judged =
         1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
-    if ((options_number(line, "property", 0) & ~judged) != 0) {
+    if ((options_number(line, "property", 0) & ~judged) != 0)
         return err_say(info, ERR_USAGE,
                        "check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
-    }
 
     struct program_check *check = &self->program;
     struct settings settings = line->settings;
@@ -182,9 +177,8 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     settings.nodes = self->config.elect.nodes;
     settings.seed = 0;
     settings.given |= SETTING_BIT(NODES) | SETTING_BIT(SEED);
-    if (!setup_header(&settings, NULL, NULL, &check->header, &complaints)) {
+    if (!setup_header(&settings, NULL, NULL, &check->header, &complaints))
         return err_say(info, ERR_USAGE, "%s", complaints.first.text);
-    }
     check->header.engine = ENGINE_CHECK;
     check->config = self->config;
 
@@ -217,13 +211,11 @@ enum err check_run(struct check *self, const struct options *line, FILE *out,
     self->searched = err == ERR_NONE;
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
     self->steps_found = self->election.path.length;
-    if (self->searched && self->election.violated && !options_has(line, "no-shorten")) {
+    if (self->searched && self->election.violated && !options_has(line, "no-shorten"))
         explore_shorten(&self->election, &self->limits);
-    }
     if (shown_us > began_us) fputs("\r\033[K", stderr);
-    if (self->searched && self->broken != PROPERTY_COUNT && !self->program.forgets) {
+    if (self->searched && self->broken != PROPERTY_COUNT && !self->program.forgets)
         err = counterexample_write(self, out, info);
-    }
     program_check_close(&self->program);
     return err;
 }
@@ -351,9 +343,8 @@ static void print_setup(const struct check *self, FILE *out) {
         return;
     }
     if (options_has(self->line, "terms")) print(out, ", terms at most %d apart", c->terms);
-    if (c->bound[BOUND_STALLS] > 0) {
+    if (c->bound[BOUND_STALLS] > 0)
         print(out, ", of a stalled node's messages %d are kept, more are lost", c->channel);
-    }
     const struct timers *t = &c->elect.timers;
     const double tick = (double)c->tick_us;
     print(out, "\nticks: d %g, TH %g, H %g, L %g, P %g, E %g, R %g\n", t->hop_us / tick,
@@ -413,16 +404,14 @@ static void print_caveats(const struct check *self, FILE *out) {
     print(out, "fingerprints of 64 bits: the chance that a state was missed is below %.1g\n",
           states * states / 0x1p65);
     if (self->programs) {
-        if (self->program.symmetric) {
+        if (self->program.symmetric)
             fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
-        }
         print(out, "not explored: messages %sovertaken, chance (`seed` is always 0)%s",
               c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "",
               c->whole_answers ? ", a crash in the middle of an answer" : "");
-        if (self->program.has_terms) {
+        if (self->program.has_terms)
             print(out, ", terms above %d (%" PRIu64 " moves led there)", c->terms,
                   self->stats.beyond_terms);
-        }
         fputs("\n", out);
         return;
     }
@@ -463,9 +452,8 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     } else if (self->fails) {
         print(out, "FAILED: %s. When `wake` comes the time is over: act, and compare no clock",
               self->detail);
-        if (stats->beyond_terms > 0) {
+        if (stats->beyond_terms > 0)
             print(out, "; or does it take a term above %d (--terms)?", self->config.terms);
-        }
         if (stats->no_room > 0) {
             print(out, "; or does a link have to hold more than %d messages (--channel)?",
                   self->config.channel);
@@ -524,9 +512,8 @@ static int check_main(const struct options *line) {
     static struct check self; /* large */
     struct err_info info = { "" };
     const char *trace = options_text(line, "trace");
-    if (trace != NULL && output_check(line, trace, OUTPUT_TRACE, &info) != ERR_NONE) {
+    if (trace != NULL && output_check(line, trace, OUTPUT_TRACE, &info) != ERR_NONE)
         return setup_fail(ERR_USAGE, &info);
-    }
     /* a trace on stdout has it to itself */
     FILE *out = trace != NULL && strcmp(trace, "-") == 0 ? stderr : stdout;
     struct writer writer = { .out = out, .json = options_json(line) };

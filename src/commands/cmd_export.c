@@ -4,7 +4,7 @@
  * and is escaped by the rules of the format. */
 #include <inttypes.h>
 
-#include "commands.h"
+#include "commands/logs/log_text.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("mermaid", "perfetto"),
@@ -36,6 +36,13 @@ static const struct state_flight *find_flight(const struct state *state, uint64_
     return NULL;
 }
 
+/* A program's message by its type, or "heartbeat of A". */
+static void add_message(const struct elect_config *elect, const struct event *event,
+                        struct text *out) {
+    if (elect->programs) text_addf(out, "%s", event->word);
+    else text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
+}
+
 /* ==== Mermaid: a sequence diagram with messages as arrows, and the story as notes.  Without a
  * window it shows one incident; logs are shown whole. */
 
@@ -48,8 +55,7 @@ enum {
     STEP_EVENTS = 64, /* searched for the fate of a message, in the step in which it arrives */
 };
 
-/* Which incident to show: the first with a failure, else the last with an election, else the last.
- */
+/* The incident to show: the first with a failure, else the last with an election, else the last */
 enum interest { INTEREST_ANY, INTEREST_ELECTION, INTEREST_FAILURE };
 
 struct chart {
@@ -57,15 +63,14 @@ struct chart {
     const struct trace_header *header;
     struct names names; /* of logs */
     struct window window;
-    struct story current,
-        best;               /* incidents: the one being read or the last one, and the one to show */
+    struct story current;   /* the incident being read, or the last one */
+    struct story best;      /* the one to show */
     enum interest interest; /* of the best */
     bool failed;            /* in the current one */
     int note_count, notes_drawn;
     struct story_step notes[NOTES_MAX];
     int arrows;
-    struct node_set
-        unreached[NODES_MAX]; /* [from]: the nodes that missed its last routine message */
+    struct node_set unreached[NODES_MAX]; /* [from]: who missed its last routine message */
     struct text out;
     size_t reserve_bytes; /* of `out` that may not be used yet */
     size_t after_note;    /* where in `out` the last note ends */
@@ -114,8 +119,7 @@ static void track_incidents(struct chart *self, const struct event *event) {
     if (was_over && story->over && self->failed) rate_incident(self); /* the failure showed later */
 }
 
-/* Many characters have a meaning in Mermaid or in HTML: all but the harmless ones become numbers.
- */
+/* Many characters have a meaning in Mermaid or in HTML, so all but a few become numbers. */
 static void add_label(struct text *out, const char *words) {
     for (const char *at = words; *at != '\0'; at++) {
         const unsigned char c = (unsigned char)*at;
@@ -130,10 +134,8 @@ static void add_label(struct text *out, const char *words) {
 
 /* A node's name in the diagram's source.  In logs a letter could be the name of another member. */
 static struct short_text id_of(const struct chart *self, uint8_t node) {
-    struct short_text id;
-    if (self->header->elect.logs) snprintf(id.at, sizeof id.at, "m%d", node + 1);
-    else text_copy(id.at, sizeof id.at, node_name(node));
-    return id;
+    return self->header->elect.logs ? short_format("m%d", node + 1)
+                                    : short_format("%s", node_name(node));
 }
 
 /* This and the other draw functions return false when the diagram is full. */
@@ -161,14 +163,8 @@ static bool draw_note(struct chart *self, struct node_set who, int64_t t_us, con
     text_addf(&line, "    Note over %s", id_of(self, header->ring[first]).at);
     if (last > first) text_addf(&line, ",%s", id_of(self, header->ring[last]).at);
     text_add(&line, ": ");
-    if (header->elect.logs && !logs_same_day(&header->logs, 0, t_us)) {
-        logs_add_date(&header->logs, t_us, &line);
-        text_add_char(&line, ' ');
-    }
-    if (header->elect.logs) logs_add_time(&header->logs, t_us, 0, &line);
-    else
-        text_addf(&line, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S,
-                  t_us % US_PER_S / US_PER_MS);
+    if (header->elect.logs) logs_add_note_time(&header->logs, t_us, &line);
+    else text_add(&line, why_clock(t_us));
     text_add(&line, "<br/>");
     add_label(&line, words);
     const bool fits = draw_line(self, &line);
@@ -191,8 +187,7 @@ static bool draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
     return true;
 }
 
-/* A routine message says only what its receiver knows.  Of those, the first that is lost is news.
- */
+/* A routine message tells its receiver nothing new.  Only the first one that is lost is drawn. */
 static bool is_news(struct chart *self, const struct view *view, const struct event *event) {
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP;
@@ -218,19 +213,18 @@ static bool draw_message(struct chart *self, const struct view *view, size_t num
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
     if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return true;
     struct text line = text_local(LINE_BYTES), words = text_local(200);
-    if (state->elect.programs) {
-        text_addf(&words, "%s", event->word);
-        if (event->term != TERM_NONE) text_addf(&words, ", term %s", short_term(event->term).at);
-    } else if (event->message == MESSAGE_LEADER &&
-               !state_leads(state, event->origin, event->t_us)) {
+    const bool programs = state->elect.programs;
+    if (!programs && event->message == MESSAGE_LEADER &&
+        !state_leads(state, event->origin, event->t_us)) {
         const struct state_flight *flight = find_flight(state, event->id);
         text_addf(&words, "votes for %s: ", node_name(event->origin));
         text_add_set(&words, flight != NULL ? flight->signatures : SET_EMPTY, NULL);
     } else {
-        text_addf(&words, "%s of %s", message_table[event->message].words,
-                  node_name(event->origin));
+        add_message(&state->elect, event, &words);
     }
-    const bool dotted = !state->elect.programs && event->message == MESSAGE_ELECTION;
+    if (programs && event->term != TERM_NONE)
+        text_addf(&words, ", term %s", short_term(event->term).at);
+    const bool dotted = !programs && event->message == MESSAGE_ELECTION;
     text_addf(&line, "    %s%s%s%s: ", node_name(event->from), dotted ? "--" : "-",
               lost ? "x" : ">>", node_name(event->to));
     add_label(&line, words.at);
@@ -273,10 +267,7 @@ static void draw_participants(struct chart *self) {
     struct text title = text_local(200), *out = &self->out;
     if (header->elect.logs) {
         names_fit(&self->names, header, 24);
-        text_addf(&title, "logs of %s, ", header->logs.system);
-        logs_add_date(&header->logs, 0, &title);
-        text_add_char(&title, ' ');
-        logs_add_zone(&header->logs, &title);
+        logs_add_title(&header->logs, &title);
     } else {
         text_addf(&title, "%s%s%s, seed %" PRIu64, header->scenario,
                   header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
@@ -341,13 +332,8 @@ static void print_chart(struct chart *self) {
     const int64_t rest_us = draw_events(self);
     if (rest_us != TIME_NEVER) {
         struct text rest = text_local(32);
-        if (header->elect.logs) {
-            calendar_add_date(&rest, logs_local_us(&header->logs, rest_us), true);
-            text_add_char(&rest, 'T');
-            logs_add_time(&header->logs, rest_us, 6, &rest);
-        } else {
-            text_add_duration(&rest, rest_us);
-        }
+        if (header->elect.logs) logs_add_exact_time(&header->logs, rest_us, &rest);
+        else text_add_duration(&rest, rest_us);
         self->reserve_bytes = 2;
         (void)draw_note(self, SET_EMPTY, rest_us, "to be continued");
         print(stderr,
@@ -443,10 +429,7 @@ static void begin_timeline(struct timeline *self, const struct trace_header *hea
     writer_begin(out, "otherData", '{');
     writer_put(out, "program", header->program);
     if (header->elect.logs) {
-        struct text began = text_local(64);
-        logs_add_moment(&header->logs, 0, &began);
-        writer_put(out, "logs_of", header->logs.system);
-        writer_put(out, "began", began.at);
+        logs_put_origin(out, &header->logs);
         names_fit(&self->names, header, NAME_BYTES);
     } else {
         writer_put(out, "scenario", header->scenario);
@@ -494,22 +477,14 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
 /* What the track shows now. */
 static void name_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
     const struct trace_header *header = &self->view.header;
-    const uint8_t member = (uint8_t)(track - 1);
-    if (header->elect.logs && track == 0) {
-        struct situation situation;
-        logs_situation(&self->view, &self->names, self->now_us, &situation);
-        text_add(&out[0], situation.says[0]);
-    } else if (header->elect.logs) {
-        const uint32_t term = self->state.node[member].term;
-        text_add(&out[0], member_status_info[self->state.logs.member[member].standing].word);
-        if (term != TERM_NONE) text_addf(&out[0], ", %s %u", header->logs.term, term);
-        logs_remark(&self->view, &self->names, member, &out[1]);
+    if (header->elect.logs) {
+        logs_name_slices(&self->view, &self->names, track, self->now_us, out);
     } else if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
         text_addf(&out[0], "%s %s", short_names(leaders).at,
                   set_count(leaders) > 1 ? "lead" : "leads");
     } else {
-        name_node_slices(&self->view, header->ring[member], self->now_us, out);
+        name_node_slices(&self->view, header->ring[track - 1], self->now_us, out);
     }
 }
 
@@ -574,7 +549,7 @@ static void put_instant(struct timeline *self, const struct event *event) {
     const struct elect_config *elect = &self->state.elect;
     const struct state_flight *flight = find_flight(&self->state, event->id);
     const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
-    struct text name = text_local(SLICE_NAME_BYTES), time = text_local(64);
+    struct text name = text_local(SLICE_NAME_BYTES);
     struct writer *out = &self->out;
     if (event->message == MESSAGE_HOPACK) return;
     if (sends || event->kind == EVENT_DELIVER || (drop && flight != NULL)) {
@@ -582,10 +557,7 @@ static void put_instant(struct timeline *self, const struct event *event) {
         const char *flow =
             flight != NULL && flight->sent_us >= self->window.from_us ? "flow_in" : NULL;
         if (drop) text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
-        if (elect->programs) text_addf(&name, "%s", event->word);
-        else
-            text_addf(&name, "%s of %s", message_table[event->message].words,
-                      node_name(event->origin));
+        add_message(elect, event, &name);
         begin_instant(self, event, sends ? event->from : event->to, name.at,
                       sends ? "flow_out" : flow);
         if (sends && event->message == MESSAGE_LEADER && !set_is_empty(event->signatures))
@@ -600,15 +572,8 @@ static void put_instant(struct timeline *self, const struct event *event) {
         else event_say_broken(event, elect->broken, &name);
         begin_instant(self, event, event->node, name.at, NULL);
     }
-    if (elect->logs && event->kind == EVENT_LOG) {
-        logs_add_moment(&self->view.header.logs, event->t_us, &time);
-        writer_put(out, "time", time.at);
-        writer_bool(out, "inferred", event->logged.inferred, NULL);
-        if (event->logged.text[0] != '\0') {
-            writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->line));
-            writer_put(out, "line", event->logged.text);
-        }
-    }
+    if (elect->logs && event->kind == EVENT_LOG)
+        logs_put_source(out, &self->view.header.logs, event);
     writer_end(out);
     writer_end(out);
 }

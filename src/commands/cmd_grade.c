@@ -7,8 +7,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "commands/counterexample.h"
-#include "commands/sweep.h"
+#include "commands/report.h"
 
 static const struct option_row options[] = {
     { "timeout", "DUR", "give up without points after this much real time (default 110s)",
@@ -43,10 +42,9 @@ enum { S1 = 1 << PROPERTY_S1, S3 = 1 << PROPERTY_S3, S6 = 1 << PROPERTY_S6, L1 =
 
 static const struct {
     const char *options;
-    uint32_t properties; /* that are asked of it */
-    bool first_election; /* only that one; SEARCH_CALM has found its term */
-    enum grade_search
-        deeper; /* reaches further where this one ends at its limit; SEARCH_COUNT: none */
+    uint32_t properties;      /* that are asked of it */
+    bool first_election;      /* only that one; SEARCH_CALM has found its term */
+    enum grade_search deeper; /* goes on where this one hits its limit; SEARCH_COUNT: none */
 } searches[SEARCH_COUNT] = {
     [SEARCH_FOUR] = { " -n 4" MORE, S1, true, SEARCH_COUNT },
     [SEARCH_FIVE] = { " -n 5" MORE, S1, true, SEARCH_COUNT },
@@ -143,8 +141,7 @@ struct grading {
 /* ---- one command line ------------------------------------------------------------------------ */
 
 /* Parses a line such as "check -n 3" with the graded program, and makes it out->command.  The
- * result is valid until the next call; NULL: the grading is over. operand  only shown; may be NULL
- */
+ * result is valid until the next call; NULL: the grading is over.  `operand` may be NULL. */
 static const struct options *begin_line(const struct grading *self, const char *words,
                                         const char *operand, struct finding *out) {
     static struct options line;
@@ -410,8 +407,8 @@ static void mark_all(struct grading *self) {
                                      step, .points = points_count(&exercise->step[step].points) };
 
     const struct mark *first = mark_step(self, first_step);
-    for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT;
-         i++) { /* any points would be luck */
+    /* If the program does not repeat itself, any points would be luck. */
+    for (int i = 0; programs_launcher.unrepeatable && i < MARK_COUNT; i++) {
         if (self->mark[i].result == MARK_OPEN) (void)depend_on(&self->mark[i], first);
     }
     for (int step = 2; step <= exercise->step_count; step++) (void)mark_step(self, step);

@@ -1,13 +1,10 @@
 /* `help`, --help, and the reference in the man page. */
-#include <string.h>
-
 #include "commands/reference.h"
 #include "tui.h"
 
 static void put_option(struct manual *out, const struct option_row *row) {
     struct text name = text_local(60), words = text_local(80);
-    if (row->letter != '\0') text_addf(&name, "-%c, ", row->letter);
-    else text_add(&name, "    ");
+    text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
     text_addf(&name, "--%s%s%s", row->name, row->argument[0] != '\0' ? " " : "", row->argument);
     if (row->help == NULL) option_join_words(row, &words);
     manual_row(out, name.at, row->help != NULL ? row->help : words.at);
@@ -40,11 +37,9 @@ static void put_overview(struct manual *out) {
     manual_row(out, "ringleader run leader-dies", "a failure as a test, without a screen");
     out->width = 24;
     manual_head(out, "Commands (ringleader COMMAND --help tells more)");
-    for (const struct subcommand *const *command = subcommands; *command != NULL; command++) {
-        struct text usage = text_local(80);
-        text_addf(&usage, "%-8s %s", (*command)->name, (*command)->operands);
-        manual_row(out, usage.at, (*command)->summary);
-    }
+    for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
+        manual_row(out, text_temp("%-8s %s", (*command)->name, (*command)->operands),
+                   (*command)->summary);
     manual_head(out, "The manual (ringleader help PAGE)");
     for (int i = 0; i < manual_page_count; i++)
         manual_row(out, manual_pages[i].name, manual_pages[i].title);

@@ -19,15 +19,6 @@ static void list_nodes(struct manual *out) {
         print(out->out, "%-32s %s\n", gallery[i].name, gallery[i].title);
 }
 
-static void list_systems(struct manual *out) {
-    for (const struct builtin *row = systems; row->name != NULL; row++) {
-        struct text version = text_local(300), install = text_local(300);
-        systems_describe(row->name, &version, &install);
-        print(out->out, "%-15s %s\n   version: %s\n   install: %s\n", row->name, row->title,
-              version.at, install.at);
-    }
-}
-
 static void list_themes(struct manual *out) {
 #define X(symbol, name, help) manual_row(out, name, help);
     THEMES(X)
@@ -56,11 +47,10 @@ static void list_rules(struct manual *out) {
 
 void list_statements(struct manual *out) {
     const char *syntax, *help;
-    for (enum setting i = 0; i < SETTING_COUNT; i++) {
-        struct text setting = text_local(40);
-        text_addf(&setting, "%s %s", setting_word(i), setting_argument(i));
-        manual_row(out, setting.at, setting_help(i));
-    }
+#define X(symbol, member, type, word, letter, argument, help)                                      \
+    manual_row(out, word " " argument, help);
+    SETTINGS(X)
+#undef X
     for (int i = 0; statement_help(i, &syntax, &help); i++) manual_row(out, syntax, help);
 }
 

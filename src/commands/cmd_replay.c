@@ -18,8 +18,7 @@ static int print_events(const struct options *line) {
     bool violated = false;
     enum err err = recording_take(&recording, line, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
-    narrator_init(&narrator, stdout, NARRATE_VERBOSE);
-    narrator_header(&narrator, &recording.header);
+    narrator_begin(&narrator, stdout, NARRATE_VERBOSE, &recording.header);
     while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == ENGINE_EVENT) {
         narrator_event(&narrator, &event);
         violated |= event.kind == EVENT_VIOLATION && !event.expected;

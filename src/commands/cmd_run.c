@@ -75,8 +75,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (self->failed_us == 0) self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
-/* The command that shows the moment at_us: from the trace, or from one that the simulator repeats.
- */
+/* The command that shows the moment at_us: in the trace, or in one made by running it again. */
 static void write_look(const struct options *line, const struct job *job, int64_t at_us,
                        struct text *out) {
     const char *trace = job->trace;
@@ -237,10 +236,10 @@ static int play_all(const struct options *line, const struct job *jobs, int coun
 
     signals_install();
     report_begin(&report, out, line, count);
+    const bool is_text = report.format == REPORT_TEXT;
+    if (!is_text) level = NARRATE_QUIET;
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
-        if (report.format == REPORT_TEXT) narrator_init(&narrator, out, level);
-        else narrator_init(&narrator, stderr, NARRATE_QUIET);
-        narrator_header(&narrator, &jobs[i].header);
+        narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
         play(line, &jobs[i], &narrator, &outcome);
         code = exit_code_worse(code, outcome.verdict.exit);
         /* our reader has gone, so the run was stopped: it has neither passed nor failed */

@@ -6,7 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "commands/sweep.h"
+#include "commands/report.h"
 
 static const struct option_row options[] = {
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from (default 2..10)", TAKES_RANGE, 'n',
@@ -133,8 +133,7 @@ static void inject_to_end(struct injector *self) {
             session_end(session, 0);
         session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
         session->for_us = plan->end_us;
-        if (!plan->as_done &&
-            session->now_us >= plan->calm_us) { /* run until a node leads, or is late */
+        if (!plan->as_done && session->now_us >= plan->calm_us) { /* until one leads, or too late */
             if (set_is_empty(state_leaders(&session->monitor.state, session->now_us)))
                 session->for_us = plan->calm_us + plan_recovery_us(plan) + 1;
             else if (trial->recovered_us < 0) trial->recovered_us = session->now_us - plan->calm_us;
@@ -201,8 +200,7 @@ struct work {
     pthread_mutex_t lock;
     struct sweep_sum *sum;
     uint64_t next, end; /* the seeds [next, end) are still to be handed out */
-    /* Seeds are added to the sum in their order, so that it is the same for any number of workers.
-     */
+    /* Seeds are added in their order, so the sum is the same for any number of workers. */
     uint64_t counted;          /* UINT64_MAX: a failure has ended the sweep */
     struct seed_result *early; /* owned; finished before their turn */
     size_t early_count;
@@ -239,8 +237,7 @@ static enum err write_trace(struct worker *self, const char *path, struct err_in
     (void)trial_run(&self->trial, &self->plan, &self->sink);
     trace_file_end(&self->trace, &self->trial.monitor.verdict);
     const enum err err = output_close(file, path, info);
-    if (err == ERR_NONE && self->trial.broken_off)
-        (void)unlink(path); /* half of it shows nothing */
+    if (err == ERR_NONE && self->trial.broken_off) (void)unlink(path); /* it is incomplete */
     return err;
 }
 
@@ -439,8 +436,7 @@ static void watch(struct work *work, bool shows_progress, int64_t from_us) {
     if (shown_us > from_us) fputs("\r\033[K", stderr);
 }
 
-/* Returns their number.  The lock is held.  After an error, those that have started find no work.
- */
+/* Returns their number.  The lock is held.  After an error, those already started find no work. */
 static int start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
     const int jobs = options_jobs(work->line, JOBS_MAX);
     int count = 0;
@@ -594,8 +590,7 @@ static int sweep_main(const struct options *line) {
     }
     const enum err err = merges ? sweep_merge(&sum, &info) : sweep_run(&sum, line, &info);
 
-    const bool has_result =
-        err == ERR_NONE || !merges; /* a failure counts even without its files */
+    const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
     if (has_result) sweep_print(&sum, line);
     free(sum.failures);
     code = setup_fail(err, &info);

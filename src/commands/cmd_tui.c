@@ -1,5 +1,4 @@
 /* `tui`, the default command: the dashboard. */
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -70,7 +69,7 @@ static int check_first_operand(const struct options *line) {
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
-    const char *nearest = text_nearest(word, names, sizeof names / sizeof names[0]);
+    const char *nearest = text_nearest(word, names, COUNT_OF(names));
     if (nearest == NULL) return EXIT_HOLDS;
     return setup_refuse("there is no scenario `%.60s`; a command comes first: ringleader %s", word,
                         nearest);

@@ -1,7 +1,7 @@
 /* `verify`: judges recorded traces again, with the same monitor as a live run. */
 #include <inttypes.h>
 
-#include "commands/report.h"
+#include "commands/logs/log_text.h"
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */
@@ -17,16 +17,12 @@ struct verifier {
 /* Sees the violations that the monitor finds now, not those that are in the trace. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verifier *self = (struct verifier *)sink;
-    const struct event *cause = &self->cause;
     const bool violated = event->kind == EVENT_VIOLATION;
     if (event->kind == EVENT_LOG) self->cause = *event;
     if (!violated && (event->kind != EVENT_EXPECT || event->met)) return;
     struct text text = text_local(OUTCOME_LINE_BYTES);
     if (self->recording.header.elect.logs) {
-        if (cause->logged.file[0] != '\0')
-            text_addf(&text, "%s:%u:1: ", cause->logged.file, cause->line);
-        text_add(&text, "violated at ");
-        logs_add_moment(&self->recording.header.logs, cause->t_us, &text);
+        logs_add_violated(&self->recording.header.logs, &self->cause, &text);
     } else {
         text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);
         if (violated) text_addf(&text, "violated at %" PRId64 " us", event->t_us);

@@ -1,6 +1,4 @@
 /* Shell completions: the shell passes the line up to the cursor, and the tables answer. */
-#include <string.h>
-
 #include "commands/reference.h"
 
 /* Prints prefix + word if it continues what has been typed. */

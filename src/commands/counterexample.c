@@ -2,10 +2,9 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "commands/counterexample.h"
+#include "commands/report.h"
 
-/* Readable times: a tick is 10 ms; or 12 ms with drifting clocks, whose times then come out even.
- */
+/* Readable times: a tick is 10 ms, or 12 ms with drifting clocks, so that theirs are round too. */
 enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
 
 /* Events go into the monitor, which looks for the one violation, and come out into `judged`. */
@@ -92,9 +91,8 @@ static void print_step(struct path_writer *self, const struct explore_step *step
         why_add_short(&why, &reason);
         print(self->text, "            because %s\n", reason.at);
     }
-    if (step->number == self->path.loop) {
+    if (step->number == self->path.loop)
         fputs("----- what follows can repeat for ever -----\n", self->text);
-    }
 }
 
 static void take_step(void *context, const struct explore_step *step) {
@@ -127,9 +125,8 @@ static void print_shortened(const struct check *check, FILE *out) {
     const struct explore_config *was = &check->config, *is = &path->config;
     struct text changes = text_local(LINE_BYTES);
     if (path->length == check->steps_found) return;
-    if (is->elect.nodes != was->elect.nodes) {
+    if (is->elect.nodes != was->elect.nodes)
         text_addf(&changes, ", %d nodes instead of %d", is->elect.nodes, was->elect.nodes);
-    }
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (is->bound[i] == was->bound[i]) continue;
         text_addf(&changes, ", %s %d instead of %d", bound_names[i], is->bound[i], was->bound[i]);
@@ -173,10 +170,9 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     if (!self->found) monitor_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
     history_close(&self->history);
-    if (self->text != NULL && path->race) {
+    if (self->text != NULL && path->race)
         fputs("----- and so on: the search followed it until terms were too far apart -----\n",
               out);
-    }
     if (confirmed) return ERR_NONE;
     return err_say(info, ERR_TRACE,
                    "the trace's judge does not find this violation: a bug of the explorer");
@@ -257,15 +253,15 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
     if (out == NULL || err == ERR_NO_MEMORY) return err;
 
     print(out, "VIOLATED: %s\n", check->detail);
-    if (check->programs && check->broken == PROPERTY_L1) {
+    if (check->programs && check->broken == PROPERTY_L1)
         fputs("stuck for ever: whatever arrives and whoever is woken, in any order, nobody leads\n",
               out);
-    }
-    if (path == NULL) {
-        print_again(out, "to see it in the dashboard: add --trace FILE, then ringleader replay ",
-                    "FILE");
-    } else if (err == ERR_NONE && strcmp(path, "-") != 0) {
-        print_again(out, "open it: ringleader replay ", path);
+    if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
+        struct text file = text_local(1 << 15);
+        text_add_shell_word(&file, path != NULL ? path : "FILE");
+        print(out, "%s ringleader replay %s" VERSION_COMMENT "\n",
+              path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
+              file.at, program_version);
     }
     fputs("\n", out);
     return err;

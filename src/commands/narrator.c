@@ -1,11 +1,6 @@
 #include <inttypes.h>
 
-#include "commands/report.h"
-
-void narrator_init(struct narrator *self, FILE *out, enum narration level) {
-    *self = (struct narrator){ .out = out, .level = level };
-    memset(self->follows, NODE_NONE, sizeof self->follows);
-}
+#include "commands/logs/log_text.h"
 
 void narrator_broken(FILE *out, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
@@ -15,61 +10,33 @@ void narrator_broken(FILE *out, struct rule_set broken) {
     }
 }
 
-void narrator_header(struct narrator *self, const struct trace_header *header) {
+void narrator_begin(struct narrator *self, FILE *out, enum narration level,
+                    const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     const char *name = header->scenario[0] != '\0' ? header->scenario : "no scenario";
     struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
-    self->header = header;
-    self->broken = elect->broken;
-    if (self->level <= NARRATE_QUIET) return;
+    *self = (struct narrator){ .out = out, .level = level, .header = header };
+    memset(self->follows, NODE_NONE, sizeof self->follows);
+    if (level <= NARRATE_QUIET) return;
     if (elect->logs) {
-        struct names names;
-        names_fit(&names, header, NAME_BYTES);
-        names_add(&text, &names, set_all(elect->nodes));
-        text_add(&text, "; from ");
-        logs_add_moment(&header->logs, 0, &text);
-        print(self->out, "logs of %s: %s, by the clock of %s; ~: about then\n", header->logs.system,
-              text.at, names.of[header->logs.clock]);
+        narrate_logs_header(out, header);
     } else if (elect->programs) {
-        print(self->out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n", name,
+        print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n", name,
               elect->nodes, header->programs.command, engine_name(header->engine), header->seed,
               short_duration(elect->timers.hop_us).at);
         header_add_system(header, &text);
-        if (text.length > 0) print(self->out, "%s\n", text.at);
+        if (text.length > 0) print(out, "%s\n", text.at);
     } else {
 #define X(symbol, field, word, help)                                                               \
     text_addf(&text, ", " word " %s", short_duration(elect->timers.field).at);
         TIMERS(X)
 #undef X
-        print(self->out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", name,
-              elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine),
-              header->seed, text.at + strlen(", "));
-        narrator_broken(self->out, elect->broken);
+        print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", name, elect->nodes,
+              quorum_table[elect->policy].name, engine_name(header->engine), header->seed,
+              text.at + strlen(", "));
+        narrator_broken(out, elect->broken);
     }
-    fflush(self->out);
-}
-
-/* An event of logs, with the line that it comes from, and with the date where that changes. */
-static void narrate_logged(struct narrator *self, const struct event *event) {
-    const struct logs_header *logs = &self->header->logs;
-    struct text date = text_local(32), time = text_local(32), words = text_local(600);
-    struct names names;
-    if (logged_weight(event) == WEIGHT_NONE) return;
-    if (!logs_same_day(logs, self->dated_us, event->t_us)) {
-        logs_add_date(logs, event->t_us, &date);
-        print(self->out, "%s\n", date.at);
-        self->dated_us = event->t_us;
-    }
-    names_fit(&names, self->header, NAME_BYTES);
-    logged_say(self->header, &names, event, false, &words);
-    if (event->kind == EVENT_LOG) {
-        logged_add_time(logs, event, &time);
-        if (event->logged.file[0] != '\0')
-            text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",
-                      event->logged.file, event->line);
-        else if (event->logged.inferred) text_add(&words, "  (inferred)");
-    }
-    print(self->out, "%-13s  %s\n", time.at, words.at);
+    fflush(out);
 }
 
 /* What a node says about its new role.  A leader speaks when it gets its lease. */
@@ -77,7 +44,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     const bool led = self->leads[event->node];
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
     if (event->role == ROLE_LEADER) return;
-    if (self->header == NULL || !self->header->elect.programs) {
+    if (!self->header->elect.programs) {
         if (event->role == ROLE_ELECTED)
             text_addf(out, "I ask for your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
@@ -118,7 +85,7 @@ static bool is_routine(const struct event *event) {
 static void put_into_words(struct narrator *self, const struct event *event, struct text *quote,
                            struct text *line) {
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
-    const bool programs = self->header != NULL && self->header->elect.programs;
+    const bool programs = self->header->elect.programs;
     const bool system = programs && self->header->elect.system;
     switch ((int)event->kind) {
     case EVENT_START:
@@ -158,14 +125,14 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     case EVENT_EXPECT: text_add(line, event->met ? "ok      " : "FAILED  "); break;
     default: break;
     }
-    event_say_broken(event, self->broken, line);
+    event_say_broken(event, self->header->elect.broken, line);
 }
 
 void narrator_event(struct narrator *self, const struct event *event) {
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
     if (self->level == NARRATE_SILENT) return;
-    if (self->header != NULL && self->header->elect.logs) {
+    if (self->header->elect.logs) {
         narrate_logged(self, event);
     } else {
         if (self->level == NARRATE_QUIET && !failed) return;
@@ -174,8 +141,7 @@ void narrator_event(struct narrator *self, const struct event *event) {
         put_into_words(self, event, &quote, &line);
         if (quote.length > 0) text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.at);
         if (line.length == 0) return;
-        print(self->out, "%4" PRId64 ".%03" PRId64 " s  %s\n", event->t_us / US_PER_S,
-              event->t_us % US_PER_S / US_PER_MS, line.at);
+        print(self->out, "%10s  %s\n", why_clock(event->t_us), line.at);
     }
     fflush(self->out);
     output_note(self->out);

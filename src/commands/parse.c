@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -16,18 +15,6 @@ const char *const property_words[] = { "all",
                                        PROPERTIES(X)
 #undef X
                                            NULL };
-
-const struct option_row log_options[] = {
-    { "system", "NAME", "which system, if the logs are of several: etcd, patroni, ...",
-      .type = TAKES_TEXT },
-    { "group", "NAME", "which queue, stream or lease, if the logs have several",
-      .type = TAKES_TEXT },
-    { "timeout", "DUR", "the system's time-out, if its logs do not state it", TAKES_DURATION,
-      .min = 1000 },
-    { "rules", "FILE", "what the lines of your own service mean (ringleader help logs)",
-      .type = TAKES_TEXT },
-    { 0 },
-};
 
 static const struct option_row setting_options[] = {
 #define X(symbol, member, type, word, letter, argument, help)                                      \
@@ -50,7 +37,7 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
     for (int i = 0; i < SETTING_COUNT; i++) {
         if ((self->settings >> i & 1) != 0) rows[count++] = &setting_options[i];
     }
-    for (size_t i = 0; i < sizeof self->options / sizeof self->options[0]; i++) {
+    for (size_t i = 0; i < COUNT_OF(self->options); i++) {
         for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
              row++) {
             REQUIRE(count + 2 < OPTIONS_MAX);

@@ -21,6 +21,7 @@ void help_print(const struct subcommand *command);
 void help_reference(struct manual *out);
 void list_policies(struct manual *out);
 void list_statements(struct manual *out);
+void list_systems(struct manual *out);
 
 /* Scripts for shells.  They run the program with COMP_LINE set: see completion_answer(). */
 extern const char completion_bash[], completion_fish[], completion_zsh[];

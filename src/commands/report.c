@@ -1,7 +1,7 @@
-#include "commands/report.h"
-
 #include <inttypes.h>
 #include <unistd.h>
+
+#include "commands/logs/log_text.h"
 
 const struct option_row report_options[] = {
     FORMAT_OPTION("text", "json", "tap", "junit"),
@@ -60,9 +60,10 @@ static const char *main_reason(const struct outcome *self) {
 
 /* ---- parts of several formats ---------------------------------------------------------------- */
 
-void junit_escape(FILE *out, const char *text) {
+void junit_print(FILE *out, const char *markup, const char *text) {
     static const char signs[] = "<>&\"";
     static const char *const entities[] = { "lt", "gt", "amp", "quot" };
+    print_lines(out, markup);
     while (*text != '\0') {
         const char *sign = strchr(signs, *text);
         if (sign != NULL) print(out, "&%s;", entities[sign - signs]);
@@ -71,7 +72,7 @@ void junit_escape(FILE *out, const char *text) {
 }
 
 static void put_line(const struct report *self, const char *line) {
-    if (self->format == REPORT_JUNIT) junit_escape(self->out.out, line);
+    if (self->format == REPORT_JUNIT) junit_print(self->out.out, "", line);
     else print(self->out.out, "      %s", line);
     fputc('\n', self->out.out);
 }
@@ -83,12 +84,10 @@ static void put_failures(const struct report *self, const struct outcome *o) {
         const struct story *story = o->failure[i].incident;
         put_line(self, o->failure[i].text);
         if (story == NULL || (i + 1 < count && o->failure[i + 1].incident == story)) continue;
-        for (const struct story_step *step = story->step; step < story->step + story->count;
-             step++) {
+        for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
-            text_addf(&line, "%4" PRId64 ".%03" PRId64 " s  ", step->t_us / US_PER_S,
-                      step->t_us % US_PER_S / US_PER_MS);
-            story_step_say(step, &line);
+            text_addf(&line, "%10s  ", why_clock(story->step[k].t_us));
+            story_step_say(&story->step[k], &line);
             put_line(self, line.at);
         }
     }
@@ -97,46 +96,17 @@ static void put_failures(const struct report *self, const struct outcome *o) {
     if (o->look[0] != '\0') put_line(self, o->look);
 }
 
-static void put_writes(struct writer *out, const struct outcome *o, bool on_terminal) {
-    const struct write_cost cost = writes_cost(&o->writes, 0, o->t_us);
-    if (o->writes.confirmed > 0) {
-        struct text writes = text_local(600);
-        writes_say(&o->writes, &writes);
-        writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ", writes.at);
-        if (cost.pause_us == 0) writer_text(out, "longest outage 0");
-        else
-            writer_text(out, "longest outage %s (no write that lasts)",
-                        short_seconds(cost.pause_us).at);
-    }
-    if (!o->header.elect.clients) return;
-    writer_begin(out, "writes", '{');
-    writer_put(out, "confirmed", o->writes.confirmed);
-    writer_put(out, "gone", o->writes.gone);
-    writer_put(out, "outage_us", cost.pause_us);
-    writer_put(out, "outage_from_us", cost.pause_from_us);
-    writer_put(out, "two_writers_us", cost.two_us);
-    writer_end(out);
-}
-
 /* "longest outage 155 ms, two leaders 0; not judged: L1 (give --recover)" */
 static void put_outages(struct writer *out, const struct outcome *o, bool on_terminal) {
-    if (o->header.elect.logs) { /* they give only a range, and may not show every outage */
-        struct text range = text_local(64);
-        duration_range_say(o->logs.longest, &range);
-        if (o->logs.longest.most_us == 0) writer_text(out, "no outage is logged");
-        else
-            writer_text(out, "longest outage %s%s", range.at,
-                        o->logs.longest.assumed ? " if the clocks agree" : "");
-        writer_put(out, "outage_least_us", o->logs.longest.least_us);
-        if (o->logs.longest.most_us != TIME_NEVER)
-            writer_put(out, "outage_most_us", o->logs.longest.most_us);
+    if (o->header.elect.logs) {
+        report_logged_outage(out, &o->logs);
     } else {
         writer_text(out, "%s %s", o->header.elect.clients ? "no leader for" : "longest outage",
                     short_time(o->availability.longest.length_us).at);
         writer_put(out, "outage_us", o->availability.longest.length_us);
         writer_put(out, "outage_from_us", o->availability.longest.from_us);
         writer_time(out, "two_leaders_us", o->availability.split_us, ", two leaders %s");
-        put_writes(out, o, on_terminal);
+        report_writes(out, o, on_terminal);
     }
     writer_unjudged(out, "not_judged", &o->unjudged);
 }
@@ -237,12 +207,10 @@ static void put_tap(struct report *self, const struct outcome *o) {
 static void put_junit(struct report *self, const struct outcome *o) {
     FILE *out = self->out.out;
     const char *kind = o->verdict.exit == EXIT_VIOLATED ? "failure" : "error";
-    fputs("  <testcase classname=\"ringleader\" name=\"", out);
-    junit_escape(out, o->name);
+    junit_print(out, JUNIT_CASE, o->name);
     print(out, "\" time=\"%" PRId64 ".%06" PRId64 "\">\n", o->t_us / US_PER_S, o->t_us % US_PER_S);
     if (o->verdict.exit != EXIT_HOLDS) {
-        print(out, "    <%s message=\"", kind);
-        junit_escape(out, main_reason(o));
+        junit_print(out, text_temp("    <%s message=\"", kind), main_reason(o));
         fputs("\">", out);
         put_failures(self, o);
         print(out, "</%s>\n", kind);

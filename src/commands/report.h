@@ -1,11 +1,10 @@
-/* commands/report.h - a run in words: its events as they happen, and its verdict. */
+/* commands/report.h - what run, verify, check, sweep and grade find, and how they print it. */
 #ifndef COMMANDS_REPORT_H
 #define COMMANDS_REPORT_H
 
 #include "commands.h"
 
-/* ==== One line per event: `Node A: "I am the leader!"`.  A recorded trace reads like a live run.
- */
+/* ==== One line per event, live or recorded: `Node A: "I am the leader!"` */
 
 /* Nothing, only failures, what matters, every event. */
 enum narration { NARRATE_SILENT, NARRATE_QUIET, NARRATE_NORMAL, NARRATE_VERBOSE };
@@ -14,16 +13,15 @@ struct narrator {
     FILE *out; /* borrowed */
     enum narration level;
     const struct trace_header *header; /* borrowed */
-    struct rule_set broken;
-    bool leads[NODES_MAX];      /* has said that it leads */
-    bool stands[NODES_MAX];     /* has said so since it last knew a leader */
-    uint8_t follows[NODES_MAX]; /* the leader that it has named, or NODE_NONE */
-    int64_t dated_us;           /* of logs: a time on the day that was printed last */
+    bool leads[NODES_MAX];             /* has said that it leads */
+    bool stands[NODES_MAX];            /* has said so since it last knew a leader */
+    uint8_t follows[NODES_MAX];        /* the leader that it has named, or NODE_NONE */
+    int64_t dated_us;                  /* of logs: a time on the day that was printed last */
 };
 
-void narrator_init(struct narrator *self, FILE *out, enum narration level);
 /* Prints how the run is set up: engine, nodes, policy, seed, timers. */
-void narrator_header(struct narrator *self, const struct trace_header *header);
+void narrator_begin(struct narrator *self, FILE *out, enum narration level,
+                    const struct trace_header *header);
 /* Prints a line for each rule that is broken on purpose. */
 void narrator_broken(FILE *out, struct rule_set broken);
 /* Prints the event if the level asks for it, and flushes. */
@@ -86,10 +84,117 @@ struct report {
 void report_begin(struct report *self, FILE *out, const struct options *line, int total);
 void report_outcome(struct report *self, const struct outcome *outcome);
 void report_end(struct report *self);
+/* What became of the writes of a real system's clients, if there were any. */
+void report_writes(struct writer *out, const struct outcome *outcome, bool on_terminal);
 
 /* The pieces of JUnit's XML that `sweep` needs, too. */
 #define JUNIT_HEAD                                                                                 \
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"ringleader\" tests=\"%d\">\n"
-void junit_escape(FILE *out, const char *text);
+#define JUNIT_CASE "  <testcase classname=\"ringleader\" name=\""
+/* Prints the markup as it is, and then the text escaped. */
+void junit_print(FILE *out, const char *markup, const char *text);
+
+/* ==== `check`, whose result `grade` uses too. */
+
+struct check {
+    const struct options *line; /* borrowed */
+    bool programs;              /* else the built-in election */
+    char command[PROGRAM_COMMAND_BYTES];
+    struct explore_config config;
+    struct search_limits limits;
+
+    bool searched; /* the rest is valid */
+    struct search_stats stats;
+    double seconds;
+    bool complete;        /* everything within the bounds was seen */
+    enum property broken; /* PROPERTY_COUNT: none */
+    bool fails;           /* it is broken, or no program ever leads */
+    char detail[EVENT_TEXT_BYTES];
+    struct unjudged unjudged;
+    int steps_found; /* before the election's counterexample was shortened */
+    struct explore_result election;
+    struct program_check program; /* one of these two stays zero */
+};
+
+/* Runs the search that a command line of `check` asks for, and writes a counterexample as below. */
+enum err check_run(struct check *self, const struct options *line, FILE *out,
+                   struct err_info *info);
+
+/* As text on `out` unless that is NULL, and as a trace if --trace asks for it.  Sets check->detail.
+ * Errors: ERR_WRITE, ERR_NO_MEMORY; ERR_TRACE if the judges of the trace find no violation. */
+enum err counterexample_write(struct check *check, FILE *out, struct err_info *info);
+
+/* ==== `sweep`: cmd_sweep.c runs the seeds; sweep_sum.c adds up, prints and merges. */
+
+enum { SWEEP_PATH_BYTES = 1024 };
+
+/* What the command line asks for. */
+struct sweep_request {
+    struct plan_options wish;
+    struct programs programs;       /* wish.programs points here, or is NULL */
+    uint64_t first_seed, last_seed; /* inclusive */
+    uint64_t shard, shards;         /* from 1: of every `shards` seeds, the shard-th */
+    bool as_found;                  /* failures are not shortened */
+    char options[1300];             /* what a seed needs to run again as it did */
+};
+
+/* What adds up over seeds and over shards. */
+struct sweep_counts {
+    uint64_t runs, failed, events, elections, faults;
+    uint64_t cluster_us;                       /* virtual time */
+    double seconds;                            /* real time */
+    uint64_t sometimes[SOMETIMES_COUNT];       /* runs in which it happened */
+    uint64_t recovery_permille, recovery_seed; /* the slowest recovery, as a part of its bound */
+    struct unjudged unjudged;                  /* what no run could judge */
+};
+
+/* A duration over many runs.  The buckets are milliseconds, and above a second have three digits:
+ * few enough to be printed, so that merged shards give the same percentiles as one sweep. */
+enum { HISTOGRAM_BUCKETS = 1000 + 4 * 900 };
+
+struct histogram {
+    uint64_t runs[HISTOGRAM_BUCKETS];
+    uint64_t worst_us, worst_seed; /* the lowest seed with that duration */
+};
+
+struct sweep_failure {
+    uint64_t seed;
+    uint64_t t_us, nodes, faults; /* after shortening */
+    char version[NAME_BYTES];     /* of the program that found it */
+    char property[8], detail[EVENT_TEXT_BYTES];
+    char replay[1400];                                        /* the command that runs it again */
+    char trace[SWEEP_PATH_BYTES], scenario[SWEEP_PATH_BYTES]; /* files; "": none was written */
+};
+
+/* A sweep, or a shard of one.  Large. */
+struct sweep_sum {
+    struct sweep_request request;
+    char version[NAME_BYTES]; /* of the program that ran it */
+    struct sweep_counts counts;
+    struct histogram outage, split; /* the longest time without a leader, and the time with two */
+    struct sweep_failure *failures; /* owned; by rising seed */
+    size_t described;               /* so many; counts.failed may be more */
+    char missing[400];              /* shards to run again: "2/10 7/10" */
+};
+
+void sweep_read_request(struct sweep_request *self, const struct options *line);
+uint64_t sweep_seed_count(const struct sweep_request *request);
+static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint64_t nth) {
+    return request->first_seed + request->shard - 1 + nth * request->shards;
+}
+
+/* Runs the seeds of the line into *sum, which begins as zeroes, and prints nothing but progress.
+ * ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
+enum err sweep_run(struct sweep_sum *sum, const struct options *line, struct err_info *info);
+
+void sweep_add_counts(struct sweep_counts *to, const struct sweep_counts *part);
+void histogram_add(struct histogram *self, int64_t us, uint64_t seed);
+/* Inserts a copy.  False: no memory. */
+bool sweep_add_failure(struct sweep_sum *sum, const struct sweep_failure *failure);
+/* On stdout, as --format and --quiet say. */
+void sweep_print(const struct sweep_sum *sum, const struct options *line);
+/* Adds up the shards on stdin, a line of JSON each, into *sum, which begins as zeroes.
+ * ERR_USAGE (with stdin:LINE:COLUMN), ERR_READ, ERR_NO_MEMORY. */
+enum err sweep_merge(struct sweep_sum *sum, struct err_info *info);
 
 #endif

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "commands/sweep.h"
+#include "commands/report.h"
 
 /* ---- adding up ------------------------------------------------------------------------------- */
 
@@ -12,8 +12,7 @@ uint64_t sweep_seed_count(const struct sweep_request *request) {
     return (span - (request->shard - 1)) / request->shards + 1;
 }
 
-/* Keeps the greater value and, of equal ones, the lower seed: the order of adding does not matter.
- */
+/* Keeps the greater value and, of equal ones, the lower seed, so the order does not matter. */
 static void keep_worst(uint64_t *worst, uint64_t *worst_seed, uint64_t value, uint64_t seed) {
     if (value < *worst || (value == *worst && seed >= *worst_seed)) return;
     *worst = value;
@@ -132,8 +131,8 @@ static void put_fields(struct writer *out, const struct sum_field *field, const 
 static void put_failure(struct writer *out, const struct sweep_failure *failure,
                         const struct sweep_request *request) {
     const struct programs *programs = request->wish.programs;
-    struct text trace = text_local(2 * SWEEP_PATH_BYTES),
-                scenario = text_local(2 * SWEEP_PATH_BYTES);
+    struct text trace = text_local(2 * SWEEP_PATH_BYTES);
+    struct text scenario = text_local(2 * SWEEP_PATH_BYTES);
     writer_begin(out, NULL, '{');
     put_fields(out, failure_fields, failure);
     writer_end(out);
@@ -259,19 +258,14 @@ static void put_junit(struct writer *out, const struct sweep_sum *sum) {
     for (uint64_t nth = 0; nth < sum->counts.runs; nth++) {
         const uint64_t seed = sweep_nth_seed(&sum->request, nth);
         const bool failed = next < sum->described && sum->failures[next].seed == seed;
-        writer_text(out,
-                    "  <testcase classname=\"ringleader\" name=\"seed %" PRIu64
-                    "\" time=\"0.000000\"%s>\n",
-                    seed, failed ? "" : "/");
+        writer_text(out, JUNIT_CASE "seed %" PRIu64 "\" time=\"0.000000\"%s>\n", seed,
+                    failed ? "" : "/");
         if (!failed) continue;
         const struct sweep_failure *failure = &sum->failures[next++];
-        writer_text(out, "    <failure message=\"");
-        junit_escape(out->out, failure->detail);
-        writer_text(out, "\">");
-        junit_escape(out->out, failure->detail);
-        writer_text(out, "\n");
-        junit_escape(out->out, failure->replay);
-        junit_escape(out->out, text_temp(VERSION_COMMENT, failure->version));
+        junit_print(out->out, "    <failure message=\"", failure->detail);
+        junit_print(out->out, "\">", failure->detail);
+        junit_print(out->out, "\n", failure->replay);
+        junit_print(out->out, "", text_temp(VERSION_COMMENT, failure->version));
         writer_text(out, "\n</failure>\n  </testcase>\n");
     }
     writer_text(out, "  <system-out>");
@@ -434,6 +428,8 @@ static void read_counts(const char *object, struct sweep_sum *out, struct err_in
         if (sometimes_applies(kind, out->request.wish.policy))
             read_member(member(object, "sometimes", info), sometimes_table[kind].name, AS_COUNT,
                         counts->sometimes[kind], info);
+        if (counts->sometimes[kind] > counts->runs)
+            refuse(info, "`%s` is more than `runs`", sometimes_table[kind].name);
     }
     for (const char *list = list_member(object, "not_judged", info); json_next(&list, &item);) {
         char name[8] = "", words[64] = "";

@@ -1,7 +1,5 @@
 #include "io.h"
 
-#include <string.h>
-
 static const struct builtin *find(const struct builtin *row, const char *name, size_t length) {
     while (row->name != NULL &&
            (strlen(row->name) != length || memcmp(row->name, name, length) != 0))

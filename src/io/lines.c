@@ -6,7 +6,6 @@
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -74,11 +73,9 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
         if (newline != NULL) break;
         seen = self->end - self->begin;
         if (seen > self->bytes_max) {
-            char message[80];
             self->line_no++;
-            snprintf(message, sizeof message, "the line is longer than %zu MiB",
-                     self->bytes_max >> 20);
-            return lines_refuse(self, 1, message, info);
+            return lines_refuse(
+                self, 1, text_temp("the line is longer than %zu MiB", self->bytes_max >> 20), info);
         }
         const enum err err = read_more(self, &ended, info);
         if (err != ERR_NONE) return err;

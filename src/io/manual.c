@@ -1,5 +1,3 @@
-#include <string.h>
-
 #include "io.h"
 
 /* Prints the text so that Markdown takes none of it for markup. */

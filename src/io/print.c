@@ -1,7 +1,5 @@
 #include "io.h"
 
-#include <string.h>
-
 const char *program_version = "ringleader";
 
 /* Enough for the longest path, even if all its characters are escaped. */
@@ -20,12 +18,6 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
     text_vaddf(&text, format, arguments);
     fputs(buffer, out);
     if (text.cut) fputs("...\n", out);
-}
-
-void print_again(FILE *out, const char *command, const char *path) {
-    struct text word = text_local(PRINTED_BYTES_MAX);
-    text_add_shell_word(&word, path);
-    print(out, "%s%s" VERSION_COMMENT "\n", command, word.at, program_version);
 }
 
 size_t print_character(FILE *out, const char *string) {

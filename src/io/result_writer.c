@@ -67,9 +67,7 @@ void writer_number(struct writer *self, const char *key, int64_t value, const ch
 }
 
 void writer_double(struct writer *self, const char *key, double value, const char *format) {
-    char digits[32];
-    snprintf(digits, sizeof digits, self->json ? "%.6g" : "%.1f", value);
-    writer_literal(self, key, digits, format);
+    writer_literal(self, key, short_format(self->json ? "%.6g" : "%.1f", value).at, format);
 }
 
 void writer_bool(struct writer *self, const char *key, bool value, const char *format) {
@@ -83,9 +81,7 @@ void writer_time(struct writer *self, const char *key, int64_t us, const char *f
 }
 
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
-    char digits[32];
-    snprintf(digits, sizeof digits, "%" PRIu64, seed);
-    writer_string(self, key, digits, format);
+    writer_string(self, key, short_format("%" PRIu64, seed).at, format);
 }
 
 void writer_rules(struct writer *self, const char *key, struct rule_set broken) {

@@ -12,31 +12,18 @@ enum type {
 };
 
 static const struct {
-    const char *word, *argument, *help;
+    const char *word;
     enum type type;
     size_t offset, bytes; /* in struct settings */
 } rows[] = {
 #define X(symbol, member, type, word, letter, argument, help)                                      \
-    { word,                                                                                        \
-      argument,                                                                                    \
-      help,                                                                                        \
-      TYPE_##type,                                                                                 \
-      offsetof(struct settings, member),                                                           \
-      sizeof((struct settings *)0)->member },
+    { word, TYPE_##type, offsetof(struct settings, member), sizeof((struct settings *)0)->member },
     SETTINGS(X)
 #undef X
 };
 
 const char *setting_word(enum setting setting) {
     return rows[setting].word;
-}
-
-const char *setting_argument(enum setting setting) {
-    return rows[setting].argument;
-}
-
-const char *setting_help(enum setting setting) {
-    return rows[setting].help;
 }
 
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {

@@ -292,8 +292,7 @@ bool statement_suits(const struct statement *self, const struct elect_config *no
     return problem == NULL || statement_fail(error, 1, "%s", problem);
 }
 
-/* ---- completion: parse up to the word at the cursor, and offer what the reader wanted there ----
- */
+/* ---- completion: parse up to the cursor, and offer what the reader wanted there ---- */
 
 void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor) {
     if (self->count < CANDIDATES_MAX &&

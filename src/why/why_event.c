@@ -221,8 +221,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                      "revived one joins it",
                      NULL,
                      "were it always to change at once, a quorum of the old list and one of the "
-                     "new "
-                     "could have no node in common (--break hold-off)",
+                     "new could have no node in common (--break hold-off)",
                      "README: Quorum policies; src/election/quorum.c" },
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
     [EVENT_VIOLATION] = { .what_if = "with no rule broken, a quorum, and clocks within rho, "
@@ -375,39 +374,11 @@ static void explain_election(const struct state *state, const struct why_case *a
 
 /* ---- programs and real systems --------------------------------------------------------------- */
 
-/* What an event of a real system means, or how it is known; NULL: nothing special. */
-static const char *meaning_in_system(const struct event *event) {
-    switch ((int)event->kind) {
-    case EVENT_ROLE:
-    case EVENT_LEASE:
-    case EVENT_FOLLOW:
-        return "the member is asked a few times a second, and this is its answer; its log may say "
-               "why";
-    case EVENT_STALL: return "all its processes are stopped; their clocks run on";
-    case EVENT_READY:
-        return "every member answers and one leads: scenarios and costs count from here";
-    case EVENT_CONFIRM:
-        return "clients got a yes for each; only a later read shows whether they last";
-    case EVENT_LOST: return "clients got a yes for each, and a later read did not find them";
-    case EVENT_READ: return "a confirmed write that is missing in such a read counts as gone";
-    case EVENT_SEND:
-    case EVENT_DELIVER:
-    case EVENT_DROP:
-        return event->routine ? "routine packets are sampled: about one a second on each link"
-                              : NULL;
-    case EVENT_VIOLATION:
-        if (event->property != PROPERTY_W1) return NULL;
-        return "clients got a yes for writes that a later read did not find. A common cause: a "
-               "leader confirms before a majority has the write, and is then replaced";
-    default: return NULL;
-    }
-}
-
 /* A program's rules are unknown, so this shows the input that it responded to. */
 static void explain_program(const struct state *state, const struct why_case *about,
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
-    const char *meaning = state->elect.system ? meaning_in_system(event) : NULL;
+    const char *meaning = state->elect.system ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL) why_so(out, "%s", meaning);
 
@@ -432,7 +403,7 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     struct text says = text_local(WHY_TEXT_BYTES);
     *out = (struct why){ .rule = -1 };
     event_say_broken(event, before->elect.broken, &says);
-    why_say(out, WHY_IS_SAYS, "%s", says.at);
+    why_answer(out, "%s", says.at);
     if (before->elect.programs) explain_program(before, about, out);
     else explain_election(before, about, out);
     if (violation && event->line > 0)

@@ -8,6 +8,7 @@
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 #define why_say(out, kind, ...) why_add(out, kind, NULL, __VA_ARGS__)
+#define why_answer(out, ...) why_say(out, WHY_IS_SAYS, __VA_ARGS__)
 #define why_so(out, ...) why_say(out, WHY_IS_SO, __VA_ARGS__)
 #define why_if(out, ...) why_say(out, WHY_IS_WHAT_IF, __VA_ARGS__)
 #define why_see(out, ...) why_say(out, WHY_IS_SOURCE, __VA_ARGS__)
@@ -38,9 +39,9 @@ void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, boo
 void why_guard_quorum(const struct state *state, enum message_kind kind, struct node_set votes,
                       bool held, struct why *out);
 
-/* why_node() for the built-in election, and for a program. */
+/* why_node() for the built-in election. */
 void why_election_node(const struct state *state, uint8_t node, int64_t now_us, struct why *out);
-void why_program_node(const struct state *state, const struct view_report *report, uint8_t node,
-                      int64_t now_us, struct why *out);
+/* What an event of a real system means, or how it is known; NULL: nothing special. */
+const char *why_in_system(const struct event *event);
 
 #endif

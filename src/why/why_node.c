@@ -16,12 +16,12 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
     const char *name = node_name(node);
     why_guard(out, false, "running: %s %s", name, n->started ? "is down" : "has not started");
     if (!n->started) {
-        why_say(out, WHY_IS_SAYS, "%s does not lead: it waits for the common start", name);
+        why_answer(out, "%s does not lead: it waits for the common start", name);
         why_if(out, "once all are ready the clock leaves 0 and all start at once");
         return;
     }
-    why_say(out, WHY_IS_SAYS, "%s does not lead: it went down %s", name,
-            why_ago(time_minus(now_us, n->changed_us)));
+    why_answer(out, "%s does not lead: it went down %s", name,
+               why_ago(time_minus(now_us, n->changed_us)));
     why_so(out, "on its stable storage: term %u, its vote for %s", n->term, node_name(n->voted));
     if (n->voted == NODE_NONE)
         why_if(out, "`revive %s` (the key r): it has never voted and is free to vote at once",
@@ -37,12 +37,11 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     const char *name = node_name(node);
     const bool leads = state_leads(state, node, now_us);
     if (leads)
-        why_say(out, WHY_IS_SAYS,
-                "%s still leads in term %u, though stalled: its lease runs for another %s", name,
-                n->lease_term, why_time(time_minus(n->lease_us, now_us)));
+        why_answer(out, "%s still leads in term %u, though stalled: its lease runs for another %s",
+                   name, n->lease_term, why_time(time_minus(n->lease_us, now_us)));
     else
-        why_say(out, WHY_IS_SAYS, "%s does not lead: it was stalled %s", name,
-                why_ago(time_minus(now_us, n->changed_us)));
+        why_answer(out, "%s does not lead: it was stalled %s", name,
+                   why_ago(time_minus(now_us, n->changed_us)));
     why_guard(out, false, "running: %s is stalled", name);
     if (n->role == ROLE_LEADER)
         why_guard(out, leads, "its lease runs: %s",
@@ -58,8 +57,8 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     const int64_t left_us = time_minus(n->lease_us, now_us);
     const struct node_set rivals = set_without(state_leaders(state, now_us), node);
     if (!state_leads(state, node, now_us)) {
-        why_say(out, WHY_IS_SAYS, "%s does not lead: its lease of term %u ran out %s",
-                node_name(node), n->term, why_ago(time_minus(now_us, n->lease_us)));
+        why_answer(out, "%s does not lead: its lease of term %u ran out %s", node_name(node),
+                   n->term, why_ago(time_minus(now_us, n->lease_us)));
         why_guard(out, false, "its lease runs: it ended at %s", why_clock(n->lease_us));
         guard_reach(state, node, out);
         why_so(out, "it still calls itself leader, but cannot act: each write checks the lease "
@@ -67,8 +66,8 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
         why_if(out, "a heartbeat back before %s would have renewed it", why_clock(n->lease_us));
         return;
     }
-    why_say(out, WHY_IS_SAYS, "%s leads in term %u for another %s, by the votes of %s",
-            node_name(node), n->lease_term, why_time(left_us), why_names(n->signatures));
+    why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
+               n->lease_term, why_time(left_us), why_names(n->signatures));
     why_guard(out, true, "its lease runs: until %s", why_clock(n->lease_us));
     why_guard_quorum(state, MESSAGE_LEADER, n->signatures, state_is_quorum(state, n->signatures),
                      out);
@@ -84,13 +83,12 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
     const struct node_set votes = state_signers(state, node);
     const int64_t until_us = time_plus(n->changed_us, state->elect.timers.lease_us);
     if (state_lease_pending(state, node)) {
-        why_say(out, WHY_IS_SAYS, "%s does not lead yet: its lease comes with this very step",
-                node_name(node));
+        why_answer(out, "%s does not lead yet: its lease comes with this very step",
+                   node_name(node));
         return;
     }
-    why_say(out, WHY_IS_SAYS,
-            "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
-            node_name(node), n->term, why_votes(state, votes), state_quorum_size(state));
+    why_answer(out, "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
+               node_name(node), n->term, why_votes(state, votes), state_quorum_size(state));
     why_guard(out, true, "asking for votes: its candidacy came back %s",
               why_ago(time_minus(now_us, n->changed_us)));
     why_guard_quorum(state, MESSAGE_LEADER, votes, state_is_quorum(state, votes), out);
@@ -106,8 +104,8 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     const uint8_t best = set_first(set_and(state_component(state, node), state_awake(state)));
     const bool has_chance =
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_ELECTION_QUORUM);
-    why_say(out, WHY_IS_SAYS, "%s does not lead yet: it stands for election, for %s so far",
-            node_name(node), why_time(time_minus(now_us, n->stood_us)));
+    why_answer(out, "%s does not lead yet: it stands for election, for %s so far", node_name(node),
+               why_time(time_minus(now_us, n->stood_us)));
     why_guard_free(state, node, now_us, now_us >= n->promise_us, out);
     guard_reach(state, node, out);
     why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
@@ -133,29 +131,31 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const int64_t stands_us = time_minus(state_stands_us(state, node), now_us);
 
     if (bound && leader != NODE_NONE)
-        why_say(
-            out, WHY_IS_SAYS,
+        why_answer(
+            out,
             "%s does not lead: it has promised its vote to %s, leader of term %u, for another %s",
             name, node_name(leader), n->follows_term, left);
     else if (!reach)
-        why_say(out, WHY_IS_SAYS, "%s does not lead: no quorum, %s reachable, %u needed", name,
-                why_votes(state, state_component(state, node)), state_quorum_size(state));
+        why_answer(out, "%s does not lead: no quorum, %s reachable, %u needed", name,
+                   why_votes(state, state_component(state, node)), state_quorum_size(state));
     else if (bound && n->voted == node)
-        why_say(out, WHY_IS_SAYS,
-                "%s does not lead: it has promised its vote to itself for another %s", name, left);
+        why_answer(out, "%s does not lead: it has promised its vote to itself for another %s", name,
+                   left);
     else if (bound)
-        why_say(out, WHY_IS_SAYS,
-                "%s does not lead: its vote may still be promised to %s, from before it died, for "
-                "another %s",
-                name, node_name(n->voted), left);
+        why_answer(
+            out,
+            "%s does not lead: its vote may still be promised to %s, from before it died, for "
+            "another %s",
+            name, node_name(n->voted), left);
     else if (n->tried_us != TIME_PAST && stands_us > 0)
-        why_say(out, WHY_IS_SAYS,
-                "%s does not lead yet: it is free to vote, and lets others try before it stands, "
-                "in %s (rule 1)",
-                name, why_time(stands_us));
+        why_answer(
+            out,
+            "%s does not lead yet: it is free to vote, and lets others try before it stands, "
+            "in %s (rule 1)",
+            name, why_time(stands_us));
     else
-        why_say(out, WHY_IS_SAYS,
-                "%s does not lead yet: it is free to vote, and stands in a moment (rule 1)", name);
+        why_answer(out, "%s does not lead yet: it is free to vote, and stands in a moment (rule 1)",
+                   name);
 
     why_guard(out, true, "running: %s is neither down nor stalled", name);
     why_guard_free(state, node, now_us, !bound, out);
@@ -193,8 +193,8 @@ void why_election_node(const struct state *state, uint8_t node, int64_t now_us, 
 /* ---- programs -------------------------------------------------------------------------------- */
 
 /* Its status, and then what it has reported. */
-void why_program_node(const struct state *state, const struct view_report *report, uint8_t node,
-                      int64_t now_us, struct why *out) {
+static void why_program_node(const struct state *state, const struct view_report *report,
+                             uint8_t node, int64_t now_us, struct why *out) {
     const struct state_node *n = &state->node[node];
     const uint8_t leader = n->follows == node ? NODE_NONE : n->follows;
     const char *status = text_temp("follows %s", node_name(leader));
@@ -207,8 +207,8 @@ void why_program_node(const struct state *state, const struct view_report *repor
     default: break;
     }
     *out = (struct why){ .rule = -1 };
-    if (n->term == TERM_NONE) why_say(out, WHY_IS_SAYS, "%s %s", node_name(node), status);
-    else why_say(out, WHY_IS_SAYS, "%s %s, term %s", node_name(node), status, why_term(n->term));
+    if (n->term == TERM_NONE) why_answer(out, "%s %s", node_name(node), status);
+    else why_answer(out, "%s %s, term %s", node_name(node), status, why_term(n->term));
     if (!n->started) return;
 
     if (report->role[0] != '\0')

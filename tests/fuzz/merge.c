@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "commands/sweep.h"
+#include "commands/report.h"
 #include "fuzz/fuzz.h"
 
 static FILE *in, *out;

@@ -134,7 +134,7 @@ static void times_for_people_are_rounded_down(void **state) {
                  { -1500000, "-1.50 s" }, { -300, "-0.3 ms" },   { TIME_PAST, "-" },
                  { TIME_NEVER, "-" } };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        text_add_time(begin(), rows[i].us);
+        text_add(begin(), short_time(rows[i].us).at);
         assert_string_equal(buffer, rows[i].text);
     }
 }

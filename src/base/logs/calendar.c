@@ -1,4 +1,4 @@
-/* Dates and times of day, without time zones or locales. */
+/* Dates and times of day in logs, without time zones or locales. */
 #include "base.h"
 
 static bool is_leap(int year) {

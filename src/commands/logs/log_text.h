@@ -1,0 +1,31 @@
+/* commands/logs/log_text.h - what the general commands print differently for log files. */
+#ifndef COMMANDS_LOGS_LOG_TEXT_H
+#define COMMANDS_LOGS_LOG_TEXT_H
+
+#include "commands/report.h"
+
+/* ==== replay --headless and verify */
+
+void narrate_logs_header(FILE *out, const struct trace_header *header);
+/* An event with the line that it comes from, and with the date where that changes. */
+void narrate_logged(struct narrator *self, const struct event *event);
+/* Logs give only a range, and may not show every outage. */
+void report_logged_outage(struct writer *out, const struct logs_state *logs);
+/* "FILE:LINE:1: violated at MOMENT", for the event that caused a violation. */
+void logs_add_violated(const struct logs_header *logs, const struct event *cause, struct text *out);
+
+/* ==== export */
+
+void logs_add_title(const struct logs_header *logs, struct text *out);
+/* The time of day; with the date, unless that is the first day. */
+void logs_add_note_time(const struct logs_header *logs, int64_t t_us, struct text *out);
+/* As --from takes it. */
+void logs_add_exact_time(const struct logs_header *logs, int64_t t_us, struct text *out);
+/* The outer and the inner slice of a Perfetto track: 0 for all members, then one for each. */
+void logs_name_slices(const struct view *view, const struct names *names, int track, int64_t now_us,
+                      struct text out[2]);
+/* Members of a JSON object: which system and since when; from which line an event comes. */
+void logs_put_origin(struct writer *out, const struct logs_header *logs);
+void logs_put_source(struct writer *out, const struct logs_header *logs, const struct event *event);
+
+#endif
