@@ -88,7 +88,7 @@ struct settings {
     uint64_t seed;
     struct timers timers; /* 0: derived from the others */
     struct rule_set broken;
-    bool mended; /* `break none`: rules broken by earlier settings are restored */
+    bool break_none; /* `break none`: rules broken by earlier settings are restored */
     enum engine_kind engine;
     struct ring_order ring;
     char name[NAME_BYTES];
@@ -124,7 +124,7 @@ bool settings_set_program(struct settings *self, const char *command,
  * `program=` takes the rest of the line, commas included. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
 /* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
-void settings_lay(struct settings *self, const struct settings *over);
+void settings_override(struct settings *self, const struct settings *over);
 /* Does `ring` name exactly the nodes that there are? */
 bool settings_check(const struct settings *self, struct statement_error *error);
 /* `nodes 5`, without a newline. */
@@ -251,18 +251,18 @@ void statement_print(const struct statement *self, struct text *out);
 bool statement_help(int i, const char **syntax, const char **help);
 
 /* What is needed to resolve the words for nodes.  Either node may be NODE_NONE. */
-struct whom {
+struct who_context {
     const struct elect_config *elect;
     uint8_t leader; /* for `leader` */
     uint8_t first;  /* for `next`, `others`, `minority`, `majority`: who led at their first use */
 };
 /* words: a bit per enum who. */
-struct node_set whom_nodes(const struct whom *self, uint8_t words);
+struct node_set who_nodes(const struct who_context *self, uint8_t words);
 
 enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
 /* Resolves a COMMAND or an ASK into one command, or one per link.  Returns how many; 0: it needs a
  * leader and there is none, or it names no link. */
-int statement_commands(const struct statement *self, const struct whom *whom,
+int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]);
 
 /* ==== Completion */
@@ -421,10 +421,10 @@ const char *scenario_next_line(const char *at, char end, struct text *out);
  */
 
 enum player_action_kind {
-    PLAYER_SUBMIT, /* carry out the commands, all in one instant */
-    PLAYER_EXPECT, /* the expectation on `line` was met or has failed */
-    PLAYER_BESIDE, /* start a second player for the line `beside`, while this one goes on */
-    PLAYER_WAIT,   /* nothing to do before until_us, unless an event or a key comes */
+    PLAYER_SUBMIT,     /* carry out the commands, all in one instant */
+    PLAYER_EXPECT,     /* the expectation on `line` was met or has failed */
+    PLAYER_BACKGROUND, /* start a second player for `background`, while this one goes on */
+    PLAYER_WAIT,       /* nothing to do before until_us, unless an event or a key comes */
     PLAYER_DONE,
 };
 
@@ -433,9 +433,9 @@ struct player_action {
     enum player_action_kind kind;
     bool met;
     uint32_t line;
-    const struct scenario_line *beside; /* borrowed */
-    char text[EVENT_TEXT_BYTES];        /* the statement and, if it failed, the state of the ring */
-    int64_t until_us;                   /* may be TIME_NEVER */
+    const struct scenario_line *background; /* borrowed */
+    char text[EVENT_TEXT_BYTES]; /* the statement and, if it failed, the state of the ring */
+    int64_t until_us;            /* may be TIME_NEVER */
     int command_count;
     struct command command[STATEMENT_COMMANDS_MAX];
 };
@@ -456,8 +456,8 @@ struct player {
     int count;
     const struct state *state;
     bool reader;
-    bool beside;      /* it is the second player of a PLAYER_BESIDE */
-    int64_t began_us; /* absolute times count from here */
+    bool in_background; /* it is the second player of a PLAYER_BACKGROUND */
+    int64_t began_us;   /* absolute times count from here */
 
     int index; /* of the current line */
     enum player_stage stage;
@@ -475,15 +475,15 @@ struct player {
     bool read;            /* the reader has responded to that page */
     bool turned;          /* the reader has just turned it */
     bool eventful;        /* something has happened since the last key, so the page must stay */
-    int printed;          /* lines that player_said() has passed */
+    int printed;          /* lines that player_next_text() has passed */
     int question, guess;  /* index of the first choice; the reader's, from 1, or 0 */
     bool detour;          /* see player_detour() */
     struct {              /* until the next page */
         bool pauses;
-        int slower; /* a factor; 0: none */
-        bool amiss; /* the remark is about a failure */
+        int slower;  /* a factor; 0: none */
+        bool failed; /* the remark is about a failure */
         char remark[EVENT_TEXT_BYTES];
-    } here;
+    } this_page;
 };
 
 /* Plays lines[0..count) from now on, or from the moment a real system is ready. */
@@ -496,13 +496,13 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
 /* The run ends while an endless condition is being watched: reports it as met. */
 void player_end(struct player *self, int64_t now_us, struct player_action *out);
 /* The text of the next `say` that has been played since the last call, or NULL. */
-const char *player_said(struct player *self);
+const char *player_next_text(struct player *self);
 
 /* What a page waits for, and what its `text` is then. */
 enum page_wants {
     PAGE_NOTHING, /* it goes on by itself at due_us */
     PAGE_KEY,     /* the key's name: `Enter`, `Space`, `b` */
-    PAGE_DEED,    /* the command to give */
+    PAGE_COMMAND, /* the command to give */
     PAGE_EVENT,   /* the condition and the state of the ring: "leader B (nobody leads)" */
     PAGE_GUESS,
     PAGE_RIDDLE,

@@ -82,7 +82,7 @@ enum remedy { REMEDY_NONE, REMEDY_HEAL, REMEDY_FREE, REMEDY_WAKE, REMEDY_REVIVE,
 
 struct summary {
     enum tone tone;
-    enum remedy way;
+    enum remedy remedy;
     char says[BELIEFS_TEXT_BYTES];
 };
 

@@ -281,7 +281,7 @@ static int make_header(const struct options *line, const struct scenario *scenar
                        struct variant *world) {
     struct settings all = line->settings;
     struct complaints wrong;
-    settings_lay(&all, &world->settings);
+    settings_override(&all, &world->settings);
     const uint32_t given = all.given | scenario->header.given;
     if ((given & SETTING_BIT(ENGINE)) == 0)
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : ENGINE_SIM;

@@ -154,7 +154,7 @@ static const struct options *begin_line(const struct grading *self, const char *
         text_format(buffer, sizeof buffer, "ringleader %s%s", words, operand != NULL ? " -" : "");
     while ((argv[count] = strsep(&rest, " ")) != NULL) ENSURE(++count < (int)COUNT_OF(argv));
     ENSURE(options_parse(&line, count, argv, &info) == ERR_NONE);
-    settings_lay(&line.settings, &self->line->settings);
+    settings_override(&line.settings, &self->line->settings);
     const uint64_t jobs =
         options_number(&line, "jobs", (uint64_t)options_jobs(self->line, JOBS_MAX));
     options_set(&line, (struct option_value){ "jobs", .number = jobs });
@@ -219,7 +219,7 @@ static void try_failover(struct grading *self, struct finding *out) {
 
 /* The timing that the exercise sets holds in the sweep, too. */
 static void try_sweep(struct grading *self, struct finding *out) {
-    static struct sweep_sum sum; /* large */
+    static struct sweep_totals sum; /* large */
     struct settings settings = self->scenario->header;
     struct text words = text_local(200);
     struct err_info info = { "" };

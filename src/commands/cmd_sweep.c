@@ -198,7 +198,7 @@ struct work {
     const struct options *line;
     bool keep_going;
     pthread_mutex_t lock;
-    struct sweep_sum *sum;
+    struct sweep_totals *sum;
     uint64_t next, end; /* the seeds [next, end) are still to be handed out */
     /* Seeds are added in their order, so the sum is the same for any number of workers. */
     uint64_t counted;          /* UINT64_MAX: a failure has ended the sweep */
@@ -343,7 +343,7 @@ static struct seed_result result_of(const struct worker *self, uint64_t nth) {
                                  availability.split_us };
 }
 
-static void add_to_sum(struct sweep_sum *sum, const struct seed_result *result) {
+static void add_to_sum(struct sweep_totals *sum, const struct seed_result *result) {
     sweep_add_counts(&sum->counts, &result->counts);
     histogram_add(&sum->outage, result->outage_us, result->counts.recovery_seed);
     histogram_add(&sum->split, result->split_us, result->counts.recovery_seed);
@@ -376,7 +376,7 @@ static void count_result(struct work *work, struct seed_result result) {
 static void *work_through_seeds(void *argument) {
     struct worker *self = argument;
     struct work *work = self->work;
-    const struct sweep_sum *sum = work->sum;
+    const struct sweep_totals *sum = work->sum;
     pthread_mutex_lock(&work->lock);
     while (work->next < work->end) {
         const uint64_t nth = work->next++;
@@ -461,7 +461,7 @@ static int start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
     return count;
 }
 
-enum err sweep_run(struct sweep_sum *sum, const struct options *line, struct err_info *info) {
+enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info) {
     struct worker *workers[JOBS_MAX], *first = NULL;
     struct work work = { line, options_has(line, "keep-going"), PTHREAD_MUTEX_INITIALIZER,
                          .sum = sum };
@@ -578,7 +578,7 @@ static int prepare(const struct options *line) {
 }
 
 static int sweep_main(const struct options *line) {
-    static struct sweep_sum sum; /* large */
+    static struct sweep_totals sum; /* large */
     struct err_info info = { "" };
     const bool merges = options_has(line, "merge");
     int code = merges ? EXIT_HOLDS : prepare(line);

@@ -124,7 +124,7 @@ enum err check_run(struct check *self, const struct options *line, FILE *out,
  * Errors: ERR_WRITE, ERR_NO_MEMORY; ERR_TRACE if the judges of the trace find no violation. */
 enum err counterexample_write(struct check *check, FILE *out, struct err_info *info);
 
-/* ==== `sweep`: cmd_sweep.c runs the seeds; sweep_sum.c adds up, prints and merges. */
+/* ==== `sweep`: cmd_sweep.c runs the seeds; sweep_totals.c adds up, prints and merges. */
 
 enum { SWEEP_PATH_BYTES = 1024 };
 
@@ -167,7 +167,7 @@ struct sweep_failure {
 };
 
 /* A sweep, or a shard of one.  Large. */
-struct sweep_sum {
+struct sweep_totals {
     struct sweep_request request;
     char version[NAME_BYTES]; /* of the program that ran it */
     struct sweep_counts counts;
@@ -185,16 +185,16 @@ static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint6
 
 /* Runs the seeds of the line into *sum, which begins as zeroes, and prints nothing but progress.
  * ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
-enum err sweep_run(struct sweep_sum *sum, const struct options *line, struct err_info *info);
+enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info);
 
 void sweep_add_counts(struct sweep_counts *to, const struct sweep_counts *part);
 void histogram_add(struct histogram *self, int64_t us, uint64_t seed);
 /* Inserts a copy.  False: no memory. */
-bool sweep_add_failure(struct sweep_sum *sum, const struct sweep_failure *failure);
+bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure);
 /* On stdout, as --format and --quiet say. */
-void sweep_print(const struct sweep_sum *sum, const struct options *line);
+void sweep_print(const struct sweep_totals *sum, const struct options *line);
 /* Adds up the shards on stdin, a line of JSON each, into *sum, which begins as zeroes.
  * ERR_USAGE (with stdin:LINE:COLUMN), ERR_READ, ERR_NO_MEMORY. */
-enum err sweep_merge(struct sweep_sum *sum, struct err_info *info);
+enum err sweep_merge(struct sweep_totals *sum, struct err_info *info);
 
 #endif

@@ -79,7 +79,7 @@ bool second_header(const struct trace_header *first, struct settings *over,
             timers->hop_timeout_us = timers->lease_us = timers->promise_us = timers->stand_us = 0;
         if (attempt > 1) timers->heartbeat_us = 0;
         if (settings_have(over, SETTING_NODES)) all.ring.count = 0;
-        settings_lay(&all, over);
+        settings_override(&all, over);
         all.given &= ~(not_inherited(first, &all) & ~over->given);
 
         if (systems_meant(&all.programs) != elect->system)
@@ -97,7 +97,7 @@ bool second_header(const struct trace_header *first, struct settings *over,
 void second_label(const struct second_run *self, bool second, struct text *out) {
     struct settings all;
     settings_of_run(second ? &self->header : &self->first, &all);
-    all.mended = all.broken.bits == 0; /* "break none" */
+    all.break_none = all.broken.bits == 0; /* "break none" */
     const bool program = settings_run_program(&all);
     const uint32_t hidden = 1u << SETTING_NAME | 1u << SETTING_UNSAFE | 1u << SETTING_ENGINE |
                             1u << SETTING_PROGRAM | (program ? SETTINGS_OF_ELECTION : 0);

@@ -71,7 +71,7 @@ static struct player *open_expect(struct session *self, const struct scenario_li
     expect->line.relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
     player_begin(&expect->player, &expect->line, 1, &self->monitor.state, self->now_us);
-    expect->player.beside = true;
+    expect->player.in_background = true;
     return &expect->player;
 }
 
@@ -83,18 +83,19 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         player_next(player, self->now_us, &action);
         if (action.kind == PLAYER_SUBMIT)
             engine_submit(&self->engine, action.command, action.command_count);
-        else if (action.kind != PLAYER_BESIDE || open_expect(self, action.beside) == NULL) break;
+        else if (action.kind != PLAYER_BACKGROUND || open_expect(self, action.background) == NULL)
+            break;
     }
     if (action.kind == PLAYER_DONE) return false;
     if (action.kind == PLAYER_WAIT) {
         *until_us = time_min(*until_us, action.until_us);
         return true;
     }
-    if (action.kind == PLAYER_BESIDE) {
+    if (action.kind == PLAYER_BACKGROUND) {
         struct text text = text_in(action.text, sizeof action.text);
-        statement_print(&action.beside->statement, &text);
+        statement_print(&action.background->statement, &text);
         text_add(&text, " (too many expectations are open)");
-        action.line = action.beside->line;
+        action.line = action.background->line;
         action.met = false;
     }
     report_expectation(self, &action);
@@ -298,7 +299,7 @@ static void skip_players_to(struct session *self, const struct event *event) {
     for (;;) {
         player_next(&self->player, now_us, &action);
         if (action.kind == PLAYER_DONE) return;
-        if (action.kind == PLAYER_BESIDE) (void)open_expect(self, action.beside);
+        if (action.kind == PLAYER_BACKGROUND) (void)open_expect(self, action.background);
         if (action.kind != PLAYER_WAIT) continue;
         if (action.until_us <= now_us || action.until_us > event->t_us) return;
         if (action.until_us == event->t_us && !by_player) return;

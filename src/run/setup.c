@@ -262,7 +262,7 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
     clear(wrong, source != NULL ? source : "");
     settings_init(&all);
     if (scenario != NULL) all = scenario->header;
-    settings_lay(&all, over);
+    settings_override(&all, over);
     if (!choose_nodes(over, &all, scenario, &nodes, wrong)) return false;
 
     if (!settings_have(&all, SETTING_SEED)) {

@@ -282,8 +282,8 @@ static struct node_set resolve(const struct condition *self, int i,
                                const struct condition_watch *watch, const struct state *state,
                                int64_t now_us) {
     if (!is_given(self, i)) return set_all(state->elect.nodes);
-    const struct whom whom = { &state->elect, state_leader(state, now_us), watch->first };
-    return set_or(i == WHO ? self->who : self->among, whom_nodes(&whom, self->words.who[i]));
+    const struct who_context context = { &state->elect, state_leader(state, now_us), watch->first };
+    return set_or(i == WHO ? self->who : self->among, who_nodes(&context, self->words.who[i]));
 }
 
 /* Before the common start a node counts as a follower, not as down. */

@@ -19,8 +19,8 @@ static int64_t due_us(const struct player *self) {
 
 static int commands_of(const struct player *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const struct whom whom = { &self->state->elect, leader, self->watch.first };
-    return statement_commands(current(self), &whom, out);
+    const struct who_context context = { &self->state->elect, leader, self->watch.first };
+    return statement_commands(current(self), &context, out);
 }
 
 /* The event with which a node obeys a command; EVENT_COUNT: the command takes effect at once. */
@@ -159,9 +159,9 @@ static bool wait_until(int64_t until_us, struct player_action *out) {
     return true;
 }
 
-static void remark(struct player *self, bool amiss, const char *prefix, const char *text) {
-    self->here.amiss = amiss;
-    text_format(self->here.remark, sizeof self->here.remark, "%s%s", prefix, text);
+static void remark(struct player *self, bool failed, const char *prefix, const char *text) {
+    self->this_page.failed = failed;
+    text_format(self->this_page.remark, sizeof self->this_page.remark, "%s%s", prefix, text);
 }
 
 static bool report(struct player *self, bool met, int64_t now_us, int64_t done_us,
@@ -216,7 +216,7 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
     self->eventful = !self->pressed && (self->eventful || done_us > self->start_us);
     if (met && is_riddle(self)) { /* skip its solution */
         remark(self, false, "✓ solved, well done!", "");
-        self->here.pauses = self->eventful = true;
+        self->this_page.pauses = self->eventful = true;
         self->index = scenario_solution(self->line, self->count, self->index);
         self->detour = false;
     }
@@ -296,10 +296,10 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         if (self->reader) return begin_watch(self, now_us, out);
         break;
     case STATEMENT_EXPECT:
-        if (self->beside || statement->condition.kind != CONDITION_NEVER)
+        if (self->in_background || statement->condition.kind != CONDITION_NEVER)
             return begin_watch(self, now_us, out);
-        out->kind = PLAYER_BESIDE;
-        out->beside = &self->line[self->index];
+        out->kind = PLAYER_BACKGROUND;
+        out->background = &self->line[self->index];
         (void)next_line(self, now_us);
         return true;
     case STATEMENT_ASK:
@@ -315,7 +315,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         self->page_lines = scenario_page_lines(self->line, self->count, self->index);
         self->index += self->page_lines - 1;
         self->read = self->eventful = false;
-        memset(&self->here, 0, sizeof self->here);
+        memset(&self->this_page, 0, sizeof self->this_page);
         break;
     case STATEMENT_CHOICE: self->question = self->index; self->guess = 0; /* fall through */
     case STATEMENT_KEY:
@@ -330,8 +330,8 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         else remark(self, true, "✗ no; the answer: ", right);
         break;
     }
-    case STATEMENT_PAUSE: self->here.pauses = true; break;
-    case STATEMENT_SLOW: self->here.slower = statement->number; break;
+    case STATEMENT_PAUSE: self->this_page.pauses = true; break;
+    case STATEMENT_SLOW: self->this_page.slower = statement->number; break;
     case STATEMENT_END:
     case STATEMENT_KIND_COUNT: break;
     }
@@ -402,7 +402,7 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
     }
 }
 
-const char *player_said(struct player *self) {
+const char *player_next_text(struct player *self) {
     while (self->printed < self->index) {
         const struct statement *statement = &self->line[self->printed++].statement;
         if (statement->kind == STATEMENT_SAY) return statement->command.note;
@@ -437,7 +437,7 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
     } else if (self->stage == STAGE_NEXT) {
         out->due_us = due_us(self);
     } else if (self->stage == STAGE_ASK) {
-        out->wants = PAGE_DEED;
+        out->wants = PAGE_COMMAND;
         /* show a partition with the names that the reader is going to see */
         if (current(self)->command.kind == COMMAND_PARTITION && player_asked(self, asked) == 1)
             command_print(&asked[0], &text);

@@ -55,7 +55,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
     const int count = setting_words(SETTING_BREAK, words);
     int choice;
     while ((choice = reader_choice(in, words, count)) >= 0) {
-        self->mended |= choice == RULE_COUNT;
+        self->break_none |= choice == RULE_COUNT;
         if (choice == RULE_COUNT) self->broken = (struct rule_set){ 0 };
         else self->broken = rule_break(self->broken, (enum rule)choice);
         if (!reader_more(in)) return true;
@@ -233,15 +233,15 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
 /* ---- combining and printing ------------------------------------------------------------------ */
 
-void settings_lay(struct settings *self, const struct settings *over) {
-    const uint32_t broken_before = over->mended ? 0 : self->broken.bits;
+void settings_override(struct settings *self, const struct settings *over) {
+    const uint32_t broken_before = over->break_none ? 0 : self->broken.bits;
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         if (!settings_have(over, (enum setting)i)) continue;
         memcpy((char *)self + rows[i].offset, (const char *)over + rows[i].offset, rows[i].bytes);
         self->line[i] = over->line[i];
     }
     self->broken.bits |= broken_before;
-    self->mended |= over->mended;
+    self->break_none |= over->break_none;
     self->given |= over->given;
 }
 
@@ -305,7 +305,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
             text_addf(out, " %s", node_name(self->ring.node[i]));
         break;
     case SETTING_BREAK:
-        if (self->mended) text_add(out, " none");
+        if (self->break_none) text_add(out, " none");
         for (unsigned i = 0; i < RULE_COUNT; i++) {
             if (rule_broken(self->broken, (enum rule)i)) text_addf(out, " %s", rule_table[i].name);
         }

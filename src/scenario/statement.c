@@ -158,7 +158,7 @@ static bool has(uint8_t words, enum who who) {
     return (words >> who & 1u) != 0;
 }
 
-struct node_set whom_nodes(const struct whom *self, uint8_t words) {
+struct node_set who_nodes(const struct who_context *self, uint8_t words) {
     const uint8_t nodes = self->elect->nodes, minority = (nodes - 1) / 2;
     struct node_set found = has(words, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
     if (has(words, WHO_LEADER) && self->leader != NODE_NONE) found = set_with(found, self->leader);
@@ -174,11 +174,11 @@ struct node_set whom_nodes(const struct whom *self, uint8_t words) {
 
 /* One command per link, or per pair of nodes if it acts in both directions. */
 static int resolve_links(const struct command *command, const uint8_t words[2],
-                         const struct whom *whom, struct command *out) {
+                         const struct who_context *context, struct command *out) {
     const struct node_set from =
-        command->x != NODE_NONE ? set_of(command->x) : whom_nodes(whom, words[0]);
+        command->x != NODE_NONE ? set_of(command->x) : who_nodes(context, words[0]);
     const struct node_set to =
-        command->y != NODE_NONE ? set_of(command->y) : whom_nodes(whom, words[1]);
+        command->y != NODE_NONE ? set_of(command->y) : who_nodes(context, words[1]);
     const enum command_shape shape = command_info[command->kind].shape;
     const bool both_ways = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
     int count = 0;
@@ -194,28 +194,28 @@ static int resolve_links(const struct command *command, const uint8_t words[2],
     return count;
 }
 
-int statement_commands(const struct statement *self, const struct whom *whom,
+int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const uint8_t *words = self->words.who;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
     for (int i = 0; i < NODES_MAX; i++) {
         const bool pinned = (words[i] & ~(1u << WHO_LEADER | 1u << WHO_ALL)) != 0;
-        if (has(words[i], WHO_LEADER) && whom->leader == NODE_NONE) return 0;
-        if (pinned && whom->first == NODE_NONE) return 0;
+        if (has(words[i], WHO_LEADER) && context->leader == NODE_NONE) return 0;
+        if (pinned && context->first == NODE_NONE) return 0;
     }
 
     struct command command = self->command;
     if (self->words.delay.unit != DURATION_US)
-        command.delay_us = timers_duration_us(&whom->elect->timers, self->words.delay);
+        command.delay_us = timers_duration_us(&context->elect->timers, self->words.delay);
     if (command_affects_links(command.kind) && (words[0] != 0 || words[1] != 0))
-        return resolve_links(&command, words, whom, out);
-    if (command.group_count == 0) command.who = set_or(command.who, whom_nodes(whom, words[0]));
+        return resolve_links(&command, words, context, out);
+    if (command.group_count == 0) command.who = set_or(command.who, who_nodes(context, words[0]));
 
     /* A node belongs to the group that names it, or else to the first whose word includes it. */
     struct node_set taken = SET_EMPTY;
     for (uint8_t i = 0; i < command.group_count; i++) taken = set_or(taken, command.group[i]);
     for (uint8_t i = 0; i < command.group_count; i++) {
-        command.group[i] = set_or(command.group[i], set_minus(whom_nodes(whom, words[i]), taken));
+        command.group[i] = set_or(command.group[i], set_minus(who_nodes(context, words[i]), taken));
         taken = set_or(taken, command.group[i]);
         if (set_is_empty(command.group[i])) return 0;
     }
@@ -239,13 +239,13 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
     /* Does a word mean nobody?  That does not depend on who leads, so take A. */
     struct elect_config ring = { .nodes = nodes };
     for (uint8_t node = 0; node < nodes; node++) ring.next[node] = (node + 1) % nodes;
-    const struct whom whom = { .elect = &ring, .leader = NODE_NONE, .first = 0 };
+    const struct who_context context = { .elect = &ring, .leader = NODE_NONE, .first = 0 };
     const struct condition *condition = &self->condition;
     const bool is_command = condition->kind == CONDITION_NONE;
     const struct unresolved *words = is_command ? &self->words : &condition->words;
     struct node_set taken = SET_EMPTY;
     for (int i = 0; i < NODES_MAX; i++) {
-        const struct node_set meant = whom_nodes(&whom, words->who[i]);
+        const struct node_set meant = who_nodes(&context, words->who[i]);
         struct node_set named = i == 0 ? condition->who : condition->among;
         if (is_command) named = set_or(self->command.who, self->command.group[i]);
         if (words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named)) {

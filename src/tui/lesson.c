@@ -213,7 +213,8 @@ void lesson_follow(struct dashboard *d) {
         if (d->paused && !lesson->look.paused && !lesson->holds) set_paused(d, false);
     }
     lesson->page = &player->line[player->page];
-    hold_clock(d, player->here.pauses && (page.wants == PAGE_KEY || page.wants == PAGE_DEED ||
-                                          page.wants == PAGE_GUESS));
+    hold_clock(
+        d, player->this_page.pauses &&
+               (page.wants == PAGE_KEY || page.wants == PAGE_COMMAND || page.wants == PAGE_GUESS));
     select_asked(d);
 }

@@ -15,7 +15,7 @@ static struct settings with_visible_hops(const struct settings *given,
     struct settings all, out = *given;
     settings_init(&all);
     if (scenario != NULL) all = scenario->header;
-    settings_lay(&all, given);
+    settings_override(&all, given);
     if (settings_have(&all, SETTING_HOP) || settings_run_program(&all)) return out;
 
     for (int64_t hop_us = (all.nodes <= 5 ? 40 : 20) * US_PER_MS; hop_us > US_PER_MS; hop_us /= 2) {
@@ -131,7 +131,7 @@ static void choose_from_library(struct next_run *self, const char *name) {
     kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE |
                   (settings_run_program(&kept) ? SETTINGS_OF_NODES : 0);
     settings_init(&self->options.settings);
-    settings_lay(&self->options.settings, &kept);
+    settings_override(&self->options.settings, &kept);
     settings_init(&self->second);
     self->again = self->two_worlds = false;
     self->from_library = true;
@@ -249,7 +249,7 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     if (other_nodes &&
         (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
         settings->given &= ~SETTINGS_OF_SYSTEMS;
-    if (over != NULL) settings_lay(settings, over);
+    if (over != NULL) settings_override(settings, over);
     if (other_nodes) {
         next->chosen.programs = settings->programs;
         next->chosen.given &= ~SETTINGS_OF_NODES;

@@ -111,7 +111,7 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
         return reader_fail_with(in, "only scenarios can do that: use --scenario");
 
     const uint8_t leader = state_leader(d->view->state, d->now_us);
-    const struct whom whom = { &d->view->state->elect, leader, leader };
+    const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(&statement, &whom, commands);
     if (count == 0) return reader_fail_with(in, "it matches no node at that time");
     if (batch_count + count > RECORDER_REPAIRS_MAX)

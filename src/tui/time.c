@@ -14,7 +14,7 @@ static bool runs_in_real_time(const struct dashboard *d) {
 
 /* The highest speed that the page of a lesson allows. */
 static uint32_t lesson_permille(const struct dashboard *d) {
-    const int slower = d->session->player.here.slower;
+    const int slower = d->session->player.this_page.slower;
     return slower > 0 && is_reading(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 

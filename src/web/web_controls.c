@@ -129,7 +129,7 @@ static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES])
     if (!player_page(&d->session->player, d->present_us, &page)) return;
     if (lesson_off_track(d, &off_track)) return;
     struct shown asked = { CODE_NONE, "press", true };
-    if (page.wants == PAGE_DEED) asked = button_for_request(d, page.text);
+    if (page.wants == PAGE_COMMAND) asked = button_for_request(d, page.text);
     if (page.wants == PAGE_KEY) asked.code = code_by_name(page.text, strlen(page.text));
     bool is_there = asked.code == CODE_NONE;
     for (int i = 0; i < PLACES; i++) is_there |= shown[i].code == asked.code;
@@ -293,7 +293,7 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
     for (int i = 0; i < page.choice_count; i++)
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
-    writer_put(json, NULL, d->session->player.here.remark);
+    writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.at);
     const bool off_track = lesson_say_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;

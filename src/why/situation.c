@@ -105,7 +105,7 @@ static void summarize_split_brain(const struct state *state, struct node_set lea
         if (state->node[node].refused > 0) refused = set_with(refused, node);
     }
     out->tone = TONE_BAD;
-    out->way = REMEDY_ASK_WHY;
+    out->remedy = REMEDY_ASK_WHY;
     if (state->elect.policy == QUORUM_NONE) {
         text_add(says, "a leader needs no majority here, so two can lead");
     } else if (set_equal(in_term, leaders)) {
@@ -115,7 +115,7 @@ static void summarize_split_brain(const struct state *state, struct node_set lea
         add_lease_terms(state, leaders, says);
         text_add(says, " hold valid leases at once");
     } else {
-        out->way = REMEDY_NONE;
+        out->remedy = REMEDY_NONE;
         add_lease_terms(state, leaders, says);
         text_addf(says, " lead; the resource has refused a write of %s",
                   node_name(set_first(refused)));
@@ -134,7 +134,7 @@ static void summarize_rival_programs(const struct state *state, struct node_set 
     const bool lingers = beliefs_old_leaders_linger(state, leaders), system = state->elect.system;
     const char *all = set_count(leaders) > 2 ? "all" : "both";
     out->tone = lingers && (system || set_count(able) < 2) ? TONE_WARN : TONE_BAD;
-    out->way = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
+    out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
     if (system && lingers) {
         text_addf(says, "%s %s not heard yet that %s leads", why_names(old),
@@ -171,26 +171,26 @@ static bool summarize_trouble(const struct state *state, uint8_t leader, int64_t
     const bool split = !set_is_empty(set_minus(state_awake(state), group));
     const char *name = node_name(leader);
     if (set_has(state->hung_disks, leader)) {
-        out->way = REMEDY_FREE;
+        out->remedy = REMEDY_FREE;
         text_addf(says, "%s stays in office, but its disk hangs", name);
     } else if (n->stalled) {
-        out->way = REMEDY_WAKE;
+        out->remedy = REMEDY_WAKE;
         if (programs) text_addf(says, "%s is stalled, and led when it froze", name);
         else
             text_addf(says, "%s is stalled, yet its lease holds the others off for %s", name,
                       why_countdown(time_minus(n->lease_us, now_us)));
     } else if (programs && split && !state_can_commit(state, leader)) {
-        out->way = REMEDY_HEAL;
+        out->remedy = REMEDY_HEAL;
         text_addf(says, "%s leads, but reaches too few to commit", name);
     } else if (programs && !split && writes_stopped_us(&state->writes, now_us) > 0) {
-        if (!set_is_empty(state->hung_disks)) out->way = REMEDY_FREE;
+        if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
         text_addf(says, "%s says that it leads, but no client's write is confirmed", name);
     } else if (programs || state_reaches_quorum(state, leader)) {
         return false;
     } else if (votes_outlast_leases(state)) {
         text_addf(says, "others can be elected only after %s's lease, so two never lead", name);
     } else {
-        out->way = remedy_for_quorum(state);
+        out->remedy = remedy_for_quorum(state);
         text_addf(says, "%s cannot renew its lease: it reaches %s votes, %u needed", name,
                   why_votes(state, group), state_quorum_size(state));
     }
@@ -214,13 +214,13 @@ static void summarize_leader(const struct state *state, uint8_t leader, int64_t 
     } else if (summarize_trouble(state, leader, now_us, out, says)) {
         return;
     } else if (!set_is_empty(far)) {
-        out->way = REMEDY_HEAL;
+        out->remedy = REMEDY_HEAL;
         text_addf(says, "%s %s cut off", why_names(far), verb(far, "is", "are"));
         if (programs) text_addf(says, " from %s", name);
         else if (counts) text_addf(says, ", and %s votes elect nobody", why_votes(state, far));
         else text_addf(says, ", and will choose %s", verb(far, "itself", "their own leader"));
     } else if (!set_is_empty(others)) {
-        if (cuts_any(&state->cuts)) out->way = REMEDY_HEAL;
+        if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
         text_addf(says, programs ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
                   why_names(others), verb(others, "does", "do"), name);
     } else if (!programs && set_count(state_voters(state)) < state->elect.nodes) {
@@ -243,8 +243,8 @@ static void summarize_leader(const struct state *state, uint8_t leader, int64_t 
 static void summarize_leaderless_programs(const struct state *state, int64_t now_us,
                                           struct summary *out, struct text *says) {
     const struct node_set candidates = with_status(state, STATUS_ELECTED, now_us);
-    if (!set_is_empty(state->hung_disks)) out->way = REMEDY_FREE;
-    if (cuts_any(&state->cuts)) out->way = REMEDY_HEAL;
+    if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
+    if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
     if (!set_is_empty(candidates)) {
         text_addf(says, "%s %s to lead", why_names(candidates), verb(candidates, "wants", "want"));
         if (set_count(candidates) == 1) add_term(state->node[set_first(candidates)].term, says);
@@ -305,12 +305,12 @@ static void summarize_election(const struct state *state, int64_t now_us, struct
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
         if (set_is_empty(voters)) {
-            out->way = REMEDY_REVIVE;
+            out->remedy = REMEDY_REVIVE;
             text_add(says, "the active list is empty until a revived node joins");
         } else if (2 * together > set_count(set_minus(voters, state->leaving))) {
             text_add(says, "the dead are struck off a list, one by one; then fewer votes will do");
         } else {
-            out->way = remedy_for_quorum(state);
+            out->remedy = remedy_for_quorum(state);
             text_addf(says, "%s votes in reach, %u needed, so that two never lead",
                       why_votes(state, connected), needed);
         }
@@ -358,13 +358,13 @@ void beliefs_summary(const struct state *state, int64_t now_us, struct summary *
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
 
-    *out = (struct summary){ .tone = TONE_CALM, .way = REMEDY_NONE };
+    *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
     struct text says = text_in(out->says, sizeof out->says);
     if (!started) {
         text_add(&says, "the nodes wait for their common start");
     } else if (set_is_empty(state_live(state))) {
         out->tone = TONE_WARN;
-        out->way = REMEDY_REVIVE;
+        out->remedy = REMEDY_REVIVE;
         text_add(&says, "every node is down");
     } else if (!writes_ready(&state->writes)) {
         text_add(&says, "starting: ready when every member answers and just one leads");

@@ -25,7 +25,7 @@ static void put_in(const void *bytes, size_t size) {
 
 /* What it prints goes to `said`; 0: it was refused. */
 static size_t merge(char *said, size_t bytes) {
-    static struct sweep_sum sum;
+    static struct sweep_totals sum;
     struct err_info info = { "" };
     memset(&sum, 0, sizeof sum);
     const enum err err = sweep_merge(&sum, &info);

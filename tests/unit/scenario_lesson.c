@@ -4,7 +4,7 @@
 /* ---- without a reader -------------------------------------------------------------------- */
 
 static void expect_said(const char *text) {
-    const char *said = player_said(&player);
+    const char *said = player_next_text(&player);
     if (text == NULL) assert_null(said);
     else assert_string_equal(said, text);
 }
@@ -85,14 +85,14 @@ static void the_last_page_wants_to_be_read_too(void **state) {
 
 static void what_is_asked_stands_below_its_page_and_turns_it(void **state) {
     read_along("say Kill it.\nask kill leader\nwait leader B\nsay Well done.\n");
-    expect_page(1, 2, PAGE_DEED, "Kill it.; kill leader");
+    expect_page(1, 2, PAGE_COMMAND, "Kill it.; kill leader");
     assert_false(player_key(&player, "K")); /* what the key does counts */
     give(MS(1), "kill C");
     simple(MS(1), EVENT_STOP, 2);
     next(MS(1));
-    expect_page(1, 2, PAGE_DEED, "Kill it.; kill leader");
+    expect_page(1, 2, PAGE_COMMAND, "Kill it.; kill leader");
     give(MS(2), "kill A");
-    expect_page(1, 2, PAGE_DEED, "Kill it.; kill leader"); /* it still runs */
+    expect_page(1, 2, PAGE_COMMAND, "Kill it.; kill leader"); /* it still runs */
     simple(MS(3), EVENT_STOP, 0);
     next(MS(3));
     expect_page(1, 2, PAGE_EVENT, "Kill it.; leader B (nobody leads)");
@@ -157,11 +157,11 @@ static void a_page_is_not_gone_before_it_was_read(void **state) {
 
 static void a_kill_and_a_revival_may_be_asked_for_and_done_in_one_breath(void **state) {
     read_along("ask kill B\nask revive B\n");
-    expect_page(1, 2, PAGE_DEED, "kill B");
+    expect_page(1, 2, PAGE_COMMAND, "kill B");
     give(0, "kill B");
     simple(0, EVENT_STOP, 1);
     give(0, "revive B");
-    expect_page(2, 2, PAGE_DEED, "revive B");
+    expect_page(2, 2, PAGE_COMMAND, "revive B");
     simple(0, EVENT_START, 1);
     expect_done(0);
     read_along("ask kill B\nask revive B\n"); /* and nobody looked in between */
@@ -211,11 +211,11 @@ static void what_is_so_already_is_not_asked_for(void **state) {
     expect_submit(MS(1), "note wait");
     carried_out(MS(1));
     next(MS(1));
-    expect_page(2, 5, PAGE_DEED, "heal");
+    expect_page(2, 5, PAGE_COMMAND, "heal");
     give(MS(1), "heal");
-    expect_page(3, 5, PAGE_DEED, "isolate C");
+    expect_page(3, 5, PAGE_COMMAND, "isolate C");
     give(MS(1), "isolate C");
-    expect_page(5, 5, PAGE_DEED, "heal"); /* the drift is in force still */
+    expect_page(5, 5, PAGE_COMMAND, "heal"); /* the drift is in force still */
 }
 
 static void a_key_is_waited_for_by_its_name(void **state) {
@@ -234,7 +234,7 @@ static void enter_always_goes_on_and_leaves_the_rest_to_the_player(void **state)
     expect_page(1, 2, PAGE_KEY, "one; Enter");
     assert_true(player_key(&player, "Enter"));
     next(0);
-    expect_page(2, 2, PAGE_DEED, "two; kill B");
+    expect_page(2, 2, PAGE_COMMAND, "two; kill B");
     assert_true(player_key(&player, "Enter"));
     expect_submit(MS(1), "kill B");
     carried_out(MS(1));

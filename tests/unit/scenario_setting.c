@@ -118,7 +118,7 @@ static void what_is_laid_over_counts_where_it_speaks(void **state) {
     base.given = 1u << SETTING_NODES | 1u << SETTING_QUORUM;
     base.line[SETTING_NODES] = base.line[SETTING_QUORUM] = 7;
     assert_true(set(SETTING_QUORUM, "none"));
-    settings_lay(&base, &settings);
+    settings_override(&base, &settings);
     assert_int_equal(base.nodes, 3);
     assert_int_equal(base.line[SETTING_NODES], 7);
     assert_int_equal(base.quorum, QUORUM_NONE);
@@ -130,11 +130,11 @@ static void broken_rules_add_up_until_none(void **state) {
     settings_init(&base);
     base.broken = rule_break(base.broken, RULE_ABSTAIN);
     assert_true(set(SETTING_BREAK, "vote-once") && set(SETTING_BREAK, "need"));
-    settings_lay(&base, &settings);
+    settings_override(&base, &settings);
     assert_int_equal(base.broken.bits, 1u << RULE_ABSTAIN | 1u << RULE_VOTE_ONCE | 1u << RULE_NEED);
     settings_init(&settings);
     assert_true(set(SETTING_BREAK, "none+promise"));
-    settings_lay(&base, &settings);
+    settings_override(&base, &settings);
     assert_int_equal(base.broken.bits, 1u << RULE_PROMISE);
 }
 

@@ -163,7 +163,7 @@ static void blanks_comments_and_order_do_not_matter(void **state) {
 /* ---- whom the words mean ------------------------------------------------------------ */
 
 /* The commands that come of a statement, a line each. */
-static void expect_commands(const char *text, const struct whom *whom, const char *lines) {
+static void expect_commands(const char *text, const struct who_context *whom, const char *lines) {
     const struct statement statement = parsed(text);
     struct command command[STATEMENT_COMMANDS_MAX];
     char buffer[2000];
@@ -179,7 +179,7 @@ static void expect_commands(const char *text, const struct whom *whom, const cha
 static void words_go_by_the_leader_and_the_order_of_the_ring(void **state) {
     const struct elect_config five = ring_of(5, false), back = ring_of(5, true);
     const struct elect_config two = ring_of(2, false), four = ring_of(4, false);
-    const struct whom whom = { &five, .leader = 3, .first = 3 };
+    const struct who_context whom = { &five, .leader = 3, .first = 3 };
     expect_commands("kill leader", &whom, "kill D");
     expect_commands("kill next", &whom, "kill E");
     expect_commands("kill others", &whom, "kill A B C E");
@@ -187,29 +187,30 @@ static void words_go_by_the_leader_and_the_order_of_the_ring(void **state) {
     expect_commands("kill majority", &whom, "kill A B C");
     expect_commands("kill all", &whom, "kill A B C D E");
     expect_commands("kill next A leader", &whom, "kill A D E");
-    expect_commands("partition minority | majority", &(struct whom){ &back, 3, 3 },
+    expect_commands("partition minority | majority", &(struct who_context){ &back, 3, 3 },
                     "partition C D | A B E");
-    expect_commands("kill next", &(struct whom){ &back, 0, 0 }, "kill E");
-    expect_commands("kill minority", &(struct whom){ &four, 3, 3 }, "kill D");
-    expect_commands("kill majority", &(struct whom){ &two, 1, 1 }, "kill A B");
-    expect_commands("revive all", &(struct whom){ &two, NODE_NONE, NODE_NONE }, "revive A B");
+    expect_commands("kill next", &(struct who_context){ &back, 0, 0 }, "kill E");
+    expect_commands("kill minority", &(struct who_context){ &four, 3, 3 }, "kill D");
+    expect_commands("kill majority", &(struct who_context){ &two, 1, 1 }, "kill A B");
+    expect_commands("revive all", &(struct who_context){ &two, NODE_NONE, NODE_NONE },
+                    "revive A B");
 }
 
 static void leader_is_who_leads_now_and_the_others_stay_who_they_were(void **state) {
     const struct elect_config ring = ring_of(5, false);
-    const struct whom later = { &ring, .leader = 2, .first = 0 };
+    const struct who_context later = { &ring, .leader = 2, .first = 0 };
     expect_commands("kill leader", &later, "kill C");
     expect_commands("kill next", &later, "kill B");
     expect_commands("kill others", &later, "kill B C D E");
-    const struct whom nobody = { &ring, .leader = NODE_NONE, .first = 0 };
+    const struct who_context nobody = { &ring, .leader = NODE_NONE, .first = 0 };
     expect_commands("kill minority", &nobody, "kill A B");
     expect_commands("kill A leader", &nobody, "");
-    expect_commands("partition next | majority", &(struct whom){ &ring, 0, NODE_NONE }, "");
+    expect_commands("partition next | majority", &(struct who_context){ &ring, 0, NODE_NONE }, "");
 }
 
 static void links_of_several_are_a_command_each(void **state) {
     const struct elect_config ring = ring_of(4, false);
-    const struct whom whom = { &ring, 1, 1 };
+    const struct who_context whom = { &ring, 1, 1 };
     expect_commands("cut others > leader", &whom, "cut A > B, cut C > B, cut D > B");
     expect_commands("cut leader others", &whom, "cut B A, cut B C, cut B D");
     expect_commands("heal next all", &whom, "heal C A, heal C B, heal C D");
@@ -224,7 +225,7 @@ static void links_of_several_are_a_command_each(void **state) {
 
 static void a_node_is_in_the_group_that_names_it_first(void **state) {
     const struct elect_config ring = ring_of(5, false);
-    const struct whom whom = { &ring, 0, 0 };
+    const struct who_context whom = { &ring, 0, 0 };
     expect_commands("partition minority | majority", &whom, "partition A B | C D E");
     expect_commands("partition next | others | leader", &whom, "partition B | C D E | A");
     expect_commands("partition majority | D", &whom, "partition C E | D");

@@ -31,7 +31,7 @@ static void says(const char *sentence, enum remedy way) {
     struct summary summary;
     beliefs_summary(&s.state, s.t_us, &summary);
     assert_string_equal(summary.says, sentence);
-    assert_int_equal(summary.way, way);
+    assert_int_equal(summary.remedy, way);
 }
 
 static void without_a_quorum_it_says_how_many_and_what_helps(void **state) {

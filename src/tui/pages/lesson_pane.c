@@ -47,7 +47,7 @@ int lesson_rows(const struct dashboard *d) {
     int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
     /* A phone has rows to spare for the request and the remark to wrap. */
     if (cols < LINE_COLS && d->rows >= TALL_ROWS)
-        needed += d->session->player.here.remark[0] != '\0' ? 2 : 1;
+        needed += d->session->player.this_page.remark[0] != '\0' ? 2 : 1;
     return 2 + (needed > usual ? needed : usual);
 }
 
@@ -61,7 +61,7 @@ bool lesson_say_request(const struct dashboard *d, const struct player_page *pag
         if (text_equal(page->text, "Enter")) text_add(out, "Enter to continue");
         else text_addf(out, "now you: press %s  (Enter does it for you)", page->text);
         break;
-    case PAGE_DEED: text_addf(out, "now you: %s  (Enter does it for you)", page->text); break;
+    case PAGE_COMMAND: text_addf(out, "now you: %s  (Enter does it for you)", page->text); break;
     case PAGE_EVENT:
         if (page->line_count == 0) text_addf(out, "until: %s", page->text);
         else if (page->by_itself) text_add(out, "watch ...");
@@ -90,10 +90,10 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
                text.at);
 
-    const bool remarks = player->here.remark[0] != '\0';
+    const bool remarks = player->this_page.remark[0] != '\0';
     const char *remark =
-        remarks ? player->here.remark : "you changed the ring: the text may be off";
-    const enum style tone = remarks && !player->here.amiss ? STYLE_GOOD : STYLE_WARN;
+        remarks ? player->this_page.remark : "you changed the ring: the text may be off";
+    const enum style tone = remarks && !player->this_page.failed ? STYLE_GOOD : STYLE_WARN;
     if (off_track || !(remarks || d->lesson.differs)) return;
     if (spare >= rows && col + text_columns(remark) >= rect.cols) {
         rect.rows = row;

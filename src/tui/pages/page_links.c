@@ -107,8 +107,8 @@ static bool open_partition(struct dashboard *d) {
     if (cuts_sides(&cuts, side) == 1) {
         const uint8_t leader = state_leader(state, d->now_us);
         const uint8_t first = leader != NODE_NONE ? leader : d->selected;
-        const struct whom whom = { elect, leader, first };
-        const struct node_set minority = whom_nodes(&whom, 1u << WHO_MINORITY);
+        const struct who_context whom = { elect, leader, first };
+        const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
         const struct node_set live = state_live(state);
         side[0] = set_of(first);
         for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {

@@ -257,7 +257,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     }
 
     const uint8_t leader = state_leader(d->view->state, d->now_us);
-    const struct whom whom = { &d->view->state->elect, leader, leader };
+    const struct who_context whom = { &d->view->state->elect, leader, leader };
     const int count = statement_commands(statement, &whom, commands);
     if (count == 0 && leader == NODE_NONE)
         return answer_refuse(d, "nobody leads at the moment, so `leader` names no node");

@@ -269,7 +269,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         text_add(out, ": ");
     }
     text_add(out, summary.says);
-    add_remedy(d, summary.way, out);
+    add_remedy(d, summary.remedy, out);
     return styles[summary.tone];
 }
 

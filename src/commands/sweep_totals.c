@@ -34,7 +34,7 @@ void sweep_add_counts(struct sweep_counts *to, const struct sweep_counts *part) 
                part->recovery_seed);
 }
 
-bool sweep_add_failure(struct sweep_sum *sum, const struct sweep_failure *failure) {
+bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure) {
     struct sweep_failure *all = realloc(sum->failures, (sum->described + 1) * sizeof *all);
     if (all == NULL) return false;
     sum->failures = all;
@@ -82,20 +82,20 @@ struct sum_field {
     { key, type, offsetof(record, member), sizeof(((record *)0)->member) }
 
 static const struct sum_field sum_fields[] = {
-    FIELD("runs", AS_COUNT, struct sweep_sum, counts.runs),
-    FIELD("failed", AS_COUNT, struct sweep_sum, counts.failed),
-    FIELD("events", AS_COUNT, struct sweep_sum, counts.events),
-    FIELD("elections", AS_COUNT, struct sweep_sum, counts.elections),
-    FIELD("faults", AS_COUNT, struct sweep_sum, counts.faults),
-    FIELD("cluster_us", AS_COUNT, struct sweep_sum, counts.cluster_us),
+    FIELD("runs", AS_COUNT, struct sweep_totals, counts.runs),
+    FIELD("failed", AS_COUNT, struct sweep_totals, counts.failed),
+    FIELD("events", AS_COUNT, struct sweep_totals, counts.events),
+    FIELD("elections", AS_COUNT, struct sweep_totals, counts.elections),
+    FIELD("faults", AS_COUNT, struct sweep_totals, counts.faults),
+    FIELD("cluster_us", AS_COUNT, struct sweep_totals, counts.cluster_us),
     { 0 },
 };
 
 static const struct sum_field last_fields[] = {
-    FIELD("recovery_permille_max", AS_COUNT, struct sweep_sum, counts.recovery_permille),
-    FIELD("recovery_seed", AS_SEED, struct sweep_sum, counts.recovery_seed),
-    FIELD("seconds", AS_SECONDS, struct sweep_sum, counts.seconds),
-    FIELD("version", AS_TEXT, struct sweep_sum, version),
+    FIELD("recovery_permille_max", AS_COUNT, struct sweep_totals, counts.recovery_permille),
+    FIELD("recovery_seed", AS_SEED, struct sweep_totals, counts.recovery_seed),
+    FIELD("seconds", AS_SECONDS, struct sweep_totals, counts.seconds),
+    FIELD("version", AS_TEXT, struct sweep_totals, version),
     { 0 },
 };
 
@@ -155,7 +155,7 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
 }
 
 /* What a good search should have seen.  The text ends with what it has never seen. */
-static void put_sometimes(struct writer *out, const struct sweep_sum *sum) {
+static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     const bool as_text = sum->counts.runs > 0 && sum->request.wish.programs == NULL;
     const uint64_t *runs = sum->counts.sometimes;
     if (as_text) writer_text(out, "sometimes (in how many runs):\n");
@@ -197,14 +197,14 @@ static void put_histogram(struct writer *out, const char *key, const struct hist
     writer_end(out);
 }
 
-static void put_outages(struct writer *out, const struct sweep_sum *sum) {
+static void put_outages(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "longest outage: ");
     put_histogram(out, "outage_us", &sum->outage);
     writer_text(out, "; two leaders: ");
     put_histogram(out, "two_leaders_us", &sum->split);
 }
 
-static void put_statistics(struct writer *out, const struct sweep_sum *sum) {
+static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_counts *counts = &sum->counts;
     const struct programs *programs = sum->request.wish.programs;
     put_sometimes(out, sum);
@@ -231,7 +231,7 @@ static void put_statistics(struct writer *out, const struct sweep_sum *sum) {
 }
 
 /* The last line of the text. */
-static void put_verdict(struct writer *out, const struct sweep_sum *sum) {
+static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
     const struct plan_options *wish = &request->wish;
     const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
@@ -252,7 +252,7 @@ static void put_verdict(struct writer *out, const struct sweep_sum *sum) {
 }
 
 /* Every seed is a test case.  Those that passed are only counted, but they come in order. */
-static void put_junit(struct writer *out, const struct sweep_sum *sum) {
+static void put_junit(struct writer *out, const struct sweep_totals *sum) {
     size_t next = 0;
     writer_text(out, JUNIT_HEAD, (int)sum->counts.runs);
     for (uint64_t nth = 0; nth < sum->counts.runs; nth++) {
@@ -274,7 +274,7 @@ static void put_junit(struct writer *out, const struct sweep_sum *sum) {
     writer_text(out, "</system-out>\n</testsuite>\n");
 }
 
-void sweep_print(const struct sweep_sum *sum, const struct options *line) {
+void sweep_print(const struct sweep_totals *sum, const struct options *line) {
     const struct sweep_request *request = &sum->request;
     struct writer writer = { .out = stdout, .json = options_json(line) }, *out = &writer;
     if (options_has(line, "format") && text_equal(options_text(line, "format"), "junit")) {
@@ -416,7 +416,7 @@ static void read_histogram(const char *sum, const char *key, struct histogram *o
     }
 }
 
-static void read_counts(const char *object, struct sweep_sum *out, struct err_info *info) {
+static void read_counts(const char *object, struct sweep_totals *out, struct err_info *info) {
     struct sweep_counts *counts = &out->counts;
     struct json_member item;
     const uint64_t seeds = sweep_seed_count(&out->request);
@@ -446,7 +446,7 @@ static void read_counts(const char *object, struct sweep_sum *out, struct err_in
 }
 
 /* *out begins as zeroes.  ERR_USAGE, ERR_NO_MEMORY. */
-static enum err read_sum(const char *object, struct sweep_sum *out, struct err_info *info) {
+static enum err read_sum(const char *object, struct sweep_totals *out, struct err_info *info) {
     struct json_member item;
     read_request(object, &out->request, info);
     if (info->text[0] != '\0') return ERR_USAGE;
@@ -466,11 +466,11 @@ static enum err read_sum(const char *object, struct sweep_sum *out, struct err_i
 /* ---- merging --------------------------------------------------------------------------------- */
 
 struct shards {
-    struct sweep_sum *sum; /* owned; one for each shard that was read */
+    struct sweep_totals *sum; /* owned; one for each shard that was read */
     size_t count;
 };
 
-static struct sweep_sum *find_shard(const struct shards *self, uint64_t shard) {
+static struct sweep_totals *find_shard(const struct shards *self, uint64_t shard) {
     for (size_t i = 0; i < self->count; i++) {
         if (self->sum[i].request.shard == shard) return &self->sum[i];
     }
@@ -479,8 +479,8 @@ static struct sweep_sum *find_shard(const struct shards *self, uint64_t shard) {
 
 /* Of two sums of one shard, the one with more failures counts, and then the one with more runs.  If
  * *sum is kept, its failures move into *self. */
-static enum err keep_shard(struct shards *self, struct sweep_sum *sum, struct err_info *info) {
-    const struct sweep_sum *first = self->count > 0 ? self->sum : sum;
+static enum err keep_shard(struct shards *self, struct sweep_totals *sum, struct err_info *info) {
+    const struct sweep_totals *first = self->count > 0 ? self->sum : sum;
     const struct sweep_request *a = &sum->request, *b = &first->request;
     if (a->first_seed != b->first_seed || a->last_seed != b->last_seed || a->shards != b->shards ||
         a->wish.nodes_min != b->wish.nodes_min || a->wish.nodes_max != b->wish.nodes_max ||
@@ -494,9 +494,9 @@ static enum err keep_shard(struct shards *self, struct sweep_sum *sum, struct er
                        "only in the same version",
                        sum->version, first->version);
 
-    struct sweep_sum *kept = find_shard(self, a->shard);
+    struct sweep_totals *kept = find_shard(self, a->shard);
     if (kept == NULL) {
-        struct sweep_sum *more = realloc(self->sum, (self->count + 1) * sizeof *more);
+        struct sweep_totals *more = realloc(self->sum, (self->count + 1) * sizeof *more);
         if (more == NULL) return ERR_NO_MEMORY;
         self->sum = more;
         kept = &more[self->count++];
@@ -512,7 +512,7 @@ static enum err keep_shard(struct shards *self, struct sweep_sum *sum, struct er
 }
 
 static enum err read_shards(struct shards *shards, struct err_info *info) {
-    static struct sweep_sum sum; /* large */
+    static struct sweep_totals sum; /* large */
     struct lines in;
     const char *line;
     size_t bytes, column = 0;
@@ -544,7 +544,7 @@ static void name_missing(const struct shards *shards, struct text *out) {
     struct sweep_request request = shards->sum->request;
     for (request.shard = 1; request.shards > 1 && request.shard <= request.shards;
          request.shard++) {
-        const struct sweep_sum *sum = find_shard(shards, request.shard);
+        const struct sweep_totals *sum = find_shard(shards, request.shard);
         const uint64_t seeds = sweep_seed_count(&request);
         if (seeds == 0) return;
         if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0)) continue;
@@ -562,7 +562,7 @@ static void merge_histogram(struct histogram *to, const struct histogram *part) 
     keep_worst(&to->worst_us, &to->worst_seed, part->worst_us, part->worst_seed);
 }
 
-enum err sweep_merge(struct sweep_sum *sum, struct err_info *info) {
+enum err sweep_merge(struct sweep_totals *sum, struct err_info *info) {
     struct shards shards = { 0 };
     struct text missing = text_in(sum->missing, sizeof sum->missing);
     enum err err = read_shards(&shards, info);
@@ -573,7 +573,7 @@ enum err sweep_merge(struct sweep_sum *sum, struct err_info *info) {
         name_missing(&shards, &missing);
     }
     for (size_t i = 0; i < shards.count; i++) {
-        const struct sweep_sum *part = &shards.sum[i];
+        const struct sweep_totals *part = &shards.sum[i];
         sweep_add_counts(&sum->counts, &part->counts);
         merge_histogram(&sum->outage, &part->outage);
         merge_histogram(&sum->split, &part->split);
