@@ -14,8 +14,8 @@
  *
  * One row per rule: symbol, number of the protocol's rule it belongs to (-1: none), name, what is
  * removed or changed, the property that then fails.  The code of the unbroken protocol asks
- * rule_broken() at the one place where the rule stands, so deleting a rule and breaking it by name
- * are the same edit.
+ * rule_broken() at the one place where the rule is applied, so deleting a rule and breaking it by
+ * name are the same edit.
  */
 
 #define RULES(X)                                                                                   \
@@ -161,13 +161,12 @@ enum timer_inequality {
  * means 1 ms; wanted->drift_ppm is taken as it is. */
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted);
 
-/* Does the inequality hold? */
 bool timers_hold(const struct timers *self, enum timer_inequality inequality);
 /* The first that does not; INEQUALITY_COUNT: all hold. */
 enum timer_inequality timers_broken(const struct timers *self);
 /* Does a lease outlast the loss of one heartbeat: L >= 2H + R?  The derived one does. */
 bool timers_outlast_a_loss(const struct timers *self);
-/* How long it is with these timers.  Requires: of a timer at most a thousand. */
+/* Its length with these timers.  Requires: at most a thousand times a timer. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration);
 /* "P*(1-rho) >= L*(1+rho) does not hold: P = 265 ms, L = 265 ms, rho = 10000 ppm (safety: …)".
  * tick_us: 0, or how long a tick is where times are counted in ticks: "P = 3 ticks, …". */
@@ -179,7 +178,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
  * After any history: L + P + max(E+4R, 2H+2R).  An ELECTED node may heartbeat to itself
  * for L more and be bound for P after that.  Then either nobody leads and somebody
  * stands (E+4R), or another leads in the very term for which that node has signed
- * itself: one of its heartbeats brings home the need for a higher term, the next one
+ * itself: one of its heartbeats reports the need for a higher term, the next one
  * carries it (rules 3 and 4), each after H at most.
  *
  * Where links are cut one way, two candidates that do not hear each other may split the votes
@@ -188,7 +187,7 @@ int64_t timers_recovery_us(const struct timers *self);
 int64_t timers_half_connected_recovery_us(const struct timers *self);
 int64_t timers_crash_recovery_us(const struct timers *self); /* leader crashed: P+E+3R */
 /* An acknowledged leader resigned in a whole ring: 3R.  A RELEASE, an ELECTION and a LEADER token
- * go round, nobody waits for a promise to end. */
+ * go round, and no node waits for a promise to end. */
 int64_t timers_hand_over_us(const struct timers *self);
 /* A revived node joins the active list this much later: P+H+R. */
 int64_t timers_join_us(const struct timers *self);
@@ -240,10 +239,10 @@ struct active {
     struct active_change pending[NODES_MAX]; /* oldest first; each node at most once */
 };
 
-/* Everybody is a member, version 1. */
+/* All nodes are members; version 1. */
 void active_init(struct active *self, uint8_t nodes, const struct timers *timers,
                  struct rule_set broken);
-/* The node is dead (joined, really gone). No-op for a node that is leaving or absent. */
+/* The node is dead, and its thread is gone.  No-op for a node that is leaving or absent. */
 void active_killed(struct active *self, uint8_t node, int64_t now_us);
 /* The node has been started again. No-op for a member that is not leaving. */
 void active_revived(struct active *self, uint8_t node, int64_t now_us);
@@ -262,7 +261,7 @@ struct node_set active_leaving(const struct active *self);
 
 /* ==== Messages between nodes. */
 
-/* Symbol, name in traces, the same for people. */
+/* Symbol, name in traces, name for people. */
 #define MESSAGE_KINDS(X)                                                                           \
     X(ELECTION, "ELECTION", "candidacy") /* chooses a candidate; carries no vote */                \
     X(LEADER, "LEADER", "heartbeat")     /* asks for votes; they make or renew a lease */          \
@@ -292,7 +291,7 @@ struct message {
     int64_t tried_us; /* when this attempt was made, on from's clock; HOPACK: the one it answers */
 };
 
-/* ==== Why a node did what it did, and why a message came to nothing.
+/* ==== Why a node did what it did, and why a message had no effect.
  *
  * The protocol names its reason where it decides; the event carries it, so that explanations can
  * look it up instead of deciding again.
@@ -448,8 +447,8 @@ struct elect_config {
     bool programs; /* the nodes are other people's programs: of all this only nodes, next and the
                       delay of a hop count, and the policy is QUORUM_NONE */
     bool system;   /* … and these are the members of a real system (assets/manual/systems.md) */
-    bool clients;  /* … with a client beside each, which writes */
-    bool logs;     /* programs of which only their log files tell (trace/logged.c); may be one */
+    bool clients;  /* … each with a client that writes */
+    bool logs;     /* programs known only from their log files; there may be just one */
 };
 
 /* What survives a kill.  Written as one, before a token signed under it leaves. */
@@ -563,7 +562,7 @@ void elect_start(struct elect *self, const struct elect_config *config, uint8_t 
 void elect_step(struct elect *self, const struct elect_config *config, const struct input *input,
                 struct effects *out);
 
-/* What a step does for a HOPACK itself, without rules 6, 5 and 1: waits for that hop no more. */
+/* What a step does for a HOPACK itself, without rules 6, 5 and 1: stops waiting for that hop. */
 void elect_answered(struct elect *self, const struct timers *timers, const struct message *hopack,
                     int64_t now_us);
 
@@ -606,8 +605,8 @@ void elect_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes
  * It writes to a shared resource and shows its fencing token, the term of its
  * lease.  A leader that froze between test and write arrives late; the fence
  * refuses it because its successor has been there (property S8, which holds
- * even when clocks break every bound).  The fence knows numbers, not leaders: that
- * no two leaders share one is rule 4's care.
+ * even when clocks break every bound).  The fence knows numbers, not leaders: rule 4
+ * ensures that no two leaders share one.
  */
 
 struct duty {
@@ -652,8 +651,8 @@ bool fence_accepts(struct fence *self, uint32_t term);
       "elect_start")                                                                               \
     X(STAND, "stand for election",                                                                 \
       "a follower is free to vote, and E has passed since it, or a better node, stood",            \
-      "send its candidacy (ELECTION) round the ring, or directly (rule 8) if somebody has stood "  \
-      "in vain since it last voted; node number i waits i*D longer, directly i*TH",                \
+      "send its candidacy (ELECTION) round the ring, or directly (rule 8) if a candidacy has "     \
+      "failed since it last voted; node number i waits i*D longer, directly i*TH",                 \
       "rule_1_stand")                                                                              \
     X(ELECTION, "candidacy", "a candidacy arrives",                                                \
       "its own, passed on by a quorum, at a follower free to vote: ask for votes in the next "     \

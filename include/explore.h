@@ -5,10 +5,6 @@
 #ifndef EXPLORE_H
 #define EXPLORE_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
 #include "judge.h"
 #include "ring.h"
 
@@ -182,8 +178,7 @@ uint64_t search_fingerprint(const void *state, size_t bytes); /* never 0 */
  * EXPLORE_UNIT_US for a search, or more for readable times in a replay (with drift, a multiple of
  * it).  False: a timer is longer than 250 units. */
 bool explore_configure(struct explore_config *self, int64_t unit_us);
-/* The number of start states, UINT64_MAX if that overflows.  explore_run() needs fewer than 2^32.
- */
+/* The number of start states, or UINT64_MAX.  explore_run() needs fewer than 2^32. */
 uint64_t explore_starts(const struct explore_config *config);
 
 enum { EXPLORE_PATH_MAX = 4096 };
@@ -228,8 +223,7 @@ struct explore_step {
     int events;
     bool calm; /* the loop begins after this step; without a loop, it is the last fault */
 };
-/* Replays a path with all its events.  A loop is repeated until any bound on recovery has passed.
- */
+/* Replays a path with all its events.  A loop is repeated beyond any bound on recovery. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context);
 

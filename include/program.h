@@ -35,11 +35,13 @@ struct launcher {
     unsigned long begun_ticks; /* when the guard started, in ticks since boot */
     bool watched;              /* new runs in virtual time are on a screen, which must not freeze */
     bool (*gives_up)(void);    /* true: stop waiting for answers; may be NULL */
-    atomic_bool timed_out;     /* an answer in virtual time did not come */
-    atomic_bool unrepeatable;  /* a program and its twin answered differently */
-    atomic_uint started;       /* how many folders there are */
-    pthread_mutex_t lock;      /* of the pools */
-    struct pool *pools;        /* owned: processes to reuse, by command */
+    void (*_Atomic slow_init)(
+        void);                /* called once, if `init` has no answer after 2 s; may be NULL */
+    atomic_bool timed_out;    /* an answer in virtual time did not come */
+    atomic_bool unrepeatable; /* a program and its twin answered differently */
+    atomic_uint started;      /* counts the programs' folders */
+    pthread_mutex_t lock;     /* of the pools */
+    struct pool *pools;       /* owned: processes to reuse, by command */
 };
 
 /* *self is zeroed.  place: the absolute path in which to make the folder.
@@ -173,11 +175,6 @@ struct parsed_line {
     const char *why, *memory;
 };
 
-/* False: the line is wrong, and *wrong (empty, or NULL) says how.  *out is then IGNORED, or a
- * STATE without the wrong fields.  An UNKNOWN line may fill *wrong, too. */
-bool program_parse(const struct trace_header *header, const char *line, size_t length,
-                   struct parsed_line *out, struct text *wrong);
-
 /* What a program has reported by its `state` lines.  Padding is zero: `check` compares bytes. */
 struct reported {
     bool says_role; /* ever; if not, it leads when it names itself as leader or has a lease */
@@ -231,7 +228,7 @@ struct relay {
 
 struct host_node {
     struct process process;
-    struct chooser chance;        /* of the seeds that it is given */
+    struct chooser chance;        /* draws the seeds that it is given */
     bool begun;                   /* has been given the `init` of its next life */
     bool dies_midway;             /* in its next answer */
     unsigned mistakes;            /* bits of enum host_mistake */
@@ -256,7 +253,7 @@ struct host_node {
     bool disk_fails, disk_hangs;
 };
 
-/* What stands before the body of a line to a program. */
+/* What comes before the body of a line to a program. */
 struct line_head {
     uint8_t from, to; /* from NODE_NONE: ringleader */
     int64_t now_ms;
@@ -344,7 +341,7 @@ struct program_check {
     struct search_stats stats;
     uint32_t answers;     /* that the programs were asked for */
     bool symmetric;       /* the nodes are interchangeable, and the search used that */
-    bool led;             /* some node has, in some state */
+    bool led;             /* some node leads in some state */
     bool has_terms;       /* some node reports one */
     uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */
     enum property broken; /* PROPERTY_COUNT: none */

@@ -119,8 +119,7 @@ struct ring_node {
     uint32_t lives;      /* how often it was started */
     struct node_clock clock;
     /* ---- of the built-in election */
-    bool
-        stall_armed; /* will freeze in its next duty, between the test of its lease and its write */
+    bool stall_armed; /* will freeze in its next duty, between lease test and write */
     bool holds_write; /* froze there: `held` leaves when it wakes */
     struct duty_write held;
     struct stable stable;       /* survives a kill */
@@ -163,6 +162,10 @@ void ring_init(struct ring *self, const struct elect_config *config);
 
 /* ---- for drivers ---- */
 
+/* A command for these nodes, or for all links. */
+static inline struct command command_for(enum command_kind kind, struct node_set who) {
+    return (struct command){ .kind = kind, .who = who, .x = NODE_NONE, .y = NODE_NONE };
+}
 /* Emits a command and carries it out.  KILL and REVIVE may take a thread's time, so for these the
  * driver goes on with ring_kill() or ring_start(). */
 void ring_command(struct ring *self, const struct command *command);
@@ -201,6 +204,7 @@ uint64_t ring_send(struct ring *self, uint8_t to, const struct message *message,
 uint64_t ring_copy(struct ring *self, const struct frame *frame);
 void ring_emit(struct ring *self, const struct event *event);
 void ring_emit_node(struct ring *self, enum event_kind kind, uint8_t node);
+void ring_note(struct ring *self, const char *text); /* emits a NOTE command */
 
 static inline int64_t ring_local_us(const struct ring *self, uint8_t node) {
     return node_clock_local(&self->node[node].clock, self->now_us);

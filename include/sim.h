@@ -69,7 +69,7 @@ void sim_forget_frames(struct sim *self);
 /* ---- driven by a trace instead of the clock ----
  *
  * Events say when each message arrived, each timer fired and each command was given.  At these
- * times the ring does the same again, whether threads or the simulator made the trace.  Chance
+ * times the ring does the same again, whether threads or the simulator made the trace.  Randomness
  * needs no record: the faults of messages are drawn from the seed in the order of sending.
  */
 
@@ -214,7 +214,7 @@ enum sometimes_kind {
 #undef X
     SOMETIMES_COUNT
 };
-_Static_assert(SOMETIMES_COUNT <= 64, "a run's happenings fit one word");
+_Static_assert(SOMETIMES_COUNT <= 64, "`seen` has a bit for each");
 
 extern const struct sometimes_row {
     const char *name, *help;
@@ -255,7 +255,7 @@ struct trial {
     /* Set by the owner if the nodes are programs: runs self->plan into self->sink, and sets the
      * monitor, err, broken_off, ended_us and recovered_us. */
     void (*play)(struct trial *self, const struct trace_header *header);
-    enum err err; /* why it could not be played; implies broken_off */
+    enum err err; /* why it could not be run; implies broken_off */
     struct err_info info;
     const struct fault_plan *plan; /* borrowed while it runs */
     struct fault_plan done;        /* the same run, as its commands were carried out */

@@ -1,4 +1,6 @@
 /* The list of commands.  The browser build has a shorter one. */
+#include <unistd.h>
+
 #include "commands/reference.h"
 
 const struct subcommand *const subcommands[] = {
@@ -8,9 +10,19 @@ const struct subcommand *const subcommands[] = {
     NULL
 };
 
+static void advise_to_flush(void) {
+    fputs(
+        "ringleader: still waiting for the program to answer \"init\"; does it flush stdout after "
+        "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n",
+        stderr);
+}
+
 int subcommand_run(const struct options *line) {
     const struct subcommand *command = subcommand_find(line->command);
     int code = EXIT_HOLDS;
+    /* Only for a person who is waiting, and not across the dashboard. */
+    if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
+        programs_launcher.slow_init = advise_to_flush;
     if (options_has(line, "help")) help_print(line->command_given ? command : NULL);
     else if (options_has(line, "version")) print(stdout, "%s\n", program_version);
     else code = command->main(line);

@@ -55,43 +55,30 @@ void active_init(struct active *self, uint8_t nodes, const struct timers *timers
     };
 }
 
-static int pending_find(const struct active *self, uint8_t node) {
-    for (int i = 0; i < self->pending_count; i++) {
-        if (self->pending[i].node == node) return i;
-    }
-    return -1;
-}
-
 static void pending_remove(struct active *self, int at) {
     for (int i = at; i + 1 < self->pending_count; i++) self->pending[i] = self->pending[i + 1];
     self->pending_count--;
     self->pending[self->pending_count] = (struct active_change){ 0 };
 }
 
-static void pending_add(struct active *self, struct active_change change) {
+/* Queues a change if it is one, or cancels the opposite change that is still queued. */
+static void request(struct active *self, struct active_change change) {
+    for (int i = 0; i < self->pending_count; i++) {
+        if (self->pending[i].node != change.node) continue;
+        if (self->pending[i].join != change.join) pending_remove(self, i);
+        return;
+    }
+    if (set_has(self->members, change.node) == change.join) return;
     REQUIRE(self->pending_count < NODES_MAX);
     self->pending[self->pending_count++] = change;
 }
 
 void active_killed(struct active *self, uint8_t node, int64_t now_us) {
-    const int at = pending_find(self, node);
-    if (at >= 0) {
-        if (self->pending[at].join) pending_remove(self, at);
-        return;
-    }
-    if (!set_has(self->members, node)) return;
-    pending_add(self, (struct active_change){ .node = node, .join = false, .ready_us = now_us });
+    request(self, (struct active_change){ node, .join = false, .ready_us = now_us });
 }
 
 void active_revived(struct active *self, uint8_t node, int64_t now_us) {
-    const int at = pending_find(self, node);
-    if (at >= 0) {
-        if (!self->pending[at].join) pending_remove(self, at);
-        return;
-    }
-    if (set_has(self->members, node)) return;
-    pending_add(self, (struct active_change){
-                          .node = node, .join = true, .ready_us = now_us + self->join_us });
+    request(self, (struct active_change){ node, .join = true, .ready_us = now_us + self->join_us });
 }
 
 static int64_t hold_off_end(const struct active *self) {

@@ -242,11 +242,6 @@ enum agreement state_judge_agreement(const struct explore_state *state);
 /* The recovery time that L1 allows from this state, in ticks, rounded up. */
 int state_judge_bound_ticks(const struct explore_state *state);
 
-/* ---- path.c ---- */
-
-/* Shortens a race of terms to its first rounds. */
-void path_cut_race(struct explore_path *path);
-
 /* ---- search_election.c ---- */
 
 /* The model for search_run(); borrows the config. */

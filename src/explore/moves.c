@@ -1,6 +1,4 @@
 /* What can happen next in a state, and what it does to the state. */
-#include <string.h>
-
 #include "explore/election_model.h"
 
 /* ==== Listing the moves. */
@@ -22,9 +20,8 @@ static bool can_arrive(const struct explore_state *self, int at) {
     if (self->node[flight->to].life != LIFE_UP) return false;
     if (at == 0) return true;
     const struct flight *before = flight - 1;
-    if (!flight->late) {
+    if (!flight->late)
         return before->message.from != flight->message.from || before->to != flight->to;
-    }
     return !before->late || essence_key(self, before) != essence_key(self, flight);
 }
 
@@ -68,9 +65,8 @@ static void add_faults(struct moves *moves) {
     if (cut) add(moves, MOVE_HEAL, 0, 0);
     if (!cut && left[BOUND_PARTITIONS] > 0) {
         /* every group with node 0, except the whole ring */
-        for (uint8_t group = 1; group < set_all(nodes).bits; group += 2) {
+        for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
             add(moves, MOVE_PARTITION, group, 0);
-        }
     }
     for (uint8_t from = 0; left[BOUND_CUTS] > 0 && from < nodes; from++) {
         for (uint8_t to = 0; to < nodes; to++) {
@@ -202,9 +198,8 @@ static void send(const struct moving *m, uint8_t from, uint8_t to, const struct 
                              .late = ack && m->kind == MOVE_DELIVER_LATE_ACK,
                              .id = ++state->last_id };
     int queued = 0; /* only a stalled node's messages pile up */
-    for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++) {
+    for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++)
         queued += state->flight[i].to == to && !state->flight[i].late;
-    }
     log_send(m, &flight, 0);
     if (set_has(state->blocked[from], to)) log_drop(m, &flight, DROP_PARTITION);
     else if (state->node[to].life == LIFE_DOWN) log_drop(m, &flight, DROP_DOWN);
@@ -275,7 +270,7 @@ static void step(const struct moving *m, uint8_t node, enum input_kind kind,
                             effect->kind == EFFECT_RELEASE;
         if (effect->kind == EFFECT_PERSIST || !(judged || m->log->complete)) continue;
         const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
-        const bool own = effect->message.from == node; /* path.c finds the ids of these */
+        const bool own = effect->message.from == node; /* a replay finds the ids of these */
         (void)describe_effect(next_event(m), state->now_us, effect, node, &state->node[node].clock,
                               listed ? state->active.version : 0,
                               (struct envelope){ own ? 0 : m->cause_id, node });
@@ -308,9 +303,8 @@ static void start_node(const struct moving *m, uint8_t node, bool revived) {
 static void update_list(const struct moving *m) {
     struct explore_state *state = m->state;
     bool changed = false;
-    for (; active_advance(&state->active, state->now_us); changed = true) {
+    for (; active_advance(&state->active, state->now_us); changed = true)
         describe_list(next_event(m), state->now_us, &state->active);
-    }
     if (!changed) describe_list(next_event(m), state->now_us, &state->active);
 }
 
@@ -328,11 +322,8 @@ static void apply_node_fault(const struct moving *m, uint8_t at) {
     const bool held_write = node->holds_write;
     node->holds_write = m->kind == MOVE_STALL_DUTY;
     if (m->log->complete) {
-        const struct command command = { .kind = commands[m->kind],
-                                         .who = set_of(at),
-                                         .midway = node->holds_write,
-                                         .x = NODE_NONE,
-                                         .y = NODE_NONE };
+        struct command command = command_for(commands[m->kind], set_of(at));
+        command.midway = node->holds_write;
         describe_command(next_event(m), state->now_us, &command);
     }
 
@@ -368,7 +359,7 @@ static void apply_link_fault(const struct moving *m, struct move move) {
     const uint8_t nodes = state->config->elect.nodes;
     const struct node_set group = { move.a };
     if (m->log->complete) {
-        struct command command = { .kind = COMMAND_HEAL, .x = NODE_NONE, .y = NODE_NONE };
+        struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
         if (move.kind == MOVE_CUT) {
             command =
                 (struct command){ .kind = COMMAND_CUT, .x = move.a, .y = move.b, .one_way = true };
@@ -492,9 +483,8 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     log->forged = false;
     if (log->complete && elect->policy == QUORUM_ACTIVE) update_list(&m);
 
-    for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2) {
+    for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
         self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
-    }
     for (uint8_t i = 0; i < elect->nodes; i++) {
         struct explore_node *node = &self->node[i];
         start_node(&m, i, false);

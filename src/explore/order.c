@@ -159,9 +159,8 @@ static bool has_one_contender(const struct explore_state *state) {
     }
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
         const struct elect *elect = &state->node[i].elect;
-        if (elect->role != ROLE_FOLLOWER || may_start_token(state, i)) {
+        if (elect->role != ROLE_FOLLOWER || may_start_token(state, i))
             origins = set_with(origins, i);
-        }
         for (int k = 0; k < elect->waiting_count; k++) {
             if (elect->waiting[k].deadline_us > local_us(state, i)) continue;
             origins = set_with(origins, elect->waiting[k].message.origin);
@@ -191,9 +190,8 @@ int order_reduce(const struct explore_state *state, struct move *moves, int coun
     }
 
     uint8_t mover[MOVES_MAX];
-    for (int k = 0; k < count; k++) {
+    for (int k = 0; k < count; k++)
         mover[k] = moves[k].kind == MOVE_DELIVER ? state->flight[moves[k].a].to : moves[k].a;
-    }
     struct node_set first = set_all(order.nodes);
     int fewest = count;
     for (uint8_t i = 0; i < order.nodes; i++) {

@@ -8,8 +8,6 @@
  *   - a hop number becomes the hop's place in its sender's list;
  *   - a LEADER token that can no longer grant anything loses its signatures and its age;
  *   - the time a node last stood becomes how long it still waits. */
-#include <string.h>
-
 #include "explore/election_model.h"
 
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
@@ -63,9 +61,8 @@ static void survey_terms(struct packer *p) {
     if (p->fence_open) note_term(p, state->fence.highest);
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
-        for (int i = 0; i < node->elect.waiting_count; i++) {
+        for (int i = 0; i < node->elect.waiting_count; i++)
             note_message(p, &node->elect.waiting[i].message);
-        }
     }
     for (int i = 0; i < state->flight_count; i++) note_message(p, &state->flight[i].message);
     for (int i = 0; i < state->grants.count; i++) note_term(p, state->grants.v[i].term);
@@ -170,9 +167,8 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0) at = put(at, state->left[i]);
     }
-    for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++) {
+    for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         at = put(at, state->blocked[i].bits);
-    }
 
     if (config->elect.policy == QUORUM_ACTIVE) {
         const struct active *active = &state->active;
@@ -321,9 +317,8 @@ void unpack_state(const uint8_t *at, size_t bytes, const struct explore_config *
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0) out->left[i] = (uint8_t)get(&u);
     }
-    for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++) {
+    for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         out->blocked[i].bits = (uint16_t)get(&u);
-    }
 
     struct active *active = &out->active;
     active_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken);

@@ -2,7 +2,6 @@
 #include "explore/search.h"
 
 #include <stdlib.h>
-#include <string.h>
 #if defined(__linux__)
 #include <sys/mman.h>
 #endif
@@ -174,9 +173,8 @@ static uint32_t insert(struct worker *worker, const struct successor *next) {
             struct visited *entry = search_state(self, worker->number);
             *entry =
                 (struct visited){ next->fingerprint, next->parent, next->flags, next->bound_ticks };
-            if (atomic_compare_exchange_strong(&self->slot[at], &slot, mine)) {
+            if (atomic_compare_exchange_strong(&self->slot[at], &slot, mine))
                 return worker->number++;
-            }
             *entry = (struct visited){ 0 }; /* another thread has just taken the slot */
         }
         const uint32_t number = (uint32_t)slot - 1;
@@ -200,9 +198,8 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
         if (end - next > PREFETCH) {
             const uint64_t ahead = next[PREFETCH].fingerprint;
             const uint64_t slot = self->slot[home_slot(self, ahead)];
-            if (slot != 0 && slot >> 32 == (uint32_t)ahead) {
+            if (slot != 0 && slot >> 32 == (uint32_t)ahead)
                 __builtin_prefetch(search_state(self, (uint32_t)slot - 1));
-            }
         }
         if (next->bytes == 0) {
             if (!next->fault) search_state(self, next->parent)->flags |= STATE_LEAVES;
@@ -212,9 +209,8 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
         const uint32_t unused = worker->number, number = insert(worker, next);
         if (number == unused) {
             ++*added;
-            if (!enqueue(self, &worker->found, (struct record){ number, next->bytes }, state)) {
+            if (!enqueue(self, &worker->found, (struct record){ number, next->bytes }, state))
                 return false;
-            }
             if (model->visit != NULL &&
                 !model->visit(model->context, state, number, self->level_depth)) {
                 return false;
@@ -442,9 +438,8 @@ void search_close(struct search *self) {
 
 bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
     const struct visited *entry = search_state(self, state);
-    for (out->length = 0; (entry->flags & STATE_START) == 0; out->length++) {
+    for (out->length = 0; (entry->flags & STATE_START) == 0; out->length++)
         entry = search_state(self, entry->parent);
-    }
     out->start = entry->parent;
     out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
     if (out->fingerprint == NULL) return false;

@@ -4,7 +4,6 @@
  * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
  * and the longest path through them is the recovery time. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "explore/search.h"
 
@@ -179,9 +178,8 @@ static uint32_t find_livelock(struct graph *g, bool races, struct livelock *out)
     }
     out->kind = LIVELOCK_UNSTABLE;
     for (uint32_t s = 0; s < g->states; s++) {
-        for (uint64_t e = g->first[s]; is_unsettled(g, s) && e < g->first[s + 1]; e++) {
+        for (uint64_t e = g->first[s]; is_unsettled(g, s) && e < g->first[s + 1]; e++)
             g->next[g->from[e]] = s;
-        }
     }
     return first;
 }
@@ -213,9 +211,8 @@ void search_liveness(struct search *self, bool races, struct explore_liveness *s
     struct graph g = { .search = self, .states = self->numbers };
     const size_t states = (size_t)g.states + 2;
     size_t edges = 0;
-    for (const struct block *block = self->edges.first; block != NULL; block = block->next) {
+    for (const struct block *block = self->edges.first; block != NULL; block = block->next)
         edges += block->used / sizeof(struct edge);
-    }
     *out = (struct livelock){ .loop = -1 };
 
     /* one allocation, the widest elements first */

@@ -1,6 +1,4 @@
 /* Judging a state: safety by the judge of traces, and whether a leader is required. */
-#include <string.h>
-
 #include "explore/election_model.h"
 
 /* A dead node is a follower, and so holds none. */
@@ -50,14 +48,12 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
             if (!set_has(node->signers, signer)) continue;
             term_set_add(&judge->node[signer].signed_for[at], elect->stable.term);
         }
-        for (int i = 0; i < elect->waiting_count; i++) {
+        for (int i = 0; i < elect->waiting_count; i++)
             resume_token(judge, &elect->waiting[i].message);
-        }
     }
     for (int i = 0; i < state->flight_count; i++) resume_token(judge, &state->flight[i].message);
-    for (int i = 0; i < grants->count; i++) {
+    for (int i = 0; i < grants->count; i++)
         term_set_add(&judge->node[grants->v[i].node].led, grants->v[i].term);
-    }
 }
 
 /* Can another node still be granted this term, or an older one? */
@@ -175,9 +171,8 @@ enum agreement state_judge_agreement(const struct explore_state *state) {
         }
         return AGREEMENT_MISSING;
     }
-    if (!quorum_is_connected(policy, nodes, members, awake, state->blocked)) {
+    if (!quorum_is_connected(policy, nodes, members, awake, state->blocked))
         return AGREEMENT_NOT_REQUIRED;
-    }
     return set_is_empty(leaders) ? LEADER_MISSING : LEADER_PRESENT;
 }
 

@@ -3,11 +3,9 @@
 
 enum { UNITS_MAX = 250, START_TERMS = 2 };
 
-const char *const bound_names[] = {
 #define X(symbol, name, count, help) name,
-    BOUNDS(X)
+const char *const bound_names[] = { BOUNDS(X) };
 #undef X
-};
 
 const char *const reduction_names[] = {
     [REDUCE_ACKS] = "acks",

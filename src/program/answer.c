@@ -46,6 +46,15 @@ bool answer_next(const struct answer *self, size_t *at, const char **line, size_
     return true;
 }
 
+size_t answer_difference(const struct answer *self, const struct answer *other) {
+    const struct buffer *a = &self->lines, *b = &other->lines;
+    size_t line_at = 0;
+    for (size_t i = 0; i < a->end && i < b->end && a->at[i] == b->at[i]; i++) {
+        if (a->at[i] == '\n') line_at = i + 1;
+    }
+    return line_at;
+}
+
 void answer_free(struct answer *self) {
     free(self->lines.at);
     *self = (struct answer){ .count = 0 };
@@ -61,6 +70,11 @@ bool silence_is_too_long(struct silence *self, const struct process *process, in
     const bool has_time =
         waited_ns < BUSY_FACTOR * timeout_ns && self->last_ns - self->first_ns < timeout_ns / 2;
     return waited_ns >= timeout_ns && !(works && has_time);
+}
+
+void answer_note_slow_init(struct launcher *launcher) {
+    void (*const slow_init)(void) = atomic_exchange(&launcher->slow_init, NULL);
+    if (slow_init != NULL) slow_init();
 }
 
 static bool gives_up(const struct process *process) {
@@ -114,6 +128,8 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
             timeout_ns = ANSWER_STEP_NS;
             silence = (struct silence){ .from_ns = sys_real_ns() };
         }
+        if (timeout_ns > ANSWER_STEP_NS && sys_real_ns() - silence.from_ns >= ANSWER_STEP_NS)
+            answer_note_slow_init(process->launcher);
     } while (!silence_is_too_long(&silence, process, timeout_ns));
     if (process->launcher != NULL && !self->is_probe) process->launcher->timed_out = true;
     if (timeout_ns < ANSWER_STEP_NS || process->in < 0) return ANSWER_SILENT;

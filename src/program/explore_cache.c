@@ -1,6 +1,5 @@
 /* The cache of answers for `check -- PROGRAM`: see program/explorer.h. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "program/explorer.h"
 
@@ -12,9 +11,14 @@ enum {
 
 uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE) return 0;
-    self->err =
-        err_say(&self->info, err, "%s", text != NULL ? text : "out of memory for the search");
+    if (text == NULL) text = "out of memory for the search";
+    self->err = err_say(&self->info, err, "%s", text);
     return 0;
+}
+
+void *cache_allocated(struct cache *self, void *memory) {
+    if (memory == NULL) cache_fail(self, ERR_NO_MEMORY, NULL);
+    return memory;
 }
 
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
@@ -77,12 +81,8 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
 
     const bool string = type == JSON_STRING;
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
-        struct text name = text_local(EVENT_WORD_BYTES);
-        header_add_name(self->header, node, &name);
-        if (!json_string_is(value, name.at)) continue;
-        text_add_char(out, '"');
-        header_add_name(self->header, rename[node], out);
-        text_add_char(out, '"');
+        if (json_string_is(value, peer_name(self->header, node).at))
+            text_addf(out, "\"%s\"", peer_name(self->header, rename[node]).at);
     }
     if (out->length == start) { /* a number may be the whole text, and end with its NUL */
         text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
@@ -97,8 +97,8 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
     if (known != 0) return (uint16_t)known;
     if (self->values == NUMBERS_MAX) {
         return cache_fail(self, ERR_BUDGET,
-                          "the nodes say more than 65,000 different things: put into `memory` only "
-                          "what decides, no clock and no counter");
+                          "the nodes send more than 65,000 different values: keep clocks and "
+                          "counters out of messages and `memory`");
     }
     char *copy = strdup(text.at);
     if (copy == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
@@ -113,8 +113,8 @@ uint16_t cache_local(struct cache *self, const struct local *local) {
     if (known != 0) return (uint16_t)known;
     if (self->locals == NUMBERS_MAX) {
         return cache_fail(self, ERR_BUDGET,
-                          "the nodes have more than 65,000 different memories: put into `memory` "
-                          "only what decides, no clock and no counter");
+                          "the nodes have more than 65,000 different memories: keep clocks and "
+                          "counters out of `memory`");
     }
     memcpy(&self->local[++self->locals], local, offsetof(struct local, killed));
     self->bytes += sizeof *local;
@@ -134,9 +134,8 @@ static uint16_t dead_local(struct cache *self, uint8_t node, struct reported rep
 
 uint16_t cache_killed(struct cache *self, uint16_t number) {
     struct local *local = &self->local[number];
-    if (local->killed == 0) {
+    if (local->killed == 0)
         local->killed = dead_local(self, local->node, local->reported, local->stored);
-    }
     return local->killed;
 }
 
@@ -177,11 +176,8 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
         first = end + 1;
     }
 
-    step->outcome = malloc(count * sizeof outcome[0]);
-    if (step->outcome == NULL) {
-        cache_fail(self, ERR_NO_MEMORY, NULL);
-        return;
-    }
+    step->outcome = cache_allocated(self, malloc(count * sizeof outcome[0]));
+    if (step->outcome == NULL) return;
     memcpy(step->outcome, outcome, count * sizeof outcome[0]);
     step->outcomes = count;
 }
@@ -208,9 +204,8 @@ static void parse_answer(struct cache *self, struct step *step) {
         if (parsed.kind == PARSED_UNKNOWN) step->wrong = true;
         if (parsed.kind == PARSED_STATE) {
             if ((parsed.fields & STATE_HAS_WAKE) != 0) after.waits = parsed.wake_us != TIME_NEVER;
-            if ((parsed.fields & STATE_HAS_MEMORY) != 0) {
+            if ((parsed.fields & STATE_HAS_MEMORY) != 0)
                 after.memory = cache_value(self, parsed.memory, NULL);
-            }
             reports |= reported_update(&after.reported, after.node, &parsed);
         }
         if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE) continue;
@@ -263,14 +258,13 @@ static void write_input(struct cache *self, const struct local *local, uint32_t 
     }
     text_add_char(&line, '}');
     REQUIRE(!line.cut);
-    if (!process_write_line(&self->process[local->node], line.at, line.length)) {
+    if (!process_write_line(&self->process[local->node], line.at, line.length))
         cache_fail(self, ERR_NO_MEMORY, NULL);
-    }
 }
 
 /* Replaces a process by the spare one, and starts another while this one answers. */
 static void replace_process(struct cache *self, struct process *process) {
-    if (process->launcher != NULL) self->wrote_files |= process_has_files(process);
+    self->wrote_files |= process_has_files(process);
     process_close(process);
     while (process->pid == 0 && self->err == ERR_NONE) { /* twice, if there was no spare one yet */
         *process = self->spare;
@@ -360,23 +354,16 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
     }
     bool same = again.outcome[0].local == step->outcome[0].local &&
                 again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
-    for (int i = 0; same && i < step->sends; i++) {
+    for (int i = 0; same && i < step->sends; i++)
         same = again.send[i].to == step->send[i].to && again.send[i].body == step->send[i].body;
-    }
 
-    const struct step *both[] = { step, &again };
-    size_t at[2] = { 0 };
-    for (bool equal = !same && gap != NULL; equal;) {
-        const char *line[2] = { "", "" };
-        size_t length[2] = { 0 };
-        for (int i = 0; i < 2; i++) {
-            struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
-            const bool more = answer_next(&both[i]->answer, &at[i], &line[i], &length[i]);
-            if (more) text_add_n(&text, line[i], length[i]);
-            else text_add(&text, both[i]->exit != NULL ? both[i]->exit : "nothing");
-            if (!more) equal = false;
-        }
-        equal = equal && length[0] == length[1] && memcmp(line[0], line[1], length[0]) == 0;
+    for (int i = 0; i < 2 && !same && gap != NULL; i++) {
+        const struct step *one = i == 0 ? step : &again;
+        struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
+        size_t at = answer_difference(&step->answer, &again.answer), length;
+        const char *line;
+        if (answer_next(&one->answer, &at, &line, &length)) text_add_n(&text, line, length);
+        else text_add(&text, one->exit != NULL ? one->exit : "nothing");
     }
     free_step(&again);
     return same;
@@ -404,8 +391,7 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
         for (const char *body = self->value[(uint16_t)input]; json_next(&body, &member);) {
             if (json_string_is(member.name, "type")) json_quote(member.value, &out);
         }
-        text_add(&out, " from ");
-        header_add_name(self->header, (uint8_t)(input >> 16), &out);
+        text_addf(&out, " from %s", peer_name(self->header, (uint8_t)(input >> 16)).at);
     }
 }
 
@@ -493,9 +479,8 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
 
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap) {
     const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
-    struct tour tour = { calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step),
-                         .count = 0 };
-    if (tour.step == NULL) return !cache_fail(self, ERR_NO_MEMORY, NULL);
+    struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
+    if (cache_allocated(self, tour.step) == NULL) return true;
     tour.next = tour.step + longest;
     tour.pending = tour.next + steps;
     tour.first = tour.pending + steps;

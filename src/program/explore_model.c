@@ -7,7 +7,6 @@
  *
  * S1, S3, S6 and N1 are judged as they are in a trace of programs. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "program/explorer.h"
 
@@ -29,15 +28,15 @@ enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120 };
 struct expander {
     struct scope scope;
     const uint16_t *state;
+    uint16_t *next; /* the state after the current move */
+    struct successors *out;
     bool alone;   /* programs may be asked */
     bool unknown; /* an answer is not in the cache */
-    struct successors *out;
     /* Without out->next, only one move is wanted: the first, or the first that matches. */
     struct transition *found;
     bool any;
     uint8_t broken;
     uint64_t fingerprint;
-    uint16_t *next; /* the state after the current move */
 };
 
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
@@ -52,9 +51,8 @@ static uint16_t whole_budget(const struct explorer *self) {
 
 int model_faults(const struct explorer *self, const uint16_t *state) {
     int faults = 0;
-    for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4) {
+    for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4)
         faults += used & BOUND_MAX;
-    }
     return faults;
 }
 
@@ -70,8 +68,7 @@ static void take_first(const struct explorer *self, uint16_t *state, const struc
     link[self->channel - 1] = 0;
 }
 
-/* Puts the messages of an action's answer on their links.  Returns the bits of those that are lost.
- */
+/* Puts the messages of an action's answer on their links.  Returns the bits of the lost ones. */
 static uint64_t send_all(const struct explorer *self, uint16_t *state,
                          const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
@@ -143,7 +140,7 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
     return false;
 }
 
-/* Is a message in flight, or could one have been, had nothing been lost? */
+/* Is a message in flight, or may one have been lost? */
 static bool has_news(const struct explorer *self, const uint16_t *state) {
     bool news =
         state[self->full] != 0 || (whole_budget(self) - state[self->budget]) % DUPLICATE > 0;
@@ -167,12 +164,11 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
                 self->names == 1 ? number : term_with_name(number, NODE_NONE) + name;
             const bool later = term != TERM_NONE && at != self->links - 1 && term > in;
             const bool settled = leader == action->node && later;
-            /* it is excused if news made it go on, or may yet come */
+            /* no violation if a message may have made it go on, or may still come */
             bool excused = has_news(self, settled ? before : state);
             if (settled) excused |= action->kind != ACTION_WAKE;
-            for (int node = 0; !settled && node < self->nodes; node++) {
+            for (int node = 0; !settled && node < self->nodes; node++)
                 excused |= self->cache.local[state[node]].waits;
-            }
             if (!excused && !has_led(self, state, leader, at)) return true;
             if (settled) state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);
         }
@@ -248,9 +244,8 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         self->out->beyond_terms++;
         if (calm) return;
         action.broken = PROPERTY_S6;
-        if (follows_no_leader(explorer, self->state, begin_move(self), &action, step->term)) {
+        if (follows_no_leader(explorer, self->state, begin_move(self), &action, step->term))
             end_move(self, &action);
-        }
         return;
     }
 
@@ -324,9 +319,8 @@ static void expand_all(struct expander *self) {
     for (uint8_t node = 0; node < explorer->nodes; node++) expand_node(self, node);
     for (uint8_t node = 0; node < explorer->nodes && may_fail(self, RESIGN); node++) {
         const struct action action = { ACTION_RESIGN, node, NODE_NONE, .broken = PROPERTY_COUNT };
-        if (reported_leads(&cache->local[self->state[node]].reported)) {
+        if (reported_leads(&cache->local[self->state[node]].reported))
             give_input(self, action, INPUT_HAND_OVER);
-        }
     }
 }
 
@@ -334,29 +328,21 @@ void model_find(const struct scope *scope, const uint16_t *state, uint8_t broken
                 uint64_t fingerprint, struct transition *out) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = { .scope = *scope,
-                             .state = state,
-                             .alone = true,
-                             .out = &none,
-                             .found = out,
-                             .broken = broken,
-                             .fingerprint = fingerprint,
-                             .next = next };
+    struct expander self = { *scope, state, next, &none, .alone = true, .found = out };
+    self.broken = broken;
+    self.fingerprint = fingerprint;
     expand_all(&self);
     ENSURE(self.found == NULL || scope->explorer->cache.err != ERR_NONE);
 }
 
 bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost) {
+    const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = { .scope = { .explorer = explorer, .calm = true, .terms = UINT32_MAX },
-                             .state = at->state,
-                             .alone = true,
-                             .out = &none,
-                             .found = at,
-                             .any = true,
-                             .next = next };
+    struct expander self = {
+        calm, at->state, next, &none, .alone = true, .found = at, .any = true
+    };
     if (from == NODE_NONE) expand_node(&self, node);
     else expand_link(&self, from, node);
     *lost |= none.no_room > 0;
@@ -386,7 +372,7 @@ bool model_start(struct explorer *self, struct transition *out) {
         if (step->wrong || (cache->named_terms && self->names == 1)) return false;
         if (is_beyond(self, step->term, config->terms)) {
             return cache_fail(cache, ERR_USAGE,
-                              text_temp("check: %s begins in term %u: --terms has to be more",
+                              text_temp("check: %s begins in term %u: raise --terms",
                                         node_name(action->node), term_number(step->term)));
         }
         out->state[action->node] = step->outcome[0].local;
@@ -430,9 +416,9 @@ void symmetry_open(struct explorer *self) {
         count *= (size_t)i;
         tuples *= (size_t)nodes;
     }
-    struct symmetry *symmetry = calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit);
+    struct symmetry *symmetry =
+        cache_allocated(&self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
     self->symmetry = symmetry;
-    if (symmetry == NULL) cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
 
     /* of all tuples of nodes, in lexicographic order, keep those without a repetition */
     for (size_t tuple = 0; symmetry != NULL && tuple < tuples; tuple++) {
@@ -443,9 +429,8 @@ void symmetry_open(struct explorer *self) {
             p.from[p.to[node]] = (uint8_t)node;
             for (int set = 0; set <= SET; set++) p.set[set] |= (set >> node & 1) << p.to[node];
         }
-        for (int i = 0; i < nodes * nodes; i++) {
+        for (int i = 0; i < nodes * nodes; i++)
             p.link[i] = link_at(self, p.to[i / nodes], p.to[i % nodes]);
-        }
         if (p.set[SET] == set_all((uint8_t)nodes).bits)
             symmetry->permutation[symmetry->count++] = p;
     }
@@ -531,9 +516,8 @@ bool symmetry_holds(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
     while (symmetry->checked < self->cache.steps && !symmetry->broken) {
         if (self->cache.step[++symmetry->checked].wrong) continue;
-        for (int p = 1; p < symmetry->count && !symmetry->broken; p++) {
+        for (int p = 1; p < symmetry->count && !symmetry->broken; p++)
             symmetry->broken = !is_symmetric_step(self, p, symmetry->checked);
-        }
     }
     return !symmetry->broken;
 }
@@ -549,8 +533,8 @@ void symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_
         const unsigned sets = state[i];
         out[i] = set[sets & SET];
         if (sets <= SET) continue; /* the usual case */
-        out[i] |= set[sets >> MAY_HAVE_LED & SET] << MAY_HAVE_LED | set[sets >> FOLLOWED]
-                                                                        << FOLLOWED;
+        out[i] |= set[sets >> MAY_HAVE_LED & SET] << MAY_HAVE_LED;
+        out[i] |= set[sets >> FOLLOWED] << FOLLOWED;
     }
     const uint16_t *link = state + links;
     for (int i = 0; i < nodes * nodes; i++, link += channel) {
@@ -609,9 +593,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
                              struct successors *out) {
     const struct scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
-    struct expander self = {
-        .scope = *scope, .state = (const uint16_t *)state, .alone = alone, .out = out, .next = next
-    };
+    struct expander self = { *scope, (const uint16_t *)state, next, out, .alone = alone };
     (void)bytes;
     expand_all(&self);
     if (!alone) return self.unknown ? EXPAND_ALONE : EXPANDED;
@@ -628,9 +610,8 @@ static bool prepare(void *context) {
         (void)cache_killed(cache, (uint16_t)i);
         if (scope->symmetric) (void)orbit_of(self, LOCALS, (uint16_t)i);
     }
-    for (uint32_t i = 1; scope->symmetric && i <= cache->values; i++) {
+    for (uint32_t i = 1; scope->symmetric && i <= cache->values; i++)
         (void)orbit_of(self, VALUES, (uint16_t)i);
-    }
     return cache->err == ERR_NONE;
 }
 

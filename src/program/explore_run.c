@@ -1,6 +1,5 @@
 /* `check -- PROGRAM`: runs the search, looks for stuck states, and replays a counterexample. */
 #include <stdlib.h>
-#include <string.h>
 
 #include "program/explorer.h"
 
@@ -18,11 +17,9 @@ enum {
 
 /* Makes room for one more step.  NULL: out of memory. */
 static struct transition *extend_path(struct explorer *self) {
-    struct transition *path = realloc(self->path, (self->check->steps + 2) * sizeof *path);
-    if (path == NULL) {
-        cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
-        return NULL;
-    }
+    struct transition *path =
+        cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
+    if (path == NULL) return NULL;
     self->path = path;
     path += ++self->check->steps;
     *path = path[-1];
@@ -43,9 +40,8 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
     /* With symmetry, the moves lead to a renaming of that state.  Undo it all along the path. */
     if (scope.symmetric && self->cache.err == ERR_NONE) {
         uint16_t renamed[STATE_LENGTH_MAX];
-        for (uint32_t i = 0; i < states.length; i++) {
+        for (uint32_t i = 0; i < states.length; i++)
             model_find(&scope, path[i].state, PROPERTY_COUNT, states.fingerprint[i], &path[i + 1]);
-        }
         const int permutation = symmetry_choose(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             symmetry_apply(self, permutation, path[i + 1].state, renamed);
@@ -132,9 +128,8 @@ static void walk_wake(struct walk *self, int node) {
     bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
     for (int i = 0; i < ARRIVALS_MAX && moved; i += nodes * nodes) {
         moved = false;
-        for (int link = 0; link < nodes * nodes; link++) {
+        for (int link = 0; link < nodes * nodes; link++)
             moved |= walk_step(self, (uint8_t)(link / nodes), (uint8_t)(link % nodes));
-        }
     }
 }
 
@@ -153,9 +148,8 @@ static bool leads_soon(struct explorer *self, const uint16_t *state) {
     struct walk walk = { .explorer = self };
     for (int way = 0; way < 2 * self->nodes && !walk.led; way++) {
         walk_begin(&walk, state);
-        for (int i = 0; i < 2 * self->nodes; i++) {
+        for (int i = 0; i < 2 * self->nodes; i++)
             walk_wake(&walk, (way < self->nodes ? way : way + i) % self->nodes);
-        }
     }
     return walk.led || walk.lost;
 }
@@ -240,8 +234,8 @@ static bool search_states(struct explorer *self, const struct search_limits *lim
     self->quiet.end = 0;
     check->symmetric = symmetric;
     if (symmetric && !symmetry_holds(self)) return false;
-    struct search *search = search_run(&model, limits, &check->stats);
-    if (search == NULL) cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
+    struct search *search =
+        cache_allocated(&self->cache, search_run(&model, limits, &check->stats));
     check->led = self->led;
 
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_holds(self));
@@ -283,11 +277,10 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes) {
         if (term != TERM_NONE && term > highest) highest = term;
     }
     if (highest <= TERMS_MAX) return (uint8_t)highest;
-    return (uint8_t)cache_fail(
-        cache, ERR_USAGE,
-        text_temp("check: the nodes stand in term %u, and it can follow them up to "
-                  "term %d only: let terms begin lower and rise by less",
-                  highest, TERMS_MAX));
+    return (uint8_t)cache_fail(cache, ERR_USAGE,
+                               text_temp("check: the nodes reach term %u, but the limit is %d: let "
+                                         "terms start lower and rise in smaller steps",
+                                         highest, TERMS_MAX));
 }
 
 static void explore(struct explorer *self, const struct search_limits *limits) {
@@ -314,11 +307,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     self->symmetry = NULL;
     if (cache->err != ERR_NONE) return;
 
-    uint32_t *steps = calloc(check->steps + 1, sizeof *steps);
-    if (steps == NULL) {
-        cache_fail(cache, ERR_NO_MEMORY, NULL);
-        return;
-    }
+    uint32_t *steps = cache_allocated(cache, calloc(check->steps + 1, sizeof *steps));
+    if (steps == NULL) return;
     for (uint32_t i = 0; i < check->steps; i++) steps[i] = self->path[i + 1].action.step;
     check->forgets = !cache_verify(cache, steps, check->steps, &check->gap);
     free(steps);
@@ -350,13 +340,11 @@ static void summarize(struct explorer *self) {
         if (cache->step[i].leads && term < check->first_term) check->first_term = term;
     }
 
-    for (int node = 0; node < check->config.elect.nodes; node++) {
-        const struct process *process = &cache->process[node];
-        cache->wrote_files |= process->launcher != NULL && process_has_files(process);
-    }
+    for (int node = 0; node < check->config.elect.nodes; node++)
+        cache->wrote_files |= process_has_files(&cache->process[node]);
     if (cache->wrote_files && (check->broken != PROPERTY_COUNT || check->forgets)) {
         cache_fail(cache, ERR_USAGE,
-                   "check: the nodes keep files, which cannot be wound back with them: `store` "
+                   "check: the nodes keep files, which the search cannot roll back: `store` "
                    "what has to survive a crash, or use `sweep`");
     }
 
@@ -377,19 +365,16 @@ static enum err run(struct program_check *check, const char *command, struct lau
     pthread_mutex_init(&self->lock, NULL);
     self->check = check;
     self->tracks_full = tracks_full;
-    self->path = malloc(sizeof *self->path);
-    if (self->path == NULL) cache_fail(cache, ERR_NO_MEMORY, NULL);
+    self->path = cache_allocated(cache, malloc(sizeof *self->path));
     cache->header = &check->header;
     cache->command = command;
     cache->launcher = launcher;
     const uint8_t nodes = check->config.elect.nodes;
-    for (uint8_t node = 0; node < nodes && cache->err == ERR_NONE; node++) {
+    for (uint8_t node = 0; node < nodes && cache->err == ERR_NONE; node++)
         cache->err = process_start(&cache->process[node], launcher, command, &cache->info);
-    }
 
-    if (cache->err == ERR_NONE && check->config.terms == 0) {
+    if (cache->err == ERR_NONE && check->config.terms == 0)
         check->config.terms = derive_terms(cache, nodes);
-    }
     if (cache->err == ERR_NONE) explore(self, limits);
     /* it may turn out on the way that terms have names: then states need room for them */
     const bool outgrown = cache->named_terms && self->names == 1;
@@ -441,9 +426,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
         if (action.outcome > 0 && done >> bit == 0) break;
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
         const bool left = (done >> bit & 1) != 0;
-        if (kind == PARSED_MESSAGE && (!left || (overflow >> bit & 1) != 0)) {
+        if (kind == PARSED_MESSAGE && (!left || (overflow >> bit & 1) != 0))
             ENSURE(sim_lose(sim, sim->ring.last_id, action.node, left ? DROP_FULL : DROP_LOSS));
-        }
         bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
     }
     if (action.outcome > 0) host_kill(host, action.node, false);
@@ -461,11 +445,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
 /* Everything but the node's answer. */
 static void replay_action(struct host *host, struct action action) {
     struct sim *sim = &host->sim;
-    struct command command = { .kind = COMMAND_KILL,
-                               .who = set_of(action.node),
-                               .midway = action.outcome > 0,
-                               .x = NODE_NONE,
-                               .y = NODE_NONE };
+    struct command command = command_for(COMMAND_KILL, set_of(action.node));
+    command.midway = action.outcome > 0;
     if (action.kind == ACTION_KILL || command.midway) ring_command(&sim->ring, &command);
     if (action.kind == ACTION_KILL) host_kill(host, action.node, false);
     if (action.kind == ACTION_WAKE) sim_time(sim, action.node);
@@ -487,14 +468,6 @@ static void replay_action(struct host *host, struct action action) {
     else ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
 }
 
-static void put_note(struct event_sink *sink, int64_t t_us, const char *text) {
-    struct command note = { .kind = COMMAND_NOTE, .x = NODE_NONE, .y = NODE_NONE };
-    struct event event;
-    text_copy(note.note, sizeof note.note, text);
-    describe_command(&event, t_us, &note);
-    sink->put(sink, &event);
-}
-
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
     const bool stuck = check->broken == PROPERTY_L1;
@@ -504,9 +477,8 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     host_init(host, &check->header, self->cache.command, self->cache.launcher);
     ring->sink = sink;
     /* messages stay in flight until the path says what becomes of them */
-    const struct command slow = { .kind = COMMAND_DELAY,
-                                  .x = NODE_NONE,
-                                  .delay_us = TIME_NEVER / 2 };
+    struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
+    slow.delay_us = TIME_NEVER / 2;
     (void)ring_set_links(ring, &slow);
 
     for (uint8_t node = 0; node < self->nodes; node++) {
@@ -523,12 +495,9 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         ring->now_us = i * PROGRAM_CHECK_STEP_US;
         if (i > 0) replay_action(host, action);
         if (i > 0 && action.step != 0) replay_answer(self, host, self->path[i - 1].state, action);
-        if (stuck && i == self->stuck)
-            put_note(sink, ring->now_us, "from here on nobody can ever lead");
-        if (self->loop > 0 && i == check->steps - self->loop) {
-            put_note(sink, ring->now_us,
-                     text_temp("the next %u steps can repeat for ever", self->loop));
-        }
+        if (stuck && i == self->stuck) ring_note(ring, "from here on nobody can ever lead");
+        if (self->loop > 0 && i == check->steps - self->loop)
+            ring_note(ring, text_temp("the next %u steps can repeat for ever", self->loop));
     }
 
     /* nothing is violated at any one moment, so let time pass until L1 is */
@@ -536,7 +505,8 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         "nothing can happen any more: nothing is under way, and nobody waits for a wake";
     if (self->loop > 0) end = "and so on for ever";
     if (self->race) end = "and so on, in higher and higher terms";
-    if (stuck) put_note(sink, ring->now_us + STUCK_US + 1, end);
+    ring->now_us += STUCK_US + 1;
+    if (stuck) ring_note(ring, end);
     host_close(host, 0);
     free(host);
     return true;

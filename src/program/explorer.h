@@ -94,7 +94,7 @@ struct cache {
     bool used[EXPLORE_NODES_MAX]; /* the process has been sent something */
     struct process spare;         /* started ahead, for the next `init` */
     bool named_terms;             /* some node has reported a term with a name */
-    bool wrote_files;             /* some process that has ended did */
+    bool wrote_files;             /* a process that has ended left files */
     bool later;                   /* pretend that it is another time, with another seed */
     enum err err;
     struct err_info info;
@@ -110,6 +110,8 @@ struct cache {
 
 /* Notes the first error; a NULL text says that memory ran out.  Returns 0. */
 uint16_t cache_fail(struct cache *self, enum err err, const char *text);
+/* Returns the result of an allocation, and fails if that is NULL. */
+void *cache_allocated(struct cache *self, void *memory);
 /* Returns `number`; fails if there is no memory. */
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number);
 void cache_close(struct cache *self);
@@ -178,7 +180,7 @@ struct explorer {
     int names; /* entries for each term number: 1, or one for each name that may go with it */
 
     struct symmetry *symmetry; /* owned; NULL: every state stands only for itself */
-    atomic_bool led;           /* some node has */
+    atomic_bool led;           /* some node has led */
     struct transition *path;   /* owned: the start state, then the check's `steps` */
     uint32_t stuck, loop;      /* L1: after this step none can lead; so many last ones repeat */
     bool race;                 /* L1: terms rise for ever instead */
@@ -218,8 +220,7 @@ int model_faults(const struct explorer *self, const uint16_t *state); /* that ha
 void symmetry_open(struct explorer *self);
 /* Checks the steps that are new in the cache.  False: the nodes are not interchangeable. */
 bool symmetry_holds(struct explorer *self);
-/* The state that stands for all renamings of this one.  Returns the permutation that leads there.
- */
+/* Picks one state for all renamings of this one.  Returns the permutation that leads there. */
 int symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out);
 void symmetry_apply(struct explorer *self, int permutation, const uint16_t *state, uint16_t *out);
 

@@ -17,12 +17,19 @@ void stderr_exit_reason(const char *log, size_t length, struct text *out);
 static inline bool program_is_for_maelstrom(const struct trace_header *header) {
     return header->programs.leader_sends[0] != '\0';
 }
+/* What programs call a node, or with NODE_NONE ringleader. */
+struct short_text peer_name(const struct trace_header *header, uint8_t node);
 /* A line to a program is this, a body, and `}`. */
 void program_begin_line(const struct trace_header *header, const struct line_head *head,
                         struct text *out);
 /* The body of `init`.  stored: JSON or NULL; life: from 1. */
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out);
+
+/* False: the line is wrong, and *wrong (empty, or NULL) says how.  *out is then IGNORED, or a
+ * STATE without the wrong fields.  An UNKNOWN line may fill *wrong, too. */
+bool program_parse(const struct trace_header *header, const char *line, size_t length,
+                   struct parsed_line *out, struct text *wrong);
 
 /* What is new in a `state`; each is an event. */
 enum {
@@ -61,12 +68,16 @@ enum answer_end {
 #define ANSWER_STEP_NS (2 * NS_PER_S)
 #define ANSWER_INIT_NS (10 * NS_PER_S)
 
+/* A program has written nothing for ANSWER_STEP_NS since its `init`. */
+void answer_note_slow_init(struct launcher *launcher);
 /* A program that times out may lose its stdin. */
 enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns);
 /* Returns WHOLE, TOO_LONG or NO_MEMORY. */
 enum answer_end answer_add(struct answer *self, const char *line, size_t length);
 /* Iterates, from *at == 0.  False: there are no more lines. */
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length);
+/* The offset of the first line in which two answers differ; their end if they are equal. */
+size_t answer_difference(const struct answer *self, const struct answer *other);
 void answer_free(struct answer *self);
 
 struct silence {

@@ -14,7 +14,7 @@ static const char *our_name(const struct trace_header *header) {
     return as_client ? "c0" : "ringleader";
 }
 
-static struct short_text name_of(const struct trace_header *header, uint8_t node) {
+struct short_text peer_name(const struct trace_header *header, uint8_t node) {
     struct short_text name;
     struct text text = text_in(name.at, sizeof name.at);
     if (node == NODE_NONE) text_add(&text, our_name(header));
@@ -27,8 +27,8 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
     const bool maelstrom = program_is_for_maelstrom(header);
     text_add_char(out, '{');
     if (maelstrom) text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
-    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", name_of(header, head->from).at,
-              name_of(header, head->to).at);
+    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", peer_name(header, head->from).at,
+              peer_name(header, head->to).at);
     if (!maelstrom)
         text_addf(out, ",\"now_ms\":%lld,\"seed\":%u", (long long)head->now_ms, head->seed);
     if (head->memory != NULL) {
@@ -41,9 +41,9 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out) {
     text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
-              name_of(header, node).at);
+              peer_name(header, node).at);
     for (uint8_t i = 0; i < header->elect.nodes; i++)
-        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',', name_of(header, header->ring[i]).at);
+        text_addf(out, "%c\"%s\"", i == 0 ? '[' : ',', peer_name(header, header->ring[i]).at);
     if (program_is_for_maelstrom(header)) {
         text_add(out, "]}");
         return;
@@ -59,7 +59,7 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
 static uint8_t read_node(const struct trace_header *header, const char *value) {
     if (json_type_of(value) != JSON_STRING) return NODE_NONE;
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (json_string_is(value, name_of(header, node).at)) return node;
+        if (json_string_is(value, peer_name(header, node).at)) return node;
     }
     return NODE_NONE;
 }
@@ -119,7 +119,7 @@ static struct excerpt excerpt(const char *from, size_t length) {
 
 static void add_all_names(const struct trace_header *header, struct text *out) {
     for (uint8_t node = 0; node < header->elect.nodes; node++)
-        text_addf(out, "%s%s", node > 0 ? ", " : "", name_of(header, node).at);
+        text_addf(out, "%s%s", node > 0 ? ", " : "", peer_name(header, node).at);
 }
 
 /* ---- lines to ringleader ------------------------------------------------------------ */
@@ -222,8 +222,8 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
 /* ---- any line from a program -------------------------------------------------------- */
 
 static void refuse_json(const char *line, size_t length, size_t at_byte, struct text *wrong) {
-    const struct excerpt all = excerpt(line, length),
-                         rest = excerpt(line + at_byte, length - at_byte);
+    const struct excerpt all = excerpt(line, length);
+    const struct excerpt rest = excerpt(line + at_byte, length - at_byte);
     if (line[strspn(line, " ")] != '{') {
         text_addf(wrong,
                   "is not a message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; print "
@@ -255,8 +255,8 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
     if (text_nearest(name, (const char *const[]){ "ringleader" }, 1) != NULL)
         text_add(wrong, "did you mean `ringleader`? ");
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (strcasecmp(name, name_of(header, node).at) == 0)
-            text_addf(wrong, "did you mean `%s`? ", name_of(header, node).at);
+        if (strcasecmp(name, peer_name(header, node).at) == 0)
+            text_addf(wrong, "did you mean `%s`? ", peer_name(header, node).at);
     }
     text_add(wrong, "there are ");
     add_all_names(header, wrong);

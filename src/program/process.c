@@ -49,9 +49,8 @@ static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, 
     int error = posix_spawn_file_actions_addopen(&files, STDERR_FILENO, log,
                                                  O_WRONLY | O_CREAT | O_APPEND, 0600);
     if (error == 0) error = posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
-    if (error == 0)
-        error =
-            posix_spawn_file_actions_adddup2(&files, out < 0 ? STDERR_FILENO : out, STDOUT_FILENO);
+    if (out < 0) out = STDERR_FILENO;
+    if (error == 0) error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
     if (error == 0) error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
     (void)posix_spawn_file_actions_destroy(&files);
     (void)posix_spawnattr_destroy(&how);
@@ -61,13 +60,8 @@ static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, 
 /* ---- /proc -------------------------------------------------------------------------- */
 
 bool process_next(DIR *proc, struct process_seen *out) {
-    enum {
-        PARENT = 1,
-        GROUP = 2,
-        FIRST_TIME = 11,
-        LAST_TIME = 14,
-        BEGIN = 19
-    }; /* after the name */
+    /* fields of /proc/PID/stat, counted after the name */
+    enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
         char path[64], line[400];
         const long pid = strtol(entry->d_name, NULL, 10);
@@ -177,7 +171,7 @@ void launcher_close(struct launcher *self) {
     self->folder[0] = '\0';
 
     /* The guard misses a process that has left its group and cleared its environment.  That is our
-     * child by now; children that are older than the guard are not of our making. */
+     * child by now; we did not start children that are older than the guard. */
     DIR *proc;
     for (bool any = self->begun_ticks > 0; any && (proc = opendir("/proc")) != NULL;) {
         struct process_seen seen;
@@ -295,9 +289,8 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     }
     self->pid = 0;
     process_hang_up(self);
-    if (piped)
-        return err_say(info, ERR_NO_THREAD, "cannot start a node's program: %s", strerror(error));
-    return err_say(info, ERR_NO_FD, "no file descriptor left for a node's program: %s",
+    const char *what = piped ? "cannot start" : "no file descriptor left for";
+    return err_say(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s a node's program: %s", what,
                    strerror(error));
 }
 

@@ -99,9 +99,8 @@ bool describe_effect(struct event *out, int64_t t_us, const struct effect *effec
         effect->kind == EFFECT_RELEASE) {
         out->leader = effect->stable.voted;
     }
-    if (effect->kind == EFFECT_SIGN || effect->kind == EFFECT_LEASE) {
+    if (effect->kind == EFFECT_SIGN || effect->kind == EFFECT_LEASE)
         out->until_us = node_clock_cluster(clock, effect->until_us);
-    }
     if (effect->kind == EFFECT_ROLE) out->role = effect->role;
     if (effect->kind == EFFECT_LEASE) out->signatures = effect->signatures;
     if (effect->kind == EFFECT_SKIP) {

@@ -356,8 +356,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     self->seed = seed;
     self->programs = options->programs;
     self->max_outage_us = options->max_outage_us;
-    chooser_init(&generator.chance,
-                 choose_splitmix64(&seed)); /* the run draws from the seed itself */
+    chooser_init(&generator.chance, choose_splitmix64(&seed)); /* the run uses the plain seed */
     draw_setup(&generator, options);
 
     self->calm_us = options->faults_us != 0 ? options->faults_us : 10 * recovery_scale_us(t);

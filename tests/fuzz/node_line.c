@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "program.h"
+#include "program/host.h"
 
 static void must(int holds, const char *what) {
     if (holds) return;

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "program.h"
+#include "program/host.h"
 
 static struct trace_header header = { .elect = { .nodes = 3, .programs = true } };
 static struct parsed_line parsed;

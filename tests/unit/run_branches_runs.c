@@ -132,8 +132,8 @@ static void go_on(struct session *session, const struct history *parent) {
             if (event.kind == EVENT_VIOLATION &&
                 !property_is_liveness((enum property)event.property))
                 print_message("# quorum %s, %s: %s\n",
- quorum_table[session->header.elect.policy].name, property_name((enum property)event.property),
-                              event.text);
+                              quorum_table[session->header.elect.policy].name,
+                              property_name((enum property)event.property), event.text);
             if (parent != NULL && !is_parents(parent, number++)) parent = NULL;
         }
         sys_leap(50 * US_PER_MS * 1000);
