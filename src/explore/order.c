@@ -201,9 +201,8 @@ int order_reduce(const struct explore_state *state, struct move *moves, int coun
         if (size >= fewest) continue;
         const struct node_set others = set_minus(set_all(order.nodes), needs[i]);
         if (order_may_be_judged(&order, needs[i]) && order_may_be_judged(&order, others) &&
-            !has_one_contender(state)) {
+            !has_one_contender(state))
             continue;
-        }
         fewest = size;
         first = needs[i];
     }

@@ -212,9 +212,8 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
             if (!enqueue(self, &worker->found, (struct record){ number, next->bytes }, state))
                 return false;
             if (model->visit != NULL &&
-                !model->visit(model->context, state, number, self->level_depth)) {
+                !model->visit(model->context, state, number, self->level_depth))
                 return false;
-            }
         }
         if (!model->keep_edges || next->fault) continue;
         struct edge *edge = blocks_append(self, &worker->edges, sizeof *edge);

@@ -121,23 +121,6 @@ static char guard[] =
     "done\n"
     "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
 
-static enum err start_guard(struct launcher *self, struct err_info *info) {
-    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
-                                (char[]){ "ringleader" }, self->folder,     NULL };
-    int fds[2];
-    if (!sys_pipe(fds)) {
-        return err_say(info, ERR_NO_FD, "no file descriptor left for the nodes' programs: %s",
-                       strerror(errno));
-    }
-    const int error = spawn_shell(&self->guard, arguments, environ, fds[0], -1, "/dev/null",
-                                  POSIX_SPAWN_SETPGROUP);
-    close(fds[0]);
-    self->guard_in = fds[1];
-    if (error == 0) return ERR_NONE;
-    close(fds[1]);
-    return err_say(info, ERR_NO_THREAD, "cannot start a process: %s", strerror(error));
-}
-
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
     const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
@@ -146,12 +129,25 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
         return err_say(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
                        strerror(errno));
     }
-    const enum err err = start_guard(self, info);
-    if (err != ERR_NONE) {
+
+    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
+                                (char[]){ "ringleader" }, self->folder,     NULL };
+    int fds[2];
+    const bool piped = sys_pipe(fds);
+    const int error = !piped ? errno
+                             : spawn_shell(&self->guard, arguments, environ, fds[0], -1,
+                                           "/dev/null", POSIX_SPAWN_SETPGROUP);
+    sys_close(&fds[0]);
+    self->guard_in = fds[1];
+    if (error != 0) {
+        sys_close(&self->guard_in);
         (void)rmdir(self->folder);
         self->folder[0] = '\0';
-        return err;
+        const char *what =
+            piped ? "cannot start a process" : "no file descriptor left for the nodes' programs";
+        return err_say(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", what, strerror(error));
     }
+
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
     struct process_seen seen;
     DIR *proc = prctl(PR_SET_CHILD_SUBREAPER, 1) == 0 ? opendir("/proc") : NULL;

@@ -71,9 +71,8 @@ void describe_duty(struct event *out, int64_t t_us, const struct duty_write *wri
 
 void describe_write(struct event *out, int64_t t_us, const struct duty_write *write, bool accepted,
                     uint32_t highest) {
-    describe(out, t_us, EVENT_WRITE, write->node);
-    out->term = write->term;
-    out->count = write->count;
+    describe_duty(out, t_us, write);
+    out->kind = EVENT_WRITE;
     out->accepted = accepted;
     out->highest = highest;
 }

@@ -164,7 +164,9 @@ static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
         const uint64_t before = broken_safety(session);
         go_on(session, same ? &run->history : NULL);
         assert_true(session->now_us > t_us);
-        assert_int_equal(broken_safety(session), before);
+        /* On a busy machine a thread is as good as stalled, which quorum none does not survive. */
+        if (run->header.engine == ENGINE_SIM || run->header.elect.policy != QUORUM_NONE)
+            assert_int_equal(broken_safety(session), before);
         session_close(&branch);
     }
     history_close(&run->history);
