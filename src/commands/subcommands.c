@@ -11,10 +11,10 @@ const struct subcommand *const subcommands[] = {
 };
 
 static void advise_to_flush(void) {
-    fputs(
+    print(
+        stderr,
         "ringleader: still waiting for the program to answer \"init\"; does it flush stdout after "
-        "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n",
-        stderr);
+        "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
 }
 
 int subcommand_run(const struct options *line) {
