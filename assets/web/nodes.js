@@ -160,7 +160,7 @@ export function programCalls(programs, memory, hear = {}) {
     const { dest, now_ms } = JSON.parse(told);
     hear.logged?.(`${(now_ms / 1000).toFixed(3)} s  ${dest}: ${text}`);
   };
-  // A twin (program/lockstep.h) is born with the same line right after its node, and is not heard.
+  // A twin (program/pool.c) is born with the same line right after its node, and is not heard.
   const ask = (life, line) => {
     const isTwin = line === told;
     told = line;
