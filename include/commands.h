@@ -3,7 +3,8 @@
  * To add a command, write src/commands/cmd_NAME.c, which defines `cmd_NAME`, and add one line to
  * SUBCOMMANDS.  Parsing, --help, the man page and shell completions follow from that.  A command
  * reads its options with options_has() and its kin (run.h), and prints with a writer (io.h).
- * cmd_replay.c shows how to read a trace, and cmd_why.c how to use a writer.
+ * cmd_why.c is a model: recording_load() reads a whole trace, history_get() gives its events, and
+ * a writer states each result once for text and JSON.
  */
 #ifndef COMMANDS_H
 #define COMMANDS_H

@@ -1,7 +1,9 @@
 /* Properties that are judged the same way for every kind of node.
  *
  * For a new one, add a row to PROPERTIES in trace.h, write a function like judge_writes(), and call
- * it from one of the last three functions.  m->state knows the term and role of every node.
+ * it from one of the last three functions.  They see m->state, which has the term and role of every
+ * node, before and after an event; EVENT_START, EVENT_ROLE and EVENT_SIGN change a term.  Ask
+ * property_applies() first: the row's FOR_ bits do not keep a judge from running.
  */
 #include <inttypes.h>
 

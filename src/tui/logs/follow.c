@@ -1,6 +1,6 @@
 /* Logs that still grow.  New lines can change the past, so the history is rebuilt; the screen keeps
  * its time, its selected member and its picked events. */
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 
 /* The history that is being replaced. */
 struct old {

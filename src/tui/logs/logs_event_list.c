@@ -1,5 +1,5 @@
 /* Events of log files: their marks on the timeline, and the sheet that lists them. */
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 
 /* An event of logs has the mark of its sign. */
 enum mark logs_mark_of(const struct event *event) {

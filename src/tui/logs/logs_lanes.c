@@ -1,6 +1,6 @@
 /* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
  * far apart they are: a row of its own says how long nothing happened. */
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 

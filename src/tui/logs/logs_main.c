@@ -2,7 +2,7 @@
  *
  * Names are long and the story is what matters: the panels go on the ring only if that leaves room
  * for whole sentences.  Otherwise they go side by side above the story, or one to a line. */
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 #include "tui/pages/scene.h"
 
 enum { WORDS_BYTES = 400, STATUS_COLS = 10, TIME_COLS = 9 };

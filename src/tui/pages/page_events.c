@@ -1,7 +1,7 @@
 /* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
 #include <ctype.h>
 
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 
 enum {
     TIME_COLS = 8,

@@ -1,5 +1,5 @@
 /* The main page: the ring, and in its middle a headline and the story of the last incident. */
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 #include "tui/pages/scene.h"
 
 struct story_cursor story_cursor;

@@ -2,7 +2,7 @@
  * They are worked out once, when a key asks; the sheet only draws them. */
 #include <inttypes.h>
 
-#include "tui/logs/logs.h"
+#include "tui/logs/logs_pages.h"
 
 enum { LABEL_COLS = 9, WHY_COLS = 104, HEADING_BYTES = 96 };
 

@@ -31,13 +31,15 @@
  * - d->now_us is the time on the screen, which may be in the past.
  * - d->view->state is the cluster at that time: node[i].term, .role, .live for i < d->view->nodes.
  * - The history has all events by number; those from shown_events(d) on are still to come.
- *   history_find() skips routine messages cheaply.
+ *   history_find() skips routine messages cheaply.  An event has kind, t_us, node and term; a node
+ *   wins a term with EVENT_ROLE and role ROLE_LEADER.  (More: events in trace.h, history in run.h.)
  * - history_view(history, &cache, history_until(history, t_us))->state is the cluster at any time.
  *   The cache is a static struct moment; ask in order of time.
  *
  * How it draws (tui/draw/draw.h): cells_text() and cells_put() take a rectangle, to which they
  * clip, and a row and a column within it.  Styles are meanings: STYLE_DIM, STYLE_LEADER, STYLE_BAD.
- * The body may be as small as 30 columns and 2 rows.
+ * The body may be as small as 30 columns and 2 rows.  For lines that scroll, see struct sheet
+ * below.
  *
  * `ringleader list keys` shows which keys are taken.  The end of page_beliefs.c shows how a page
  * gets keys and state of its own.

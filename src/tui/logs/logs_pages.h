@@ -1,10 +1,10 @@
-/* tui/logs/logs.h - the pages for a recording that is made of log files.
+/* tui/logs/logs_pages.h - the pages for a recording that is made of log files.
  *
  * Logs show no links, leases or heartbeats, and only rough times.  So these pages draw less
  * than the others, and say more in words.
  */
-#ifndef TUI_LOGS_LOGS_H
-#define TUI_LOGS_LOGS_H
+#ifndef TUI_LOGS_LOGS_PAGES_H
+#define TUI_LOGS_LOGS_PAGES_H
 
 #include "tui/draw/draw.h"
 #include "tui/pages/pages.h"

@@ -32,8 +32,11 @@ void judge_logs_event(struct monitor *m, const struct event *event) {
 
 struct unjudged judge_logs_unjudged(const struct monitor *m) {
     struct unjudged out = { { UNJUDGED_NOT } };
-    out.why[PROPERTY_S3] = out.why[PROPERTY_S6] = out.why[PROPERTY_S7] = UNJUDGED_LOGS;
-    out.why[PROPERTY_L1] = out.why[PROPERTY_W1] = UNJUDGED_LOGS;
+    for (int i = 0; i < PROPERTY_COUNT; i++) { /* what could be judged if the nodes ran here */
+        const unsigned runs = property_info[i].runs;
+        const bool of_nodes = (runs & (FOR_PROGRAMS | FOR_SYSTEMS)) != 0 && i != PROPERTY_N1;
+        if (of_nodes && (runs & FOR_LOGS) == 0) out.why[i] = UNJUDGED_LOGS;
+    }
     if (!m->logs.any_won)
         out.why[PROPERTY_S1] = m->header.logs.majority ? UNJUDGED_WINNERS : UNJUDGED_ALONE;
     if (m->logs.suspected && !m->logs.proven) out.why[PROPERTY_S2] = UNJUDGED_UNPROVEN;
