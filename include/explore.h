@@ -34,7 +34,7 @@ extern const char *const bound_names[BOUND_COUNT];
 
 enum {
     BOUND_MAX = 15, /* four bits in a state, as for terms */
-    TERMS_MAX = 14,
+    EXPLORE_TERMS_MAX = 14,
     CHANNEL_MAX = 15,
     DELAY_TICKS_MAX = 3,
     EXPLORE_NODES_MAX = 5,

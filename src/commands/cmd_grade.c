@@ -250,7 +250,7 @@ static void try_check(struct grading *self, const char *words, struct finding *o
         const uint32_t first_term = check.program.first_term;
         out->unjudged = check.unjudged;
         out->complete = check.stats.limit == LIMIT_NONE;
-        out->first_term = first_term >= 1 && first_term <= TERMS_MAX ? (int)first_term : 1;
+        out->first_term = first_term >= 1 && first_term <= EXPLORE_TERMS_MAX ? (int)first_term : 1;
         out->broken = check.broken;
         out->holds = !check.fails;
         text_copy(out->seen, sizeof out->seen, check.detail);

@@ -276,11 +276,11 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes) {
         const uint32_t term = term_number(cache->step[woken].term);
         if (term != TERM_NONE && term > highest) highest = term;
     }
-    if (highest <= TERMS_MAX) return (uint8_t)highest;
+    if (highest <= EXPLORE_TERMS_MAX) return (uint8_t)highest;
     return (uint8_t)cache_fail(cache, ERR_USAGE,
                                text_temp("check: the nodes reach term %u, but the limit is %d: let "
                                          "terms start lower and rise in smaller steps",
-                                         highest, TERMS_MAX));
+                                         highest, EXPLORE_TERMS_MAX));
 }
 
 static void explore(struct explorer *self, const struct search_limits *limits) {

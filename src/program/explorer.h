@@ -140,7 +140,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struc
 /* ==== The model.  A state is an array of 16-bit numbers, laid out as struct explorer says. */
 
 enum {
-    STATE_LENGTH_MAX = EXPLORE_NODES_MAX + 3 + (TERMS_MAX + 1) * (EXPLORE_NODES_MAX + 1) +
+    STATE_LENGTH_MAX = EXPLORE_NODES_MAX + 3 + (EXPLORE_TERMS_MAX + 1) * (EXPLORE_NODES_MAX + 1) +
                        EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * CHANNEL_MAX
 };
 

@@ -26,7 +26,7 @@ struct kit {
 
 static inline struct explore_config kit_config(struct kit kit) {
     struct explore_config config = { .elect = { .nodes = kit.nodes, .policy = kit.policy },
-                                     .terms = TERMS_MAX,
+                                     .terms = EXPLORE_TERMS_MAX,
                                      .channel = 2,
                                      .ticks = { .hop = kit.hop },
                                      .drift = kit.drift,
