@@ -252,7 +252,7 @@ struct recording {
     /* Of logs; all owned, and NULL for a trace. */
     struct log_reader *reader;
     struct analysis *analysis;
-    struct log_recording *told;
+    struct log_recording *events;
     char name[NAME_BYTES];
 };
 
@@ -261,10 +261,10 @@ struct recording {
 enum err recording_open(struct recording *self, const char *path, struct err_info *info);
 /* The same of a command's operands: the first trace, or all logs.  Also ERR_USAGE. */
 enum err recording_take(struct recording *self, const struct options *line, struct err_info *info);
-/* The same for logs only, and only as far as their analysis; recording_tell() makes the events. */
+/* The same for logs only, and only as far as their analysis; the second does the rest. */
 enum err recording_take_logs(struct recording *self, const struct options *line,
                              struct err_info *info);
-enum err recording_tell(struct recording *self);
+enum err recording_make_events(struct recording *self);
 /* Checks the order of the lines.  At END *err is ERR_CUT_SHORT if the verdict is missing. */
 enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
                                   struct err_info *info);

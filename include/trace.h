@@ -805,9 +805,7 @@ struct state_node {
     int64_t stood_us;           /* when its current candidacy began */
     struct node_set asked;      /* who may still answer it; itself for a token round the ring */
     struct node_set answers;    /* who has signed its last direct token, itself included */
-    struct node_set
-        ignored_by;     /* a program: who could have answered its last candidacy, but did not */
-    uint8_t heard;      /* a program: the sender of the last message it got */
+    uint8_t heard;              /* a program: the sender of the last message it got */
     int64_t tried_us;   /* when it last stood or gave way, since it last voted for another */
     bool gave_up;       /* it stepped down: tried_us makes it wait out its own promise */
     bool resigned;      /* and has not stood or voted since: it gives way to every node */

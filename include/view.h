@@ -33,7 +33,6 @@
     X(STAND, "◇", false, "@ {stands|stand}", "")                                                   \
     X(ASK, "◉", false, "", "") /* for votes */                                                     \
     X(GIVE_UP, "✗", false, "$ gets no majority", "$ gives up: no majority in time")                \
-    X(IGNORED, "✗", false, "@ {ignores|ignore} $", "")                                             \
     X(LEAD, "★", false, "$ leads*", "")                                                            \
     X(STILL_LEAD, "★", false, "$ still leads", "")                                                 \
     X(FOLLOW, "●", false, "@ {follows|follow} $", "")                                              \

@@ -107,8 +107,6 @@ struct beliefs {
 };
 
 void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out);
-/* A definition of each of the first three cases, which are easy to confuse; "" for the others. */
-const char *beliefs_case_words(enum beliefs_case is);
 /* "A > C cut, C > A open: one way only, …" */
 void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct text *out);
 

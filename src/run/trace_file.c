@@ -251,7 +251,7 @@ enum err recording_take(struct recording *self, const struct options *line, stru
     const char *trace;
     enum err err = operands_read(self, line, true, &trace, info);
     if (err == ERR_NONE && trace == NULL) {
-        err = recording_tell(self);
+        err = recording_make_events(self);
     } else if (err == ERR_NONE && line->operand_count > 1 && !text_equal(line->command, "verify")) {
         err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
                       line->command, trace);

@@ -12,6 +12,7 @@
 #include "tui/control.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
+#include "tui/web/link.h"
 
 struct dashboard {
     /* ---- the run */

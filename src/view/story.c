@@ -241,8 +241,7 @@ static void on_role(struct story *self, const struct state *before, const struct
 static void on_program_role(struct story *self, const struct state *before,
                             const struct event *event) {
     const uint8_t node = event->node;
-    const struct state_node *was = &before->node[node];
-    if (event->role == ROLE_FOLLOWER && was->role == ROLE_LEADER && !self->over)
+    if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over)
         add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
     if (event->role != ROLE_ELECTED) return;
     /* A node that is cut off from the leader keeps asking; that is no new incident. */
@@ -250,11 +249,6 @@ static void on_program_role(struct story *self, const struct state *before,
         !set_is_empty(state_leaders(before, event->t_us)))
         return;
 
-    /* Nodes that did not answer its last candidacy may have refused their vote. */
-    if (!self->over && !set_is_empty(was->ignored_by)) {
-        struct story_step *ignored = add_or_repeat(self, before, STORY_IGNORED, event->t_us, node);
-        if (ignored->times == 1) ignored->who = was->ignored_by;
-    }
     struct story_step *ask = newest(self, STORY_ASK); /* several in a row are one step */
     ask = ask != NULL ? repeat(ask, before, event->t_us)
                       : add_or_repeat(self, before, STORY_ASK, event->t_us, node);

@@ -381,18 +381,6 @@ void beliefs_summary(const struct state *state, int64_t now_us, struct summary *
 
 /* ---- the page of beliefs --------------------------------------------------------------------- */
 
-const char *beliefs_case_words(enum beliefs_case is) {
-    static const char *const words[] = {
-        [BELIEFS_TWO_LEASES] =
-            "two valid leases at once (S2): both may act (split brain), in one term or two",
-        [BELIEFS_ONE_TERM] =
-            "two leaders in one term (S1): somebody voted for both, or too few votes were enough",
-        [BELIEFS_OLD_LEADER] =
-            "an old leader whose lease is over: legal, it cannot act and steps down",
-    };
-    return is < COUNT_OF(words) ? words[is] : "";
-}
-
 void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct text *out) {
     const uint8_t ends[] = { from, to };
     for (int i = 0; i < 2; i++) {

@@ -16,9 +16,7 @@ static struct scene s;
 static struct history history;
 static struct moment moment;
 static struct diagram w;
-static struct route route;
-
-static int64_t left_us; /* when the LEADER token that is told of left home */
+static struct arrow picked;
 
 static void tell(struct event event) {
     event.t_us = s.t_us;
@@ -29,7 +27,6 @@ static void tell(struct event event) {
 static void begin(void) {
     scene_init(&s, 5, QUORUM_MAJORITY);
     s.header.elect.timers.hop_us = 1000;
-    left_us = 0;
     assert_true(history_open(&history, &s.header));
     for (uint8_t i = 0; i < 5; i++) tell(scene_event(EVENT_START, i));
 }
@@ -47,7 +44,6 @@ static struct event message(enum event_kind kind, uint64_t id, uint8_t from, uin
     event.origin = A;
     event.message = MESSAGE_LEADER;
     event.term = 1;
-    if (kind == EVENT_SEND) event.sent_us = left_us;
     return event;
 }
 
@@ -112,6 +108,12 @@ static void a_loss_and_a_discard_keep_their_reasons(void **state) {
     assert_int_equal(w.arrow[0].reason, DROP_PARTITION);
     assert_int_equal(w.arrow[1].fate, FATE_DISCARDED);
     assert_int_equal(w.arrow[1].reason, DROP_WORSE);
+
+    /* the same when one is picked where it is dropped */
+    assert_true(diagram_message(&history, history.count, history.count - 2, &picked));
+    assert_int_equal(picked.sent.sent_us, 1000);
+    assert_int_equal(picked.fate, FATE_DISCARDED);
+    assert_false(diagram_message(&history, history.count, 0, &picked)); /* a START */
 }
 
 static void what_its_sender_gives_up_arrives_when_it_does(void **state) {
@@ -128,9 +130,9 @@ static void what_its_sender_gives_up_arrives_when_it_does(void **state) {
     look(0, 1000, 10);
     assert_int_equal(w.arrow[0].fate, FATE_ARRIVED);
     assert_int_equal(w.arrow[0].end_us, 5000);
-    diagram_route(&history, history.count, number, &route);
-    assert_int_equal(route.hop[0].fate, FATE_ARRIVED);
-    assert_int_equal(route.hop[0].end_us, 5000);
+    assert_true(diagram_message(&history, history.count, number, &picked));
+    assert_int_equal(picked.fate, FATE_ARRIVED);
+    assert_int_equal(picked.end_us, 5000);
 }
 
 static void what_is_under_way_ends_in_the_future(void **state) {
@@ -210,7 +212,7 @@ static void another_history_is_not_mixed_up_with_the_last(void **state) {
     assert_int_equal(w.cell[B][0].status, STATUS_DOWN);
 }
 
-/* ---- one token round the ring --------------------------------------------------------- */
+/* ---- picking -------------------------------------------------------------------------- */
 
 static void hop(uint64_t id, uint8_t from, uint8_t to) {
     tell(message(EVENT_SEND, id, from, to));
@@ -221,107 +223,6 @@ static void hop(uint64_t id, uint8_t from, uint8_t to) {
     sign.leader = A;
     sign.term = 1;
     tell(sign);
-}
-
-static void a_token_is_followed_round_the_ring_from_any_hop(void **state) {
-    begin();
-    for (uint8_t round = 0; round < 3; round++) {
-        left_us = s.t_us;
-        for (uint8_t i = 0; i < 5; i++) {
-            hop((uint64_t)(round * 5 + i + 1), i, (uint8_t)((i + 1) % 5));
-        }
-    }
-    for (size_t number = 0; number < history.count; number++) {
-        struct event event;
-        history_get(&history, number, &event);
-        if (event.kind != EVENT_SEND) continue;
-        diagram_route(&history, history.count, number, &route);
-        assert_int_equal(route.count, 5);
-        assert_int_equal(route.hop[0].sent.id, (event.id - 1) / 5 * 5 + 1);
-        assert_int_equal(route.hop[route.picked].sent.id, event.id);
-        assert_true(route.hop[0].got_vote && route.hop[3].got_vote);
-        assert_false(route.hop[4].got_vote);
-    }
-}
-
-static void a_route_that_ends_says_where_and_why(void **state) {
-    begin();
-    hop(1, A, B);
-    tell(message(EVENT_SEND, 2, B, C));
-    struct event lost = message(EVENT_DROP, 2, B, C);
-    lost.reason = DROP_DOWN;
-    s.t_us += 1000;
-    tell(lost);
-    s.t_us += 1000;
-    hop(3, B, D); /* the next but one */
-    diagram_route(&history, history.count, history.count - 2, &route);
-    assert_int_equal(route.count, 3);
-    assert_int_equal(route.picked, 2);
-    assert_int_equal(route.hop[1].fate, FATE_LOST);
-    assert_int_equal(route.hop[1].reason, DROP_DOWN);
-    assert_true(route.hop[2].got_vote);
-    diagram_route(&history, history.count, 0, &route); /* a START */
-    assert_int_equal(route.count, 0);
-}
-
-/* B tries one after the other; `nearest` has it and finds B worse, all others lose it. */
-static void try_all(struct event sent, uint8_t nearest) {
-    static const uint8_t order[] = { C, D, E, A };
-    for (int i = 0; i < 4; i++) {
-        sent.kind = EVENT_SEND;
-        sent.id++;
-        sent.to = order[i];
-        tell(sent);
-        s.t_us += 1000;
-        sent.kind = EVENT_DELIVER;
-        if (order[i] == nearest) tell(sent);
-        sent.kind = EVENT_DROP;
-        sent.reason = order[i] == nearest ? DROP_WORSE : DROP_PARTITION;
-        tell(sent);
-        s.t_us += 4000;
-    }
-}
-
-static void is_whole_route(uint64_t first_id) {
-    struct event event;
-    for (size_t number = 0; number < history.count; number++) {
-        history_get(&history, number, &event);
-        if (event.kind != EVENT_SEND || event.id < first_id || event.id >= first_id + 4) continue;
-        diagram_route(&history, history.count, number, &route);
-        assert_int_equal(route.count, 4);
-        for (int i = 0; i < 4; i++) {
-            assert_int_equal(route.hop[i].sent.id, first_id + (uint64_t)i);
-        }
-        assert_int_equal(route.picked, event.id - first_id);
-    }
-}
-
-static void each_candidacy_of_a_lonely_node_is_a_route_of_its_own(void **state) {
-    begin();
-    struct event sent = message(EVENT_SEND, 0, B, C);
-    sent.origin = B;
-    sent.message = MESSAGE_ELECTION;
-    for (uint64_t round = 0; round < 3; round++) {
-        s.t_us += 50000;
-        tell(scene_event(EVENT_STAND, B));
-        sent.id = 4 * round;
-        try_all(sent, round == 2 ? A : NODE_NONE);
-    }
-    for (uint64_t round = 0; round < 3; round++) is_whole_route(4 * round + 1);
-    assert_int_equal(route.hop[3].fate, FATE_DISCARDED);
-    assert_int_equal(route.hop[2].fate, FATE_LOST);
-}
-
-static void each_heartbeat_of_a_lonely_leader_is_a_route_of_its_own(void **state) {
-    begin();
-    for (uint64_t round = 0; round < 3; round++) {
-        s.t_us += 50000;
-        left_us = s.t_us;
-        struct event sent = message(EVENT_SEND, 4 * round, B, C);
-        sent.origin = B;
-        try_all(sent, NODE_NONE);
-    }
-    for (uint64_t round = 0; round < 3; round++) is_whole_route(4 * round + 1);
 }
 
 static void picking_walks_over_the_events_of_a_lane(void **state) {
@@ -355,10 +256,6 @@ int main(void) {
         cmocka_unit_test_teardown(the_future_of_the_playhead_is_not_shown, end),
         cmocka_unit_test_teardown(a_lease_is_a_bar_that_ends_where_it_runs_out, end),
         cmocka_unit_test_teardown(another_history_is_not_mixed_up_with_the_last, end),
-        cmocka_unit_test_teardown(a_token_is_followed_round_the_ring_from_any_hop, end),
-        cmocka_unit_test_teardown(a_route_that_ends_says_where_and_why, end),
-        cmocka_unit_test_teardown(each_candidacy_of_a_lonely_node_is_a_route_of_its_own, end),
-        cmocka_unit_test_teardown(each_heartbeat_of_a_lonely_leader_is_a_route_of_its_own, end),
         cmocka_unit_test_teardown(picking_walks_over_the_events_of_a_lane, end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

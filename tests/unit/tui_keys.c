@@ -108,6 +108,7 @@ static void with_readonly_no_key_acts_on_the_ring(void **state) {
 
 static void every_key_changes_the_screen_on_each_of_its_pages(void **state) {
     for (const struct way *way = ways; way < ways + WAYS; way++) {
+        const int rows = way->page == &why_page ? 16 : 30; /* so that it has to scroll */
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             if (codes[i] == '1' || (way->page == &cut_page && codes[i] == 'a'))
@@ -116,13 +117,13 @@ static void every_key_changes_the_screen_on_each_of_its_pages(void **state) {
             pass(US_PER_S);
             type(way->type);
             for (const int *code = way->press; *code != 0; code++) {
-                draw_at(30, 100);
+                draw_at(rows, 100);
                 press(*code);
             }
-            draw_at(30, 100);
+            draw_at(rows, 100);
             before = d.cells;
             press(codes[i]);
-            draw_at(30, 100);
+            draw_at(rows, 100);
             if (!d.over && memcmp(&before.cell, &d.cells.cell, sizeof before.cell) == 0)
                 fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]));
             close_ring();

@@ -67,7 +67,7 @@ static void a_branch_has_a_second_world_of_its_own(void **state) {
 
 /* Its moments are others: the picked one would be gone to in the first world. */
 static void only_the_story_of_the_first_world_is_clicked(void **state) {
-    int beats[2] = { 0, 0 };
+    int steps[2] = { 0, 0 };
     open_led_ring("");
     type("W:partition minority | majority\n");
     pass(4 * US_PER_S);
@@ -75,11 +75,11 @@ static void only_the_story_of_the_first_world_is_clicked(void **state) {
     draw_at(40, 120);
     for (int row = 0; row < 40; row++) {
         for (int col = 0; col < 120; col++) {
-            beats[col / 60] += cells_click(&d.cells, row, col).on == CLICK_BEAT;
+            steps[col / 60] += cells_click(&d.cells, row, col).on == CLICK_STEP;
         }
     }
-    assert_int_equal(beats[0], 0);
-    assert_true(beats[1] > 0);
+    assert_int_equal(steps[0], 0);
+    assert_true(steps[1] > 0);
     close_ring();
 }
 

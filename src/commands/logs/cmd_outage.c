@@ -193,7 +193,7 @@ static enum err write_trace(struct recording *recording, const struct options *o
     const char *path = options_text(options, "trace");
     struct trace_file trace;
     enum err err = output_check(options, path, OUTPUT_TRACE, info);
-    if (err == ERR_NONE) err = recording_tell(recording);
+    if (err == ERR_NONE) err = recording_make_events(recording);
     if (err != ERR_NONE) return err;
     FILE *file = output_open(options, path, OUTPUT_TRACE, info);
     if (file == NULL) return ERR_WRITE;

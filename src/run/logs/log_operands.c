@@ -83,29 +83,29 @@ enum err recording_take_logs(struct recording *self, const struct options *line,
     return err;
 }
 
-enum err recording_tell(struct recording *self) {
-    self->told = calloc(1, sizeof *self->told);
-    if (self->told == NULL || log_recording_open(self->told, self->analysis, false) != ERR_NONE)
+enum err recording_make_events(struct recording *self) {
+    self->events = calloc(1, sizeof *self->events);
+    if (self->events == NULL || log_recording_open(self->events, self->analysis, false) != ERR_NONE)
         return ERR_NO_MEMORY;
-    self->header = self->told->header;
+    self->header = self->events->header;
     text_copy(self->header.program, sizeof self->header.program, program_version);
     return ERR_NONE;
 }
 
 bool operands_next_logged(struct recording *self, struct event *out) {
-    self->has_verdict = !log_recording_next(self->told, out);
-    if (self->has_verdict) self->verdict = self->told->verdict;
+    self->has_verdict = !log_recording_next(self->events, out);
+    if (self->has_verdict) self->verdict = self->events->verdict;
     else self->lines.line_no = out->seq + 1;
     return !self->has_verdict;
 }
 
 void operands_close_logs(struct recording *self) {
-    if (self->told != NULL) log_recording_close(self->told);
+    if (self->events != NULL) log_recording_close(self->events);
     if (self->analysis != NULL) analysis_close(self->analysis);
-    free(self->told);
+    free(self->events);
     free(self->analysis);
     log_reader_close(self->reader);
-    self->told = NULL;
+    self->events = NULL;
     self->analysis = NULL;
     self->reader = NULL;
 }

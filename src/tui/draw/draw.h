@@ -67,7 +67,7 @@ enum click_on {
     CLICK_KEY,
     CLICK_ROW,   /* of a menu */
     CLICK_EVENT, /* of the history */
-    CLICK_BEAT,  /* of the story */
+    CLICK_STEP,  /* of the story */
     CLICK_TIME,  /* a column of the timeline */
 };
 

@@ -254,7 +254,7 @@ static void draw_story(const struct show *show, struct rect rect) {
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
         if (!history_has(&d->playhead.history, story.step[at].first)) continue;
         history_get(&d->playhead.history, story.step[at].first, &event);
-        cells_begin(show->cells, CLICK_BEAT, (uint32_t)at);
+        cells_begin(show->cells, CLICK_STEP, (uint32_t)at);
         logs_draw_time(d, &event, line, show->cells);
         line.col += TIME_COLS + 1;
         line.cols = rect.cols - TIME_COLS - 1;

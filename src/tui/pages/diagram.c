@@ -22,11 +22,11 @@ static struct arrow arrow_of(const struct event *send, size_t number) {
     return arrow;
 }
 
-/* If the event is the DELIVER or DROP of one of these, ends that one and returns it. */
-static struct arrow *end_arrow(struct arrow *arrows, int count, const struct event *event) {
-    if (event->kind != EVENT_DELIVER && event->kind != EVENT_DROP) return NULL;
+/* If the event is the DELIVER or DROP of one of these, ends that one. */
+static void end_arrow(struct arrow *arrows, int count, const struct event *event) {
+    if (event->kind != EVENT_DELIVER && event->kind != EVENT_DROP) return;
     while (count > 0 && arrows[count - 1].sent.id != event->id) count--;
-    if (count == 0) return NULL;
+    if (count == 0) return;
     struct arrow *arrow = &arrows[count - 1];
     if (event->kind == EVENT_DELIVER) {
         arrow->end_us = event->t_us;
@@ -36,7 +36,6 @@ static struct arrow *end_arrow(struct arrow *arrows, int count, const struct eve
         arrow->fate = drop_table[event->reason].arrived ? FATE_DISCARDED : FATE_LOST;
         arrow->reason = event->reason;
     }
-    return arrow;
 }
 
 /* ---- the window ------------------------------------------------------------------------------ */
@@ -165,105 +164,24 @@ bool diagram_step(const struct history *history, size_t end, uint8_t node, bool 
     return false;
 }
 
-/* ---- the route of a token -------------------------------------------------------------------- */
-
-/* All that SEND, DELIVER and DROP have in common. */
-static bool same_kind(const struct event *a, const struct event *b) {
-    return a->message == b->message && a->origin == b->origin && a->term == b->term;
-}
-
-/* Heartbeats of one term differ in when they left home.  Candidacies of one node do not differ at
- * all: only its STANDs separate them. */
-static bool sends_token(const struct event *event, const struct event *token) {
-    return event->kind == EVENT_SEND && same_kind(event, token) &&
-           (token->message != MESSAGE_LEADER || event->sent_us == token->sent_us);
-}
-
-static bool starts_candidacy(const struct event *event, const struct event *token) {
-    return token->message == MESSAGE_ELECTION && event->kind == EVENT_STAND &&
-           event->node == token->origin;
-}
-
-/* Walks back from SEND `number`, hop by hop, to the token's first attempt to leave home. */
-static size_t route_start(const struct history *history, size_t number, const struct event *token) {
+bool diagram_message(const struct history *history, size_t end, size_t number, struct arrow *out) {
     struct event event;
-    uint8_t holder = token->from;
-    uint64_t wanted = 0; /* the message whose SEND is looked for; 0: the arrival at the holder */
-    size_t start = number;
-    for (int looked = 0; looked < SCAN_MAX && number > history->first; looked++) {
+    if (number < history->first || number >= end) return false;
+    history_get(history, number, &event);
+    if (event.kind != EVENT_SEND && event.kind != EVENT_DELIVER && event.kind != EVENT_DROP)
+        return false;
+    const uint64_t id = event.id;
+    for (int looked = 0; event.kind != EVENT_SEND || event.id != id; looked++) {
+        if (number == history->first || looked == SCAN_MAX) return false;
         history_get(history, --number, &event);
-        if (wanted == 0 && holder == token->origin) {
-            if (starts_candidacy(&event, token)) break;
-            if (token->message == MESSAGE_LEADER && event.t_us < token->sent_us) break;
-            if (sends_token(&event, token) && event.from == holder) start = number;
-        } else if (wanted == 0) {
-            if (event.kind == EVENT_DELIVER && event.to == holder && same_kind(&event, token))
-                wanted = event.id;
-        } else if (event.kind == EVENT_SEND && event.id == wanted) {
-            wanted = 0;
-            if (!sends_token(&event, token)) continue; /* another heartbeat: look further */
-            start = number;
-            holder = event.from;
-        }
     }
-    return start;
-}
+    *out = arrow_of(&event, number);
 
-/* A vote belongs to the hop that arrived in the same instant. */
-static void note_vote(struct route *route, const struct event *vote) {
-    for (struct arrow *hop = route->hop + route->count; hop-- > route->hop;) {
-        if (hop->fate != FATE_ARRIVED || hop->end_us != vote->t_us || hop->sent.to != vote->node ||
-            hop->sent.message != MESSAGE_LEADER || hop->sent.origin != vote->leader ||
-            hop->sent.term != vote->term)
-            continue;
-        hop->got_vote = true;
-        return;
-    }
-}
-
-void diagram_route(const struct history *history, size_t end, size_t number, struct route *out) {
-    struct event token, event;
-    struct node_set holders = SET_EMPTY; /* who has had the token */
-    int64_t home_us = TIME_NEVER;
-    int under_way = 0;
-    out->count = out->picked = 0;
-    if (number < history->first || number >= end) return;
-    history_get(history, number, &token);
-    if (token.kind != EVENT_SEND && token.kind != EVENT_DELIVER && token.kind != EVENT_DROP) return;
-    const uint64_t id = token.id;
-    for (int looked = 0; token.kind != EVENT_SEND || token.id != id; looked++) {
-        if (number == history->first || looked == SCAN_MAX) return;
-        history_get(history, --number, &token);
-    }
-
-    /* acknowledgements and the messages of programs are not passed on */
-    const bool single = token.message == MESSAGE_HOPACK || token.word[0] != '\0';
-    const size_t start = single ? number : route_start(history, number, &token);
-    for (size_t at = start; at < end && at < start + SCAN_MAX; at++) {
+    /* It may be discarded as it arrives, or arrive after its sender has given up. */
+    for (size_t at = number + 1; at < end && at < number + SCAN_MAX; at++) {
         history_get(history, at, &event);
-        if (single && event.id != id) continue;
-        if (at > number && event.t_us > home_us) break;
-        if (starts_candidacy(&event, &token) && out->count > 0) {
-            if (at > number) break;
-            holders = set_without(holders, event.node);
-        }
-        if (event.kind == EVENT_SIGN) note_vote(out, &event);
-        const struct arrow *ended = end_arrow(out->hop, out->count, &event);
-        if (ended != NULL) {
-            if (single) break;
-            if (event.kind == EVENT_DELIVER) holders = set_with(holders, event.to);
-            if (event.kind == EVENT_DELIVER && event.to == token.origin) home_us = event.t_us;
-            under_way = 0;
-            for (int i = 0; i < out->count; i++) under_way += out->hop[i].fate == FATE_UNDER_WAY;
-        } else if (sends_token(&event, &token)) {
-            if (out->count == ROUTE_HOPS_MAX || (out->count > 0 && !set_has(holders, event.from)))
-                continue;
-            if (event.id == id) out->picked = out->count;
-            out->hop[out->count++] = arrow_of(&event, at);
-            holders = set_with(holders, event.from);
-            under_way++;
-        } else if (event.kind == EVENT_SEND && same_kind(&event, &token)) {
-            if (at >= number && event.from == token.origin && under_way == 0) break; /* the next */
-        }
+        if (out->fate == FATE_ARRIVED && event.t_us > out->end_us) break;
+        end_arrow(out, 1, &event);
     }
+    return true;
 }

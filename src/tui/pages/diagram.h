@@ -8,7 +8,7 @@
 
 #include "run.h"
 
-enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = 110, ROUTE_HOPS_MAX = 24 };
+enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = 110 };
 
 enum fate {
     FATE_UNDER_WAY, /* end_us is a guess */
@@ -22,7 +22,6 @@ struct arrow {
     int64_t end_us;
     enum fate fate;
     enum drop_reason reason; /* LOST, DISCARDED */
-    bool got_vote;           /* in a route: the receiver voted for it */
 };
 
 /* An event that is no message. */
@@ -59,14 +58,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
                   size_t *number);
 
-/* The hops of one token round the ring; a single one for other messages. */
-struct route {
-    int count;
-    int picked; /* the hop that was asked about */
-    struct arrow hop[ROUTE_HOPS_MAX];
-};
-
-/* The route that event `number` belongs to; it has no hops if that is no message. */
-void diagram_route(const struct history *history, size_t end, size_t number, struct route *out);
+/* The message that event `number` sends, delivers or drops.  False: it is about no message. */
+bool diagram_message(const struct history *history, size_t end, size_t number, struct arrow *out);
 
 #endif

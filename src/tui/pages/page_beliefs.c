@@ -5,8 +5,6 @@ enum {
     NAME_COLS = 5, /* "▸A ● " */
     WORD_COLS = 9, /* "follower " */
     FIELD_COLS = 8,
-    BAR_COLS_MIN = 8,
-    BAR_COLS_MAX = 18,
     LINK_COLS_MIN = 3,
     LINK_COLS_MAX = 6,
 };
@@ -17,16 +15,16 @@ static uint8_t cursor_to;
 /* ---- the table ------------------------------------------------------------------------------- */
 
 /* Right of the links. */
-enum field { LEADER, HEARD, PROMISE, BAR, LEASE, VOTE, FIELDS };
+enum field { LEADER, HEARD, PROMISE, LEASE, VOTE, FIELDS };
 
 struct columns {
     struct rect rect;
     bool has_words; /* "follower" behind a node's sign */
-    int link_col, link_cols, bar_cols;
+    int link_col, link_cols;
     int col[FIELDS]; /* 0: not shown */
 };
 
-/* What matters least gives way first: bars, words, votes, leases, promises. */
+/* What matters least gives way first: words, votes, leases, promises. */
 static struct columns fit_table(const struct view *view, struct rect rect) {
     enum { EXTRA_COLS = WORD_COLS + 4 * FIELD_COLS };
     const struct elect_config *elect = &view->header.elect;
@@ -35,21 +33,18 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     t.has_words = NAME_COLS + view->nodes * t.link_cols + 1 + EXTRA_COLS <= rect.cols;
     t.link_col = NAME_COLS + (t.has_words ? WORD_COLS : 0);
     int used = t.link_col + view->nodes * t.link_cols + 1;
-    t.bar_cols = clamp(rect.cols - used - 4 * FIELD_COLS - 2, 0, BAR_COLS_MAX);
 
     /* programs make no promises, do not report their votes, and may have no leases */
     bool wanted[FIELDS] = { [LEADER] = true, [HEARD] = elect->programs && !elect->system };
     wanted[PROMISE] = wanted[LEASE] = wanted[VOTE] = !elect->programs;
-    wanted[BAR] = !elect->programs && t.bar_cols >= BAR_COLS_MIN;
     for (uint8_t i = 0; i < view->nodes; i++) {
         const int64_t lease_us = view->state->node[i].lease_us;
         wanted[LEASE] |= lease_us != TIME_NEVER && lease_us != TIME_PAST;
     }
     for (int field = 0; field < FIELDS; field++) {
-        const int cols = field == BAR ? t.bar_cols + 2 : FIELD_COLS;
-        if (!wanted[field] || used + cols > rect.cols) continue;
+        if (!wanted[field] || used + FIELD_COLS > rect.cols) continue;
         t.col[field] = used;
-        used += cols;
+        used += FIELD_COLS;
     }
     return t;
 }
@@ -130,7 +125,6 @@ static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struc
 static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t node,
                      struct cells *cells) {
     const struct rect rect = { t->rect.row + 1 + node, t->rect.col, 1, t->rect.cols };
-    const struct state_node *n = &d->view->state->node[node];
     const enum node_status status = state_status(d->view->state, node, d->now_us);
     const bool here = node == d->selected;
     if (here) cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
@@ -146,13 +140,10 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
     }
     for (int field = 0; field < FIELDS; field++) {
         struct text text = text_local(32);
-        if (t->col[field] == 0 || field == BAR) continue;
+        if (t->col[field] == 0) continue;
         const enum style style = add_field(d, node, (enum field)field, &text);
         cells_text(cells, rect, 0, t->col[field], style, text.length > 0 ? text.at : "–");
     }
-    if (t->col[BAR] > 0 && n->live)
-        draw_bar(cells, rect, 0, t->col[BAR], t->bar_cols, STYLE_BAR,
-                 time_minus(n->promise_us, d->now_us), d->view->header.elect.timers.promise_us);
     cells_rect_click(cells, rect, CLICK_NODE, node);
 }
 
@@ -164,8 +155,6 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
         [BELIEFS_OLD_LEADER] = STYLE_WARN, [BELIEFS_NOBODY] = STYLE_WARN,
         [BELIEFS_AGREED] = STYLE_GOOD,     [BELIEFS_DIVIDED] = STYLE_PLAIN,
     };
-    static const enum beliefs_case similar[] = { BELIEFS_OLD_LEADER, BELIEFS_ONE_TERM,
-                                                 BELIEFS_TWO_LEASES };
     static struct why why;
     const struct state *state = d->view->state;
     const bool programs = d->view->header.elect.programs, airy = rect.rows >= 8;
@@ -205,22 +194,10 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,
                       why.line[0].text);
     }
-
-    if (programs || row + (int)COUNT_OF(similar) + 2 > rect.rows) return;
-    draw_text_cut(cells, rect, ++row, 1, rect.cols - 2, STYLE_TITLE,
-                  "Two that call themselves leader can be:");
-    for (size_t i = 0; i < COUNT_OF(similar); i++) {
-        const bool here = similar[i] == beliefs.is;
-        cells_put(cells, rect, ++row, 1, here ? U'▸' : ' ', here ? STYLE_KEY : STYLE_PLAIN);
-        draw_text_cut(cells, rect, row, 3, rect.cols - 4, here ? styles[beliefs.is] : STYLE_PLAIN,
-                      beliefs_case_words(similar[i]));
-    }
 }
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    static const char *const headings[FIELDS] = {
-        "leader", "heard", "promise", "", "lease", "vote"
-    };
+    static const char *const headings[FIELDS] = { "leader", "heard", "promise", "lease", "vote" };
     const int table_rows = d->view->nodes + 1;
     struct rect rect = layout->body;
     if (rect.rows < table_rows) {

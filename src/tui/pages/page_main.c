@@ -229,7 +229,6 @@ static enum style step_style(const struct story_step *step) {
     case STORY_HEARTBEAT:
     case STORY_STUCK:
     case STORY_GIVE_UP:
-    case STORY_IGNORED:
     case STORY_TWO_LEADERS:
     case STORY_LOST:
     case STORY_ENDED:
@@ -256,7 +255,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
         else text_addf(&time, "+%lldh", tenths / 36000);
         if (rect.cols >= SENTENCE_COLS) story_step_say(step, &text);
         else story_step_say_short(step, &text);
-        cells_begin(self->cells, first ? CLICK_BEAT : CLICK_NOTHING, (uint32_t)at);
+        cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.at);
         cells_text(self->cells, rect, row, SIGN_COL, ahead ? STYLE_DIM : step_style(step),
                    story_step_sign(step));
@@ -491,7 +490,7 @@ static void key_leave(struct dashboard *d, int code) {
 }
 
 bool main_click(struct dashboard *d, struct click click) {
-    if (click.on != CLICK_BEAT) return false;
+    if (click.on != CLICK_STEP) return false;
     story_pick(d, (int)click.number);
     key_go(d, CODE_ENTER);
     return true;

@@ -105,8 +105,7 @@ static struct canvas lay_out(const struct dashboard *d) {
         cols -= DETAIL_COLS;
         c.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
     } else {
-        int words = rows >= 14 ? 4 : 2 * (rows >= 9);
-        if (state.picked && rows >= 20) words = rows >= 30 ? 9 : 5; /* a route needs more */
+        const int words = rows >= 14 ? 4 : 2 * (rows >= 9);
         rows -= words;
         c.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
     }
@@ -331,8 +330,8 @@ static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool p
     if (!view->header.elect.system) draw_label(c, &s);
 }
 
-/* What matters more is drawn later, on top. */
-static void draw_arrows(const struct canvas *c, const struct route *route) {
+/* What matters more is drawn later, on top.  picked: may be NULL. */
+static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
     static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_ELECTION,
                                                MESSAGE_LEADER };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
@@ -341,10 +340,8 @@ static void draw_arrows(const struct canvas *c, const struct route *route) {
             if (arrow->sent.message == order[i]) draw_arrow(c, arrow, false);
         }
     }
-    for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
-        for (int i = 0; i < route->count; i++) {
-            if (route->hop[i].sent.number == arrow->sent.number) draw_arrow(c, arrow, true);
-        }
+    for (const struct arrow *arrow = diagram.arrow; picked != NULL && arrow < end; arrow++) {
+        if (arrow->sent.number == picked->sent.number) draw_arrow(c, arrow, true);
     }
     /* Many packets of a real system share a row: votes get their labels first, routine last. */
     for (int rank = 0; rank < 3 && c->d->view->header.elect.system; rank++) {
@@ -511,37 +508,8 @@ static void write_message(struct pen *w, const struct event *event, const struct
     write_paragraph(w, lost ? STYLE_BAD : STYLE_PLAIN, when.at);
 }
 
-/* "A > B 40 ms ✓" for each hop. */
-static void write_route(struct pen *w, const struct route *route) {
-    for (int i = 0; i < route->count; i++) {
-        const struct arrow *hop = &route->hop[i];
-        const bool lost = hop->fate == FATE_LOST;
-        const enum style style = lost ? STYLE_BAD : STYLE_PLAIN;
-        struct text text = text_local(TEXT_BYTES);
-        text_addf(&text, "%s%s > %s ", i == route->picked ? "▸" : "", node_name(hop->sent.from),
-                  node_name(hop->sent.to));
-        if (hop->fate == FATE_UNDER_WAY) {
-            text_add(&text, "under way");
-        } else if (hop->fate == FATE_ARRIVED) {
-            text_add(&text, words_duration(hop->end_us - hop->sent.sent_us).at);
-            if (hop->got_vote) text_add(&text, " ✓");
-            else if (hop->sent.to == hop->sent.origin) text_add(&text, " back");
-        } else {
-            text_addf(&text, "%s %s", lost ? "✗" : "×", drop_table[hop->reason].name);
-        }
-        pen_write(w, i == route->picked ? STYLE_SELECTED : style, text.at, 2);
-    }
-}
-
-static void write_picked(const struct dashboard *d, struct pen *w, const struct event *event,
-                         const struct route *route) {
+static void write_event(const struct dashboard *d, struct pen *w, const struct event *event) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    if (route->count > 0) {
-        const struct arrow *hop = &route->hop[route->picked];
-        write_message(w, event, hop);
-        if (hop->sent.word[0] == '\0' && hop->sent.message != MESSAGE_HOPACK) write_route(w, route);
-        return;
-    }
     event_say_broken(event, d->view->header.elect.broken, &what);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).at);
     if (event->version > 0) text_addf(&when, ", active list %u", event->version);
@@ -557,7 +525,6 @@ static void write_picked(const struct dashboard *d, struct pen *w, const struct 
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct moment cache;
-    static struct route route;
     const struct history *history = &d->playhead.history;
     const bool system = d->view->header.elect.system;
     struct canvas c = lay_out(d);
@@ -570,7 +537,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.rows = c.rect.rows;
     diagram.acks = state.acks;
     diagram_fill(&diagram, history, shown_events(d), &cache);
-    diagram_route(history, shown_events(d), state.picked ? state.pick : SIZE_MAX, &route);
+    struct arrow message;
+    const bool is_message =
+        state.picked && diagram_message(history, shown_events(d), state.pick, &message);
 
     text_addf(&heading, "%s a row", short_duration(c.row_us).at);
     if (state.acks) text_add(&heading, system ? ", routine" : ", hop-acks");
@@ -585,7 +554,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     draw_times(&c);
     for (int lane = 0; lane <= d->view->nodes; lane++) draw_lane(&c, lane);
-    draw_arrows(&c, &route);
+    draw_arrows(&c, is_message ? &message : NULL);
     draw_marks(&c);
     cells_end(cells);
     if (!state.picked) {
@@ -596,7 +565,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const int row = row_at(&c, event.t_us);
     cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
     put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
-    write_picked(d, &pen, &event, &route);
+    if (is_message) write_message(&pen, &event, &message);
+    else write_event(d, &pen, &event);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */
@@ -660,15 +630,15 @@ static void zoom(struct dashboard *d, int code) {
 }
 
 /* Picks the event and holds the window, which moves only to keep the event two rows from its ends.
- * After a click it moves only if the detail, which grows, would cover the event. */
+ * After a click it does not move. */
 static void pick(struct dashboard *d, size_t number, bool clicked) {
     const int64_t t_us = event_at(d, number).t_us;
-    state.top_us = lay_out(d).top_us;
+    const struct canvas c = lay_out(d);
+    state.top_us = c.top_us;
     state.picked = state.held = true;
     state.pick = number;
-    const struct canvas c = lay_out(d);
     const int64_t span_us = c.rect.rows * c.row_us, margin_us = c.rect.rows > 6 ? 2 * c.row_us : 0;
-    if (clicked && t_us < state.top_us + span_us) return;
+    if (clicked) return;
     state.top_us = time_min(state.top_us, t_us - margin_us);
     if (t_us >= state.top_us + span_us - margin_us)
         state.top_us = t_us - span_us + margin_us + c.row_us;

@@ -29,7 +29,6 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     state.shown_us = d->now_us;
     state.found = state.split = false;
     state.scroll.top = state.of_event.count = 0;
-    state.of_event.rule = -1;
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, HEADING_BYTES, playhead_none_before(&d->playhead, none_yet));
 
@@ -164,18 +163,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     add_answer(sheet, state.node_heading, &state.of_node, d->ascii);
     sheet->row++;
     add_answer(sheet, state.event_heading, &state.of_event, d->ascii);
-    if (state.of_event.rule < 0) return;
-
-    /* the whole protocol, with the quoted rule highlighted */
-    sheet->row++;
-    sheet_add(sheet, STYLE_TITLE, NULL, STYLE_TITLE, "The protocol (ringleader list protocol)");
-    for (int i = 0; i < PROTOCOL_COUNT; i++) {
-        sheet_add(sheet, STYLE_KEY, text_temp("rule %d", i),
-                  i == state.of_event.rule ? STYLE_KEY : STYLE_TITLE, protocol_table[i].name);
-        sheet_add(sheet, STYLE_DIM, "  on", STYLE_PLAIN, protocol_table[i].when);
-        sheet_add(sheet, STYLE_DIM, "  do", STYLE_PLAIN, protocol_table[i].what);
-    }
-    sheet_add(sheet, STYLE_PLAIN, NULL, STYLE_PLAIN, PROTOCOL_ORDER);
 }
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {

@@ -118,7 +118,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     }
 }
 
-/* The quorum, the living, what outages have cost, and changes of the active list. */
+/* The quorum, the living, and what outages have cost. */
 static void add_counts(const struct dashboard *d, struct strip *strip) {
     enum { OUTAGE_MIN_US = 100000 };
     const struct state *state = d->view->state;
@@ -140,12 +140,6 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
         const int64_t outage_us = state_availability(state, d->now_us).longest.length_us;
         if (outage_us >= OUTAGE_MIN_US)
             strip_add(strip, 1, STYLE_PLAIN, "longest outage %s", figure_time(outage_us).at);
-    }
-    for (int leaving = 0; leaving < 2 && elect->policy == QUORUM_ACTIVE; leaving++) {
-        const struct node_set nodes = leaving ? state->leaving : state->joining;
-        if (!set_is_empty(nodes))
-            strip_add(strip, 3, STYLE_DIM, "%s %s%s", figure_letters(nodes).at,
-                      leaving ? "leave" : "join", set_count(nodes) > 1 ? "" : "s");
     }
 }
 
