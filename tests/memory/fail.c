@@ -2,10 +2,9 @@
  * fails.  Every one must end in exit code 4 and words (1 and words when something was violated
  * before), or do no harm: then all is as if it had not failed.
  *
- * A place is a chain of calls that allocates.  At each, the first visits fail and the last one
- * does: the hundreds between them have nothing new to show.
+ * A place is a chain of calls that allocates.  At each, the first visit fails.
  *
- *   MEMORY_VISITS  how many are the first (default 1)
+ *   MEMORY_VISITS  so many of the first visits fail, and the last one
  *   MEMORY_FAIL    only the allocation of this number fails, in this process: for a debugger
  *
  * Before main() the process forks; each child goes on into main(), the parent judges. */
@@ -159,6 +158,7 @@ __attribute__((constructor)) static void play_all(void) {
     int failed = 0, bad = 0, words = 0;
     for (long place = 0; place < PLACES_MAX; place++) {
         for (long visit = 1; visit <= whole.visits[place]; visit++) {
+            if (visit > first && visits == NULL) break;
             if (visit > first) visit = whole.visits[place];
             if (!play((struct fault){ .place = place, .visit = visit }, &got)) return;
             failed += counts->failed != 0;

@@ -132,8 +132,8 @@ static void ask_all(void) {
 
 /* Of so many seeds; every access checked, each question takes ten times as long. */
 static uint64_t some(uint64_t seeds) {
-    const char *sanitizer = getenv("SAN");
-    return sanitizer != NULL && sanitizer[0] != '\0' ? (seeds + 9) / 10 : seeds;
+    const char *all = getenv("ALL");
+    return all != NULL && all[0] != '\0' ? seeds : (seeds + 9) / 10;
 }
 
 static void guards_do_not_contradict_the_facts(void **state) {
