@@ -150,7 +150,7 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
 
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
     struct process_seen seen;
-    DIR *proc = prctl(PR_SET_CHILD_SUBREAPER, 1) == 0 ? opendir("/proc") : NULL;
+    DIR *proc = prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 ? opendir("/proc") : NULL;
     while (proc != NULL && process_next(proc, &seen)) {
         if (seen.pid == self->guard) self->begun_ticks = seen.begun_ticks;
     }
