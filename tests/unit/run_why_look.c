@@ -130,7 +130,7 @@ static void ask_all(void) {
     }
 }
 
-/* Of so many seeds; every access checked, each question takes ten times as long. */
+/* A tenth of the seeds, unless ALL=1. */
 static uint64_t some(uint64_t seeds) {
     const char *all = getenv("ALL");
     return all != NULL && all[0] != '\0' ? seeds : (seeds + 9) / 10;
