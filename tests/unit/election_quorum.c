@@ -34,6 +34,12 @@ static void active_takes_more_than_half_of_the_list_and_counts_nobody_else(void 
     }
 }
 
+static void without_a_quorum_one_awake_node_is_enough(void **state) {
+    const struct node_set blocked[NODES_MAX] = { SET_EMPTY };
+    assert_true(quorum_is_connected(QUORUM_NONE, 3, set_all(3), set_of(1), blocked));
+    assert_false(quorum_is_connected(QUORUM_NONE, 3, set_all(3), SET_EMPTY, blocked));
+}
+
 static void named_cases_are_as_promised(void **state) {
     static const struct {
         const char *what;
@@ -136,6 +142,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(majority_takes_more_than_half_of_the_configured_nodes),
         cmocka_unit_test(active_takes_more_than_half_of_the_list_and_counts_nobody_else),
+        cmocka_unit_test(without_a_quorum_one_awake_node_is_enough),
         cmocka_unit_test(named_cases_are_as_promised),
         cmocka_unit_test(the_size_is_the_smallest_number_that_holds),
         cmocka_unit_test(two_quorums_of_lists_one_change_apart_share_a_node),

@@ -20,6 +20,11 @@ static int64_t ms(int64_t us) {
     return (us + US_PER_MS / 2) / US_PER_MS;
 }
 
+static void a_hand_over_takes_three_rounds(void **state) {
+    const struct timers timers = defaults(5, QUORUM_MAJORITY);
+    assert_int_equal(ms(timers_hand_over_us(&timers)), 165);
+}
+
 static void the_figures_of_the_protocol_come_out(void **state) {
     static const struct {
         uint8_t nodes;
@@ -188,6 +193,7 @@ static void in_ticks_an_inequality_names_no_duration(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(in_ticks_an_inequality_names_no_duration),
+        cmocka_unit_test(a_hand_over_takes_three_rounds),
         cmocka_unit_test(the_figures_of_the_protocol_come_out),
         cmocka_unit_test(the_promise_is_the_shortest_that_is_safe),
         cmocka_unit_test(the_hold_off_is_a_lease_on_the_slowest_clock),
