@@ -154,7 +154,6 @@ static inline const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
 }
 void text_add_set(struct text *self, struct node_set set, const char *separator); /* may be NULL */
-void text_add_names(struct text *self, struct node_set set);                      /* "A, B and C" */
 
 /* A scenario may count time in the protocol's timers: d, TH, H, L, P, E and R. */
 enum duration_unit {

@@ -34,7 +34,7 @@
     X(HOLD_OFF, -1, "hold-off", "the active list changes at once", "S2")                           \
     X(EXTINCTION, 2, "extinction", "rule 2 forwards worse candidates", "livelock")                 \
     X(FREE_TO_PASS, 2, "free-to-pass", "rule 2 passes candidates on though promised", "livelock")  \
-    X(ELECTED_TIMEOUT, 6, "elected-timeout", "whoever asks for votes never gives up", "livelock")  \
+    X(ELECTED_TIMEOUT, 6, "elected-timeout", "a candidate never gives up", "livelock")             \
     X(NEED, 3, "need", "nobody asks for a higher term", "livelock")                                \
     X(NEED_WHEN_FREE, 3, "need-when-free", "a higher term is asked for though promised",           \
       "terms race")                                                                                \
@@ -42,10 +42,10 @@
     X(HOP_SKIP, 7, "hop-skip", "rule 7 does not skip a silent node", "livelock")                   \
     X(DIRECTLY, 1, "directly", "nobody asks directly", "livelock")                                 \
     X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "livelock")               \
-    X(RELEASE, 6, "release", "whoever gives up keeps its promise to itself", "L1")                 \
+    X(RELEASE, 6, "release", "a node that gives up keeps its own promise", "L1")                   \
     X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat", "L1")         \
     X(RELEASE_TERM, 9, "release-term", "a release ends promises of later terms, too", "S5")        \
-    X(STAND_LAST, 9, "stand-last", "whoever resigned stops worse candidates", "L1")
+    X(STAND_LAST, 9, "stand-last", "a resigned node stops worse candidates", "L1")
 
 enum rule {
 #define X(symbol, number, name, change, caught) RULE_##symbol,
@@ -175,11 +175,10 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 
 /* L1: the longest time without an agreed leader once faults have stopped.
  *
- * After any history: L + P + max(E+4R, 2H+2R).  An ELECTED node may heartbeat to itself
- * for L more and be bound for P after that.  Then either nobody leads and somebody
- * stands (E+4R), or another leads in the very term for which that node has signed
- * itself: one of its heartbeats reports the need for a higher term, the next one
- * carries it (rules 3 and 4), each after H at most.
+ * After any history: L + P + max(E+4R, 2H+2R).  An ELECTED node may send heartbeats for another L,
+ * and be bound for P after that.  Then either there is no leader and an election takes E+4R; or
+ * another node leads in the term in which this one voted for itself.  In that case one heartbeat
+ * reports that a higher term is needed and the next one has it (rules 3 and 4), each within H.
  *
  * Where links are cut one way, two candidates that do not hear each other may split the votes
  * once: L + P more.  That is measured, not derived. */
@@ -285,9 +284,9 @@ struct message {
     bool direct;                /* not round the ring: the receiver answers its origin */
     uint8_t why;                /* enum reason of this hop: for events; no node reads it */
     uint32_t term;              /* LEADER, RELEASE; else 0 */
-    uint32_t need;              /* LEADER only: the smallest term a refuser would sign, or 0 */
-    uint32_t hop; /* from's counter, new for each attempt; HOPACK: the one it answers; direct: 0 */
-    int64_t sent_us;  /* LEADER only: when it left home, on the origin's clock */
+    uint32_t need; /* LEADER only: the lowest term that would get a refused vote, or 0 */
+    uint32_t hop;  /* from's counter, new for each attempt; HOPACK: the one it answers; direct: 0 */
+    int64_t sent_us;  /* LEADER only: when its origin sent it, on that node's clock */
     int64_t tried_us; /* when this attempt was made, on from's clock; HOPACK: the one it answers */
 };
 
@@ -297,16 +296,16 @@ struct message {
  * look it up instead of deciding again.
  */
 
-/* Of STAND, ROLE, SIGN, LEASE, FOLLOW, and of the SEND of a token: symbol, number of the
- * rule, its name in traces, words for people. */
+/* Of STAND, ROLE, SIGN, LEASE, FOLLOW, and of the SEND of a token: symbol, number of the rule, its
+ * name in traces (fixed: scripts and old traces rely on it), words for people. */
 #define REASONS(X)                                                                                 \
-    X(UNTOLD, 0, "not told", "not told") /* of answers to a hop */                                 \
+    X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
     X(TOKEN_HOME, 2, "its ELECTION token came home with a quorum while it was free",               \
       "a quorum is free to vote for it")                                                           \
     X(QUORUM_SIGNED, 4, "its LEADER token came home in time, signed by a quorum in its term",      \
       "a quorum voted for it in time")                                                             \
     X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to sign",                       \
-      "somebody who is free to vote needs a higher term")                                          \
+      "a node that is free to vote needs a higher term")                                           \
     X(TERM_SPENT, 4, "the active list has granted its term, or a later one, to another node",      \
       "another node has led in its term, or in a later one")                                       \
     X(SIGNED_ANOTHER, 3, "it signed the LEADER token of another node",                             \
@@ -318,7 +317,7 @@ struct message {
     X(NEVER_LED, 6, "elected, but no quorum signed within the lease time",                         \
       "too few voted for it in time")                                                              \
     X(TURN, 1, "free, and its turn to stand", "free to vote, and its turn to stand")               \
-    X(STOOD_IN_VAIN, 1, "free, its turn, and somebody has stood in vain since it last signed",     \
+    X(RETRY, 1, "free, its turn, and somebody has stood in vain since it last signed",             \
       "free to vote, its turn, and a candidacy has failed since it last voted")                    \
     X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
     X(NOT_HOME, 8, "its last LEADER token did not come home with a quorum",                        \
@@ -341,7 +340,7 @@ struct message {
     X(GOES_FIRST, 9, "free, and it has resigned: any candidate goes first",                        \
       "free to vote, and it has resigned: any candidate goes first")                               \
     X(RELEASED, 9, "whom it promised to follow has resigned",                                      \
-      "whom it had promised its vote has resigned")                                                \
+      "the node that it voted for has resigned")                                                   \
     X(NOT_ITS_LEADER, 9, "it has promised that leader nothing for that term",                      \
       "it has promised that leader nothing for that term")
 
@@ -361,7 +360,7 @@ extern const struct reason_row {
 static inline bool reason_gives_up(enum reason why) {
     return why == WHY_LEASE_ENDED || why == WHY_NEVER_LED || why == WHY_RESIGNED;
 }
-/* Rule 3: a LEADER token goes on unsigned. */
+/* Rule 3: the node does not vote for a LEADER token. */
 static inline bool reason_refuses(enum reason why) {
     return why == WHY_BOUND || why == WHY_LOW_TERM;
 }
@@ -369,8 +368,8 @@ static inline bool reason_refuses(enum reason why) {
 /* Why a message had no effect, or less than it could.  Expected on real
  * networks: counted and traced, never an error.  The first group is the
  * channel's (the message never arrived); the second the protocol's (it arrived,
- * or its attempt was given up); from NOT_FOLLOWER on it came home.  Columns: symbol, name,
- * arrived?, words. */
+ * or its attempt was given up); from NOT_FOLLOWER on it was back at its origin.  Columns: symbol,
+ * name, arrived?, words. */
 #define DROP_REASONS(X)                                                                            \
     X(PARTITION, "partition", false, "the link is cut")                                            \
     X(DOWN, "down", false, "the receiver is dead")                                                 \
@@ -405,27 +404,26 @@ extern const struct drop_row {
 
 /* ==== One node's election, as a pure state machine.
  *
- * Chang-Roberts chooses, a signed lease protects.  ELECTION tokens carry no
- * vote and only choose who should lead; LEADER tokens are announcement, vote,
- * heartbeat and lease renewal in one and alone carry safety.  To sign a LEADER
- * token is to vote for that leader in that term and to promise to sign for
- * nobody else for a time P.  A token that comes home without a quorum of
- * signatures is ignored.
+ * Chang-Roberts picks a candidate, and a lease keeps it the only leader.  Messages go around the
+ * ring as tokens.  An ELECTION token carries no vote; it only decides who should try.  A LEADER
+ * token is vote request, heartbeat and lease renewal in one, and safety rests on it alone.  A node
+ * signs it to vote for that leader in that term, and so promises to vote for no other for a time P.
+ * After that it is free.  A token that returns to its origin without a quorum is ignored.
  *
- * Pure: no clock, no I/O, no allocation, no globals, no chance, no pointers in
+ * Pure: no clock, no I/O, no allocation, no globals, no randomness, no pointers in
  * the state.  What the node may know arrives in a struct input; what it wants
  * done leaves in a struct effects.  Threads, simulator and explorer drive this
  * same function.
  *
- *                 rule 1: stands (still FOLLOWER)
- *                     |  rule 2: own ELECTION home, quorum, free
- *    FOLLOWER ------->+----------------------------> ELECTED
- *       ^  ^                                            |  rule 4: own LEADER home,
- *       |  +---- rule 6: elected_at + L passed ---------+  this term, quorum, in time
- *       |  +---- rule 3: signs another's token ---------+
+ *                 rule 1: sends its ELECTION token (still FOLLOWER)
+ *                     |  rule 2: it returns with a quorum
+ *    FOLLOWER ------->+----------------------------> ELECTED (asks for votes)
+ *       ^  ^                                            |  rule 4: its LEADER token returns
+ *       |  +---- rule 6: no lease within L -------------+  in time, with a quorum
+ *       |  +---- rule 3: votes for another -------------+
  *       |                                               v
  *       +------- rule 6: lease ran out -------------- LEADER --+
- *       +------- rule 3: signs another's token --------+ ^-----+ rule 4: renewed
+ *       +------- rule 3: votes for another ------------+ ^-----+ rule 4: renewed
  *       +------- rule 9: resigned ---------------------+
  *
  * Sources: Chang & Roberts, CACM 22(5), 1979 (extinction on a ring); Gray &
@@ -451,10 +449,10 @@ struct elect_config {
     bool logs;     /* programs known only from their log files; there may be just one */
 };
 
-/* What survives a kill.  Written as one, before a token signed under it leaves. */
+/* What survives a kill.  Written atomically, before a vote under it is sent. */
 struct stable {
     uint32_t term;
-    uint8_t voted; /* whom I signed for in term, or NODE_NONE */
+    uint8_t voted; /* whom it voted for in `term`, or NODE_NONE */
 };
 
 /* A hop not yet acknowledged (rule 7). */
@@ -464,9 +462,8 @@ struct waiting {
     int64_t deadline_us;
 };
 enum { WAITING_MAX = 3 * NODES_MAX }; /* one per (kind, origin) */
-/* Of two hops of one node that are both overdue, is a given up before b?  By kind and origin: which
- * was noted first, or has been overdue for longer, never matters.  A RELEASE goes first, so that
- * its receivers are free to vote for the candidate behind it. */
+/* The order in which overdue hops are given up: by kind and origin, never by their age.  A RELEASE
+ * goes first, so that its receivers are free to vote for the candidate behind it. */
 static inline bool waiting_precedes(const struct waiting *a, const struct waiting *b) {
     const bool releases = a->message.kind == MESSAGE_RELEASE;
     if (releases != (b->message.kind == MESSAGE_RELEASE)) return releases;
@@ -480,16 +477,16 @@ struct elect {
     enum role role;
     struct stable stable;
     bool follows;          /* acknowledges stable.voted (≠ me) as the leader of stable.term */
-    int64_t promise_us;    /* signs for nobody but stable.voted before this; free from it on */
+    int64_t promise_us;    /* until then it votes only for stable.voted */
     int64_t lease_us;      /* LEADER only, else TIME_PAST */
     uint32_t lease_term;   /* fencing token: term of the token that granted the lease; else 0 */
-    int64_t stood_us;      /* when it last stood, or let a better one stand; TIME_PAST: not since
-                              it last signed */
-    bool resigned;         /* FOLLOWER only: lets worse candidates pass; until it signs or stands */
+    int64_t stood_us;      /* its last candidacy, or one that it gave way to; TIME_PAST: none
+                              since it last voted */
+    bool resigned;         /* FOLLOWER only: lets worse candidates pass, until it votes or tries */
     int64_t elected_at_us; /* ELECTED or LEADER, else TIME_PAST */
     int64_t beat_us; /* ELECTED or LEADER: when the next LEADER token is due, else TIME_PAST */
-    /* Who has signed the last token of mine, me included.  Empty when it came home round the ring,
-     * and while there is none: neither candidate nor ELECTED nor LEADER. */
+    /* Who has signed its last token, itself included.  Empty once that has completed a round of the
+     * ring, and for a follower that is no candidate. */
     struct node_set answers;
     uint32_t hop;    /* last hop number used */
     uint8_t backoff; /* how often the wait for an acknowledgement has been doubled */
@@ -516,7 +513,7 @@ enum effect_kind {
     EFFECT_SEND,    /* message to node `to` */
     EFFECT_STAND,   /* facts for events, from here on: term, why */
     EFFECT_ROLE,    /* role, stable.term, why */
-    EFFECT_SIGN,    /* stable.term, voted = whom it signs for, until_us = promise, why */
+    EFFECT_SIGN,    /* stable.term, voted = whom it votes for, until_us = promise, why */
     EFFECT_LEASE,   /* term, until_us, signatures, why; call active_granted() */
     EFFECT_FOLLOW,  /* stable.term, stable.voted, why */
     EFFECT_RELEASE, /* stable.term, stable.voted = to whom its promise is over, why */
@@ -573,7 +570,7 @@ int64_t elect_deadline(const struct elect *self, const struct elect_config *conf
 
 /* The same for rules 1, 5 and 6 alone: without the timeouts of hops. */
 int64_t elect_role_deadline(const struct elect *self, const struct elect_config *config);
-/* Rule 1: when a FOLLOWER stands next, if it signs nothing until then. */
+/* Rule 1: when a FOLLOWER next becomes a candidate, unless it votes before. */
 int64_t elect_stand_deadline(const struct elect *self, const struct elect_config *config);
 /* Rule 7: how long the node waits for an acknowledgement now: TH, or more on slow links. */
 int64_t elect_hop_wait_us(const struct elect *self, const struct timers *timers);

@@ -48,9 +48,9 @@
     X(MAX_OUTAGE, max_outage_us, TIMER, "max-outage", 0, "DUR",                                    \
       "fail when nobody can act for longer than this (O1)")                                        \
     X(STATE, programs.state, COMMAND, "state", 0, "COMMAND",                                       \
-      "tells a member's role: PROGRAM then starts a real service (help systems)")                  \
+      "prints a member's role: PROGRAM then starts a real service (help systems)")                 \
     X(CLIENT, programs.client, COMMAND, "client", 0, "COMMAND",                                    \
-      "writes to a real system and reads back, beside each member; or none")                       \
+      "writes to a real system and reads back, one for each member; or none")                      \
     X(TIMEOUTS, programs.timeouts, CHOICE, "timeouts", 0, "WHICH",                                 \
       "of a real system: short (default) or shipped (default of survey)")                          \
     X(FAILOVER, programs.failover_us, TIMER, "failover", 0, "DUR",                                 \
@@ -183,7 +183,7 @@ static inline bool condition_is_endless(const struct condition *self) {
     return self->kind == CONDITION_NEVER && self->span.amount == 0;
 }
 
-/* The memory of whoever waits for a condition. */
+/* The state of a wait for a condition. */
 struct condition_watch {
     uint8_t first;    /* the leader that `next`, `others` and so on refer to, or NODE_NONE */
     uint8_t leader;   /* who led at since_us */
@@ -353,7 +353,7 @@ enum {
 
 #define SCENARIO_ONLY_GALLERY                                                                      \
     "a file can only name a program of the gallery (ringleader list nodes); any other is chosen "  \
-    "by who starts the run: ringleader ... -- PROGRAM"
+    "on the command line: ringleader ... -- PROGRAM"
 
 struct scenario_line {
     struct duration time; /* since the scenario began, or since the previous line was done */

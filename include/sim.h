@@ -117,7 +117,7 @@ enum {
     X(DUPLICATE, "duplicate", BY_ALL, "messages delivered twice")                                  \
     X(REORDER, "reorder", BY_QUORUM, "messages overtaken")                                         \
     X(DRIFT, "drift", BY_ALL, "clocks at the limits of what rho allows")                           \
-    X(RESIGN, "resign", BY_ALL, "whoever leads hands over")
+    X(RESIGN, "resign", BY_ALL, "the leader hands over")
 
 enum fault_kind {
 #define X(symbol, name, policies, help) FAULT_##symbol,

@@ -13,7 +13,8 @@
 /* ==== Commands: statements of a scenario, with `leader` and the like resolved to names.
  *
  * To add a fault, add a row to COMMANDS, and its effect to ring_command() in ring/ring.c or, if it
- * cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands.
+ * cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands: parser, help,
+ * completion, traces and every engine follow from the row.
  */
 
 /* What follows a command's word. */
@@ -37,10 +38,10 @@ enum command_shape {
       "crash; mid-answer: a program dies between two lines of its next answer")                    \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...", "start again from stable storage")      \
     X(STALL, "stall", SHAPE_WHO, false, "stall WHO... [mid-duty]",                                 \
-      "freeze a node where it stands; mid-duty: between its next look at the lease and its write") \
+      "freeze a node; mid-duty: between its next check of the lease and its write")                \
     X(WAKE, "wake", SHAPE_WHO, false, "wake WHO...", "let a stalled node continue")                \
     X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO...",                                         \
-      "a leader gives up its lease and hands over; a program is told so, and may")                 \
+      "a leader gives up its lease and hands over; a program is asked to")                         \
     X(TELL, "tell", SHAPE_MESSAGE, false, "tell WHO... {\"type\": ...}",                           \
       "send a program a message from ringleader; what it does then is up to it")                   \
     X(PARTITION, "partition", SHAPE_GROUPS, true, "partition WHO... | WHO... [| ...]",             \
@@ -190,7 +191,7 @@ bool cuts_are_clean(const struct cuts *self);
 
 /* ==== Properties: what must always hold.
  *
- * To add one, add a row to PROPERTIES and a function to judge/judge_common.c.
+ * To add one, add a row to PROPERTIES; judge/judge_common.c begins with an example of the check.
  */
 
 /* The runs in which a property is judged. */
@@ -200,10 +201,11 @@ enum {
     FOR_PROGRAMS = 4, /* other people's programs */
     FOR_SYSTEMS = 8,  /* real systems, which are polled too seldom for most properties */
     FOR_LOGS = 16,    /* traces made from log files */
-    FOR_CHECK = 32,   /* `check` of the built-in election: only what judge_safety_event() finds */
+    FOR_CHECK = 32,   /* `check` of the built-in election, which runs only judge_safety.c */
 };
 
-/* symbol, name, title, what a violation is called (at most 18 columns), help, where it is judged */
+/* symbol, name (S: safety, L: liveness), title, what a violation is called (at most 18 columns),
+ * help, where it is judged */
 #define PROPERTIES(X)                                                                              \
     X(S1, "S1", "election safety", "term has 2 leaders",                                           \
       "at most one node becomes leader in a term",                                                 \
@@ -237,7 +239,7 @@ enum {
     X(N1, "N1", "program", "a program fails",                                                      \
       "a node's program keeps to the protocol and does not exit", FOR_PROGRAMS | FOR_SYSTEMS)      \
     X(O1, "O1", "outage limit", "outage is too long",                                              \
-      "with `max-outage`: somebody can act again within that time", 0)                             \
+      "with `max-outage`: a leader can act again within that time", 0)                             \
     X(W1, "W1", "durability", "writes are gone",                                                   \
       "no write that a real system has confirmed is gone", FOR_SYSTEMS)
 
@@ -377,7 +379,7 @@ struct event {
     bool silent;               /* ROLE: the program has never reported a leader */
     bool routine;              /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
     bool by_leader;   /* CONFIRM LOST: `node` took them as the leader, not as the client's node */
-    uint32_t term;    /* START to DROP */
+    uint32_t term;    /* START ROLE SIGN: the node's term from now on; LEASE to DROP: theirs */
     uint32_t need;    /* SEND */
     uint32_t hop;     /* SEND */
     uint32_t count;   /* DUTY WRITE: its number in the term; CONFIRM LOST: writes; SEND of a real
@@ -791,7 +793,7 @@ struct state_node {
     bool led;     /* it has had a lease since it last lost its role */
     bool silent;  /* a program that never reports a leader */
     enum role role;
-    uint32_t term;
+    uint32_t term;   /* a program that has reported none: TERM_NONE */
     uint8_t voted;   /* in `term` */
     uint8_t follows; /* the leader it last acknowledged; see state_acknowledged() */
     uint32_t follows_term;

@@ -114,7 +114,7 @@ static void check_names(struct reader *self) {
         if (word[i] < 'A' || word[i] > last) return;
         text_addf(&apart, "%s%c", i > 0 ? " " : "", word[i]);
     }
-    (void)reader_failf(self, "write the names apart: `%s`", apart.at);
+    (void)reader_failf(self, "separate the names: `%s`", apart.at);
 }
 
 bool reader_fail(struct reader *self) {
@@ -129,7 +129,7 @@ bool reader_fail(struct reader *self) {
         return reader_failf(self, "the line ends here, but expected %s", wanted.at);
     quote(self, self->end, &word);
     if (self->wanted_count == 1 && self->want[0] == WANT_END)
-        return reader_failf(self, "%s is too much: expected the end of the line", word.at);
+        return reader_failf(self, "unexpected %s: expected the end of the line", word.at);
 
     /* the first failure counts, so the most specific message comes first */
     if (wants(self, WANT_NODE)) check_names(self);
@@ -137,7 +137,7 @@ bool reader_fail(struct reader *self) {
     if ((wants(self, WANT_DURATION) || wants(self, WANT_COUNTED) || wants(self, WANT_TIME)) &&
         text_parse_int(self->text + self->at, self->end - self->at, &number))
         return reader_failf(self, "%s %s", word.at,
-                            number < 0 ? "is no duration: it cannot be negative"
+                            number < 0 ? "is not a duration: it cannot be negative"
                                        : "needs a unit: us, ms, s or m");
     const char *guess = guess_word(self);
     if (guess == NULL) return reader_failf(self, "expected %s, not %s", wanted.at, word.at);
@@ -342,9 +342,9 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
     if (!json_check(text, self->length - self->at, &wrong)) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
         self->at += wrong;
-        if (!reader_more(self)) return reader_failf(self, "this is no JSON: it ends too early");
+        if (!reader_more(self)) return reader_failf(self, "this is not JSON: it ends too early");
         quote(self, self->length, &rest);
-        return reader_failf(self, "this is no JSON: %s cannot stand here", rest.at);
+        return reader_failf(self, "this is not JSON: unexpected %s", rest.at);
     }
     struct json_member member;
     while (json_next(&text, &member)) {

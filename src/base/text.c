@@ -287,16 +287,12 @@ struct short_text short_names(struct node_set set) {
     struct short_text out = { "nobody" };
     if (set_is_empty(set)) return out;
     struct text text = text_in(out.at, sizeof out.at);
-    text_add_names(&text, set);
-    return out;
-}
-
-void text_add_names(struct text *self, struct node_set set) {
     for (uint8_t node = 0, index = 0; node < NODES_MAX; node++) {
         if (!set_has(set, node)) continue;
-        text_add_separator(self, index++, set_count(set), " and ");
-        text_add_char(self, node_letter(node));
+        text_add_separator(&text, index++, set_count(set), " and ");
+        text_add_char(&text, node_letter(node));
     }
+    return out;
 }
 
 /* The first rows are in the order of enum duration_unit. */

@@ -562,8 +562,7 @@ static void put_instant(struct timeline *self, const struct event *event) {
                       sends ? "flow_out" : flow);
         if (sends && event->message == MESSAGE_LEADER && !set_is_empty(event->signatures))
             writer_put(out, "votes", short_set(event->signatures).at);
-        if (sends && event->why != WHY_UNTOLD)
-            writer_put(out, "why", reason_table[event->why].words);
+        if (sends && event->why != WHY_NONE) writer_put(out, "why", reason_table[event->why].words);
         if (drop) writer_put(out, "why", drop_table[event->reason].words);
     } else {
         if (history_kind(event) == HISTORY_ROUTINE) return;

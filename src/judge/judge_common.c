@@ -1,9 +1,15 @@
 /* Properties that are judged the same way for every kind of node.
  *
- * For a new one, add a row to PROPERTIES in trace.h, write a function like judge_writes(), and call
- * it from one of the last three functions.  They see m->state, which has the term and role of every
- * node, before and after an event; EVENT_START, EVENT_ROLE and EVENT_SIGN change a term.  Ask
- * property_applies() first: the row's FOR_ bits do not keep a judge from running.
+ * A new one needs a row in PROPERTIES (trace.h) and a check in one of the three hooks at the end of
+ * this file.  Lists, help, reports and `expect violation` follow from the row.  For example, in
+ * judge_common_before():
+ *
+ *     if (event->kind == EVENT_SEND && m->state.node[event->from].frozen)
+ *         violations_add(&m->found, PROPERTY_S9, "%s sends while stalled", node_name(event->from));
+ *
+ * `struct event` and `struct state` are in trace.h.  The monitor drops a violation in the runs that
+ * the row does not name.  If the state is not enough, add a member to `struct monitor` (judge.h)
+ * above `state`; it starts as 0.
  */
 #include <inttypes.h>
 
@@ -129,8 +135,6 @@ static int64_t read_deadline_us(const struct state *state) {
            (faults ? FAILOVERS_WITH_FAULTS : FAILOVERS) * state->elect.timers.promise_us;
 }
 
-/* ---- called by the monitor ---- */
-
 int64_t judge_common_open_us(const struct monitor *m, int64_t asked_us) {
     const struct availability now =
         state_availability(&m->state, time_max(asked_us, m->state.now_us));
@@ -138,6 +142,8 @@ int64_t judge_common_open_us(const struct monitor *m, int64_t asked_us) {
     const bool open = outage_us != TIME_NEVER && now.since_us <= asked_us;
     return time_max(read_deadline_us(&m->state), open ? outage_us : TIME_PAST);
 }
+
+/* ---- the hooks ---- */
 
 /* m->state is still as it was before the event. */
 void judge_common_before(struct monitor *m, const struct event *event) {

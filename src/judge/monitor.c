@@ -109,7 +109,9 @@ static void pass_found(struct monitor *self, bool may_end) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < self->found.count; i++) {
         const struct violation *found = &self->found.v[i];
-        if ((self->judged >> found->property & 1u) == 0) continue;
+        const bool applies =
+            found->property == PROPERTY_O1 || property_applies(found->property, &self->state.elect);
+        if (!applies || (self->judged >> found->property & 1u) == 0) continue;
         pass_violation(self, found, cause, may_end && found->property == PROPERTY_N1);
     }
 }

@@ -168,7 +168,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
                 problem = "the last question has fewer choices";
             break;
         case STATEMENT_RIDDLE:
-            if (!has_page) problem = "a `say` has to tell the riddle first";
+            if (!has_page) problem = "a `say` has to pose the riddle first";
             else if (scenario_solution(self->line, self->count, i) < 0)
                 problem = "a riddle needs its solution below, ending with an `expect` of the same "
                           "condition";

@@ -120,7 +120,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
             problem = "expected the name of the first node, such as n0";
         break;
     case TYPE_COMMAND:
-        problem = "what a node runs is chosen by who starts the run: ringleader ... -- PROGRAM";
+        problem = "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
         break;
     case TYPE_CHOICE:
         choice = reader_choice(in, words, setting_words(setting, words));
@@ -197,7 +197,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     struct reader in;
     reader_init(&in, copy.at, copy.length, NODES_MAX);
     if (memchr(copy.at, '#', copy.length) != NULL)
-        (void)reader_fail_with(&in, "`#` cannot stand here");
+        (void)reader_fail_with(&in, "`#` is not allowed here");
     if (copy.cut) (void)reader_fail_with(&in, "the value is too long");
     if (in.failed || !read_value(&in, setting, self)) {
         *error = in.error;

@@ -27,7 +27,7 @@ static const char *const statements[][2] = {
     { "answer N", "the N-th choice of the last question was right" },
     { "riddle CONDITION",
       "the reader tries to make this true; the solution follows, up to an `expect` of the same" },
-    { "pause", "on this page the clock stands while the reader is waited for" },
+    { "pause", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
     { "end", "the scenario ends here; not needed after the last line" },
 };
@@ -37,7 +37,7 @@ static const char *const other_syntax[][2] = {
 #undef X
         { "built-in STATEMENT", "programs are not held to this line" },
     { "needs WHAT", "only for the built-in election, which has it" },
-    { "suits WHOM", "for which programs it is; said when one fails" },
+    { "suits WHOM", "the programs that it is meant for; shown when one fails" },
     { "speaker TEXT", "a note on the page above it, which the audience does not see" },
     { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
     { "beside SETTINGS", "header: the dashboard shows a second world, as with --beside" },
@@ -269,7 +269,7 @@ static const char *unsuitable(const struct statement *self, const struct elect_c
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
     if (nodes->system) {
         if (writes && !nodes->clients) return "nobody writes: give --client COMMAND";
-        if (kind == COMMAND_DRIFT) return "a real system lives by the clock of this machine";
+        if (kind == COMMAND_DRIFT) return "a real system uses this machine's clock";
         if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || self->command.midway)
             return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
                    "exec`";
@@ -277,9 +277,9 @@ static const char *unsuitable(const struct statement *self, const struct elect_c
         return "this is for real systems (ringleader help systems)";
     } else if (nodes->programs) {
         if (kind == COMMAND_STALL && self->command.midway)
-            return "only the built-in election has a duty to be frozen in; the nodes run programs";
+            return "mid-duty works only with the built-in election; the nodes run programs";
     } else if (kind == COMMAND_TELL) {
-        return "the built-in election hears no such messages; `resign` asks a leader to hand over";
+        return "the built-in election takes no such messages; `resign` asks a leader to hand over";
     } else if (kind == COMMAND_DISK) {
         return "the disks of the built-in election always work; those of programs can fail";
     }

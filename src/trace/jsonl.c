@@ -670,7 +670,7 @@ static void read_value(struct parser *p, const struct field *field, const char *
         if (text.cut) fail(p, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
         if (!command_parse(read_string(p, value), p->nodes, at))
-            fail(p, "field `%s` is `%.80s`, which is no statement", field->name, p->string);
+            fail(p, "field `%s` is `%.80s`, which is not a statement", field->name, p->string);
     } else if (field->type == FIELD_SEED) {
         const char *seed = read_string(p, value);
         if (!text_parse_uint(seed, strlen(seed), at))

@@ -503,7 +503,7 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
             if (count == step->nodes) text_add(out, "all");
             else if (count > (brief ? 5 : 4)) text_addf(out, "%u", count);
             else if (brief) text_add_set(out, step->who, NULL);
-            else text_add_names(out, step->who);
+            else if (!set_is_empty(step->who)) text_add(out, short_names(step->who).at);
         } else if (*at == '$') {
             text_add(out, node_name(step->node));
         } else if (*at == '*') {

@@ -81,7 +81,7 @@ struct explanation {
 /* Why a node did something. */
 static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_TURN] = {{STANDS}, .what_ifs = IF_PROMISED},
-    [WHY_STOOD_IN_VAIN] = {{STANDS, {NO, RING_ELECTED}}, IF_PROMISED, IF_RING},
+    [WHY_RETRY] = {{STANDS, {NO, RING_ELECTED}}, IF_PROMISED, IF_RING},
     [WHY_TOKEN_HOME] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
         .what_ifs = IF_BOUND | IF_QUORUM},
     [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_BOUND},

@@ -430,8 +430,7 @@ static enum beliefs_case describe_programs(const struct state *state, int64_t no
     if (set_count(leaders) > 1) {
         text_addf(says, "%s lead at once", why_names(leaders));
         text_add(means, summary.says);
-        if (summary.tone == TONE_WARN && !state->elect.system)
-            text_add(means, "; that is no mistake");
+        if (summary.tone == TONE_WARN && !state->elect.system) text_add(means, "; that is legal");
         return beliefs_old_leaders_linger(state, leaders) ? BELIEFS_OLD_LEADER : BELIEFS_TWO_LEASES;
     }
     const bool agreed = set_is_empty(unaware(state, set_first(leaders), now_us));

@@ -193,7 +193,7 @@ static void explain_message(const struct state *state, const struct why_case *ab
 /* ---- other events of the built-in election --------------------------------------------------- */
 
 static const struct fixed_lines by_kind[EVENT_COUNT] = {
-    [EVENT_COMMAND] = { "none: somebody asked for this", .see = "ringleader list statements" },
+    [EVENT_COMMAND] = { "none: this is a command", .see = "ringleader list statements" },
     [EVENT_STOP] = { "a statement, not the protocol: kill ends the node's thread", NULL,
                      "a stalled node keeps its promise and its lease; a killed one forgets both, "
                      "hence rule 0",

@@ -163,7 +163,7 @@ static void a_mistake_is_told_with_its_place(void **state) {
         { "same  is {who}", "1:7: `same` needs two names" },
         { "= timeuot 1s", "1:3: unknown word `timeuot`; did you mean `timeout`?" },
         { "= timeout 2T", "1:11: expected a time-out" },
-        { "= leads alone always", "1:15: `always` is too much" },
+        { "= leads alone always", "1:15: unexpected `always`" },
         { "= beat 10", "1:8: `10` needs a unit" },
         { "stop  \x1b[2J", "1:7: a control character: \\u001b" },
     };

@@ -25,7 +25,7 @@ static void keep(struct event_sink *self, const struct event *event) {
     (void)self;
     struct event other = *event;
     if (history.count == EVENTS_MOST) return;
-    if (other.kind == EVENT_SIGN || other.kind == EVENT_SEND) other.why = WHY_UNTOLD;
+    if (other.kind == EVENT_SIGN || other.kind == EVENT_SEND) other.why = WHY_NONE;
     history_add(&history, event);
     history_add(&untold, &other);
 }
@@ -122,7 +122,7 @@ static void ask_all(void) {
         if (!has(WHY_IS_HELD) && !has(WHY_IS_FAILED) && !has(WHY_IS_SO)) {
             fail_about(&event, "nothing is said");
         }
-        if (event.why != WHY_UNTOLD && event.why != WHY_CLOCK && event.kind != EVENT_SEND &&
+        if (event.why != WHY_NONE && event.why != WHY_CLOCK && event.kind != EVENT_SEND &&
             why.rule != reason_table[event.why].rule) {
             fail_about(&event, "another rule");
         }

@@ -121,7 +121,7 @@ static void a_bad_file_is_told_line_column_and_what_was_expected(void **state) {
     expect_bad("nodes", 1, 6, "the line ends here, but expected a number from 2 to 10");
     expect_bad("nodes 1", 1, 7, "expected a number from 2 to 10, not `1`");
     expect_bad("nodes 11", 1, 7, "expected a number from 2 to 10, not `11`");
-    expect_bad("nodes 5 6", 1, 9, "`6` is too much: expected the end of the line");
+    expect_bad("nodes 5 6", 1, 9, "unexpected `6`: expected the end of the line");
     expect_bad("quorum majorty", 1, 8,
                "unknown word `majorty`; did you mean `majority`? expected one of active, majority "
                "or none");

@@ -295,13 +295,13 @@ static const struct {
     { "kill", 5, TOO_EARLY WHO },
     { "kill a", 6, "node names are capital letters: `A`" },
     { "kill F", 6, "there is no node `F`: the nodes are A to E" },
-    { "kill AB", 6, "write the names apart: `A B`" },
+    { "kill AB", 6, "separate the names: `A B`" },
     { "kill A A", 8, "`A` is named twice" },
     { "kill laeder", 6, "unknown word `laeder`; did you mean `leader`? expected " WHO },
     { "kill A mid-duty", 8,
       "expected one of a node (A to E), leader, next, others, minority, majority, all, mid-answer "
       "or the end of the line, not `mid-duty`" },
-    { "stall A mid-duty B", 18, "`B` is too much: expected the end of the line" },
+    { "stall A mid-duty B", 18, "unexpected `B`: expected the end of the line" },
     { "partition A B |", 16, TOO_EARLY WHO },
     { "partition A | | B", 15, "expected " WHO ", not `|`" },
     { "partition A | A", 15, "`A` is named twice" },
@@ -317,10 +317,10 @@ static const struct {
     { "cut others > others", 14,
       "expected one of a node (A to E), leader, next, minority, majority or all, not `others`" },
     { "cut A A", 7, "`A` is named twice" },
-    { "cut A > B C", 11, "`C` is too much: expected the end of the line" },
+    { "cut A > B C", 11, "unexpected `C`: expected the end of the line" },
     { "delay", 6, TOO_EARLY "a duration such as 200ms, 1.5s or 2P" },
     { "delay 40", 7, "`40` needs a unit: us, ms, s or m" },
-    { "delay -4", 7, "`-4` is no duration: it cannot be negative" },
+    { "delay -4", 7, "`-4` is not a duration: it cannot be negative" },
     { "delay 4h", 7, "expected a duration such as 200ms, 1.5s or 2P, not `4h`" },
     { "delay 4p", 7, "expected a duration such as 200ms, 1.5s or 2P, not `4p`" },
     { "delay 1000.1P", 7, "too long: expected at most 1000 of a timer" },
@@ -372,7 +372,7 @@ static const struct {
       "delay, "
       "loss, "
       "duplicate, reorder, drift, disk, shutdown, read, note, hang or free, not `expect`" },
-    { "end now", 5, "`now` is too much: expected the end of the line" },
+    { "end now", 5, "unexpected `now`: expected the end of the line" },
     { "kill \xFF", 6, "not UTF-8: byte 0xff" },
     { "note \xC3\xA9\xC0\xAF", 7, "not UTF-8: byte 0xc0" },
     { "note \xED\xA0\x80", 6, "not UTF-8: byte 0xed" },
@@ -413,9 +413,9 @@ static void a_message_that_no_program_could_read_is_refused_where_it_is_wrong(vo
         uint32_t column;
         const char *message;
     } cases[] = {
-        { "tell A {\"type\":\"x\",}", 20, "this is no JSON: `}` cannot stand here" },
-        { "tell A {\"type\":\"x\"", 19, "this is no JSON: it ends too early" },
-        { "tell A {\"type\":\"x\"} B", 21, "this is no JSON: `B` cannot stand here" },
+        { "tell A {\"type\":\"x\",}", 20, "this is not JSON: unexpected `}`" },
+        { "tell A {\"type\":\"x\"", 19, "this is not JSON: it ends too early" },
+        { "tell A {\"type\":\"x\"} B", 21, "this is not JSON: unexpected `B`" },
         { "tell A {\"kind\":\"x\"}", 8,
           "the message needs a \"type\", such as {\"type\":\"stand\"}" },
         { "tell A {\"type\":3}", 8, "the message needs a \"type\", such as {\"type\":\"stand\"}" },

@@ -152,7 +152,7 @@ static void every_reason_has_its_rule_and_guards(void **state) {
     for (unsigned i = 0; i < WHY_COUNT; i++) {
         struct event event = scene_event(i == WHY_SILENCE ? EVENT_SEND : EVENT_ROLE, B);
         struct event skip = scene_event(EVENT_SKIP, B);
-        if (i == WHY_UNTOLD || i == WHY_CLOCK) continue;
+        if (i == WHY_NONE || i == WHY_CLOCK) continue;
         event.why = (enum reason)i;
         event.from = event.origin = B;
         event.to = C;
