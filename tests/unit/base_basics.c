@@ -1,0 +1,129 @@
+/* Random numbers, dates, sets of nodes, exit codes and assertions. */
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "unit/test.h"
+
+TEST(random_numbers_are_the_published_ones_of_splitmix64_and_xoshiro256) {
+    struct text split = text_local(300), xoshiro = text_local(300);
+    struct chooser seeded, chooser = { .state = { 1, 2, 3, 4 } };
+    chooser_init(&seeded, 1234567);
+    for (int i = 0; i < 4; i++) text_addf(&split, "%llu ", (unsigned long long)seeded.state[i]);
+    for (int i = 0; i < 10; i++)
+        text_addf(&xoshiro, "%llu ", (unsigned long long)chooser_next(&chooser));
+    EXPECT_TEXT(split.at,
+                "6457827717110365317 3203168211198807973 9817491932198370423 4593380528125082431 ");
+    EXPECT_TEXT(xoshiro.at, "11520 0 1509978240 1215971899390074240 1216172134540287360 "
+                            "607988272756665600 16172922978634559625 8476171486693032832 "
+                            "10595114339597558777 2904607092377533576 ");
+}
+
+TEST(a_choice_takes_one_draw_and_can_be_any_value_below_its_bound) {
+    struct chooser chooser, counter;
+    chooser_init(&chooser, 7);
+    counter = chooser;
+    for (uint32_t bound = 1; bound <= 20; bound++) {
+        uint32_t seen = 0;
+        for (int i = 0; i < 2000; i++) {
+            seen |= UINT32_C(1) << choose(&chooser, bound);
+            (void)chooser_next(&counter);
+        }
+        assert_int_equal(seen, (UINT32_C(1) << bound) - 1);
+        assert_memory_equal(&chooser, &counter, sizeof chooser);
+    }
+    for (int i = 0; i < 1000; i++) assert_true(choose(&chooser, UINT32_MAX) < UINT32_MAX);
+}
+
+TEST(what_is_certain_or_impossible_takes_no_draw) {
+    struct chooser chooser, before;
+    chooser_init(&chooser, 5);
+    before = chooser;
+    assert_false(choose_ppm(&chooser, 0));
+    assert_true(choose_ppm(&chooser, 1000000) && choose_ppm(&chooser, UINT32_MAX));
+    assert_memory_equal(&chooser, &before, sizeof chooser);
+    (void)choose_ppm(&chooser, 1);
+    assert_memory_not_equal(&chooser, &before, sizeof chooser);
+}
+
+TEST(days_and_dates_agree_for_a_thousand_years) {
+    assert_int_equal(calendar_days((struct date){ 1970, 1, 1 }), 0);
+    assert_int_equal(calendar_days((struct date){ 2000, 3, 1 }), 11017);
+    assert_int_equal(calendar_days((struct date){ 2100, 3, 1 }), 47541); /* not a leap year */
+    assert_int_equal(calendar_days((struct date){ 1969, 12, 31 }), -1);
+    for (int64_t days = -180000; days < 185250; days++) {
+        const struct date date = calendar_date(days * US_PER_DAY + US_PER_DAY - 1);
+        assert_int_equal(calendar_days(date), days);
+        assert_in_range(date.day, 1, 31);
+    }
+    assert_int_equal(calendar_date(TIME_PAST).year, 1);
+}
+
+TEST(a_time_of_day_is_never_rounded_up) {
+    struct text text = text_local(80);
+    calendar_add_date(&text, -1, true);
+    text_add_char(&text, ' ');
+    calendar_add_time(&text, -1, 1);
+    calendar_add_zone(&text, -(3 * 3600 + 1800));
+    EXPECT_TEXT(text.at, "1969-12-31 23:59:59.9-03:30");
+}
+
+TEST(only_nodes_are_in_a_set) {
+    assert_false(set_has(set_all(NODES_MAX), NODE_NONE));
+    assert_false(set_has((struct node_set){ UINT16_MAX }, NODES_MAX));
+}
+
+TEST(every_error_has_a_text_and_an_exit_code) {
+    struct text all = text_local(600);
+    for (enum err err = 0; err < ERR_COUNT; err++)
+        text_addf(&all, "%d %s, ", (int)err_exit_code(err), err_text(err));
+    EXPECT_TEXT(all.at, "0 no error, 2 bad usage, 2 bad trace, 3 the trace was cut short, "
+                        "3 budget exhausted, 4 no file descriptors left, 4 cannot start a thread, "
+                        "4 out of memory, 4 no usable terminal, 4 [...], 4 cannot read, "
+                        "4 cannot write, 0 the reader of our output went away, ");
+}
+
+TEST(a_violation_outranks_every_other_exit_code) {
+    static const int best_first[] = { 0, 3, 2, 4, EXIT_SIGNAL_BASE + SIGTERM, 1 };
+    for (size_t i = 0; i < COUNT_OF(best_first); i++) {
+        for (size_t k = 0; k <= i; k++) {
+            assert_int_equal(exit_code_worse(best_first[i], best_first[k]), best_first[i]);
+            assert_int_equal(exit_code_worse(best_first[k], best_first[i]), best_first[i]);
+        }
+    }
+}
+
+static int report[2];
+
+static void write_report(const char *text) {
+    (void)!write(report[1], text, strcspn(text, "\n"));
+}
+
+/* In a process of its own. */
+static void let_fail(const char *which, struct text *out) {
+    char text[256] = "";
+    int status;
+    assert_int_equal(pipe(report), 0);
+    const pid_t child = fork();
+    if (child == 0) {
+        signal(SIGILL, SIG_DFL); /* not cmocka's handlers */
+        signal(SIGTRAP, SIG_DFL);
+        require_on_failure = write_report;
+        REQUIRE(*which != 'R');
+        ENSURE(*which != 'E');
+        if (*which == 'U') UNREACHABLE();
+        _exit(0);
+    }
+    close(report[1]);
+    assert_true(read(report[0], text, sizeof text - 1) >= 0);
+    close(report[0]);
+    assert_int_equal(waitpid(child, &status, 0), child);
+    text_addf(out, "%s%s", WIFSIGNALED(status) ? "aborts: " : "goes on", text);
+}
+
+TEST(a_failed_assertion_says_what_and_where_and_ends_the_program) {
+    STORY(let_fail, "nothing     => goes on\n"
+                    "REQUIRE     => aborts: [...]base_basics.c:[...]require failed: *which != 'R'\n"
+                    "ENSURE      => aborts: [...]ensure failed: *which != 'E'\n"
+                    "UNREACHABLE => aborts: [...]this line is unreachable\n");
+}

@@ -1,0 +1,137 @@
+/* What a unit test needs besides cmocka.  It has a main(), which runs each TEST in turn.
+ *
+ *     static void square(const char *line, struct text *out) {
+ *         text_add_int(out, atoi(line) * atoi(line));
+ *     }
+ *
+ *     TEST(a_square_is_never_negative) {
+ *         STORY(square, "3  => 9\n"
+ *                       "-3 => 9\n");
+ *     }
+ */
+#ifndef UNIT_TEST_H
+#define UNIT_TEST_H
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+#include "base.h"
+
+enum { TESTS_MAX = 100, STORY_LINE_BYTES = 4000 };
+
+static struct CMUnitTest all_tests[TESTS_MAX];
+static size_t test_count;
+static void (*after_each_test)(void);
+
+static int tear_down_test(void **state) {
+    if (after_each_test != NULL) after_each_test();
+    return 0;
+}
+
+/* Its name is a claim. */
+#define TEST(claim)                                                                                \
+    static void claim(void **state);                                                               \
+    __attribute__((constructor(1000 + __LINE__))) static void register_##claim(void) {             \
+        REQUIRE(test_count < TESTS_MAX);                                                           \
+        all_tests[test_count++] =                                                                  \
+            (struct CMUnitTest)cmocka_unit_test_teardown(claim, tear_down_test);                   \
+    }                                                                                              \
+    static void claim(void **state)
+
+/* The block that follows runs after each test of the file, also after one that failed. */
+#define AFTER_EACH_TEST                                                                            \
+    static void clean_up(void);                                                                    \
+    __attribute__((constructor)) static void register_clean_up(void) {                             \
+        after_each_test = clean_up;                                                                \
+    }                                                                                              \
+    static void clean_up(void)
+
+/* A loop over the strings that follow. */
+#define FOR_EACH(string, ...)                                                                      \
+    for (const char *const *string##_at = (const char *const[]){ __VA_ARGS__, NULL }, *string;     \
+         (string = *string##_at) != NULL; string##_at++)
+
+/* In what is expected, [...] matches any text. */
+static inline bool text_matches(const char *actual, const char *expected) {
+    for (; !text_starts(expected, "[...]"); actual++, expected++) {
+        if (*actual != *expected) return false;
+        if (*actual == '\0') return true;
+    }
+    do {
+        if (text_matches(actual, expected + strlen("[...]"))) return true;
+    } while (*actual++ != '\0');
+    return false;
+}
+
+static inline void compare_text(const char *input, const char *actual, const char *expected,
+                                const char *file, int line) {
+    if (text_matches(actual, expected)) return;
+    fprintf(stderr, "%s:%d: %s\n  expected: %s\n    actual: %s\n", file, line, input, expected,
+            actual);
+    _fail(file, line);
+}
+#define EXPECT_TEXT(actual, expected) compare_text(#actual, actual, expected, __FILE__, __LINE__)
+
+/* Each line of a story is `INPUT => OUTPUT`, or only an input if it has no output.  step() gets the
+ * input, without the blanks before the arrow, and must write just that output. */
+static inline void play_story(void (*step)(const char *input, struct text *out), const char *story,
+                              const char *file, int line) {
+    for (int number = 1; *story != '\0'; number++) {
+        struct text input = text_local(STORY_LINE_BYTES), actual = text_local(STORY_LINE_BYTES);
+        text_add_n(&input, story, strcspn(story, "\n"));
+        assert_false(input.cut);
+        story += input.length + (story[input.length] == '\n');
+
+        char *arrow = strstr(input.at, " =>");
+        const char *expected = arrow == NULL ? "" : arrow + (arrow[3] == ' ' ? 4 : 3);
+        while (arrow != NULL && arrow > input.at && arrow[-1] == ' ') arrow--;
+        if (arrow != NULL) *arrow = '\0';
+
+        step(input.at, &actual);
+        compare_text(text_temp("step %d: %s", number, input.at), actual.at, expected, file, line);
+    }
+}
+#define STORY(step, story) play_story(step, story, __FILE__, __LINE__)
+
+/* For a step(): takes these words from the beginning of *line, and the blanks after them. */
+static inline bool take(const char **line, const char *words) {
+    const size_t length = strlen(words);
+    if (!text_starts(*line, words) || strchr(" ", (*line)[length]) == NULL) return false;
+    *line += length + strspn(*line + length, " ");
+    return true;
+}
+
+/* The same for a duration such as 200ms, a number, and a node. */
+static inline bool take_duration(const char **line, int64_t *out_us) {
+    const size_t length = strcspn(*line, " ");
+    if (!text_parse_duration(*line, length, out_us)) return false;
+    *line += length + strspn(*line + length, " ");
+    return true;
+}
+
+static inline int64_t take_number(const char **line) {
+    char *end;
+    const int64_t number = strtoll(*line, &end, 10);
+    assert_ptr_not_equal(end, *line);
+    *line = end + strspn(end, " ");
+    return number;
+}
+
+static inline uint8_t take_node(const char **line) {
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (take(line, node_name(node))) return node;
+    }
+    return NODE_NONE;
+}
+
+int main(void) {
+    return _cmocka_run_group_tests("tests", all_tests, test_count, NULL, NULL);
+}
+
+#endif
