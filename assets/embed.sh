@@ -1,7 +1,7 @@
 #!/bin/sh
-# Turn the scenarios, the node programs, the manual's pages and the real systems of four folders into
-# the C tables of what is built in (io.h), in the order of each folder's menu.txt.
-# Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS] > builtin_table.c
+# Turn the scenarios, the node programs, the manual's pages, the real systems and the help texts
+# into the C tables of what is built in (io.h), in the order of each folder's menu.txt.
+# Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS HELP] > builtin_table.c
 set -eu
 
 fail() {
@@ -118,3 +118,11 @@ for name in $names; do bytes "$name" "$folder/$name"; done
 echo 'const struct builtin log_rules[] = {'
 for name in $names; do row "$name" "$(sed -n 's/^# logs: //p' "$folder/$name")"; done
 end log_rules log_rules_count
+
+# Help texts and completion scripts are printed as they are.
+folder=$5
+names=$(cd "$folder" && ls ./*.txt | sed 's,^\./,,; s,\.txt$,,' | LC_ALL=C sort)
+for name in $names; do bytes "help_$name" "$folder/$name.txt"; done
+echo 'const struct builtin help_texts[] = {'
+for name in $names; do row "$name" '' "help_$name"; done
+end help_texts help_text_count

@@ -1,10 +1,43 @@
 /* commands.h - the subcommands of the program, and their options.
  *
- * To add a command, write src/commands/cmd_NAME.c, which defines `cmd_NAME`, and add one line to
- * SUBCOMMANDS.  Parsing, --help, the man page and shell completions follow from that.  A command
- * reads its options with options_has() and its kin (run.h), and prints with a writer (io.h).
- * cmd_why.c is a model: recording_load() reads a whole trace, history_get() gives its events, and
- * a writer states each result once for text and JSON.
+ * To add a command, write src/commands/cmd_NAME.c and add X(NAME) to SUBCOMMANDS below.  Parsing,
+ * --help, the man page and shell completions follow from that; `make golden` updates the tests that
+ * show them.  More text for --help may go into assets/help/NAME.txt.  This is a whole command:
+ *
+ *     #include "commands.h"
+ *
+ *     static const struct option_row options[] = {
+ *         { "limit", "N", "at most so many events (default 10)", TAKES_NUMBER, .max = 1000 },
+ *         FORMAT_OPTION("text", "json"),
+ *         { 0 },
+ *     };
+ *
+ *     static int head_main(const struct options *line) {
+ *         struct writer out = { .out = stdout, .json = options_json(line) };
+ *         uint64_t left = options_number(line, "limit", 10);
+ *         struct trace_input *input = trace_input_open(line);
+ *         if (trace_input_failed(input)) return trace_input_close(input);
+ *         writer_begin(&out, NULL, '[');
+ *         while (left-- > 0 && trace_input_next(input)) {
+ *             writer_begin(&out, NULL, '{');
+ *             writer_show(&out, "t_us", input->event.t_us, "%10s us  ");
+ *             writer_show(&out, "event", event_name(input->event.kind), "%s\n");
+ *             writer_end(&out);
+ *         }
+ *         writer_end(&out);
+ *         return trace_input_close(input);
+ *     }
+ *
+ *     const struct subcommand cmd_head = {
+ *         .name = "head",
+ *         .operands = "TRACE",
+ *         .summary = "the first events of a trace",
+ *         .options = { options },
+ *         .main = head_main,
+ *     };
+ *
+ * writer_show() states a number, bool or string once: its key in JSON (NULL in a list), and a
+ * format for the text, in which %s is the value.  writer_text(&out, format, ...) is only for text.
  */
 #ifndef COMMANDS_H
 #define COMMANDS_H
@@ -31,12 +64,33 @@
     X(new)                                                                                         \
     X(help)
 
-/* ==== Options */
+/* ==== Input: the events of the trace, or of the logs, that a command's operands name. */
+
+struct trace_input {
+    struct recording recording; /* its `header` describes the run */
+    struct event event;         /* the current one; its `kind` is from 0 to EVENT_COUNT - 1 */
+    struct history history;     /* what trace_input_keep_next() has read */
+    enum err err;               /* the first error; a command may set one, too */
+    struct err_info info;
+};
+
+/* There is one input at a time.  After an error it has no more events. */
+struct trace_input *trace_input_open(const struct options *line);
+/* Reads the next event into self->event.  False: there is none. */
+bool trace_input_next(struct trace_input *self);
+/* The same, and adds it to self->history. */
+bool trace_input_keep_next(struct trace_input *self);
+/* Was there an error so far?  A trace that is only cut short does not count. */
+bool trace_input_failed(const struct trace_input *self);
+/* Prints the error, if there was one, and returns the exit code. */
+int trace_input_close(struct trace_input *self);
+
+/* ==== Options.  A command reads them by their names: options_has(), options_text() and
+ * options_number(line, name, default). */
 
 /* What an option takes, and what options_number() then returns. */
 enum option_type {
-    TAKES_NOTHING,
-    TAKES_TEXT,
+    TAKES_TEXT,       /* or nothing, if the row has no `argument` */
     TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */
     TAKES_NUMBER,     /* from min to max */
     TAKES_RANGE,      /* A..B or A, from min to max */
@@ -72,7 +126,7 @@ enum { JOBS_MAX = 256 };
 #define FORMAT_OPTION(...) \
     { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(__VA_ARGS__) }
 #define FORCE_OPTION \
-    { "force", "", "overwrite files of any kind", .type = TAKES_NOTHING }
+    { "force", "", .help = "overwrite files of any kind" }
 #define QUIET_OPTION \
     { "quiet", "", "only failures and the verdict", .letter = 'q' }
 #define JOBS_OPTION \
@@ -83,11 +137,9 @@ enum { JOBS_MAX = 256 };
 #define SPEED_OPTION \
     { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }
 #define LOGS_OPTION \
-    { "logs", "DIR", "keep the logs of a real system's members there: A.log, B.log, ...", \
-      .type = TAKES_TEXT }
+    { "logs", "DIR", .help = "keep the logs of a real system's members there: A.log, B.log, ..." }
 #define TRACE_OPTION \
-    { "trace", "FILE", "write the trace (JSON Lines; - = stdout, % = scenario)", \
-      .type = TAKES_TEXT }
+    { "trace", "FILE", .help = "write the trace (JSON Lines; - = stdout, % = scenario)" }
 #define AT_OPTION \
     { "at", "DUR", "the cluster time (default: the end); for logs also 22:03:11", \
       .type = TAKES_MOMENT }
@@ -109,7 +161,6 @@ struct subcommand {
     const char *name;
     const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
     const char *summary;  /* one line */
-    const char *notes;    /* lines for --help, below the options; may be NULL */
     const struct option_row *options[4]; /* its own table, then shared ones */
     uint32_t settings;                   /* SETTING_BIT()s */
     bool takes_program;                  /* after `--` */

@@ -21,28 +21,17 @@ struct builtin {
     const char *section; /* of a scenario, as menu.txt has it; else "" */
 };
 
-/* The scenarios, in the order of their menu.txt. */
-extern const struct builtin builtins[];
-extern const int builtin_count;
-extern const int course_count; /* the first so many are the course */
-#define COURSE_WORD "course"   /* stands for its next lesson, on the dashboard's command line */
+extern const struct builtin builtins[];     /* the scenarios, in the order of their menu.txt */
+extern const struct builtin gallery[];      /* the programs, likewise */
+extern const struct builtin manual_pages[]; /* laid out for a terminal */
+extern const struct builtin help_texts[];   /* for --help, and the scripts for shells */
+extern const struct builtin systems[];      /* the real systems, for run/systems/systems.c */
+extern const struct builtin log_rules[];    /* what their logs mean (logs.h); names end in .logs */
+extern const int builtin_count, gallery_count, manual_page_count, system_count, log_rules_count;
 
-/* The programs, in the order of their menu.txt; the last one is the template for `new`. */
-extern const struct builtin gallery[];
-extern const int gallery_count;
-enum { GALLERY_HIDDEN = 1 };
-
-/* The real systems of assets/systems/, for run/systems/systems.c. */
-extern const struct builtin systems[];
-extern const int system_count;
-
-/* What their logs mean (logs.h); a name has its .logs. */
-extern const struct builtin log_rules[];
-extern const int log_rules_count;
-
-/* The pages of the manual, laid out for a terminal. */
-extern const struct builtin manual_pages[];
-extern const int manual_page_count;
+enum { GALLERY_HIDDEN = 1 };   /* the last program is the template for `new` */
+extern const int course_count; /* the first so many scenarios are the course */
+#define COURSE_WORD "course"   /* means its next lesson, on the dashboard's command line */
 
 /* NULL when there is none of this name. */
 const struct builtin *builtin_find(const char *name);
@@ -50,6 +39,7 @@ const struct builtin *builtin_find(const char *name);
 const struct builtin *gallery_find(const char *command);
 const struct builtin *system_find(const char *command);
 const struct builtin *manual_page_find(const char *name);
+const char *help_text(const char *name); /* assets/help/NAME.txt, or NULL */
 
 /* ==== The program's monotonic clock, which can be replaced by a manual one.
  *
@@ -59,9 +49,6 @@ const struct builtin *manual_page_find(const char *name);
 
 /* Microseconds since any origin; never falls. */
 int64_t clock_now_us(void);
-
-/* Wall-clock time, which may jump: microseconds since 1970, UTC. */
-int64_t clock_of_day_us(void);
 
 /* Switches to the manual clock, which begins at 0.  Call it before the clock is read, and not with
  * threads, which would wait in real time. */

@@ -269,10 +269,6 @@ enum err recording_make_events(struct recording *self);
 enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
                                   struct err_info *info);
 void recording_close(struct recording *self);
-/* Reads all events into a new history, which is closed on failure.  Warns on stderr of a trace that
- * was cut short. */
-enum err recording_load(const struct options *line, struct trace_header *header,
-                        struct history *history, struct err_info *info);
 
 struct analysis_options recording_options(const struct options *line);
 /* The name of operand `number` (from 1): its path, "stdin", or for /dev/fd/63 "pipe2" in *out. */

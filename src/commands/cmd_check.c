@@ -19,8 +19,7 @@ static const struct option_row options[] = {
     /* clang-format on */
     { "property", "P", "judge only this (repeatable)", TAKES_PROPERTIES,
       .words = WORD_LIST("S1", "S2", "S3", "S4", "S5", "S6", "S8", "L1") },
-    { "liveness", "", "judge L1, too: a leader emerges from every state once faults stop",
-      .type = TAKES_NOTHING },
+    { "liveness", "", .help = "judge L1, too: a leader emerges from every state once faults stop" },
     { "start", "boot|any", "begin at the start, or in arbitrary local states", TAKES_WORD,
       .words = WORD_LIST("boot", "any") },
     { "clocks", "exact|drift", "drift: each clock may be a fifth fast or slow, and P allows for it",
@@ -29,17 +28,15 @@ static const struct option_row options[] = {
       TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX },
     { "channel", "K", "messages waiting for a stalled node, or on a program's link (default 2)",
       TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX },
-    { "no-reduction", "", "explore without reductions (slower, same verdict)",
-      .type = TAKES_NOTHING },
-    { "whole-answers", "", "programs crash only between two answers, not in the middle of one",
-      .type = TAKES_NOTHING },
+    { "no-reduction", "", .help = "explore without reductions (slower, same verdict)" },
+    { "whole-answers", "",
+      .help = "programs crash only between two answers, not in the middle of one" },
     { "states", "MAX", "stop after this many states", TAKES_NUMBER, .min = 1,
       .max = UINT32_MAX / 2 },
     { "memory", "SIZE", "stop at this much memory, 512M or 4G (default 4G)", .type = TAKES_BYTES },
     JOBS_OPTION,
-    { "no-shorten", "", "print the counterexample as found, without shortening it",
-      .type = TAKES_NOTHING },
-    { "trace", "FILE", "write the counterexample (JSON Lines; - = stdout)", .type = TAKES_TEXT },
+    { "no-shorten", "", .help = "print the counterexample as found, without shortening it" },
+    { "trace", "FILE", .help = "write the counterexample (JSON Lines; - = stdout)" },
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
     JUDGE_OPTION,
@@ -533,11 +530,6 @@ const struct subcommand cmd_check = {
     .name = "check",
     .operands = "",
     .summary = "explore every behaviour of a small ring",
-    .notes =
-        "--kills to --resigns say what may go wrong, and how often: 0 to 15. The default is 0,\n"
-        "but 1 for --kills, and with programs also for --duplicates.\n\n"
-        "Times are in ticks: a message arrives within its tick, or up to --hop later, in any\n"
-        "order with everything else.\n",
     .options = { options },
     .settings = SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) |
                 SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS),

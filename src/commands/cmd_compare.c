@@ -10,7 +10,7 @@ static const struct option_row options[] = {
     { "seeds", "A..B", "every seed from A to B", TAKES_RANGE, .max = UINT64_MAX - 1 },
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     FORMAT_OPTION("text", "json", "csv"),
-    { "strict", "", "exit 1 when a world does not hold", .type = TAKES_NOTHING },
+    { "strict", "", .help = "exit 1 when a world does not hold" },
     { 0 },
 };
 
@@ -326,16 +326,6 @@ const struct subcommand cmd_compare = {
     .operands = "SCENARIO",
     .summary = "a scenario in several worlds, side by side",
     .options = { options },
-    .notes =
-        "SETTINGS is SETTING=VALUE,... or as-is: the scenario with another header (ringleader\n"
-        "list statements); name=WORD heads its row. --SETTING VALUE is for all worlds.\n"
-        "The default engine is sim, the default seed 1:\n\n"
-        "  ringleader compare leader-dies\n"
-        "  ringleader compare leader-dies --with as-is --with lease=2s\n"
-        "  ringleader compare lossy-ring --seeds 1..20\n\n"
-        "The table: when somebody first led, how long nobody did and how long two at once, how\n"
-        "often a node came to lead, messages on all hops, writes of a leader refused for an old\n"
-        "fencing token. CSV and JSON have a row for every run.\n",
     .settings = ALL_SETTINGS,
     .takes_program = true,
     .has_verdict = true,

@@ -15,17 +15,31 @@ static const struct option_row options[] = {
     { 0 },
 };
 
+static struct trace_input *input;
+static const struct trace_header *header;
+static struct names names; /* of the members in logs */
+
 /* The cluster time to show, both ends included. */
-struct window {
+static struct window {
     int64_t from_us, to_us;
     bool given; /* by --from or --to */
-};
+} window;
 
-static int refuse_late_window(const struct trace_header *header, int64_t last_us) {
+static void refuse_late_window(void) {
+    const int64_t last_us = input->recording.t_us;
     struct text end = text_local(64);
     recording_add_time(header, last_us, &end);
-    if (header->elect.logs) return setup_refuse("export: --from: the logs end at %s", end.at);
-    return setup_refuse("export: --from: the trace ends at %s", short_time(last_us).at);
+    input->err = err_say(&input->info, ERR_USAGE, "export: --from: the %s at %s",
+                         header->elect.logs ? "logs end" : "trace ends",
+                         header->elect.logs ? end.at : short_time(last_us).at);
+}
+
+/* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
+static void add_node(uint8_t node, struct text *out) {
+    text_add(out, header->elect.logs ? names.of[node] : node_name(node));
+    if (header->programs.names[0] == '\0') return;
+    text_add_char(out, ' ');
+    header_add_name(header, node, out);
 }
 
 /* NULL: no message with this number is under way. */
@@ -37,9 +51,8 @@ static const struct state_flight *find_flight(const struct state *state, uint64_
 }
 
 /* A program's message by its type, or "heartbeat of A". */
-static void add_message(const struct elect_config *elect, const struct event *event,
-                        struct text *out) {
-    if (elect->programs) text_addf(out, "%s", event->word);
+static void add_message(const struct event *event, struct text *out) {
+    if (header->elect.programs) text_addf(out, "%s", event->word);
     else text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
 }
 
@@ -59,10 +72,6 @@ enum {
 enum interest { INTEREST_ANY, INTEREST_ELECTION, INTEREST_FAILURE };
 
 struct chart {
-    struct history history;
-    const struct trace_header *header;
-    struct names names; /* of logs */
-    struct window window;
     struct story current;   /* the incident being read, or the last one */
     struct story best;      /* the one to show */
     enum interest interest; /* of the best */
@@ -72,6 +81,7 @@ struct chart {
     int arrows;
     struct node_set unreached[NODES_MAX]; /* [from]: who missed its last routine message */
     struct text out;
+    bool full;            /* nothing more is drawn */
     size_t reserve_bytes; /* of `out` that may not be used yet */
     size_t after_note;    /* where in `out` the last note ends */
     char buffer[CHART_BYTES_MAX];
@@ -85,8 +95,7 @@ static bool is_failure(const struct event *event) {
 static void keep_notes(struct chart *self, const struct story *story) {
     for (int i = 0; i < story->count && self->note_count < NOTES_MAX; i++) {
         if (story->step[i].kind == STORY_VIOLATION) continue; /* its event says more */
-        if (story->step[i].t_us >= self->window.from_us)
-            self->notes[self->note_count++] = story->step[i];
+        if (story->step[i].t_us >= window.from_us) self->notes[self->note_count++] = story->step[i];
     }
 }
 
@@ -103,13 +112,13 @@ static void rate_incident(struct chart *self) {
 }
 
 static void end_incident(struct chart *self) {
-    if (self->window.given) keep_notes(self, &self->current);
+    if (window.given) keep_notes(self, &self->current);
     rate_incident(self);
 }
 
 /* An event may end one incident and begin another. */
 static void track_incidents(struct chart *self, const struct event *event) {
-    const struct story *story = &history_newest(&self->history)->story;
+    const struct story *story = &history_newest(&input->history)->story;
     const bool was_over = self->current.over;
     const bool is_new = story->count > 0 && story->step[0].first != self->current.step[0].first;
     if (!was_over && is_new) end_incident(self);
@@ -133,58 +142,62 @@ static void add_label(struct text *out, const char *words) {
 }
 
 /* A node's name in the diagram's source.  In logs a letter could be the name of another member. */
-static struct short_text id_of(const struct chart *self, uint8_t node) {
-    return self->header->elect.logs ? short_format("m%d", node + 1)
-                                    : short_format("%s", node_name(node));
+static struct short_text id_of(uint8_t node) {
+    return header->elect.logs ? short_format("m%d", node + 1) : short_format("%s", node_name(node));
 }
 
-/* This and the other draw functions return false when the diagram is full. */
-static bool draw_line(struct chart *self, const struct text *line) {
-    if (self->out.length + line->length + self->reserve_bytes > self->out.bytes) return false;
+static void draw_line(struct chart *self, const struct text *line) {
+    self->full |= self->out.length + line->length + self->reserve_bytes > self->out.bytes;
+    if (self->full) return;
     text_add(&self->out, line->at);
     text_add(&self->out, "\n");
-    return true;
 }
 
-/* Between two notes the same arrow is drawn only once: a losing candidate tries again and again. */
-static bool draw_arrow(struct chart *self, const struct text *line) {
-    const char *at = strstr(self->out.at + self->after_note, line->at);
-    while (at != NULL && at[line->length] != '\n') at = strstr(at + 1, line->at);
-    return at != NULL || (self->arrows++ < ARROWS_MAX && draw_line(self, line));
+/* Between two notes the same arrow is drawn only once: a losing candidate tries again and again.
+ *   remark  a second line for its label, or NULL */
+static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint8_t to,
+                       const char *label, const char *remark) {
+    struct text line = text_local(LINE_BYTES);
+    text_addf(&line, "    %s%s%s: ", id_of(from).at, shape, id_of(to).at);
+    add_label(&line, label);
+    if (remark != NULL) {
+        text_add(&line, "<br/>");
+        add_label(&line, remark);
+    }
+    const char *at = strstr(self->out.at + self->after_note, line.at);
+    while (at != NULL && at[line.length] != '\n') at = strstr(at + 1, line.at);
+    if (at != NULL) return;
+    self->full |= self->arrows++ >= ARROWS_MAX;
+    draw_line(self, &line);
 }
 
 /* Over these nodes and those between them; over all if the set is empty. */
-static bool draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
-    const struct trace_header *header = self->header;
+static void draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
     struct text line = text_local(LINE_BYTES);
     int first = 0, last = header->elect.nodes - 1;
     while (!set_is_empty(who) && first < last && !set_has(who, header->ring[first])) first++;
     while (!set_is_empty(who) && first < last && !set_has(who, header->ring[last])) last--;
-    text_addf(&line, "    Note over %s", id_of(self, header->ring[first]).at);
-    if (last > first) text_addf(&line, ",%s", id_of(self, header->ring[last]).at);
+    text_addf(&line, "    Note over %s", id_of(header->ring[first]).at);
+    if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).at);
     text_add(&line, ": ");
     if (header->elect.logs) logs_add_note_time(&header->logs, t_us, &line);
     else text_add(&line, why_clock(t_us));
     text_add(&line, "<br/>");
     add_label(&line, words);
-    const bool fits = draw_line(self, &line);
+    draw_line(self, &line);
     self->after_note = self->out.length;
-    return fits;
 }
 
 /* The notes that come before event `number`.  A cause comes before a loss in the same instant. */
-static bool draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_loss) {
+static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_loss) {
     for (; self->notes_drawn < self->note_count; self->notes_drawn++) {
         const struct story_step *step = &self->notes[self->notes_drawn];
         const bool later = step->first > number && !(is_loss && story_step_is_cause(step));
         if (step->t_us > t_us || (step->t_us == t_us && later)) break;
         struct text words = text_local(120);
         story_step_say(step, &words);
-        if (!draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us,
-                       words.at))
-            return false;
+        draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.at);
     }
-    return true;
 }
 
 /* A routine message tells its receiver nothing new.  Only the first one that is lost is drawn. */
@@ -206,13 +219,23 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
     return lost && !was_lost;
 }
 
-static bool draw_message(struct chart *self, const struct view *view, size_t number,
-                         const struct event *event) {
+/* Why the message that arrives in event `number` is dropped in the same step; NULL: it is not. */
+static const char *later_drop(size_t number, const struct event *event) {
     static struct event next; /* large */
+    for (size_t i = number + 1; i < input->history.count && i <= number + STEP_EVENTS; i++) {
+        if (history_get(&input->history, i, &next)->t_us > event->t_us) break;
+        if (next.kind == EVENT_DROP && next.id == event->id) return drop_table[next.reason].words;
+    }
+    return NULL;
+}
+
+static void draw_message(struct chart *self, size_t number, const struct event *event) {
+    static struct moment moment; /* large */
+    const struct view *view = history_view(&input->history, &moment, number);
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
-    if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return true;
-    struct text line = text_local(LINE_BYTES), words = text_local(200);
+    if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return;
+    struct text words = text_local(200);
     const bool programs = state->elect.programs;
     if (!programs && event->message == MESSAGE_LEADER &&
         !state_leads(state, event->origin, event->t_us)) {
@@ -220,157 +243,99 @@ static bool draw_message(struct chart *self, const struct view *view, size_t num
         text_addf(&words, "votes for %s: ", node_name(event->origin));
         text_add_set(&words, flight != NULL ? flight->signatures : SET_EMPTY, NULL);
     } else {
-        add_message(&state->elect, event, &words);
+        add_message(event, &words);
     }
     if (programs && event->term != TERM_NONE)
         text_addf(&words, ", term %s", short_term(event->term).at);
+    const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
+    if (remark == NULL && !state->node[event->from].live) remark = "sent before it died";
     const bool dotted = !programs && event->message == MESSAGE_ELECTION;
-    text_addf(&line, "    %s%s%s%s: ", node_name(event->from), dotted ? "--" : "-",
-              lost ? "x" : ">>", node_name(event->to));
-    add_label(&line, words.at);
-
-    /* A message that arrives may be dropped in the same step. */
-    const struct event *drop = lost ? event : NULL;
-    for (size_t i = number + 1;
-         drop == NULL && i < self->history.count && i <= number + STEP_EVENTS; i++) {
-        if (history_get(&self->history, i, &next)->t_us > event->t_us) break;
-        if (next.kind == EVENT_DROP && next.id == event->id) drop = &next;
-    }
-    if (drop != NULL) {
-        text_add(&line, "<br/>");
-        add_label(&line, drop_table[drop->reason].words);
-    } else if (!state->node[event->from].live) {
-        text_add(&line, "<br/>sent before it died");
-    }
-    return draw_arrow(self, &line);
+    const char *shape = text_temp("%s%s", dotted ? "--" : "-", lost ? "x" : ">>");
+    draw_arrow(self, event->from, shape, event->to, words.at, remark);
 }
 
-/* In logs, a message is an arrow only if both of its ends are logged. */
-static bool draw_logged(struct chart *self, const struct event *event) {
-    struct text line = text_local(LINE_BYTES), words = text_local(EVENT_TEXT_BYTES + 40);
-    const uint8_t nodes = self->header->elect.nodes;
-    if (event->kind == EVENT_LOG && event->logged.caused && event->from < nodes &&
-        event->node < nodes) {
-        text_addf(&line, "    %s->>%s: ", id_of(self, event->from).at, id_of(self, event->node).at);
-        add_label(&line, event->word[0] != '\0' ? text_temp("%s", event->word) : "message");
-        if (!draw_arrow(self, &line)) return false;
-    }
-    if (logged_weight(event) < WEIGHT_STORY) return true;
-    logged_say(self->header, &self->names, event, false, &words);
-    if (event->kind == EVENT_LOG && event->logged.inferred) text_add(&words, " (inferred)");
-    return draw_note(self, event->node < nodes ? set_of(event->node) : SET_EMPTY, event->t_us,
-                     words.at);
+static void draw_event(struct chart *self, size_t number, const struct event *event) {
+    struct text label = text_local(200), note = text_local(EVENT_TEXT_BYTES + 40);
+    draw_notes(self, number, event->t_us, event->kind == EVENT_DROP);
+    if (header->elect.logs) logs_chart_words(header, &names, event, &label, &note);
+    else if (is_failure(event)) event_say(event, &note);
+    else draw_message(self, number, event);
+    const bool of_member = header->elect.logs && event->node < header->elect.nodes;
+    if (label.length > 0) draw_arrow(self, event->from, "->>", event->node, label.at, NULL);
+    if (note.length > 0)
+        draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.at);
 }
 
-static void draw_participants(struct chart *self) {
-    const struct trace_header *header = self->header;
-    struct text title = text_local(200), *out = &self->out;
-    if (header->elect.logs) {
-        names_fit(&self->names, header, 24);
-        logs_add_title(&header->logs, &title);
-    } else {
+static void draw_participants(struct text *out) {
+    struct text title = text_local(200);
+    if (header->elect.logs) logs_add_title(&header->logs, &title);
+    else
         text_addf(&title, "%s%s%s, seed %" PRIu64, header->scenario,
                   header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
-    }
     text_add(out, "sequenceDiagram\n    title ");
     add_label(out, title.at);
     for (const uint8_t *node = header->ring; node < header->ring + header->elect.nodes; node++) {
         struct text name = text_local(200);
-        text_addf(out, "\n    participant %s", id_of(self, *node).at);
-        if (header->elect.logs) {
-            text_add(&name, self->names.of[*node]);
-        } else if (header->programs.names[0] != '\0') {
-            text_addf(&name, "%s ", node_name(*node));
-            header_add_name(header, *node, &name);
-        }
-        if (name.length > 0) text_add(out, " as ");
+        add_node(*node, &name);
+        text_addf(out, "\n    participant %s", id_of(*node).at);
+        if (!header->elect.logs && header->programs.names[0] == '\0') continue;
+        text_add(out, " as ");
         add_label(out, name.at);
     }
     text_add(out, "\n");
 }
 
-/* Returns the time from which there was no more room, or TIME_NEVER. */
-static int64_t draw_events(struct chart *self) {
-    static struct moment moment; /* large, both */
-    static struct event event;
+static void end_full_chart(struct chart *self, int64_t rest_us) {
+    struct text rest = text_local(32);
+    if (header->elect.logs) logs_add_exact_time(&header->logs, rest_us, &rest);
+    else text_add_duration(&rest, rest_us);
+    self->full = false;
+    self->reserve_bytes = 2;
+    draw_note(self, SET_EMPTY, rest_us, "to be continued");
+    print(stderr,
+          "ringleader: export: GitHub draws no more than %d characters, and nobody reads more "
+          "than %d messages: --from %s has the rest\n",
+          CHART_BYTES_MAX, ARROWS_MAX, rest.at);
+}
+
+static void draw_events(struct chart *self) {
     const struct story *story = &self->best;
-    size_t number = 0;
-    if (self->window.given) {
-        if (self->window.from_us > 0)
-            number = history_until(&self->history, self->window.from_us - 1);
-    } else if (story->count > 0) {
+    size_t number = window.from_us > 0 ? history_until(&input->history, window.from_us - 1) : 0;
+    if (!window.given && story->count > 0) {
         keep_notes(self, story);
         number = story->step[0].first;
-        self->window.to_us = story->began_us;
+        window.to_us = story->began_us;
         for (int i = 0; i < story->count; i++)
-            self->window.to_us = time_max(self->window.to_us, story->step[i].last_us);
+            window.to_us = time_max(window.to_us, story->step[i].last_us);
     }
-    for (const size_t end = history_until(&self->history, self->window.to_us); number < end;
-         number++) {
-        struct text words = text_local(EVENT_TEXT_BYTES + 40);
-        history_get(&self->history, number, &event);
-        bool fits = draw_notes(self, number, event.t_us, event.kind == EVENT_DROP);
-        if (self->header->elect.logs) {
-            fits = fits && draw_logged(self, &event);
-        } else if (is_failure(&event)) {
-            event_say(&event, &words);
-            fits = fits && draw_note(self, SET_EMPTY, event.t_us, words.at);
-        } else {
-            fits = fits && draw_message(self, history_view(&self->history, &moment, number), number,
-                                        &event);
-        }
-        if (!fits) return event.t_us;
-    }
-    (void)draw_notes(self, number, self->window.to_us, false);
-    return TIME_NEVER;
+    const size_t end = history_until(&input->history, window.to_us);
+    for (; number < end && !self->full; number++)
+        draw_event(self, number, history_get(&input->history, number, &input->event));
+    if (self->full) end_full_chart(self, input->event.t_us);
+    else draw_notes(self, number, window.to_us, false);
 }
 
-static void print_chart(struct chart *self) {
-    const struct trace_header *header = self->header;
-    self->out = text_in(self->buffer, CHART_BYTES_MAX);
-    draw_participants(self);
-    const int64_t rest_us = draw_events(self);
-    if (rest_us != TIME_NEVER) {
-        struct text rest = text_local(32);
-        if (header->elect.logs) logs_add_exact_time(&header->logs, rest_us, &rest);
-        else text_add_duration(&rest, rest_us);
-        self->reserve_bytes = 2;
-        (void)draw_note(self, SET_EMPTY, rest_us, "to be continued");
-        print(stderr,
-              "ringleader: export: GitHub draws no more than %d characters, and nobody reads more "
-              "than %d messages: --from %s has the rest\n",
-              CHART_BYTES_MAX, ARROWS_MAX, rest.at);
-    }
-    fputs("```mermaid\n", stdout);
-    print_lines(stdout, self->out.at);
-    fputs("```\n", stdout);
-    output_note(stdout);
-}
-
-static int export_mermaid(struct recording *recording, struct window window) {
-    static struct chart self; /* large, both */
-    static struct event event;
-    struct err_info info = { "" };
-    enum err err = ERR_NONE;
+static void export_mermaid(void) {
+    static struct chart self; /* large */
     memset(&self, 0, sizeof self);
-    self.header = &recording->header;
-    self.window = window;
     self.current.over = true;
     self.reserve_bytes = ENDING_BYTES;
-    if (!history_open(&self.history, self.header)) return setup_fail(ERR_NO_MEMORY, NULL);
-    self.history.bytes_max = SIZE_MAX;
-    while (err == ERR_NONE && recording_next(recording, &event, &err, &info) == ENGINE_EVENT) {
-        history_add(&self.history, &event);
-        if (self.history.first > 0) err = ERR_NO_MEMORY;
-        if (!self.header->elect.logs) track_incidents(&self, &event);
+    self.out = text_in(self.buffer, CHART_BYTES_MAX);
+    while (trace_input_keep_next(input)) {
+        if (!header->elect.logs) track_incidents(&self, &input->event);
     }
     if (!self.current.over) end_incident(&self);
-
-    const int64_t last_us = history_newest(&self.history)->state->now_us;
-    const bool readable = err == ERR_NONE || err == ERR_CUT_SHORT, late = window.from_us > last_us;
-    if (readable && !late) print_chart(&self);
-    history_close(&self.history);
-    return readable && late ? refuse_late_window(self.header, last_us) : setup_fail(err, &info);
+    if (trace_input_failed(input)) return;
+    if (window.from_us > input->recording.t_us) {
+        refuse_late_window();
+        return;
+    }
+    draw_participants(&self.out);
+    draw_events(&self);
+    fputs("```mermaid\n", stdout);
+    print_lines(stdout, self.out.at);
+    fputs("```\n", stdout);
+    output_note(stdout);
 }
 
 /* ==== Perfetto (Chrome's Trace Event Format): a track for the ring and one for each node.  Slices
@@ -385,10 +350,8 @@ enum {
 };
 
 struct timeline {
-    struct window window;
     struct state state;
     struct view view;
-    struct names names; /* of logs */
     struct writer out;
     int64_t now_us;
     bool begun; /* the window */
@@ -422,15 +385,13 @@ static void put_metadata(struct writer *out, const char *what, int track, const 
     writer_end(out);
 }
 
-static void begin_timeline(struct timeline *self, const struct trace_header *header) {
-    struct writer *out = &self->out;
+static void begin_timeline(struct writer *out) {
     writer_begin(out, NULL, '{');
     writer_put(out, "displayTimeUnit", "ms");
     writer_begin(out, "otherData", '{');
     writer_put(out, "program", header->program);
     if (header->elect.logs) {
         logs_put_origin(out, &header->logs);
-        names_fit(&self->names, header, NAME_BYTES);
     } else {
         writer_put(out, "scenario", header->scenario);
         writer_put(out, "engine", engine_name(header->engine));
@@ -440,17 +401,12 @@ static void begin_timeline(struct timeline *self, const struct trace_header *hea
     writer_begin(out, "traceEvents", '[');
     put_metadata(out, "process_name", 0,
                  header->scenario[0] != '\0' ? header->scenario : "ringleader");
-    put_metadata(out, "thread_name", 0, header->elect.logs ? "all members" : "ring");
-    put_metadata(out, "thread_sort_index", 0, NULL);
-    for (int i = 0; i < header->elect.nodes; i++) {
+    for (int track = 0; track <= header->elect.nodes; track++) {
         struct text name = text_local(NAME_BYTES);
-        text_add(&name, header->elect.logs ? self->names.of[i] : node_name(header->ring[i]));
-        if (header->programs.names[0] != '\0') {
-            text_add_char(&name, ' ');
-            header_add_name(header, header->ring[i], &name);
-        }
-        put_metadata(out, "thread_name", i + 1, name.at);
-        put_metadata(out, "thread_sort_index", i + 1, NULL);
+        if (track > 0) add_node(header->ring[track - 1], &name);
+        else text_add(&name, header->elect.logs ? "all members" : "ring");
+        put_metadata(out, "thread_name", track, name.at);
+        put_metadata(out, "thread_sort_index", track, NULL);
     }
 }
 
@@ -476,9 +432,8 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
 
 /* What the track shows now. */
 static void name_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
-    const struct trace_header *header = &self->view.header;
     if (header->elect.logs) {
-        logs_name_slices(&self->view, &self->names, track, self->now_us, out);
+        logs_name_slices(&self->view, &names, track, self->now_us, out);
     } else if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
         text_addf(&out[0], "%s %s", short_names(leaders).at,
@@ -516,9 +471,9 @@ static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
 static void pass_time(struct timeline *self, int64_t until_us) {
     if (self->begun) {
         update_slices(self, self->now_us, false); /* after all events of this instant */
-    } else if (until_us > self->window.from_us) { /* the window begins between two events */
+    } else if (until_us > window.from_us) {       /* the window begins between two events */
         self->begun = true;
-        update_slices(self, self->window.from_us, false);
+        update_slices(self, window.from_us, false);
     }
     for (int64_t next_us;
          self->begun && (next_us = state_next_change(&self->state, self->now_us)) < until_us;)
@@ -546,7 +501,7 @@ static void begin_instant(struct timeline *self, const struct event *event, uint
 
 /* All but the routine. */
 static void put_instant(struct timeline *self, const struct event *event) {
-    const struct elect_config *elect = &self->state.elect;
+    const struct elect_config *elect = &header->elect;
     const struct state_flight *flight = find_flight(&self->state, event->id);
     const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
     struct text name = text_local(SLICE_NAME_BYTES);
@@ -554,10 +509,9 @@ static void put_instant(struct timeline *self, const struct event *event) {
     if (event->message == MESSAGE_HOPACK) return;
     if (sends || event->kind == EVENT_DELIVER || (drop && flight != NULL)) {
         /* an arrow that began before the window has no other end */
-        const char *flow =
-            flight != NULL && flight->sent_us >= self->window.from_us ? "flow_in" : NULL;
+        const char *flow = flight != NULL && flight->sent_us >= window.from_us ? "flow_in" : NULL;
         if (drop) text_add(&name, drop_table[event->reason].arrived ? "no effect: " : "lost: ");
-        add_message(elect, event, &name);
+        add_message(event, &name);
         begin_instant(self, event, sends ? event->from : event->to, name.at,
                       sends ? "flow_out" : flow);
         if (sends && event->message == MESSAGE_LEADER && !set_is_empty(event->signatures))
@@ -567,65 +521,60 @@ static void put_instant(struct timeline *self, const struct event *event) {
     } else {
         if (history_kind(event) == HISTORY_ROUTINE) return;
         if (event->kind == EVENT_LIST && elect->policy != QUORUM_ACTIVE) return;
-        if (elect->logs) logged_say(&self->view.header, &self->names, event, false, &name);
+        if (elect->logs) logged_say(header, &names, event, false, &name);
         else event_say_broken(event, elect->broken, &name);
         begin_instant(self, event, event->node, name.at, NULL);
     }
-    if (elect->logs && event->kind == EVENT_LOG)
-        logs_put_source(out, &self->view.header.logs, event);
+    if (elect->logs && event->kind == EVENT_LOG) logs_put_source(out, &header->logs, event);
     writer_end(out);
     writer_end(out);
 }
 
-static int export_perfetto(struct recording *recording, struct window window) {
-    static struct timeline self; /* large, both */
-    static struct event event;
-    struct err_info info = { "" };
-    enum err err = ERR_NONE;
-    self =
-        (struct timeline){ .window = window, .out = { .out = stdout, .json = true }, .now_us = -1 };
-    state_init(&self.state, &recording->header.elect);
-    view_init(&self.view, &recording->header, &self.state);
-    begin_timeline(&self, &recording->header);
-    while (!ferror(stdout) && recording_next(recording, &event, &err, &info) == ENGINE_EVENT &&
-           event.t_us <= window.to_us) {
-        if (event.t_us > self.now_us) pass_time(&self, event.t_us);
-        self.now_us = event.t_us;
-        self.begun |= event.t_us >= window.from_us;
-        if (self.begun) put_instant(&self, &event);
-        view_event(&self.view, &event);
-        state_event(&self.state, &event);
+static void export_perfetto(void) {
+    static struct timeline self; /* large */
+    const struct event *event = &input->event;
+    self = (struct timeline){ .out = { .out = stdout, .json = true }, .now_us = -1 };
+    state_init(&self.state, &header->elect);
+    view_init(&self.view, header, &self.state);
+    begin_timeline(&self.out);
+    while (trace_input_next(input) && event->t_us <= window.to_us) {
+        if (event->t_us > self.now_us) pass_time(&self, event->t_us);
+        self.now_us = event->t_us;
+        self.begun |= event->t_us >= window.from_us;
+        if (self.begun) put_instant(&self, event);
+        view_event(&self.view, event);
+        state_event(&self.state, event);
         output_note(stdout);
     }
-    pass_time(&self, recording->t_us > window.to_us ? window.to_us + 1 : self.now_us);
+    pass_time(&self, input->recording.t_us > window.to_us ? window.to_us + 1 : self.now_us);
     update_slices(&self, self.now_us + 1, true);
     fputc('\n', stdout);
     writer_end(&self.out);
     writer_end(&self.out);
-    if (err == ERR_NONE && !self.begun)
-        return refuse_late_window(&recording->header, recording->t_us);
-    return setup_fail(err, &info);
+    if (input->err == ERR_NONE && !self.begun) refuse_late_window();
 }
 
 /* ==== The command */
 
+static enum err read_window(const struct options *line, struct err_info *info) {
+    window = (struct window){ 0, TIME_NEVER, options_has(line, "from") || options_has(line, "to") };
+    enum err err = options_moment(line, "from", header, &window.from_us, info);
+    if (err == ERR_NONE) err = options_moment(line, "to", header, &window.to_us, info);
+    if (err != ERR_NONE || window.from_us <= window.to_us) return err;
+    return err_say(info, ERR_USAGE, "export: --from %s is later than --to %s",
+                   options_text(line, "from"), options_text(line, "to"));
+}
+
 static int export_main(const struct options *line) {
-    static struct recording recording; /* large */
-    struct window window = { 0, TIME_NEVER, options_has(line, "from") || options_has(line, "to") };
-    struct err_info info = { "" };
-    enum err err = recording_take(&recording, line, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
-    err = options_moment(line, "from", &recording.header, &window.from_us, &info);
-    if (err == ERR_NONE) err = options_moment(line, "to", &recording.header, &window.to_us, &info);
-    if (err == ERR_NONE && window.from_us > window.to_us)
-        err = err_say(&info, ERR_USAGE, "export: --from %s is later than --to %s",
-                      options_text(line, "from"), options_text(line, "to"));
-    int code = setup_fail(err, &info);
-    if (err == ERR_NONE && options_number(line, "format", 0) == 0)
-        code = export_mermaid(&recording, window);
-    else if (err == ERR_NONE) code = export_perfetto(&recording, window);
-    recording_close(&recording);
-    return code;
+    const bool is_mermaid = options_number(line, "format", 0) == 0;
+    input = trace_input_open(line);
+    header = &input->recording.header;
+    if (!trace_input_failed(input)) input->err = read_window(line, &input->info);
+    if (trace_input_failed(input)) return trace_input_close(input);
+    if (header->elect.logs) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
+    if (is_mermaid) export_mermaid();
+    else export_perfetto();
+    return trace_input_close(input);
 }
 
 const struct subcommand cmd_export = {

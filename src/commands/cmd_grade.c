@@ -593,12 +593,6 @@ const struct subcommand cmd_grade = {
     .operands = "SCENARIO",
     .summary = "points for a program, by an exercise",
     .options = { options },
-    .notes =
-        "The program comes after --. Any scenario is an exercise; a sweep and `check` always\n"
-        "belong to it. Exit code 0 for full points, else 1; 3 and no points if it is too slow.\n"
-        "To build Raft's election in four steps (ringleader help teaching):\n\n"
-        "  ringleader new build-raft.ring\n"
-        "  ringleader grade build-raft -- python3 node.py\n",
     .takes_program = true,
     .needs_virtual_time = true,
     .more_help = list_criteria,

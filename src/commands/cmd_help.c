@@ -13,7 +13,7 @@ static void put_option(struct manual *out, const struct option_row *row) {
 /* What follows a command's options, in --help and in the man page. */
 static void put_notes(struct manual *out, const struct subcommand *command) {
     const char *word, *help;
-    if (command->notes != NULL) manual_lines(out, command->notes);
+    if (help_text(command->name) != NULL) manual_lines(out, help_text(command->name));
     for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++) {
         if (i == 0) manual_lines(out, "The operand is one of these:\n");
         manual_row(out, word, help);
@@ -29,13 +29,7 @@ static void put_exit_codes(struct manual *out) {
 }
 
 static void put_overview(struct manual *out) {
-    puts("ringleader - a leader election you can watch, break and prove, in a terminal");
-    out->width = 32;
-    manual_head(out, "Begin here");
-    manual_row(out, "ringleader", "five nodes: K kills the leader, ? helps, q quits");
-    manual_row(out, "ringleader tui first-election", "a five-minute lesson");
-    manual_row(out, "ringleader run leader-dies", "a failure as a test, without a screen");
-    out->width = 24;
+    print_lines(stdout, help_text("overview"));
     manual_head(out, "Commands (ringleader COMMAND --help tells more)");
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
         manual_row(out, text_temp("%-8s %s", (*command)->name, (*command)->operands),
@@ -46,7 +40,7 @@ static void put_overview(struct manual *out) {
 }
 
 void help_print(const struct subcommand *command) {
-    struct manual out = { .out = stdout, .width = 28, .begun = true };
+    struct manual out = { .out = stdout, .width = command != NULL ? 28 : 24, .begun = true };
     const struct option_row *rows[OPTIONS_MAX];
     bool has_durations = false;
     if (command == NULL) {
@@ -96,10 +90,7 @@ void help_reference(struct manual *out) {
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
         put_reference(out, *command);
     fputs("\n# SCENARIOS\n", out->out);
-    manual_lines(out,
-                 "A scenario has one statement per line. Settings come first (nodes 5, lease 2s);\n"
-                 "with two dashes they are options, too. Then come lines with a time, 2s from the\n"
-                 "start or +200ms from the line before, and what is to happen or is expected.\n");
+    manual_lines(out, help_text("statements"));
     list_statements(out);
     manual_head(out, "POLICY, whose votes a leader needs");
     list_policies(out);

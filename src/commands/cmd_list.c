@@ -86,9 +86,8 @@ static void list_timers(struct manual *out) {
 
 static const struct list {
     const char *name, *help;
-    void (*print)(struct manual *out);
-    int width;        /* of manual_row()'s first column */
-    const char *text; /* instead of `print` */
+    void (*print)(struct manual *out); /* NULL: it is a file of assets/help */
+    int width;                         /* of manual_row()'s first column */
 } lists[] = {
     { "scenarios", "built-in scenarios, run by name, and whether nodes can be programs",
       .print = list_scenarios },
@@ -108,12 +107,10 @@ static const struct list {
     { "timers", "timers and their inequalities", list_timers, .width = 26 },
     { "reference", "all commands, statements and keys as Markdown, as in the man page",
       .print = help_reference },
-    { "completion-bash", "what bash completes: . <(ringleader list completion-bash)",
-      .text = completion_bash },
-    { "completion-fish", "the same for fish: ringleader list completion-fish | source",
-      .text = completion_fish },
-    { "completion-zsh", "the same for zsh, after compinit: . <(ringleader list completion-zsh)",
-      .text = completion_zsh },
+    { "completion-bash", .help = "what bash completes: . <(ringleader list completion-bash)" },
+    { "completion-fish", .help = "the same for fish: ringleader list completion-fish | source" },
+    { "completion-zsh",
+      .help = "the same for zsh, after compinit: . <(ringleader list completion-zsh)" },
     { 0 },
 };
 
@@ -134,7 +131,7 @@ static int list_main(const struct options *line) {
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
                             name, subcommand_suggest(&cmd_list, name));
-    if (list->text != NULL) print_lines(stdout, list->text);
+    if (list->print == NULL) print_lines(stdout, help_text(name));
     else list->print(&(struct manual){ .out = stdout, .width = list->width });
     return EXIT_HOLDS;
 }

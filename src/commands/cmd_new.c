@@ -61,7 +61,6 @@ const struct subcommand cmd_new = {
     .name = "new",
     .operands = "FILE",
     .summary = "write a simple node program to start from: new raft.py",
-    .notes = "NAME.ring is a copy of the built-in scenario of that name: new build-raft.ring\n",
     .takes_program = true,
     .main = new_main,
 };

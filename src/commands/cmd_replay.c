@@ -6,26 +6,22 @@ static const struct option_row options[] = {
     AT_OPTION,
     { "follow", "", "live: each LOG is a file that grows, or a command that prints one",
       .letter = 'f' },
-    { "headless", "", "print the trace instead of opening the dashboard", .type = TAKES_NOTHING },
+    { "headless", "", .help = "print the trace instead of opening the dashboard" },
     { 0 },
 };
 
 static int print_events(const struct options *line) {
-    static struct recording recording; /* large, both */
-    static struct event event;
+    struct trace_input *input = trace_input_open(line);
     struct narrator narrator;
-    struct err_info info = { "" };
     bool violated = false;
-    enum err err = recording_take(&recording, line, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
-    narrator_begin(&narrator, stdout, NARRATE_VERBOSE, &recording.header);
-    while (!ferror(stdout) && recording_next(&recording, &event, &err, &info) == ENGINE_EVENT) {
-        narrator_event(&narrator, &event);
-        violated |= event.kind == EVENT_VIOLATION && !event.expected;
+    if (trace_input_failed(input)) return trace_input_close(input);
+    narrator_begin(&narrator, stdout, NARRATE_VERBOSE, &input->recording.header);
+    while (trace_input_next(input)) {
+        narrator_event(&narrator, &input->event);
+        violated |= input->event.kind == EVENT_VIOLATION && !input->event.expected;
     }
-    recording_close(&recording);
-    const int code = setup_fail(err, &info);
-    return err == ERR_CUT_SHORT && violated ? EXIT_VIOLATED : code;
+    const int code = trace_input_close(input);
+    return code == EXIT_INCONCLUSIVE && violated ? EXIT_VIOLATED : code;
 }
 
 static int replay_main(const struct options *line) {

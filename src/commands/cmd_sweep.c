@@ -21,10 +21,9 @@ static const struct option_row options[] = {
       .type = TAKES_TEXTS },
     JOBS_OPTION,
     { "keep-going", "", "collect failures instead of stopping at the first", .letter = 'k' },
-    { "out", "DIR", "keep trace and scenario of each failure there", .type = TAKES_TEXT },
-    { "merge", "", "add up what shards printed as JSON, from stdin", .type = TAKES_NOTHING },
-    { "no-shorten", "", "print the counterexample as found, without shortening it",
-      .type = TAKES_NOTHING },
+    { "out", "DIR", .help = "keep trace and scenario of each failure there" },
+    { "merge", "", .help = "add up what shards printed as JSON, from stdin" },
+    { "no-shorten", "", .help = "print the counterexample as found, without shortening it" },
     FORMAT_OPTION("text", "json", "junit"),
     FORCE_OPTION,
     JUDGE_OPTION,
@@ -614,10 +613,6 @@ const struct subcommand cmd_sweep = {
     .operands = "",
     .summary = "many seeds of random faults in virtual time",
     .options = { options },
-    .notes = "Each seed switches some kinds of faults on; when they stop, a leader must emerge in "
-             "time.\n"
-             "What shards print with --format json is added up by: cat FILE... | ringleader sweep "
-             "--merge\n",
     .settings = ALL_SETTINGS & ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
                                  SETTING_BIT(RING) | SETTINGS_OF_SYSTEMS),
     .takes_program = true,

@@ -1,15 +1,14 @@
 /* `tui`, the default command: the dashboard. */
-#include <sys/stat.h>
 #include <unistd.h>
 
-#include "commands.h"
+#include "commands/logs/log_text.h"
 #include "tui.h"
 
 const struct option_row screen_options[] = {
     { "size", "WxH", "columns and rows, to 320x110 (default 80x24, or the terminal's)",
       .type = TAKES_SIZE },
-    { "no-color", "", "no colour (also: NO_COLOR)", .type = TAKES_NOTHING },
-    { "ascii", "", "draw with ASCII only", .type = TAKES_NOTHING },
+    { "no-color", "", .help = "no colour (also: NO_COLOR)" },
+    { "ascii", "", .help = "draw with ASCII only" },
     { "theme", "NAME", "colours (list themes; default: dark)", TAKES_WORD, .words = theme_names },
     { 0 },
 };
@@ -17,55 +16,39 @@ const struct option_row screen_options[] = {
 const struct option_row dashboard_options[] = {
     SPEED_OPTION,
     { "memory", "SIZE", "memory for the past, 512M or 4G (default 256M)", .type = TAKES_BYTES },
-    { "keys", "FILE", "play the keys in this file (ringleader help keys)", .type = TAKES_TEXT },
-    { "no-terminal", "", "play --keys without a terminal; repeatable with sim or a trace",
-      .type = TAKES_NOTHING },
-    { "record", "FILE", "record the screen as an asciicast", .type = TAKES_TEXT },
+    { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
+    { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
+    { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,
-    { "beside", "WORLD", "a second world: settings, a program, a system or built-in",
-      .type = TAKES_TEXT },
-    { "projector", "", "for a lecture hall: large tokens, slow votes, no small print",
-      .type = TAKES_NOTHING },
-    { "readonly", "", "keys that act on the cluster do nothing", .type = TAKES_NOTHING },
+    { "beside", "WORLD", .help = "a second world: settings, a program, a system or built-in" },
+    { "projector", "", .help = "for a lecture hall: large tokens, slow votes, no small print" },
+    { "readonly", "", .help = "keys that act on the cluster do nothing" },
     { 0 },
 };
 
 static const struct option_row options[] = {
     TRACE_OPTION,
     LOGS_OPTION,
-    { "scenario", "LINES", "a scenario without a file: 'nodes 3; 2s kill leader'",
-      .type = TAKES_TEXT },
-    { "do", "LINES", "begin when this has been done: '1.5s kill A; 3s isolate B'",
-      .type = TAKES_TEXT },
+    { "scenario", "LINES", .help = "a scenario without a file: 'nodes 3; 2s kill leader'" },
+    { "do", "LINES", .help = "begin when this has been done: '1.5s kill A; 3s isolate B'" },
     { "at", "DUR", "begin at this cluster time, paused", .type = TAKES_DURATION },
     { "node", "X", "begin with this node selected", TAKES_WORD,
       .words = WORD_LIST("A", "B", "C", "D", "E", "F", "G", "H", "I", "J") },
     { "view", "PAGE", NULL, TAKES_WORD, .word = view_name },
-    { "mark", "MARK", "written by :link, to notice a run that differs", .type = TAKES_TEXT },
-    { "strict", "", "exit 1 after a violation", .type = TAKES_NOTHING },
-    { "notes", "FILE", "write the speaker's notes of each page there: a file, or another terminal",
-      .type = TAKES_TEXT },
-    { "progress", "FILE", "which lessons are done (default ~/.local/state/ringleader/done)",
-      .type = TAKES_TEXT },
+    { "mark", "MARK", .help = "written by :link, to notice a run that differs" },
+    { "strict", "", .help = "exit 1 after a violation" },
+    { "notes", "FILE",
+      .help = "write the speaker's notes of each page there: a file, or another terminal" },
+    { "progress", "FILE",
+      .help = "which lessons are done (default ~/.local/state/ringleader/done)" },
     { 0 },
 };
 
 /* Without a command the first operand is a scenario.  Catches logs and misspelt commands. */
 static int check_first_operand(const struct options *line) {
-    const char *word = line->operands[0], *slash = strrchr(word, '/');
-    const char *name = slash != NULL ? slash + 1 : word,
-               *more = line->operand_count > 1 ? " ..." : "";
-    struct stat file;
+    const char *word = line->operands[0];
     if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD)) return EXIT_HOLDS;
-    if (stat(word, &file) == 0) {
-        const bool is_log =
-            S_ISDIR(file.st_mode) || strstr(name, ".log") != NULL || line->operand_count > 1;
-        if (!is_log || strstr(name, ".ring") != NULL) return EXIT_HOLDS;
-        return setup_refuse(
-            "logs need a command: `ringleader outage %.100s%s` tells what happened, "
-            "`ringleader replay %.100s%s` shows it",
-            word, more, word, more);
-    }
+    if (access(word, F_OK) == 0) return logs_refuse_as_scenario(line);
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
@@ -101,9 +84,6 @@ const struct subcommand cmd_tui = {
     .name = "tui",
     .operands = "[SCENARIO...]",
     .summary = "the dashboard (the default); to learn: ringleader course",
-    .notes =
-        "Several scenarios are the acts of a lecture; `course` opens the first lesson that is\n"
-        "not done yet (ringleader help teaching).\n",
     .options = { options, dashboard_options, screen_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,

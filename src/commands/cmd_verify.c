@@ -121,7 +121,8 @@ static int verify_main(const struct options *line) {
     struct err_info info = { "" };
     int code = EXIT_HOLDS;
     memset(&self, 0, sizeof self);
-    enum err err = recording_take(&self.recording, line, &info);
+    enum err err = logs_refuse_mixed(line, &info);
+    if (err == ERR_NONE) err = recording_take(&self.recording, line, &info);
     const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces)) return setup_fail(err, &info);
 

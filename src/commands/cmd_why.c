@@ -1,27 +1,27 @@
 /* `why`: the dashboard's answers to "why?", for a recorded run. */
 #include <inttypes.h>
 
-#include "commands.h"
+#include "commands/logs/log_text.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "json"),
     AT_OPTION,
     { "seq", "N", "the event with this number (`seq` in the trace)", TAKES_NUMBER, .min = 1,
       .max = UINT64_MAX },
-    { "node", "X", "this node only, A to J; for logs its name", .type = TAKES_TEXT },
+    { "node", "X", .help = "this node only, A to J; for logs its name" },
     { 0 },
 };
 
-static struct trace_header header;
-static struct history history;
+static const struct trace_header *header;
+static const struct history *history;
 
 static const char *name_of(uint8_t node) {
-    return header.elect.logs ? header.logs.name[node] : node_name(node);
+    return header->elect.logs ? header->logs.name[node] : node_name(node);
 }
 
 static void put_answer(struct writer *out, const struct why *why, int64_t t_us) {
     struct text time = text_local(64);
-    recording_add_time(&header, t_us, &time);
+    recording_add_time(header, t_us, &time);
     writer_text(out, "%s  ", time.at);
     writer_put(out, "t_us", t_us);
     writer_show(out, "says", why->line[0].text, "%s\n");
@@ -45,8 +45,8 @@ static void put_answer(struct writer *out, const struct why *why, int64_t t_us) 
 static void put_event(struct writer *out, const char *key, size_t number) {
     static struct event event; /* large, both */
     static struct why why;
-    history_get(&history, number, &event);
-    why_look(&history, number, &why);
+    history_get(history, number, &event);
+    why_look(history, number, &why);
     writer_begin(out, key, '{');
     writer_show(out, "seq", event.seq, "#%s  ");
     writer_put(out, "event", event_name(event.kind));
@@ -60,13 +60,13 @@ static void put_event(struct writer *out, const char *key, size_t number) {
 static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     static struct moment moment; /* large, both */
     static struct why why;
-    const size_t end = history_until(&history, at_us);
-    const struct view *view = history_view(&history, &moment, end);
+    const size_t end = history_until(history, at_us);
+    const struct view *view = history_view(history, &moment, end);
     if (at_us == TIME_NEVER) at_us = view->state->now_us;
-    if (end == history.count)
-        at_us = recording_until(&header, view->state->now_us, at_us, "why", stderr);
+    if (end == history->count)
+        at_us = recording_until(header, view->state->now_us, at_us, "why", stderr);
     if (only == NODE_NONE) writer_begin(out, NULL, '[');
-    for (uint8_t node = 0; node < header.elect.nodes; node++) {
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
         if (only != NODE_NONE && node != only) continue;
         if (only == NODE_NONE && node > 0) writer_text(out, "\n");
         writer_begin(out, NULL, '{');
@@ -74,7 +74,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_put(out, "leads", state_leads(view->state, node, at_us));
         why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
-        const size_t last = why_find(&history, end, end, node, false, WHY_STEPS_TURNS);
+        const size_t last = why_find(history, end, end, node, false, WHY_STEPS_TURNS);
         if (last != end) {
             writer_text(out, "last, ");
             put_event(out, "last", last);
@@ -84,63 +84,56 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     if (only == NODE_NONE) writer_end(out);
 }
 
-/* By its name, or by a part that only one name has.  NODE_NONE: there is none, and that is said. */
+/* By its name, or by a part that only one name has.  NODE_NONE: there is no such node. */
 static uint8_t find_node(const char *word) {
     struct node_set found = SET_EMPTY;
-    struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
-    struct names names;
-    for (uint8_t node = 0; node < header.elect.nodes; node++) {
+    for (uint8_t node = 0; node < header->elect.nodes; node++) {
         if (text_equal(name_of(node), word)) return node;
         if (word[0] != '\0' && strcasestr(name_of(node), word) != NULL)
             found = set_with(found, node);
     }
-    if (set_count(found) == 1) return set_first(found);
-    if (header.elect.logs) {
-        names_fit(&names, &header, NAME_BYTES);
-        names_add(&all, &names, set_all(header.elect.nodes));
-        (void)setup_refuse("why: --node: `%.60s`; these logs tell of %s", word, all.at);
-    } else {
-        (void)setup_refuse("why: --node: the trace's nodes are A to %s",
-                           node_name((uint8_t)(header.elect.nodes - 1)));
-    }
-    return NODE_NONE;
+    return set_count(found) == 1 ? set_first(found) : NODE_NONE;
 }
 
-static int answer(const struct options *line) {
+/* ERR_USAGE. */
+static enum err answer(const struct options *line, struct err_info *info) {
     static struct event event; /* large */
     struct writer out = { .out = stdout, .json = options_json(line) };
     if (options_has(line, "seq")) {
         const uint64_t seq = options_number(line, "seq", 0);
-        size_t number = 0;
-        while (number < history.count && history_get(&history, number, &event)->seq != seq)
-            number++;
-        if (number == history.count)
-            return setup_refuse("why: --seq %" PRIu64
-                                ": the trace has %zu events and none with that number",
-                                seq, history.count);
-        put_event(&out, NULL, number);
-        return EXIT_HOLDS;
+        for (size_t number = 0; number < history->count; number++) {
+            if (history_get(history, number, &event)->seq != seq) continue;
+            put_event(&out, NULL, number);
+            return ERR_NONE;
+        }
+        return err_say(info, ERR_USAGE,
+                       "why: --seq %" PRIu64 ": the trace has %zu events and none with that number",
+                       seq, history->count);
     }
-    const uint8_t node =
-        options_has(line, "node") ? find_node(options_text(line, "node")) : NODE_NONE;
-    struct err_info info = { "" };
+    const char *word = options_text(line, "node");
+    const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
     int64_t at_us = TIME_NEVER;
-    if (options_has(line, "node") && node == NODE_NONE) return EXIT_USAGE;
-    if (options_moment(line, "at", &header, &at_us, &info) != ERR_NONE)
-        return setup_fail(ERR_USAGE, &info);
-    put_nodes(&out, node, at_us);
-    return EXIT_HOLDS;
+    if (word != NULL && node == NODE_NONE) {
+        if (header->elect.logs) return logs_refuse_member(header, word, info);
+        return err_say(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
+                       node_name((uint8_t)(header->elect.nodes - 1)));
+    }
+    const enum err err = options_moment(line, "at", header, &at_us, info);
+    if (err == ERR_NONE) put_nodes(&out, node, at_us);
+    return err;
 }
 
 static int why_main(const struct options *line) {
-    struct err_info info = { "" };
     if (options_has(line, "seq") && (options_has(line, "at") || options_has(line, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
-    const enum err err = recording_load(line, &header, &history, &info);
-    if (err != ERR_NONE) return setup_fail(err, &info);
-    const int code = answer(line);
-    history_close(&history);
-    return code;
+    struct trace_input *input = trace_input_open(line);
+    while (trace_input_keep_next(input)) continue;
+    if (trace_input_failed(input)) return trace_input_close(input);
+    (void)setup_fail(input->err, &input->info); /* a trace that is cut short is only a warning */
+    header = &input->recording.header;
+    history = &input->history;
+    input->err = answer(line, &input->info);
+    return trace_input_close(input);
 }
 
 const struct subcommand cmd_why = {

@@ -1,4 +1,5 @@
-/* Shell completions: the shell passes the line up to the cursor, and the tables answer. */
+/* Shell completions.  The scripts in assets/help run the program with COMP_LINE set to the line up
+ * to the cursor, and the tables answer. */
 #include "commands/reference.h"
 
 /* Prints prefix + word if it continues what has been typed. */
@@ -94,51 +95,3 @@ enum completion completion_answer(const char *line) {
     for (int i = 0; i < count; i++) offer(typed, "--", rows[i]->name, rows[i]->help);
     return COMPLETE_NOTHING;
 }
-
-/* macOS has a bash without compopt. */
-const char completion_bash[] =
-    "_ringleader() {\n"
-    "    local IFS=$'\\n' line=${COMP_LINE:0:COMP_POINT} found word kinds\n"
-    "    local before=${line##* }\n"
-    "    before=${before%%\"$2\"} # of --option=value bash completes what is behind the =\n"
-    "    found=$(COMP_LINE=$line \"$1\")\n"
-    "    case $? in 1) kinds=-f ;; 2) kinds=-cf ;; esac\n"
-    "    COMPREPLY=()\n"
-    "    if [ -n \"$kinds\" ]; then\n"
-    "        compopt -o filenames 2> /dev/null\n"
-    "        COMPREPLY=($(compgen $kinds -- \"$2\"))\n"
-    "    fi\n"
-    "    while IFS=$'\\t' read -r word _; do\n"
-    "        [ -z \"$word\" ] || COMPREPLY+=(\"${word#\"$before\"}\")\n"
-    "    done <<< \"$found\"\n"
-    "}\n"
-    "complete -F _ringleader ringleader\n";
-
-const char completion_fish[] = "function __ringleader\n"
-                               "    set -l words (commandline -opc)\n"
-                               "    COMP_LINE=(commandline -cp) $words[1]\n"
-                               "    switch $status\n"
-                               "        case 1\n"
-                               "            __fish_complete_path (commandline -ct)\n"
-                               "        case 2\n"
-                               "            __fish_complete_command\n"
-                               "            __fish_complete_path (commandline -ct)\n"
-                               "    end\n"
-                               "end\n"
-                               "complete -c ringleader -f -a '(__ringleader)'\n";
-
-/* A function that zsh finds by its file's name; or a file that is read, and names it. */
-const char completion_zsh[] =
-    "#compdef ringleader\n"
-    "_ringleader() {\n"
-    "    local -a found\n"
-    "    local others\n"
-    "    found=(${(f)\"$(COMP_LINE=\"${words[1,CURRENT-1]} $PREFIX\" $words[1])\"})\n"
-    "    others=$?\n"
-    "    found=(${${found//:/\\\\:}/$'\\t'/:})\n"
-    "    _describe ringleader found\n"
-    "    (( others != 2 )) || _command_names -e\n"
-    "    (( others == 0 )) || _files\n"
-    "}\n"
-    "if [[ $funcstack[1] = _ringleader ]]; then _ringleader; else compdef _ringleader "
-    "ringleader; fi\n";

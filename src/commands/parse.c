@@ -113,7 +113,6 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         if (word_of(row, ++word) == NULL) return false;
     }
     switch (row->type) {
-    case TAKES_NOTHING:
     case TAKES_TEXT:
     case TAKES_TEXTS:
     case TAKES_SETTING: return true;

@@ -23,7 +23,4 @@ void list_policies(struct manual *out);
 void list_statements(struct manual *out);
 void list_systems(struct manual *out);
 
-/* Scripts for shells.  They run the program with COMP_LINE set: see completion_answer(). */
-extern const char completion_bash[], completion_fish[], completion_zsh[];
-
 #endif

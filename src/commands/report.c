@@ -5,7 +5,7 @@
 
 const struct option_row report_options[] = {
     FORMAT_OPTION("text", "json", "tap", "junit"),
-    { "strict-liveness", "", "L1-L3 fail a threaded run, too", .type = TAKES_NOTHING },
+    { "strict-liveness", "", .help = "L1-L3 fail a threaded run, too" },
     JUDGE_OPTION,
     QUIET_OPTION,
     { 0 },

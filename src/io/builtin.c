@@ -22,3 +22,8 @@ const struct builtin *gallery_find(const char *command) {
 const struct builtin *system_find(const char *command) {
     return find(systems, command, strcspn(command, " "));
 }
+
+const char *help_text(const char *name) {
+    const struct builtin *row = find(help_texts, name, strlen(name));
+    return row != NULL ? row->bytes : NULL;
+}

@@ -8,12 +8,8 @@ int64_t clock_now_us(void) {
     return sys_now_ns() / 1000;
 }
 
-int64_t clock_of_day_us(void) {
-    return sys_day_us();
-}
-
 void clock_still(void) {
-    if (still) return; /* it goes on from where it stands */
+    if (still) return; /* it keeps its time */
     still = true;
     sys_still();
 }

@@ -264,29 +264,6 @@ enum err recording_take(struct recording *self, const struct options *line, stru
     return err;
 }
 
-enum err recording_load(const struct options *line, struct trace_header *header,
-                        struct history *history, struct err_info *info) {
-    static struct recording recording;
-    static struct event event;
-    enum err err = recording_take(&recording, line, info);
-    if (err != ERR_NONE) return err;
-    if (!history_open(history, &recording.header)) err = ERR_NO_MEMORY;
-    else history->bytes_max = SIZE_MAX;
-    while (err == ERR_NONE && history->first == 0 &&
-           recording_next(&recording, &event, &err, info) == ENGINE_EVENT) {
-        history_add(history, &event);
-    }
-    if (history->first > 0) err = ERR_NO_MEMORY;
-    *header = recording.header;
-    recording_close(&recording);
-    if (err == ERR_CUT_SHORT) {
-        (void)setup_fail(err, info);
-        err = ERR_NONE;
-    }
-    if (err != ERR_NONE) history_close(history);
-    return err;
-}
-
 void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
     if (header->elect.logs) logs_add_moment(&header->logs, t_us, out);
     else text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);

@@ -223,12 +223,11 @@ static int outage_main(const struct options *options) {
 }
 
 static const struct option_row outage_options[] = {
-    { "trace", "FILE", "also write the logs as a trace (- = only that, to stdout)",
-      .type = TAKES_TEXT },
+    { "trace", "FILE", .help = "also write the logs as a trace (- = only that, to stdout)" },
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
-    { "all", "", "list every leader, not only ten lines", .type = TAKES_NOTHING },
-    { "explain", "LINE", "say how this line of a log is understood", .type = TAKES_TEXT },
+    { "all", "", .help = "list every leader, not only ten lines" },
+    { "explain", "LINE", .help = "say how this line of a log is understood" },
     { 0 },
 };
 

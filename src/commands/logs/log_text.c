@@ -1,16 +1,63 @@
+#include <sys/stat.h>
+
 #include "commands/logs/log_text.h"
 
 const struct option_row log_options[] = {
-    { "system", "NAME", "which system, if the logs are of several: etcd, patroni, ...",
-      .type = TAKES_TEXT },
-    { "group", "NAME", "which queue, stream or lease, if the logs have several",
-      .type = TAKES_TEXT },
+    { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
+    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
     { "timeout", "DUR", "the system's time-out, if its logs do not state it", TAKES_DURATION,
       .min = 1000 },
-    { "rules", "FILE", "what the lines of your own service mean (ringleader help logs)",
-      .type = TAKES_TEXT },
+    { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
     { 0 },
 };
+
+/* ---- command lines that make no sense ---- */
+
+enum err logs_refuse_mixed(const struct options *line, struct err_info *info) {
+    const char *trace = NULL;
+    for (int i = 0; line->operand_count > 1 && i < line->operand_count && trace == NULL; i++) {
+        if (recording_is_trace(line->operands[i])) trace = line->operands[i];
+    }
+    for (int i = 0; trace != NULL && i < line->operand_count; i++) {
+        const char *path = line->operands[i];
+        struct log_reader *reader;
+        struct stat about;
+        /* A pipe can be read only once.  What is no log either gets its error as a trace. */
+        if (text_equal(path, "-") || stat(path, &about) != 0 || recording_is_trace(path)) continue;
+        if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
+        const enum err err =
+            logs_read(&reader, options_text(line, "rules"), &path, 1, &(struct err_info){ "" });
+        log_reader_close(reader);
+        if (err == ERR_NO_MEMORY) return err;
+        if (err != ERR_NONE) continue;
+        return err_say(info, ERR_USAGE,
+                       "%.150s is a trace and %.150s is not: name either a trace or logs", trace,
+                       path);
+    }
+    return ERR_NONE;
+}
+
+int logs_refuse_as_scenario(const struct options *line) {
+    const char *word = line->operands[0], *slash = strrchr(word, '/');
+    const char *name = slash != NULL ? slash + 1 : word;
+    const char *more = line->operand_count > 1 ? " ..." : "";
+    struct stat about;
+    const bool is_log = (stat(word, &about) == 0 && S_ISDIR(about.st_mode)) ||
+                        strstr(name, ".log") != NULL || line->operand_count > 1;
+    if (!is_log || strstr(name, ".ring") != NULL) return EXIT_HOLDS;
+    return setup_refuse("logs need a command: `ringleader outage %.100s%s` tells what happened, "
+                        "`ringleader replay %.100s%s` shows it",
+                        word, more, word, more);
+}
+
+enum err logs_refuse_member(const struct trace_header *header, const char *word,
+                            struct err_info *info) {
+    struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
+    struct names names;
+    names_fit(&names, header, NAME_BYTES);
+    names_add(&all, &names, set_all(header->elect.nodes));
+    return err_say(info, ERR_USAGE, "why: --node: `%.60s`; these logs tell of %s", word, all.at);
+}
 
 /* ---- replay --headless and verify ---- */
 
@@ -73,6 +120,18 @@ void logs_add_title(const struct logs_header *logs, struct text *out) {
     logs_add_date(logs, 0, out);
     text_add_char(out, ' ');
     logs_add_zone(logs, out);
+}
+
+/* A message is an arrow only if both of its ends are logged. */
+void logs_chart_words(const struct trace_header *header, const struct names *names,
+                      const struct event *event, struct text *arrow, struct text *note) {
+    const uint8_t nodes = header->elect.nodes;
+    const bool is_line = event->kind == EVENT_LOG;
+    if (is_line && event->logged.caused && event->from < nodes && event->node < nodes)
+        text_addf(arrow, "%s", event->word[0] != '\0' ? event->word : "message");
+    if (logged_weight(event) < WEIGHT_STORY) return;
+    logged_say(header, names, event, false, note);
+    if (is_line && event->logged.inferred) text_add(note, " (inferred)");
 }
 
 void logs_add_note_time(const struct logs_header *logs, int64_t t_us, struct text *out) {

@@ -4,6 +4,16 @@
 
 #include "commands/report.h"
 
+/* ==== Command lines that make no sense */
+
+/* ERR_USAGE: one operand is a trace and another is a log.  ERR_NO_MEMORY. */
+enum err logs_refuse_mixed(const struct options *line, struct err_info *info);
+/* If the operands of the dashboard look like logs, says how to open them.  Returns an exit code. */
+int logs_refuse_as_scenario(const struct options *line);
+/* ERR_USAGE: `why --node` names no member. */
+enum err logs_refuse_member(const struct trace_header *header, const char *word,
+                            struct err_info *info);
+
 /* ==== replay --headless and verify */
 
 void narrate_logs_header(FILE *out, const struct trace_header *header);
@@ -17,6 +27,9 @@ void logs_add_violated(const struct logs_header *logs, const struct event *cause
 /* ==== export */
 
 void logs_add_title(const struct logs_header *logs, struct text *out);
+/* What Mermaid shows of an event: the label of an arrow, and a note.  Either may stay empty. */
+void logs_chart_words(const struct trace_header *header, const struct names *names,
+                      const struct event *event, struct text *arrow, struct text *note);
 /* The time of day; with the date, unless that is the first day. */
 void logs_add_note_time(const struct logs_header *logs, int64_t t_us, struct text *out);
 /* As --from takes it. */

@@ -201,7 +201,7 @@ static void begin_table(struct writer *out, const struct trace_header *header, i
     const char *none = header->elect.clients ? "writes" : "leader";
     struct text system = text_local(100), date = text_local(16);
     header_add_system(header, &system);
-    calendar_add_date(&date, clock_of_day_us(), true);
+    calendar_add_date(&date, sys_day_us(), true);
     writer_begin(out, NULL, '{');
     writer_put(out, "version", program_version);
     writer_show(out, "program", header->programs.command, "%s");
@@ -281,7 +281,7 @@ static const struct option_row survey_options[] = {
     LOGS_OPTION,
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
-    { "strict", "", "exit 1 after a violation", .type = TAKES_NOTHING },
+    { "strict", "", .help = "exit 1 after a violation" },
     { 0 },
 };
 
@@ -290,8 +290,6 @@ const struct subcommand cmd_survey = {
     .operands = "[SYSTEM]",
     .summary = "what ten kinds of fault cost a real system",
     .options = { survey_options },
-    .notes =
-        "Options of the system itself follow its name: ringleader survey -- SYSTEM OPTION...\n",
     .settings = SETTING_BIT(NODES) | SETTINGS_OF_SYSTEMS,
     .takes_program = true,
     .main = survey_main,

@@ -67,7 +67,7 @@ static void add_member(struct analysis *analysis, const char *name, bool has_log
 static void wait_for_election(struct follow *self, const struct facts *facts) {
     static const struct log_system unknown = { .term = "term" };
     struct analysis *shown = &self->shown;
-    const int64_t day_us = clock_of_day_us();
+    const int64_t day_us = sys_day_us();
     *shown = (struct analysis){ .facts = facts,
                                 .system = &unknown,
                                 .group = "",
@@ -151,8 +151,8 @@ static enum err make_recording(struct follow *self) {
     const int64_t newest_us = self->shown.logs.to_us, real_us = clock_now_us();
     if (waited || newest_us < self->newest_us || newest_us > now_us(self))
         self->ahead_us = newest_us - real_us;
-    if (self->shown.zoned && self->shown.dated && clock_of_day_us() > now_us(self))
-        self->ahead_us = clock_of_day_us() - real_us;
+    if (self->shown.zoned && self->shown.dated && sys_day_us() > now_us(self))
+        self->ahead_us = sys_day_us() - real_us;
     self->newest_us = newest_us;
 
     find_ends(self);
