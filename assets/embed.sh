@@ -50,6 +50,9 @@ done
 end builtins builtin_count
 echo "const int course_count = $(awk '/^\[/ { n++ } n == 1 && /^[a-z]/' "$folder/menu.txt" | wc -l);"
 
+bytes dashboard_help "$folder/../dashboard-help.txt"
+echo 'const char *const dashboard_help = (const char *)bytes_dashboard_help;'
+
 [ $# -gt 1 ] || exit 0
 
 # A program's title is the first line of its first comment; its name has no .py.

@@ -28,6 +28,7 @@ extern const struct builtin help_texts[];   /* for --help, and the scripts for s
 extern const struct builtin systems[];      /* the real systems, for run/systems/systems.c */
 extern const struct builtin log_rules[];    /* what their logs mean (logs.h); names end in .logs */
 extern const int builtin_count, gallery_count, manual_page_count, system_count, log_rules_count;
+extern const char *const dashboard_help; /* assets/dashboard-help.txt */
 
 enum { GALLERY_HIDDEN = 1 };   /* the last program is the template for `new` */
 extern const int course_count; /* the first so many scenarios are the course */

@@ -14,6 +14,8 @@
 #include "tui/terminal/display.h"
 #include "tui/web/link.h"
 
+enum { ON_TOP_MAX = 4 };
+
 struct dashboard {
     /* ---- the run */
     struct session *session;   /* the branch that is shown */
@@ -35,10 +37,10 @@ struct dashboard {
     struct pace pace;             /* as last given to the engine */
 
     /* ---- what is shown */
-    const struct view *view;      /* the present, or the past at the playhead */
-    int64_t now_us;               /* its cluster time */
-    const struct page *page;      /* the full page */
-    const struct page *on_top[4]; /* sheets and dialogs, the last one on top */
+    const struct view *view;               /* the present, or the past at the playhead */
+    int64_t now_us;                        /* its cluster time */
+    const struct page *page;               /* the full page */
+    const struct page *on_top[ON_TOP_MAX]; /* sheets and dialogs, the last one on top */
     int on_top_count;
     uint8_t selected; /* node, always < nodes */
 

@@ -137,7 +137,7 @@ void key_select(struct dashboard *d, int code) {
 }
 
 static void scroll(struct dashboard *d, int code) {
-    struct scroll *self = page_on_top(d)->scroll;
+    struct sheet_state *self = sheet_state(d, page_on_top(d));
     self->top = clamp(self->top + key_lines(d, code), 0, self->top_max);
 }
 
@@ -299,7 +299,7 @@ static int collect(const struct dashboard *d, const struct page *page, bool shar
     const struct key *const of_full_pages = logs ? logs_keys : full_keys;
     const struct key *const tables[] = {
         page->keys,
-        page->scroll != NULL ? scroll_keys : NULL,
+        page->fill != NULL ? scroll_keys : NULL,
         typing ? input_keys : NULL,
         page->kind == PAGE_DIALOG ? dialog_keys : NULL,
         full ? of_full_pages : NULL,

@@ -21,7 +21,18 @@ const struct page *const *pages_of(const struct dashboard *d) {
     return d != NULL && d->session->header.elect.logs ? logs_pages : pages;
 }
 
+enum { NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */
+static struct sheet_state sheets[ON_TOP_MAX + 1];
+
+/* A page that is not open gets the one that it will have. */
+struct sheet_state *sheet_state(const struct dashboard *d, const struct page *page) {
+    int level = 0;
+    while (level < d->on_top_count && d->on_top[level] != page) level++;
+    return &sheets[level];
+}
+
 void pages_reset(struct dashboard *d) {
+    memset(sheets, 0, sizeof sheets);
     for (const struct page *const *page = pages_of(d); *page != NULL; page++) {
         if ((*page)->state != NULL) memset((*page)->state, 0, (*page)->state_bytes);
     }
@@ -37,14 +48,15 @@ void page_open(struct dashboard *d, const struct page *page) {
         d->page = page;
         return;
     }
-    REQUIRE(d->on_top_count < (int)COUNT_OF(d->on_top));
+    REQUIRE(d->on_top_count < ON_TOP_MAX);
     d->on_top[d->on_top_count++] = page;
-    if (page->scroll != NULL) *page->scroll = (struct scroll){ 0, SCROLL_NOT_DRAWN };
+    sheet_state(d, page)->top_max = NOT_DRAWN;
 }
 
 void page_close(struct dashboard *d) {
     if (d->on_top_count == 0) return;
     const struct page *page = d->on_top[--d->on_top_count];
+    sheets[d->on_top_count] = (struct sheet_state){ 0 };
     if (page->close != NULL) page->close();
 }
 
@@ -97,17 +109,21 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
     } while (*text != '\0');
 }
 
-void sheet_frame(struct sheet *self, struct cells *cells, struct scroll *scroll, const char *title,
-                 const char *note) {
-    const int rows = self->outer.rows - 2, lines = self->row;
-    struct text position = text_local(32);
-    scroll->top_max = rows > 0 && lines > rows ? lines - rows : 0;
-    if (scroll->top > scroll->top_max) scroll->top = scroll->top_max;
-    if (scroll->top_max > 0)
-        text_addf(&position, "%d–%d of %d", scroll->top + 1, scroll->top + rows, lines);
-    self->inner = draw_sheet(cells, self->outer, title, note != NULL ? note : position.at);
-    self->cells = cells;
-    self->row = -scroll->top;
+void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self) {
+    struct sheet_state *at = sheet_state(d, page);
+    page->fill(d, self);
+    const int lines = self->row;
+    if (self->shrinks && self->outer.rows > lines + 2) self->outer.rows = lines + 2;
+    const int rows = self->outer.rows - 2;
+    const bool at_end = self->follows && (at->top_max == NOT_DRAWN || at->top >= at->top_max);
+    at->top_max = rows > 0 && lines > rows ? lines - rows : 0;
+    if (at_end || at->top > at->top_max) at->top = at->top_max;
+    if (self->note.at[0] == '\0' && at->top_max > 0)
+        self->note = short_format("%d–%d of %d", at->top + 1, at->top + rows, lines);
+    self->cells = &d->cells;
+    self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.at);
+    self->row = -at->top;
+    page->fill(d, self);
 }
 
 /* ---- the screen ------------------------------------------------------------------------------ */
@@ -216,7 +232,11 @@ void screen_draw(struct dashboard *d) {
         timeline_draw(d, &layout, cells);
         if (!IN_BROWSER) draw_footer(d, layout.footer, cells); /* a browser has buttons */
         for (int i = 0; i < d->on_top_count; i++) {
-            if (d->on_top[i]->draw != NULL) d->on_top[i]->draw(d, &layout, cells);
+            const struct page *page = d->on_top[i];
+            struct sheet usual = { page->title, draw_narrowed(layout.body, SHEET_COLS), .margin = 1,
+                                   .label_cols = 12 };
+            if (page->draw != NULL) page->draw(d, &layout, cells);
+            else if (page->fill != NULL) sheet_draw(d, page, &usual);
         }
     }
     if (d->projector || d->ascii) adapt_to_display(d, cells);

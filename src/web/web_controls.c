@@ -252,7 +252,7 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     struct layout layout;
     layout_of(d, &layout);
     if (layout.too_small) return;
-    if (page == &search_page && d->on_top[d->on_top_count - 2] == &menu_page) page = &menu_page;
+    if (is_searched(d, &menu_page)) page = &menu_page;
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {

@@ -18,4 +18,6 @@ for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
     # shellcheck disable=SC2086
     ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -x c "$header" || status=1
 done
+# The page at the head of pages.h is there to be copied.
+sed -n 's/^ \*     //p' src/tui/pages/pages.h | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1
 exit $status

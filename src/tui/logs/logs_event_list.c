@@ -13,9 +13,29 @@ enum mark logs_mark_of(const struct event *event) {
     return kind;
 }
 
+void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
+    for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
+        if (cells_at(cells, rect, 0, col) == '/') continue;
+        const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
+        if (col > from && fold != NULL) {
+            const struct short_text length = words_duration(fold->to_us - fold->from_us);
+            const int first = from + (col - from - text_columns(length.at)) / 2;
+            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.at);
+        }
+        from = col + 1;
+    }
+}
+
+/* With whole names, so that a filter finds them. */
+void logs_add_line(const struct view *view, const struct event *event, struct text *out) {
+    struct names names;
+    names_fit(&names, &view->header, NAME_BYTES);
+    logged_say(&view->header, &names, event, false, out);
+}
+
 /* With the time of day, and a cursor that stays in the middle if it can. */
-void event_list_draw_logs(const struct dashboard *d, const struct event_list *list, int cursor,
-                          struct rect rect, struct cells *cells) {
+void logs_draw_list(const struct dashboard *d, const struct event_list *list, int cursor,
+                    struct rect rect, struct cells *cells) {
     enum { WIDE_COLS = 60, SECONDS_COLS = 9 };
     const struct logs_header *logs = &d->view->header.logs;
     const int rows = list->count < rect.rows ? list->count : rect.rows;

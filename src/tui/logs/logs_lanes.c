@@ -44,11 +44,18 @@ static size_t cursor_of(const struct dashboard *d) {
     return last < history->count ? last : neighbour(d, history->first, true, &event);
 }
 
+/* SIZE_MAX: the list is empty. */
+static size_t picked_in_list(const struct dashboard *d) {
+    const struct sheet_state *at = sheet_state(d, &events_page);
+    const struct event_list *list = events_matching(d->view, at->search.text);
+    return at->top < list->count ? (size_t)list->line[at->top]->event.seq - 1 : SIZE_MAX;
+}
+
 size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead.history;
     size_t number = logs_last_event(d, shown_events(d), &event);
-    if (page_on_top(d) == &events_page) number = events_picked(d);
+    if (page_on_top(d) == &events_page) number = picked_in_list(d);
     else if (d->page == &logs_lanes_page) number = cursor_of(d);
     else if (d->page == &logs_main_page && story_cursor.picked)
         number = story_cursor.story.step[story_cursor.at].first;

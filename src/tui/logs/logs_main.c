@@ -479,7 +479,7 @@ void logs_status_draw(struct dashboard *d, const struct layout *layout, struct c
 /* ---- pages and keys -------------------------------------------------------------------------- */
 
 const struct page *const logs_pages[] = {
-    &logs_main_page, &logs_lanes_page, &logs_members_page, &why_page, &events_page,
+    &logs_main_page, &logs_lanes_page, &logs_members_page, &logs_why_page, &events_page,
     &prompt_page,    &help_page,       &search_page,       NULL,
 };
 

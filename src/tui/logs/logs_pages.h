@@ -11,7 +11,7 @@
 
 /* These replace the list of pages, and the keys that all full pages share. */
 extern const struct page *const logs_pages[];
-extern const struct page logs_main_page, logs_lanes_page, logs_members_page;
+extern const struct page logs_main_page, logs_lanes_page, logs_members_page, logs_why_page;
 extern const struct key logs_keys[];
 /* Replaces title_draw() and status_draw(). */
 page_function logs_status_draw;
@@ -40,5 +40,12 @@ void logs_draw_time(const struct dashboard *d, const struct event *event, struct
 /* Its sign and its text, shortened if need be.  ahead: it lies in the future. */
 void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
                      struct rect rect, struct cells *cells);
+
+/* The lines of the sheet of events, and the text of one for its filter. */
+void logs_draw_list(const struct dashboard *d, const struct event_list *list, int cursor,
+                    struct rect rect, struct cells *cells);
+void logs_add_line(const struct view *view, const struct event *event, struct text *out);
+/* Writes the length of each fold into the timeline in `rect`, where it fits: "//3 d//". */
+void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells);
 
 #endif

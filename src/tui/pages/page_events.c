@@ -7,25 +7,16 @@ enum {
     TIME_COLS = 8,
     TEXT_COL = 11,
     LINE_BYTES = 320,
-    SHEET_COLS = 110,
     WRAP_COLS = 56, /* lines are wrapped in a list that is narrower than this ... */
     WRAP_ROWS = 12, /* ... and at least so high */
 };
 
-static struct {
-    struct line filter;
-    int back;      /* lines that are scrolled out below; for logs, the cursor */
-    uint64_t seen; /* the view's count of lines at the last frame */
-} state;
-
-/* ---- which lines ----------------------------------------------------------------------------- */
+static uint64_t seen; /* the view's count of lines at the last frame */
 
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
-    if (view->header.elect.logs) { /* with whole names, so that a filter finds them */
-        struct names names;
-        names_fit(&names, &view->header, NAME_BYTES);
-        logged_say(&view->header, &names, event, false, out);
+    if (view->header.elect.logs) {
+        logs_add_line(view, event, out);
     } else if (event->kind != EVENT_SEND) {
         event_say_broken(event, view->header.elect.broken, out);
     } else if (view->header.elect.programs) {
@@ -56,8 +47,7 @@ static bool matches(const struct view *view, const struct view_line *line, const
     return false;
 }
 
-/* Valid until the next call. */
-static const struct event_list *list_of(const struct view *view, const char *filter) {
+const struct event_list *events_matching(const struct view *view, const char *filter) {
     static struct event_list list;
     list.view = view;
     list.count = 0;
@@ -73,8 +63,6 @@ static bool is_in_picked_step(const struct view_line *line) {
     const struct story_step *step = &story_cursor.story.step[story_cursor.at];
     return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
 }
-
-/* ---- drawing --------------------------------------------------------------------------------- */
 
 struct sign {
     const char *glyph;
@@ -173,87 +161,70 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
 
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
                  struct cells *cells) {
-    draw_list(d, list_of(view, ""), 0, rect, cells);
+    draw_list(d, events_matching(view, ""), 0, rect, cells);
 }
 
+/* This sheet counts its `top` from the end: the lines that are scrolled out below.  For logs it is
+ * a cursor. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    const struct event_list *list = list_of(d->view, state.filter.text);
+    struct sheet_state *at = sheet_state(d, &events_page);
+    const struct event_list *list = events_matching(d->view, at->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
-    const bool logs = d->view->header.elect.logs, filtered = state.filter.length > 0;
-    struct text position = text_local(TYPED_BYTES + 64);
+    const bool logs = d->view->header.elect.logs, filtered = at->search.length > 0;
+    struct text note = text_local(TYPED_BYTES + 64);
 
     /* new lines must not move old ones that are being read */
-    const uint64_t added = d->view->notable_count - state.seen;
-    if (state.back > 0 && !filtered && added <= VIEW_NOTABLE_MAX) state.back += (int)added;
-    state.seen = d->view->notable_count;
+    const uint64_t added = d->view->notable_count - seen;
+    if (at->top > 0 && !filtered && added <= VIEW_NOTABLE_MAX) at->top += (int)added;
+    seen = d->view->notable_count;
     /* it scrolls until the oldest line is at the top; the cursor of logs goes on to that line */
-    int back_max = list->count - (logs && list->count > 0);
-    for (int rows = 0; !logs && back_max > 0; back_max--) {
-        rows += draw_entry(d->view, list->line[back_max - 1], inner, 0, NULL);
+    int top_max = list->count - (logs && list->count > 0);
+    for (int rows = 0; !logs && top_max > 0; top_max--) {
+        rows += draw_entry(d->view, list->line[top_max - 1], inner, 0, NULL);
         if (rows > inner.rows) break;
     }
-    if (state.back > back_max) state.back = back_max;
+    if (at->top > top_max) at->top = top_max;
 
     if (filtered)
-        text_addf(&position, "/%s  %d of %d", state.filter.text, list->count,
-                  view_log_count(d->view));
-    if (state.back > 0) text_addf(&position, "%s%d newer below", filtered ? "  " : "", state.back);
-    const struct rect rect = draw_sheet(cells, outer, "events", position.at);
-    if (logs) event_list_draw_logs(d, list, state.back, rect, cells);
-    else draw_list(d, list, state.back, rect, cells);
+        text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
+    if (at->top > 0) text_addf(&note, "%s%d newer below", filtered ? "  " : "", at->top);
+    const struct rect rect = draw_sheet(cells, outer, "events", note.at);
+    if (logs) logs_draw_list(d, list, at->top, rect, cells);
+    else draw_list(d, list, at->top, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? "no line contains this; Esc shows all again"
                                : "nothing has happened yet");
-    if (page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == &events_page)
-        line_draw(&state.filter, '/', TYPED_BYTES, layout->message, cells);
-}
-
-size_t events_picked(const struct dashboard *d) {
-    const struct event_list *list = list_of(d->view, state.filter.text);
-    return state.back < list->count ? (size_t)list->line[state.back]->event.seq - 1 : SIZE_MAX;
+    if (is_searched(d, &events_page))
+        line_draw(&at->search, '/', TYPED_BYTES, layout->message, cells);
 }
 
 /* The lowest line. */
 static void speak(const struct dashboard *d, struct text *out) {
-    const struct event_list *list = list_of(d->view, state.filter.text);
-    if (state.back >= list->count) return;
-    text_addf(out, "%s: ", short_time(list->line[state.back]->event.t_us).at);
-    add_line(d->view, list->line[state.back], out);
+    const struct sheet_state *at = sheet_state(d, &events_page);
+    const struct event_list *list = events_matching(d->view, at->search.text);
+    if (at->top >= list->count) return;
+    text_addf(out, "%s: ", short_time(list->line[at->top]->event.t_us).at);
+    add_line(d->view, list->line[at->top], out);
 }
-
-/* ---- keys ------------------------------------------------------------------------------------ */
 
 /* It opens at the events of the picked step, if there is one. */
 static bool open_events(struct dashboard *d) {
-    const struct event_list *list = list_of(d->view, "");
-    line_set(&state.filter, "");
-    state.seen = d->view->notable_count;
-    state.back = 0;
-    for (int i = list->count; i-- > 0;) {
-        if (is_in_picked_step(list->line[i])) state.back = i;
+    seen = d->view->notable_count;
+    for (int i = view_log_count(d->view); i-- > 0;) {
+        if (is_in_picked_step(view_log_at(d->view, i))) sheet_state(d, &events_page)->top = i;
     }
     return true;
 }
 
 static void scroll(struct dashboard *d, int code) {
-    state.back -= key_lines(d, code);
-    if (state.back < 0) state.back = 0;
-}
-
-static void filter_changed(struct dashboard *d) {
-    (void)d;
-    state.back = 0;
-}
-
-static void filter(struct dashboard *d, int code) {
-    (void)code;
-    input_open(d, &search_page, &state.filter, filter_changed);
+    struct sheet_state *at = sheet_state(d, &events_page);
+    at->top = clamp(at->top - key_lines(d, code), 0, INT16_MAX);
 }
 
 static const struct key keys[] = {
-    { "/", filter, "filter", .help = "show only lines that contain a text" },
+    { "/", key_search, "filter", .help = "show only lines that contain a text" },
     { "y", key_page, "log line", .flags = KEY_LOGS },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .also = KEYS_SCROLL_ALSO },

@@ -98,8 +98,25 @@ const struct key input_keys[] = {
 
 /* ---- searching: the sheet below draws the line and what it finds ----------------------------- */
 
+static struct sheet_state *searched;
+
+static void scroll_to_top(struct dashboard *d) {
+    (void)d;
+    searched->top = 0;
+}
+
+void key_search(struct dashboard *d, int code) {
+    (void)code;
+    searched = sheet_state(d, page_on_top(d));
+    input_open(d, &search_page, &searched->search, scroll_to_top);
+}
+
+bool is_searched(const struct dashboard *d, const struct page *page) {
+    return page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == page;
+}
+
 static bool is_on_menu(const struct dashboard *d) {
-    return d->on_top[d->on_top_count - 2] == &menu_page;
+    return is_searched(d, &menu_page);
 }
 
 /* The key goes to the sheet below.  But Enter goes only to a menu; elsewhere it ends the typing. */

@@ -442,38 +442,10 @@ static void write_paragraph(struct pen *w, enum style style, const char *text) {
 }
 
 static void write_legend(const struct dashboard *d, struct pen *w) {
-    enum { RING = 1, PROGRAMS = 2, SYSTEM = 4, SYSTEM_ALL = 8, OTHERS = 2 | 4 | 8 };
-    static const struct {
-        unsigned runs;
-        enum style style;
-        const char *text;
-    } legend[] = {
-        { RING, STYLE_TOKEN_ELECTION, "╌╌▸ candidacy" },
-        { RING, STYLE_TOKEN_LEADER, "──▸ heartbeat" },
-        { PROGRAMS, STYLE_TOKEN_LEADER, "ask──▸ a message, by its type" },
-        { PROGRAMS, STYLE_DIM, "beat──▸ a routine message" },
-        { SYSTEM | SYSTEM_ALL, STYLE_TOKEN_LEADER, "vote──▸ named beside its sender" },
-        { SYSTEM, STYLE_DIM, "routine packets are hidden" },
-        { SYSTEM_ALL, STYLE_DIM, "beat──▸ routine: about one a second" },
-        { RING | OTHERS, STYLE_BAD, "✗ lost" },
-        { RING, STYLE_WARN, "× no effect" },
-        { RING, STYLE_LEADER, "█ lease" },
-        { RING, STYLE_WARN, "░ lease over" },
-        { RING, STYLE_BAR, "┊ promise" },
-        { RING, STYLE_STANDING, "▲ stands" },
-        { RING, STYLE_ELECTED, "◆ asks for votes" },
-        { RING, STYLE_LEADER, "★ leads, renews" },
-        { RING, STYLE_GOOD, "✓ votes" },
-        { RING, STYLE_WARN, "» skips" },
-        { OTHERS, STYLE_ELECTED, "◆┃ candidate" },
-        { OTHERS, STYLE_LEADER, "★█ leads" },
-        { OTHERS, STYLE_FOLLOWER, "● follows, or another term" },
-    };
-    unsigned run = d->view->header.elect.programs ? PROGRAMS : RING;
-    if (d->view->header.elect.system) run = state.acks ? SYSTEM_ALL : SYSTEM;
-    for (size_t i = 0; i < COUNT_OF(legend); i++) {
-        if ((legend[i].runs & run) != 0) pen_write(w, legend[i].style, legend[i].text, 2);
-    }
+    const bool routine = state.acks && d->view->header.elect.system;
+    const char *at = help_section(d, routine ? "space-time with routine packets" : "space-time");
+    for (struct help_line line; help_next_line(&at, &line);)
+        pen_write(w, line.style, line.label, 2);
     write_paragraph(w, STYLE_DIM,
                     "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }

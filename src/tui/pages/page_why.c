@@ -4,59 +4,42 @@
 
 #include "tui/logs/logs_pages.h"
 
-enum { LABEL_COLS = 9, WHY_COLS = 104, HEADING_BYTES = 96 };
+enum { LABEL_COLS = 9, WHY_COLS = 104 };
 
 static struct {
-    struct scroll scroll;
     uint8_t node;
     bool split;       /* the question is why two lead */
     int64_t shown_us; /* when it was asked */
-    bool found;       /* there is an event to ask about, too: ... */
-    size_t number;    /* ... this one of the history */
-    char question[64];
-    char node_heading[HEADING_BYTES], event_heading[HEADING_BYTES];
+    size_t number;    /* of the event to ask about, too; SIZE_MAX: there is none */
+    char question[64], event_heading[96];
     struct why of_node, of_event;
 } state;
 
 static const char none_yet[] = "nothing has happened to this node yet";
 
-/* ---- asking ---------------------------------------------------------------------------------- */
-
 /* The node's status at the moment that is shown, and no event yet. */
 static void ask_status(struct dashboard *d, uint8_t node) {
-    const struct elect_config *elect = &d->view->header.elect;
-    state.node = d->selected = node;
-    state.shown_us = d->now_us;
-    state.found = state.split = false;
-    state.scroll.top = state.of_event.count = 0;
-    why_node(d->view, node, d->now_us, &state.of_node);
-    text_copy(state.event_heading, HEADING_BYTES, playhead_none_before(&d->playhead, none_yet));
-
-    struct text time = text_local(HEADING_BYTES);
-    if (elect->logs) logs_add_time(&d->view->header.logs, d->now_us, 1, &time);
-    else text_add(&time, why_clock(d->now_us));
-    text_format(state.node_heading, HEADING_BYTES, "at %s, when you asked", time.at);
-
     struct text question = text_in(state.question, sizeof state.question);
     const bool leads = state_leads(d->view->state, node, d->now_us);
-    if (elect->logs) text_addf(&question, "what do the logs say?");
-    else if (elect->programs) text_addf(&question, "what does %s say?", node_name(node));
+    state.node = d->selected = node;
+    state.shown_us = d->now_us;
+    state.split = false;
+    state.number = SIZE_MAX;
+    sheet_state(d, &why_page)->top = state.of_event.count = 0;
+    why_node(d->view, node, d->now_us, &state.of_node);
+    text_copy(state.event_heading, sizeof state.event_heading,
+              playhead_none_before(&d->playhead, none_yet));
+    if (d->view->header.elect.programs) text_addf(&question, "what does %s say?", node_name(node));
     else text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
 static void ask_event(struct dashboard *d, size_t number) {
     const struct event event = event_at(d, number);
-    struct text heading = text_in(state.event_heading, HEADING_BYTES);
-    why_look(&d->playhead.history, number, &state.of_event);
-    state.scroll.top = 0;
-    state.found = true;
-    state.number = number;
-    if (d->view->header.elect.logs) {
-        text_addf(&heading, "event %" PRIu64 ", ", event.seq);
-        logs_add_moment(&d->view->header.logs, event.t_us, &heading);
-        return;
-    }
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
+    struct text heading = text_in(state.event_heading, sizeof state.event_heading);
+    why_look(&d->playhead.history, number, &state.of_event);
+    sheet_state(d, &why_page)->top = 0;
+    state.number = number;
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq, why_clock(event.t_us));
     if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).at);
     if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).at);
@@ -86,20 +69,9 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     ask_event(d, at);
 }
 
-/* Log files: about an event, and about its member if it has one. */
-static void ask_logged(struct dashboard *d, size_t number) {
-    const bool found = history_has(&d->playhead.history, number);
-    const uint8_t node = found ? event_at(d, number).node : d->selected;
-    ask_status(d, node < d->view->nodes ? node : d->selected);
-    if (node >= d->view->nodes) state.of_node.count = 0;
-    if (found) ask_event(d, number);
-}
-
 static bool open_why(struct dashboard *d) {
-    const struct elect_config *elect = &d->view->header.elect;
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
-    if (elect->logs) ask_logged(d, logs_pointed_at(d));
-    else if (set_count(leaders) > 1 && !elect->programs) ask_split(d, leaders);
+    if (set_count(leaders) > 1 && !d->view->header.elect.programs) ask_split(d, leaders);
     /* why a dead node does not lead is obvious; the question is why its successor does */
     else if (set_count(leaders) == 1 && !selected_node(d)->live) ask_node(d, set_first(leaders));
     else ask_node(d, d->selected);
@@ -111,7 +83,7 @@ static void write_link(const struct dashboard *d, struct text *out) {
     const bool earlier = state.shown_us != d->now_us;
     if (earlier) actions_add(out, text_temp("back %s", actions_time(state.shown_us).at));
     actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
-    if (state.found) actions_add_event(d, state.number, out);
+    actions_add_event(d, state.number, out);
     if (earlier) actions_add_now(d, out);
 }
 
@@ -127,73 +99,54 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     return true;
 }
 
-/* ---- drawing --------------------------------------------------------------------------------- */
-
-/* heading: may be NULL */
-static void add_answer(struct sheet *sheet, const char *heading, const struct why *why,
-                       bool ascii) {
+void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *heading,
+                   const struct why *why) {
     static const enum style styles[WHY_IS_COUNT] = {
         [WHY_IS_HELD] = STYLE_GOOD,    [WHY_IS_FAILED] = STYLE_BAD, [WHY_IS_BROKEN] = STYLE_BAD,
         [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
         [WHY_IS_WHAT_IF] = STYLE_WARN, [WHY_IS_SO] = STYLE_DIM,     [WHY_IS_SOURCE] = STYLE_DIM,
     };
-    if (heading != NULL) sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, heading);
-    for (int i = 0; i < why->count; i++) {
-        const struct why_line *line = &why->line[i];
+    if (heading != NULL) sheet_line(sheet, STYLE_DIM, heading);
+    for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
         const char *label = why_kind_label(line->kind);
-        if (!ascii && line->kind == WHY_IS_HELD) label = "✓";
-        if (!ascii && line->kind == WHY_IS_FAILED) label = "✗";
-        if (line->label != NULL) label = line->label;
-        if (line->kind == WHY_IS_SAYS) sheet_add(sheet, STYLE_TITLE, NULL, STYLE_TITLE, line->text);
-        else
-            sheet_add(sheet, line->label != NULL ? STYLE_DIM : styles[line->kind], label,
-                      STYLE_PLAIN, line->text);
+        if (!d->ascii && line->kind == WHY_IS_HELD) label = "✓";
+        if (!d->ascii && line->kind == WHY_IS_FAILED) label = "✗";
+        if (line->kind == WHY_IS_SAYS) sheet_line(sheet, STYLE_TITLE, line->text);
+        else if (line->label != NULL)
+            sheet_add(sheet, STYLE_DIM, line->label, STYLE_PLAIN, line->text);
+        else sheet_add(sheet, styles[line->kind], label, STYLE_PLAIN, line->text);
     }
 }
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
-    if (d->view->header.elect.logs) { /* the event comes first: its line is what was asked for */
-        add_answer(sheet, NULL, &state.of_event, d->ascii);
-        sheet_add(sheet, STYLE_DIM, NULL, STYLE_DIM, state.event_heading);
-        if (state.of_node.count == 0) return;
-        sheet->row++;
-        add_answer(sheet, state.node_heading, &state.of_node, d->ascii);
-        return;
-    }
-    add_answer(sheet, state.node_heading, &state.of_node, d->ascii);
+    sheet->title = state.question;
+    sheet_add_why(d, sheet, text_temp("at %s, when you asked", why_clock(state.shown_us)),
+                  &state.of_node);
     sheet->row++;
-    add_answer(sheet, state.event_heading, &state.of_event, d->ascii);
+    sheet_add_why(d, sheet, state.event_heading, &state.of_event);
 }
 
-static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+void why_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct sheet sheet = { .outer = layout->body, .margin = 1, .label_cols = LABEL_COLS };
-    const bool floats = sheet.outer.cols > WHY_COLS + 8;
-    if (sheet.outer.rows < 3) return;
-    if (floats) sheet.outer = draw_narrowed(sheet.outer, WHY_COLS);
-    fill(d, &sheet);
-    if (floats && sheet.outer.rows > sheet.row + 2) sheet.outer.rows = sheet.row + 2;
-    sheet_frame(&sheet, cells, &state.scroll, state.question, NULL);
-    fill(d, &sheet);
+    sheet.shrinks = cells->cols > WHY_COLS + 8;
+    if (sheet.shrinks) sheet.outer = draw_narrowed(sheet.outer, WHY_COLS);
+    if (sheet.outer.rows >= 3)
+        sheet_draw(d, d->view->header.elect.logs ? &logs_why_page : &why_page, &sheet);
 }
-
-/* ---- keys ------------------------------------------------------------------------------------ */
 
 /* False: there is none, and the answer says so. */
 static bool has_event(struct dashboard *d) {
-    if (state.found && history_has(&d->playhead.history, state.number)) return true;
-    return refuse_earlier(d, none_yet);
+    return history_has(&d->playhead.history, state.number) || refuse_earlier(d, none_yet);
 }
 
 static void other_event(struct dashboard *d, int code) {
     const struct history *history = &d->playhead.history;
-    const bool forward = code == CODE_RIGHT || code == '.', logs = d->view->header.elect.logs;
+    const bool forward = code == CODE_RIGHT || code == '.';
     const enum why_steps steps = code == ',' || code == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
     if (!has_event(d)) return;
-    const size_t found = why_find(history, state.number + forward, history->count,
-                                  logs ? NODE_NONE : state.node, forward, steps);
-    if (found < history->count && logs) ask_logged(d, found);
-    else if (found < history->count) ask_event(d, found);
-    else if (logs) answer_refuse(d, forward ? "nothing later" : "nothing earlier");
+    const size_t found =
+        why_find(history, state.number + forward, history->count, state.node, forward, steps);
+    if (found < history->count) ask_event(d, found);
     else if (forward) answer_refuse(d, "nothing later happened to this node");
     else refuse_earlier(d, "nothing earlier happened to this node");
 }
@@ -225,11 +178,10 @@ const struct page why_page = {
     .key = { "y", key_page, "why?", "why did this happen, and why does this node not lead?",
              .rank = 2 },
     .keys = keys,
-    .draw = draw,
+    .fill = fill,
+    .draw = why_draw,
     .open = open_why,
     .write_link = write_link,
     .read_link = read_link,
     .link_words = (const char *const[]){ "why", NULL },
-    .event = &state.number,
-    .scroll = &state.scroll,
 };

@@ -1,48 +1,37 @@
 /* tui/pages/pages.h - what a page of the dashboard is, and the list of all pages.
  *
- * To add a page, write pages/page_NAME.c and add one line to PAGES below.  The footer, the help,
- * `list keys`, the man page, --view, links and the browser's buttons follow from that.  This is a
- * whole page; it lists every kill so far:
+ * To add a page, write pages/page_NAME.c and add X(NAME_page) to PAGES below; `make` finds the
+ * file. The footer, the help, the man page, --view and links follow from that (`make golden`
+ * updates the tests that show them).  This is a whole page.  v opens it, Up and Down scroll it, Esc
+ * closes it:
  *
  *     #include "tui/pages/pages.h"
  *
- *     static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
- *         const struct history *history = &d->playhead.history;
- *         const struct rect rect =
- *             draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "kills", "");
+ *     static void fill(const struct dashboard *d, struct sheet *sheet) {
  *         struct event event;
- *         size_t at = history_find(history, HISTORY_TURNS, history->first, true, &event);
- *         for (int row = 0; at < shown_events(d) && row < rect.rows;) {
- *             if (event.kind == EVENT_STOP)
- *                 cells_text(cells, rect, row++, 1, STYLE_PLAIN,
- *                     text_temp("%s at %s", node_name(event.node), short_time(event.t_us).at));
- *             at = history_find(history, HISTORY_TURNS, at + 1, true, &event);
+ *         sheet_line(sheet, STYLE_TITLE, text_temp("now: %s", short_time(d->now_us).at));
+ *         for (size_t at = 0; next_event(d, &at, &event);) {
+ *             if (event.kind != EVENT_ROLE || event.role != ROLE_LEADER) continue;
+ *             sheet_add(sheet, STYLE_DIM, short_time(event.t_us).at, STYLE_LEADER,
+ *                       text_temp("%s wins term %u", node_name(event.node), event.term));
  *         }
  *     }
  *
- *     const struct page kills_page = {
- *         .name = "kills",
- *         .title = "Kills",
- *         .key = { "v", key_page, "kills", "every kill so far", .rank = 6 },
- *         .draw = draw,
+ *     const struct page winners_page = {
+ *         .name = "winners",
+ *         .title = "Winners",
+ *         .kind = PAGE_SHEET,
+ *         .key = { "v", key_page, "winners", "who has won each term", .rank = 6 },
+ *         .fill = fill,
  *     };
  *
- * What a page can show (times are microseconds of cluster time, from 0):
- * - d->now_us is the time on the screen, which may be in the past.
- * - d->view->state is the cluster at that time: node[i].term, .role, .live for i < d->view->nodes.
- * - The history has all events by number; those from shown_events(d) on are still to come.
- *   history_find() skips routine messages cheaply.  An event has kind, t_us, node and term; a node
- *   wins a term with EVENT_ROLE and role ROLE_LEADER.  (More: events in trace.h, history in run.h.)
- * - history_view(history, &cache, history_until(history, t_us))->state is the cluster at any time.
- *   The cache is a static struct moment; ask in order of time.
- *
- * How it draws (tui/draw/draw.h): cells_text() and cells_put() take a rectangle, to which they
- * clip, and a row and a column within it.  Styles are meanings: STYLE_DIM, STYLE_LEADER, STYLE_BAD.
- * The body may be as small as 30 columns and 2 rows.  For lines that scroll, see struct sheet
- * below.
- *
- * `ringleader list keys` shows which keys are taken.  The end of page_beliefs.c shows how a page
- * gets keys and state of its own.
+ * - Free keys are f g l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui_keys` reports a clash.
+ * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
+ *   says that the node's role or term has changed; EVENTS in include/trace.h has the other kinds.
+ * - d->now_us is the time on the screen, which may be in the past.  At that time, node i below
+ *   d->view->nodes has d->view->state->node[i].term, .role and .live.
+ * - Styles are meanings: STYLE_PLAIN, _DIM, _TITLE, _LEADER, _FOLLOWER, _GOOD, _WARN and _BAD.
+ * - For more than lines of text, give the page `draw` in place of `fill`, as page_beliefs.c does.
  */
 #ifndef TUI_PAGES_PAGES_H
 #define TUI_PAGES_PAGES_H
@@ -122,21 +111,19 @@ enum page_kind {
     PAGE_INPUT,  /* a dialog in which text is typed; see input_open() */
 };
 
-enum { SCROLL_NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */
-struct scroll {
-    int top, top_max; /* the first line that is shown */
-};
-
+struct sheet;
 typedef void page_function(struct dashboard *d, const struct layout *layout, struct cells *cells);
 
-/* Only title and draw are required. */
+/* Only the title, and `fill` or `draw`, are required. */
 struct page {
     const char *name;  /* for --view and links */
     const char *title; /* of its keys in the help */
     enum page_kind kind;
     struct key key;         /* opens it from any full page; its function is key_page */
     const struct key *keys; /* its own keys; they take precedence over shared ones */
-    page_function *draw;    /* into layout->body, for every frame */
+    /* Adds the lines of a PAGE_SHEET that scrolls.  It is called twice for every frame. */
+    void (*fill)(const struct dashboard *d, struct sheet *sheet);
+    page_function *draw; /* for every frame; a sheet without it is drawn in the usual place */
     /* Its key was pressed.  False: do not open it; the answer says why. */
     bool (*open)(struct dashboard *d);
     void (*close)(void); /* a sheet or dialog is taken away */
@@ -149,9 +136,9 @@ struct page {
     void (*write_link)(const struct dashboard *d, struct text *out);
     bool (*read_link)(struct dashboard *d, const char *word, struct reader *in);
     const char *const *link_words;
-    size_t *event;         /* an event number in its state; corrected when log files are reread */
-    struct scroll *scroll; /* if set, the usual keys scroll it */
-    void *state;           /* private to its file; zeroed when a run begins */
+    size_t *event; /* an event number in its state; corrected when log files are reread */
+
+    void *state; /* private to its file; zeroed when a run begins */
     size_t state_bytes;
 };
 
@@ -181,33 +168,55 @@ key_function key_page;
 /* Draws everything into d->cells, at d->rows x d->cols; any size from 1x1 works. */
 void screen_draw(struct dashboard *d);
 
-/* ==== Sheets of wrapped, scrolling text (screen.c)
- *
- * Add the text twice: once to count its lines, and again after sheet_frame() to draw them. */
+/* Walks over the events up to the time that is shown, but not over messages and renewals of leases.
+ * Begin with *at = 0.  False: there are no more.  (run.h has other ways to search the history.) */
+static inline bool next_event(const struct dashboard *d, size_t *at, struct event *out) {
+    *at = history_find(&d->playhead.history, HISTORY_TURNS, *at, true, out) + 1;
+    return *at <= shown_events(d);
+}
+
+/* ==== Sheets of wrapped, scrolling text (screen.c) */
+
+enum { SHEET_COLS = 110 }; /* the usual width, if there is room */
 
 struct sheet {
+    const char *title;
     struct rect outer;      /* with its frame */
     int margin, label_cols; /* columns left of the labels, and for them */
+    bool shrinks;           /* it is no higher than its lines need */
+    bool follows;           /* it shows its end until it is scrolled up */
     const char *highlight;  /* text to mark wherever it occurs; NULL: none */
-    int row;                /* of the next line; after counting, the number of lines */
-    struct rect inner;      /* set by sheet_frame(), as is ... */
-    struct cells *cells;    /* ... this; NULL while counting */
+    struct short_text note; /* for the upper right corner; "": which lines are shown */
+    int row;                /* of the next line; add 1 for an empty line */
+    struct rect inner;      /* set by sheet_draw(), as is ... */
+    struct cells *cells;    /* ... this; NULL while the lines are only counted */
 };
 
-/* label NULL: the text takes the whole width. */
+/* A text behind a label, or across the whole width. */
 void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
                const char *text);
-/* note: for the upper right corner; NULL: which lines are shown. */
-void sheet_frame(struct sheet *self, struct cells *cells, struct scroll *scroll, const char *title,
-                 const char *note);
+static inline void sheet_line(struct sheet *self, enum style style, const char *text) {
+    sheet_add(self, style, NULL, style, text);
+}
+/* For a page that places its sheet itself: draws the frame, and the lines of its `fill`. */
+void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self);
+
+/* What is kept for every sheet until it is closed. */
+struct sheet_state {
+    int top, top_max; /* the first line that is shown */
+    struct line {
+        char text[TYPED_BYTES]; /* ASCII */
+        int length, cursor;
+    } search;
+};
+struct sheet_state *sheet_state(const struct dashboard *d, const struct page *page);
 
 /* ==== Typing a line (page_search.c) */
 
-struct line {
-    char text[TYPED_BYTES]; /* ASCII */
-    int length, cursor;
-};
-
+/* Edits the `search` of the sheet on top. */
+key_function key_search;
+/* Is this sheet right below the search dialog? */
+bool is_searched(const struct dashboard *d, const struct page *page);
 /* Opens a PAGE_INPUT that edits this line; `changed` is called after each edit. */
 void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d));
@@ -273,6 +282,8 @@ page_function title_draw, status_draw, lesson_pane_draw, notes_draw, timeline_dr
 /* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
 bool lesson_say_request(const struct dashboard *d, const struct player_page *page,
                         struct text *out);
+/* When a column of the timeline begins; for the one after the last, its end. */
+int64_t timeline_us(int col);
 /* Goes to the mark in this column of the timeline, or to its time. */
 void timeline_go(struct dashboard *d, uint32_t column);
 
@@ -293,29 +304,26 @@ int story_step_in_row(const struct story *story, int picked, int rows, int row);
 /* The node in whose column the cursor of the beliefs is. */
 uint8_t beliefs_cursor(void);
 
-/* Lines of a view's log, newest first. */
+/* The newest events, one a line. */
+void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
+                 struct cells *cells);
+/* The lines of a view's log that match the filter, newest first; valid until the next call. */
 struct event_list {
     const struct view *view;
     int count;
     const struct view_line *line[VIEW_NOTABLE_MAX];
 };
-void event_list_draw_logs(const struct dashboard *d, const struct event_list *list, int cursor,
-                          struct rect rect, struct cells *cells);
-/* The newest events, one a line. */
-void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
-                 struct cells *cells);
-/* Number in the history of the event under the list's cursor; SIZE_MAX: none. */
-size_t events_picked(const struct dashboard *d);
+const struct event_list *events_matching(const struct view *view, const char *filter);
+
+/* Adds an answer below a heading, which may be NULL. */
+void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *heading,
+                   const struct why *why);
+page_function why_draw;
 
 /* The last line that the node's program wrote to stderr; "" if there is none. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
-/* A sheet with the end of a file, which it follows unless it is scrolled up. */
-struct tail {
-    const char *title, *path, *status, *if_empty; /* if_empty may be NULL */
-    bool failed;                                  /* the status is an error */
-    struct scroll *scroll;
-};
-void tail_draw(const struct tail *self, const struct layout *layout, struct cells *cells);
+/* Fills a sheet with the end of a file, above a row of status.  False: the file is empty. */
+bool tail_add(struct sheet *sheet, const char *path, enum style style, const char *status);
 /* `:exec NODE COMMAND`.  False: the answer says what is wrong with the line. */
 bool exec_command(struct dashboard *d, const char *line);
 
@@ -363,4 +371,13 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement);
 
 /* Opens the help with only the lines that contain `search`.  Returns true. */
 bool help_open(struct dashboard *d, const char *search);
+/* A line of assets/dashboard-help.txt. */
+enum { HELP_TEXT_BYTES = 128 };
+struct help_line {
+    enum style style;
+    char label[HELP_TEXT_BYTES], text[HELP_TEXT_BYTES], more[HELP_TEXT_BYTES];
+};
+/* Where the section of this name for d's kind of run begins.  False: *at is at its end. */
+const char *help_section(const struct dashboard *d, const char *name);
+bool help_next_line(const char **at, struct help_line *out);
 #endif

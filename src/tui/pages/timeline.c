@@ -1,6 +1,6 @@
 /* The whole run as one line: marks, the playhead, and what lies ahead.
  * Times on the line are folded ones: in logs, long quiet periods are shortened. */
-#include "tui/pages/pages.h"
+#include "tui/logs/logs_pages.h"
 
 enum { LABEL_COLS = 9 };
 
@@ -10,8 +10,7 @@ static struct {
     int64_t span_us;
 } line;
 
-/* Where a column begins; for the one after the last, the end of the line. */
-static int64_t column_us(int col) {
+int64_t timeline_us(int col) {
     return line.span_us / line.rect.cols * col +
            line.span_us % line.rect.cols * col / line.rect.cols;
 }
@@ -24,20 +23,6 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     for (size_t i = 0; span_us < time_max(end_us, 1); i++)
         span_us = i < COUNT_OF(steps_s) ? steps_s[i] * US_PER_S : 2 * span_us;
     return span_us;
-}
-
-/* "//3 d//": the length of each fold, if it fits. */
-static void label_folds(const struct folds *folds, struct cells *cells) {
-    for (int col = 0, from = 0; folds->count > 0 && col <= line.rect.cols; col++) {
-        if (cells_at(cells, line.rect, 0, col) == '/') continue;
-        const struct fold *fold = folds_within(folds, column_us(from), column_us(col));
-        if (col > from && fold != NULL) {
-            const struct short_text length = words_duration(fold->to_us - fold->from_us);
-            const int first = from + (col - from - text_columns(length.at)) / 2;
-            if (first > from) cells_text(cells, line.rect, 0, first, STYLE_DIM, length.at);
-        }
-        from = col + 1;
-    }
 }
 
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -60,7 +45,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     line.rect = rect;
     line.span_us = span_for(d, end_us);
     for (int col = 0; col < rect.cols; col++) {
-        const int64_t from_us = column_us(col), to_us = column_us(col + 1);
+        const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
         const enum mark mark =
             marks_find(&d->playhead.marks, from_us, to_us + (col == rect.cols - 1));
         if (to_us <= first_us) cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
@@ -72,11 +57,11 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         else cells_put(cells, rect, 0, col, from_us < end_us ? U'╌' : ' ', STYLE_BAR_EMPTY);
         if (from_us <= now_us) playhead = col;
     }
-    label_folds(folds, cells);
+    logs_label_folds(folds, rect, cells);
     if (forgotten > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
     if (d->playhead.past) cells_mark(cells, rect, 0, playhead, 1, true);
-    for (int col = 0; col < rect.cols && column_us(col) <= end_us; col++)
+    for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
 
@@ -88,9 +73,9 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 }
 
 void timeline_go(struct dashboard *d, uint32_t column) {
-    const int64_t to_us = column_us((int)column + 1);
+    const int64_t to_us = timeline_us((int)column + 1);
     d->playhead.playing = false;
-    playhead_to_mark(&d->playhead, column_us((int)column), to_us);
+    playhead_to_mark(&d->playhead, timeline_us((int)column), to_us);
     say_forgotten(d, folds_real_us(&d->playhead.folds, to_us) - 1);
     show_moment(d);
 }

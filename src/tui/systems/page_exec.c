@@ -2,27 +2,20 @@
 #include "tui/pages/pages.h"
 
 static struct {
-    struct scroll scroll;
     struct exec_job *job; /* owned; it lasts as long as the sheet is open */
     int status;           /* negative while it runs */
-    char line[TYPED_BYTES];
+    char title[48];
 } state;
 
-static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
-    char title[48];
     (void)d;
     if (state.status < 0) state.status = exec_job_status(state.job);
     exec_job_output(state.job, &path);
-    const struct tail tail = {
-        .title = text_format(title, sizeof title, "exec %s", state.line),
-        .path = path.at,
-        .status =
-            state.status < 0 ? "running; Esc stops it" : text_temp("exit status %d", state.status),
-        .failed = state.status > 0,
-        .scroll = &state.scroll,
-    };
-    tail_draw(&tail, layout, cells);
+    sheet->title = state.title;
+    tail_add(sheet, path.at, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
+             state.status < 0 ? "running; Esc stops it"
+                              : text_temp("exit status %d", state.status));
 }
 
 static void stop(void) {
@@ -33,9 +26,8 @@ static const struct page exec_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
     .key = { .label = "o", .press = key_close },
-    .draw = draw,
+    .fill = fill,
     .close = stop,
-    .scroll = &state.scroll,
 };
 
 bool exec_command(struct dashboard *d, const char *line) {
@@ -57,7 +49,7 @@ bool exec_command(struct dashboard *d, const char *line) {
     } else if (!named || *command == '\0') {
         return answer_refuse(d, "expected a node and a command: exec B redis-cli role");
     } else {
-        text_copy(state.line, sizeof state.line, line);
+        text_format(state.title, sizeof state.title, "exec %s", line);
         state.status = -1;
         state.job = exec_job_open(node, command, &info);
         if (state.job != NULL) page_open(d, &exec_page);
