@@ -1,349 +1,352 @@
-/* Steps of one node as short texts, for tables of rules.  Times in milliseconds.
+/* One node of the election, step by step.  A story gives its state, and then inputs:
  *
- * State:   F t1 vA p300 s- f       follower (E elected, L leader), term 1, signed for A,
- *                                  promise until 300, stood never, f: follows `v`
- *          E t1 vA p300 s0 e0 b100 elected at 0, next heartbeat at 100
- *          L t1 vA p300 s0 e0 b100 l200/1   lease until 200 with fencing token 1
- *          aAB                      A and B have signed its last token
- *          r                        it has resigned
- *          x1                       a hop was given up since the last answer in time; x2: and the
- *                                   wait for an answer has been doubled, x3: twice, …
- *          wLA>B@10                 waits until 10 for B to answer for A's LEADER (E: ELECTION,
- *                                   R: RELEASE)
- * Effects: persist t1 vA · send B ELECTION A {A} h1 · send B LEADER A t1 s0 n0 {A} h1 ·
- *          send B RELEASE A t1 h1 · release vA t1 · send B HOPACK A h7 · send B ELECTION A {A}
- * direct · stand t0 · role elected t1 r2 (rule 2) · sign vA t1 p300 · lease t1 l200 {AB} · follow A
- * t1 · skip B · drop ELECTION A not-free
+ *     B follower, term 4, voted C, promise 10
+ *     10 A's candidacy => pass to C, votes AB | tried 10
+ *
+ * A state is a node, its role, and any of
+ *     term N, voted X, follows, promise T   its vote, and until when it is bound by it
+ *     tried T                               when it last campaigned, or gave way to a better node
+ *     since T, beat T, lease T, token N     when it was elected; its next heartbeat; its lease
+ *     answers XY                            who has answered its last message so far
+ *     resigned, backoff N                   it has handed over; its time-out was doubled N times
+ * By default a follower has none of them.  An elected node has term 1, promise 300, tried 0,
+ * since 0 and beat 100, and a leader also has lease 200.
+ *
+ * An input is a time and then nothing, `restart`, `resign`, `ack N` (for its N-th hop, `took T`) or
+ * a message with any of `from X`, `direct`, `term N`, `sent T`, `votes XY` and `need N`.  By
+ * default a message comes from the node before, with term 1, sent 0 and the vote of its origin.
+ * `absent XY`, `members XY` and `granted N` give the active list for this step.
+ *
+ * The output is the effects and, after `|`, all other changes of the state.  Of a message that is
+ * sent it shows only what differs from the one that came, or from a new one of this node.
+ * Acknowledgements and hop numbers are not shown, but checked at every step.
+ *
+ * `deadline` and `waiting` are questions.  `without RULE` repeats the last step with a broken rule.
  */
-#ifndef TESTS_ELECTION_RIG_H
-#define TESTS_ELECTION_RIG_H
+#ifndef UNIT_ELECTION_RIG_H
+#define UNIT_ELECTION_RIG_H
 
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
+#include "notation.h"
 
-#include "election.h"
+static struct elect_config config;
+static struct elect node;
+static struct effects effects; /* of the last step */
+static struct rule_set tried_without;
 
-#define MS(ms) ((ms)*US_PER_MS)
-
-/* d 1, TH 10, H 100, L 200, P 300, E 50, D 2: round, and in PROTOCOL's order. */
-static inline struct elect_config rig_config(uint8_t nodes, enum quorum_policy policy) {
-    struct elect_config config = { .policy = policy };
-    uint8_t order[NODES_MAX];
-    for (uint8_t i = 0; i < nodes; i++) order[i] = i;
-    elect_ring(&config, order, nodes);
-    config.timers = (struct timers){ .hop_us = MS(1),
-                                     .hop_timeout_us = MS(10),
-                                     .heartbeat_us = MS(100),
-                                     .lease_us = MS(200),
-                                     .promise_us = MS(300),
-                                     .stand_us = MS(50),
-                                     .stagger_us = MS(2),
-                                     .ring_us = MS(30),
+static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
+    config = config_of(nodes, policy, (struct timers){ 0 });
+    config.timers = (struct timers){ .hop_us = MS(1),          /* d */
+                                     .hop_timeout_us = MS(10), /* TH */
+                                     .heartbeat_us = MS(100),  /* H */
+                                     .lease_us = MS(200),      /* L */
+                                     .promise_us = MS(300),    /* P */
+                                     .stand_us = MS(50),       /* E */
+                                     .stagger_us = MS(2),      /* D */
+                                     .ring_us = MS(30),        /* R */
                                      .duty_us = MS(100) };
-    return config;
 }
 
-static inline uint8_t rig_node(char letter) {
-    return letter == '-' ? NODE_NONE : (uint8_t)(letter - 'A');
-}
+/* ---- reading ---- */
 
-static inline struct node_set rig_set(const char *letters) {
-    struct node_set set = SET_EMPTY;
-    for (; *letters != '\0'; letters++) set = set_with(set, rig_node(*letters));
-    return set;
-}
-
-/* ---- state from text -------------------------------------------------------------- */
-
-static inline void rig_word(struct elect *out, const char *word) {
-    const char *value = word + 1;
-    const long number = strtol(value, NULL, 10);
-    switch (word[0]) {
-    case 'F': out->role = ROLE_FOLLOWER; break;
-    case 'E': out->role = ROLE_ELECTED; break;
-    case 'L': out->role = ROLE_LEADER; break;
-    case 't': out->stable.term = (uint32_t)strtoul(value, NULL, 10); break;
-    case 'v': out->stable.voted = rig_node(value[0]); break;
-    case 'p': out->promise_us = MS(number); break;
-    case 's': out->stood_us = value[0] == '-' ? TIME_PAST : MS(number); break;
-    case 'e': out->elected_at_us = MS(number); break;
-    case 'b': out->beat_us = MS(number); break;
-    case 'f': out->follows = true; break;
-    case 'r': out->resigned = true; break;
-    case 'a': out->answers = rig_set(value); break;
-    case 'x': out->backoff = (uint8_t)number; break;
-    case 'l':
-        out->lease_us = MS(number);
-        out->lease_term = (uint32_t)strtoul(strchr(value, '/') + 1, NULL, 10);
-        break;
-    default: abort();
+static inline void given(const char *text) {
+    char *line = text_temp("%s", text);
+    memset(&node, 0, sizeof node);
+    node.me = node_of(next_word(&line));
+    const char *word = next_word(&line);
+    while (!text_equal(word, role_names[node.role])) REQUIRE(++node.role < ROLE_COUNT);
+    node.stable.voted = NODE_NONE;
+    node.stood_us = node.lease_us = node.elected_at_us = node.beat_us = TIME_PAST;
+    if (node.role != ROLE_FOLLOWER) {
+        node.stable = (struct stable){ 1, node.me };
+        node.promise_us = MS(300);
+        node.stood_us = node.elected_at_us = 0;
+        node.beat_us = MS(100);
     }
-}
-
-static inline struct elect rig_state(char me, const char *words) {
-    char copy[128], *rest = copy;
-    struct elect self;
-    memset(&self, 0, sizeof self);
-    self.me = rig_node(me);
-    self.stable.voted = NODE_NONE;
-    self.stood_us = self.lease_us = self.elected_at_us = self.beat_us = TIME_PAST;
-    snprintf(copy, sizeof copy, "%s", words);
-    for (char *word = strtok_r(rest, " ", &rest); word != NULL; word = strtok_r(rest, " ", &rest)) {
-        rig_word(&self, word);
+    if (node.role == ROLE_LEADER) node.lease_us = MS(200);
+    while (*(word = next_word(&line)) != '\0') {
+        if (text_equal(word, "term")) node.stable.term = next_number(&line);
+        else if (text_equal(word, "voted")) node.stable.voted = node_of(next_word(&line));
+        else if (text_equal(word, "follows")) node.follows = true;
+        else if (text_equal(word, "promise")) node.promise_us = next_time(&line);
+        else if (text_equal(word, "tried")) node.stood_us = next_time(&line);
+        else if (text_equal(word, "since")) node.elected_at_us = next_time(&line);
+        else if (text_equal(word, "beat")) node.beat_us = next_time(&line);
+        else if (text_equal(word, "lease")) node.lease_us = next_time(&line);
+        else if (text_equal(word, "token")) node.lease_term = next_number(&line);
+        else if (text_equal(word, "answers")) node.answers = nodes_of(next_word(&line));
+        else if (text_equal(word, "resigned")) node.resigned = true;
+        else if (text_equal(word, "backoff")) node.backoff = (uint8_t)next_number(&line);
+        else fail_msg("`%s` in `%s`", word, text);
     }
-    return self;
+    if (node.role == ROLE_LEADER && node.lease_term == 0) node.lease_term = node.stable.term;
 }
 
-/* ---- and to text -------------------------------------------------------------------- */
-
-static inline char rig_letter(uint8_t node) {
-    return node < NODES_MAX ? node_letter(node) : '-';
+static inline struct message new_message(enum message_kind kind, uint8_t origin, uint32_t term,
+                                         int64_t sent_us) {
+    return (struct message){ .kind = kind,
+                             .origin = origin,
+                             .signatures = kind == MESSAGE_RELEASE ? SET_EMPTY : set_of(origin),
+                             .term = kind == MESSAGE_ELECTION ? 0 : term,
+                             .sent_us = kind == MESSAGE_LEADER ? sent_us : 0 };
 }
 
-/* A time in ms; with its microseconds when they are not 0. */
-static inline void rig_add_time(struct text *out, const char *key, int64_t us) {
-    text_add(out, key);
-    if (us == TIME_PAST) {
-        text_add(out, "-");
-        return;
+static inline struct input input_of(const char *text) {
+    char *line = text_temp("%s", text);
+    struct input input = { .kind = INPUT_TIME,
+                           .now_us = next_time(&line),
+                           .roster = { .members = set_all(config.nodes), .version = 1 } };
+    struct message *message = &input.message;
+    for (const char *word; *(word = next_word(&line)) != '\0';) {
+        if (text_equal(word + 1, "'s")) {
+            input.kind = INPUT_MESSAGE;
+            *message = new_message(message_by_word(next_word(&line)), node_of(word), 1, 0);
+            message->hop = 7;
+            message->tried_us = MS(1234); /* on the sender's clock */
+            while (config.next[message->from] != node.me) message->from++;
+        } else if (text_equal(word, "ack")) {
+            input.kind = INPUT_MESSAGE;
+            *message = (struct message){ .kind = MESSAGE_HOPACK,
+                                         .from = config.next[node.me],
+                                         .hop = next_number(&line),
+                                         .tried_us = input.now_us };
+        } else if (text_equal(word, "resign")) input.kind = INPUT_RESIGN;
+        else if (text_equal(word, "from")) message->from = node_of(next_word(&line));
+        else if (text_equal(word, "direct")) message->direct = true;
+        else if (text_equal(word, "term")) message->term = next_number(&line);
+        else if (text_equal(word, "sent")) message->sent_us = next_time(&line);
+        else if (text_equal(word, "votes")) message->signatures = nodes_of(next_word(&line));
+        else if (text_equal(word, "need")) message->need = next_number(&line);
+        else if (text_equal(word, "hop")) message->hop = next_number(&line);
+        else if (text_equal(word, "took")) message->tried_us -= next_time(&line);
+        else if (text_equal(word, "absent")) input.roster.absent = nodes_of(next_word(&line));
+        else if (text_equal(word, "members")) input.roster.members = nodes_of(next_word(&line));
+        else if (text_equal(word, "granted")) input.roster.granted = next_number(&line);
+        else fail_msg("`%s` in `%s`", word, text);
     }
-    text_add_int(out, us / US_PER_MS);
-    if (us % US_PER_MS != 0) {
-        text_add(out, "+");
-        text_add_int(out, us % US_PER_MS);
-        text_add(out, "us");
-    }
+    if (message->direct) message->hop = 0;
+    input.roster.members = set_minus(input.roster.members, input.roster.absent);
+    return input;
 }
 
-static inline void rig_add_uint(struct text *out, const char *key, uint64_t value) {
-    text_add(out, key);
-    text_add_uint(out, value);
+/* ---- showing ---- */
+
+static inline struct short_text term_of(uint32_t term) {
+    return term == UINT32_MAX ? short_format("max") : short_format("%u", term);
 }
 
-static inline void rig_add_node(struct text *out, const char *key, uint8_t node) {
-    text_add(out, key);
-    text_add_char(out, rig_letter(node));
+static inline struct short_text name_of(const struct message *message) {
+    return short_format("%s's %s", node_name(message->origin), message_table[message->kind].words);
 }
 
-static inline const char *rig_say_state(const struct elect *self) {
-    static char buffer[512];
-    struct text out = text_in(buffer, sizeof buffer);
-    text_add_char(&out, "FEL"[self->role]);
-    rig_add_uint(&out, " t", self->stable.term);
-    rig_add_node(&out, " v", self->stable.voted);
-    rig_add_time(&out, " p", self->promise_us);
-    rig_add_time(&out, " s", self->stood_us);
-    if (self->follows) text_add(&out, " f");
-    if (self->resigned) text_add(&out, " r");
-    if (self->elected_at_us != TIME_PAST) rig_add_time(&out, " e", self->elected_at_us);
-    if (self->beat_us != TIME_PAST) rig_add_time(&out, " b", self->beat_us);
-    if (self->lease_us != TIME_PAST) {
-        rig_add_time(&out, " l", self->lease_us);
-        rig_add_uint(&out, "/", self->lease_term);
-    }
-    if (!set_is_empty(self->answers)) {
-        text_add(&out, " a");
-        text_add_set(&out, self->answers, NULL);
-    }
-    if (self->backoff > 0) rig_add_uint(&out, " x", self->backoff);
-    for (int i = 0; i < self->waiting_count; i++) {
-        const struct waiting *w = &self->waiting[i];
-        text_add(&out, " w");
-        text_add_char(&out, message_table[w->message.kind].name[0]);
-        text_add_char(&out, rig_letter(w->message.origin));
-        rig_add_node(&out, ">", w->to);
-        rig_add_time(&out, "@", w->deadline_us);
-    }
-    return buffer;
+static inline void show_differences(struct text *out, const struct message *sent,
+                                    const struct message *usual) {
+    assert_int_equal(sent->kind, usual->kind);
+    assert_int_equal(sent->origin, usual->origin);
+    if (sent->term != usual->term) text_addf(out, ", term %s", term_of(sent->term).at);
+    if (sent->sent_us != usual->sent_us) text_addf(out, ", sent %s", ms_of(sent->sent_us).at);
+    if (sent->need != usual->need) text_addf(out, ", need %s", term_of(sent->need).at);
+    if (set_equal(sent->signatures, usual->signatures)) return;
+    text_addf(out, ", votes %s", letters(sent->signatures).at);
 }
 
-static inline void rig_add_set(struct text *out, struct node_set set) {
-    text_add(out, " {");
-    text_add_set(out, set, NULL);
-    text_add(out, "}");
-}
-
-static inline void rig_add_send(struct text *out, const struct effect *e) {
-    rig_add_node(out, "send ", e->to);
-    text_add(out, " ");
-    text_add(out, message_table[e->message.kind].name);
-    rig_add_node(out, " ", e->message.origin);
-    if (e->message.kind == MESSAGE_LEADER) {
-        rig_add_uint(out, " t", e->message.term);
-        rig_add_time(out, " s", e->message.sent_us);
-        rig_add_uint(out, " n", e->message.need);
-    }
-    if (e->message.kind == MESSAGE_RELEASE) rig_add_uint(out, " t", e->message.term);
-    if (!set_is_empty(e->message.signatures)) rig_add_set(out, e->message.signatures);
-    if (e->message.direct) text_add(out, " direct");
-    else rig_add_uint(out, " h", e->message.hop);
-}
-
-static inline void rig_add_effect(struct text *out, const struct effect *e) {
-    switch (e->kind) {
+/* `known` is the node as the effects so far show it, and `came` is the message at hand. */
+static inline void show_effect(struct text *out, const struct effect *effect, struct elect *known,
+                               struct message *came, int64_t now_us) {
+    const struct message *message = &effect->message;
+    const char *directly = message->direct ? " directly" : "";
+    switch (effect->kind) {
     case EFFECT_PERSIST:
-        rig_add_uint(out, "persist t", e->stable.term);
-        rig_add_node(out, " v", e->stable.voted);
+        known->stable = effect->stable;
+        text_addf(out, "store term %s for %s", term_of(known->stable.term).at,
+                  node_name(known->stable.voted));
         return;
-    case EFFECT_SEND: rig_add_send(out, e); return;
-    case EFFECT_STAND: rig_add_uint(out, "stand t", e->term); return;
-    case EFFECT_ROLE:
-        text_add(out, "role ");
-        text_add(out, role_names[e->role]);
-        rig_add_uint(out, " t", e->term);
-        rig_add_uint(out, " r", (uint64_t)reason_table[e->why].rule);
+    case EFFECT_SEND:
+        if (message->origin != node.me || message->why == WHY_SILENCE) {
+            text_addf(out, "%s %s", message->direct ? "answer" : "pass to", node_name(effect->to));
+            show_differences(out, message, came);
+        } else {
+            const struct message fresh =
+                new_message(message->kind, node.me, known->stable.term, now_us);
+            text_addf(out, "%s%s to %s", message_table[message->kind].words, directly,
+                      node_name(effect->to));
+            show_differences(out, message, &fresh);
+        }
         return;
-    case EFFECT_SIGN:
-        rig_add_node(out, "sign v", e->stable.voted);
-        rig_add_uint(out, " t", e->term);
-        rig_add_time(out, " p", e->until_us);
+    case EFFECT_SKIP:
+        *came = *message;
+        text_addf(out, "skip %s", node_name(effect->to));
         return;
-    case EFFECT_LEASE:
-        rig_add_uint(out, "lease t", e->term);
-        rig_add_time(out, " l", e->until_us);
-        rig_add_set(out, e->signatures);
-        return;
-    case EFFECT_FOLLOW:
-        rig_add_node(out, "follow ", e->stable.voted);
-        rig_add_uint(out, " t", e->term);
-        return;
-    case EFFECT_RELEASE:
-        rig_add_node(out, "release v", e->stable.voted);
-        rig_add_uint(out, " t", e->term);
-        return;
-    case EFFECT_SKIP: rig_add_node(out, "skip ", e->to); return;
     case EFFECT_DROP:
-        text_add(out, "drop ");
-        text_add(out, message_table[e->message.kind].name);
-        rig_add_node(out, " ", e->message.origin);
-        text_add(out, " ");
-        text_add(out, drop_table[e->reason].name);
+        text_addf(out, "drop%s", effect->reason == DROP_SUPERSEDED ? " " : "");
+        if (effect->reason == DROP_SUPERSEDED) text_add(out, name_of(message).at);
+        else assert_string_equal(name_of(message).at, name_of(came).at);
+        text_addf(out, ": %s", drop_table[effect->reason].name);
         return;
+    case EFFECT_STAND:
+        known->stood_us = now_us;
+        text_add(out, "campaign");
+        break;
+    case EFFECT_ROLE:
+        known->role = effect->role;
+        if (known->role == ROLE_FOLLOWER) { /* elect_check() sees to that */
+            known->lease_us = known->elected_at_us = known->beat_us = TIME_PAST;
+            known->lease_term = 0;
+        }
+        text_addf(out, "%s by rule %d", role_names[effect->role], reason_table[effect->why].rule);
+        break;
+    case EFFECT_LEASE:
+        known->lease_us = effect->until_us;
+        known->lease_term = effect->term;
+        text_addf(out, "lease %s by %s", ms_of(effect->until_us).at,
+                  letters(effect->signatures).at);
+        break;
+    case EFFECT_SIGN:
+        known->promise_us = effect->until_us;
+        text_addf(out, "promise %s", ms_of(effect->until_us).at);
+        assert_int_equal(effect->stable.voted, known->stable.voted);
+        break;
+    case EFFECT_FOLLOW:
+        known->follows = true;
+        text_addf(out, "follow %s", node_name(effect->stable.voted));
+        break;
+    case EFFECT_RELEASE: text_addf(out, "free of %s", node_name(effect->stable.voted)); break;
     }
+    assert_int_equal(effect->term, known->stable.term);
 }
 
-static inline const char *rig_say_effects(const struct effects *effects) {
-    static char buffer[1024];
-    struct text out = text_in(buffer, sizeof buffer);
-    for (int i = 0; i < effects->count; i++) {
-        if (i > 0) text_add(&out, " · ");
-        rig_add_effect(&out, &effects->v[i]);
+static inline void show_changes(struct text *out, const struct elect *known) {
+    struct text all = text_local(200);
+    assert_int_equal(node.role, known->role);
+    assert_int_equal(node.stable.term, known->stable.term);
+    assert_int_equal(node.stable.voted, known->stable.voted);
+    assert_int_equal(node.lease_us, known->lease_us);
+    assert_int_equal(node.lease_term, known->lease_term);
+    if (node.promise_us != known->promise_us) {
+        text_addf(&all, ", promise %s", ms_of(node.promise_us).at);
     }
-    return buffer;
-}
-
-/* ---- inputs ------------------------------------------------------------------------ */
-
-static inline struct roster rig_roster(const struct elect_config *config) {
-    return (struct roster){ .members = set_all(config->nodes), .version = 1 };
-}
-
-static inline struct input rig_time(int64_t now_ms) {
-    return (struct input){ .kind = INPUT_TIME, .now_us = MS(now_ms) };
-}
-
-static inline struct input rig_election(int64_t now_ms, char from, char origin, const char *set) {
-    return (struct input){ .kind = INPUT_MESSAGE,
-                           .now_us = MS(now_ms),
-                           .message = { .kind = MESSAGE_ELECTION,
-                                        .from = rig_node(from),
-                                        .origin = rig_node(origin),
-                                        .signatures = rig_set(set),
-                                        .hop = 7 } };
-}
-
-static inline struct input rig_leader(int64_t now_ms, char from, char origin, uint32_t term,
-                                      int64_t sent_ms, const char *set, uint32_t need) {
-    struct input input = rig_election(now_ms, from, origin, set);
-    input.message.kind = MESSAGE_LEADER;
-    input.message.term = term;
-    input.message.need = need;
-    input.message.sent_us = MS(sent_ms);
-    return input;
-}
-
-static inline struct input rig_release(int64_t now_ms, char from, char origin, uint32_t term) {
-    struct input input = rig_election(now_ms, from, origin, "");
-    input.message.kind = MESSAGE_RELEASE;
-    input.message.term = term;
-    return input;
-}
-
-static inline struct input rig_resign(int64_t now_ms) {
-    return (struct input){ .kind = INPUT_RESIGN, .now_us = MS(now_ms) };
-}
-
-/* The same token, not round the ring. */
-static inline struct input rig_direct(struct input input) {
-    input.message.direct = true;
-    input.message.hop = 0;
-    return input;
-}
-
-/* The answer to an attempt made at tried_ms. */
-static inline struct input rig_answer(int64_t now_ms, char from, uint32_t hop, int64_t tried_ms) {
-    return (struct input){ .kind = INPUT_MESSAGE,
-                           .now_us = MS(now_ms),
-                           .message = { .kind = MESSAGE_HOPACK,
-                                        .from = rig_node(from),
-                                        .hop = hop,
-                                        .tried_us = MS(tried_ms) } };
-}
-
-/* One that came at once. */
-static inline struct input rig_hopack(int64_t now_ms, char from, uint32_t hop) {
-    return rig_answer(now_ms, from, hop, now_ms);
-}
-
-/* What holds after every step and is in no text. */
-static inline void rig_check(const struct elect *self, const struct elect_config *config,
-                             const struct effects *effects) {
-    static const struct waiting nothing;
-    elect_check(self, config);
-    if (self->lease_us == TIME_PAST) assert_int_equal(self->lease_term, 0);
-    for (int i = self->waiting_count; i < WAITING_MAX; i++) {
-        assert_memory_equal(&self->waiting[i], &nothing, sizeof nothing);
+    if (node.follows != known->follows) text_add(&all, node.follows ? ", follows" : ", no leader");
+    if (node.stood_us != known->stood_us) text_addf(&all, ", tried %s", ms_of(node.stood_us).at);
+    if (node.elected_at_us != known->elected_at_us) {
+        text_addf(&all, ", since %s", ms_of(node.elected_at_us).at);
     }
-    for (int i = 0; i < effects->count; i++) {
-        if (effects->v[i].kind != EFFECT_SEND) continue;
-        assert_int_equal(effects->v[i].message.from, self->me);
-        assert_int_not_equal(effects->v[i].to, self->me);
+    if (node.beat_us != known->beat_us) text_addf(&all, ", beat %s", ms_of(node.beat_us).at);
+    if (!set_equal(node.answers, known->answers)) {
+        text_addf(&all, ", answers %s", letters(node.answers).at);
     }
+    if (node.resigned != known->resigned) {
+        text_add(&all, node.resigned ? ", resigned" : ", not resigned");
+    }
+    if (node.backoff != known->backoff) text_addf(&all, ", backoff %d", node.backoff);
+    if (all.length > 0) text_addf(out, "%s| %s", out->length > 0 ? " " : "", all.at + 2);
 }
 
-/* The input's roster is the whole ring unless it was given. */
-static inline void rig_step(struct elect *self, const struct elect_config *config,
-                            struct input input, struct effects *out) {
-    if (input.roster.version == 0) input.roster = rig_roster(config);
-    elect_step(self, config, &input, out);
-    rig_check(self, config, out);
+/* ---- what holds at every step ---- */
+
+static inline bool is_awaited(const struct effect *send, int64_t now_us) {
+    for (int i = 0; i < node.waiting_count; i++) {
+        const struct waiting *hop = &node.waiting[i];
+        if (hop->message.hop != send->message.hop || hop->to != send->to) continue;
+        return hop->deadline_us == now_us + elect_hop_wait_us(&node, &config.timers);
+    }
+    return false;
 }
 
-/* ---- tables ------------------------------------------------------------------------ */
-
-struct rig_rule {
-    const char *claim;
-    char me;
-    const char *before;
-    struct input input;
-    const char *after, *effects;
-};
-
-static inline void rig_check_rows(const struct elect_config *config, const struct rig_rule *rows,
-                                  size_t count) {
-    for (size_t i = 0; i < count; i++) {
-        struct elect self = rig_state(rows[i].me, rows[i].before);
-        struct effects effects;
-        rig_step(&self, config, rows[i].input, &effects);
-        if (strcmp(rig_say_state(&self), rows[i].after) != 0 ||
-            strcmp(rig_say_effects(&effects), rows[i].effects) != 0) {
-            fail_msg("%s\n  state    %s\n  expected %s\n  effects  %s\n  expected %s",
-                     rows[i].claim, rig_say_state(&self), rows[i].after, rig_say_effects(&effects),
-                     rows[i].effects);
+/* A message that came round the ring is acknowledged first.  One that leaves so has the next hop
+ * number, and is waited for until it is acknowledged, skipped or superseded. */
+static inline void check_hops(const struct elect *before, const struct input *input) {
+    const struct message *came = &input->message;
+    const bool is_ack = input->kind == INPUT_MESSAGE && came->kind == MESSAGE_HOPACK;
+    bool owes_ack = input->kind == INPUT_MESSAGE && !is_ack && !came->direct && effects.count > 0;
+    int waiting = before->waiting_count;
+    uint32_t hop = before->hop;
+    for (int i = 0; i < before->waiting_count; i++) {
+        waiting -= is_ack && before->waiting[i].message.hop == came->hop;
+    }
+    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+        const struct message *sent = &effect->message;
+        waiting -= effect->kind == EFFECT_SKIP;
+        waiting -= effect->kind == EFFECT_DROP && effect->reason == DROP_SUPERSEDED;
+        if (effect->kind != EFFECT_SEND) continue;
+        assert_true(sent->from == node.me && effect->to != node.me);
+        assert_int_equal(sent->kind == MESSAGE_HOPACK, owes_ack);
+        if (owes_ack) {
+            assert_true(effect->to == came->from && sent->origin == came->origin);
+            assert_true(sent->hop == came->hop && sent->tried_us == came->tried_us);
+            assert_true(!sent->direct && set_is_empty(sent->signatures));
+            owes_ack = false;
+        } else if (!sent->direct) {
+            assert_true(sent->hop == ++hop && sent->tried_us == input->now_us);
+            assert_true(is_awaited(effect, input->now_us));
+            waiting++;
         }
     }
+    assert_false(owes_ack);
+    assert_int_equal(node.waiting_count, waiting);
+    for (int i = waiting; i < WAITING_MAX; i++) { /* equal nodes are equal bytes */
+        static const struct waiting nothing;
+        assert_memory_equal(&node.waiting[i], &nothing, sizeof nothing);
+    }
 }
-#define CHECK_ROWS(config, rows) rig_check_rows(config, rows, sizeof(rows) / sizeof(rows)[0])
+
+/* ---- a step ---- */
+
+static inline void apply(const char *line, struct text *out) {
+    const bool restarts = strstr(line, "restart") != NULL;
+    struct input input = input_of(restarts ? text_temp("%d", atoi(line)) : line);
+    struct elect known = node;
+    if (restarts) {
+        given(text_temp("%s follower, promise %d", node_name(node.me), atoi(line)));
+        node.stable = known.stable;
+        known = node;
+        memset(&node, 0xee, sizeof node);
+        elect_start(&node, &config, known.me, known.stable, 77, input.now_us, &effects);
+        known.hop = 77;
+        assert_int_equal(node.hop, 77);
+    } else {
+        elect_step(&node, &config, &input, &effects);
+    }
+    elect_check(&node, &config);
+    check_hops(&known, &input);
+    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+        const bool sends = effect->kind == EFFECT_SEND;
+        if (sends && effect->message.kind == MESSAGE_HOPACK) continue;
+        if (sends && effect > effects.v && effect[-1].kind == EFFECT_SEND &&
+            effect[-1].message.direct && effect->message.direct) {
+            text_add(out, node_name(effect->to)); /* the same to several nodes */
+            show_differences(out, &effect->message, &effect[-1].message);
+            continue;
+        }
+        if (out->length > 0) text_add(out, "; ");
+        show_effect(out, effect, &known, &input.message, input.now_us);
+    }
+    show_changes(out, &known);
+}
+
+static inline void step(const char *line, struct text *out) {
+    static struct elect before;
+    static char last[200];
+    if (take(&line, "deadline")) {
+        text_add(out, ms_of(elect_deadline(&node, &config)).at);
+    } else if (take(&line, "waiting")) {
+        for (int i = 0; i < node.waiting_count; i++) {
+            const struct waiting *hop = &node.waiting[i];
+            text_addf(out, "%s%s at %s until %s", i > 0 ? ", " : "", name_of(&hop->message).at,
+                      node_name(hop->to), ms_of(hop->deadline_us).at);
+        }
+    } else if (take(&line, "without")) {
+        assert_in_range(rule_by_name(line), 0, RULE_COUNT - 1);
+        node = before;
+        config.broken = rule_break(config.broken, rule_by_name(line));
+        tried_without.bits |= config.broken.bits;
+        apply(last, out);
+        config.broken = (struct rule_set){ 0 };
+    } else if (node_of(line) != NODE_NONE) {
+        given(line);
+    } else {
+        before = node;
+        text_copy(last, sizeof last, line);
+        apply(line, out);
+    }
+}
 
 #endif

@@ -1,348 +1,774 @@
-/* Goal: breaking a rule changes exactly what its row in the table says, and
- * nothing as long as its case does not come up; no row goes without a test.
- * Method: the same input with the protocol whole and with one rule broken. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-
-#include <cmocka.h>
-
+/* The rules of the election, one by one, with the instants on both sides of each bound.
+ * election_rig.h explains the notation.  TH 10, H 100, L 200, P 300, E 50, D 2. */
 #include "election_rig.h"
 
-static uint32_t tested; /* bit per rule */
+TEST(rule_0_a_node_that_ever_voted_is_bound_for_p_after_a_restart) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower\n"
+                "0 restart\n"
+                "50 restart\n"
+                "B follower, term 3, voted A\n"
+                "50 restart => | promise 350\n"
+                "B leader, term 3\n"
+                "50 restart => | promise 350\n");
+}
 
-struct broken_row {
-    enum rule rule;
-    char me;
-    const char *before;
-    struct input input;
-    const char *whole_after, *whole_effects, *broken_after, *broken_effects;
-};
+TEST(rule_1_a_follower_campaigns_once_it_is_free) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A follower, term 1, voted C, follows, promise 300\n"
+                "299\n"
+                "300 => campaign; candidacy to B | no leader, answers A\n"
+                /* The third node waits 2 D longer. */
+                "C follower\n"
+                "3\n"
+                "4 => campaign; candidacy to A | answers C\n"
+                /* No other role campaigns. */
+                "A elected, promise 0, beat 150\n"
+                "149\n"
+                "A leader, promise 199, lease 199, beat 150\n"
+                "149\n");
+}
 
-static void check_one(const struct broken_row *row, bool broken) {
-    struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-    struct elect self = rig_state(row->me, row->before);
-    struct effects effects;
-    struct input input = row->input;
-    const char *after = broken ? row->broken_after : row->whole_after;
-    const char *told = broken ? row->broken_effects : row->whole_effects;
-    if (broken) config.broken = rule_break(config.broken, row->rule);
-    input.roster = rig_roster(&config);
-    elect_step(&self, &config, &input, &effects);
-    if (strcmp(rig_say_state(&self), after) != 0 || strcmp(rig_say_effects(&effects), told) != 0) {
-        fail_msg("%s %s\n  state    %s\n  expected %s\n  effects  %s\n  expected %s",
-                 rule_table[row->rule].name, broken ? "broken" : "whole", rig_say_state(&self),
-                 after, rig_say_effects(&effects), told);
+TEST(rule_1_after_a_failed_candidacy_nodes_ask_directly_in_turns_of_th) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A follower, tried 0\n"
+                "49\n"
+                "50 => campaign; candidacy directly to BC | answers A\n"
+                "A follower, tried 0, promise 80\n"
+                "79\n"
+                /* Only worse nodes are asked, and slow links change no turn. */
+                "B follower, tried 100, answers B, backoff 3\n"
+                "159\n"
+                "160 => campaign; candidacy directly to C\n"
+                "C follower, tried 100, answers C\n"
+                "169\n"
+                "170 => campaign\n"
+                "A follower, tried 0\n"
+                "50 absent B => campaign; candidacy directly to C | answers A\n"
+                /* After a vote it begins with the ring again. */
+                "B follower, tried 0, answers B\n"
+                "5 A's heartbeat, direct, sent 4 => store term 1 for A; promise 305; follow A; "
+                "answer A, votes AB | tried never, answers -\n"
+                "307 => campaign; candidacy to C | no leader, answers B\n");
+}
+
+TEST(rule_2_a_candidacy_that_returns_with_a_quorum_elects_a_free_follower) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A follower, term 4, voted C, follows, promise 10, tried 9, answers A\n"
+                "10 A's candidacy, votes A => drop: no-quorum\n"
+                "10 A's candidacy, votes AC => store term 5 for A; elected by rule 2; "
+                "promise 310; heartbeat to B | no leader, since 10, beat 110\n"
+                "A follower, term 4, voted C, promise 11, tried 9, answers A\n"
+                "10 A's candidacy, votes ABC => drop: home-bound\n"
+                "A elected, promise 10\n"
+                "10 A's candidacy, votes ABC => drop: not-follower\n"
+                "A leader, promise 11, lease 11\n"
+                "10 A's candidacy, votes ABC => drop: not-follower\n"
+                /* The last term does not wrap, and there is no second vote in it. */
+                "A follower, term max, voted C, promise 10, tried 9, answers A\n"
+                "10 A's candidacy, votes ABC => drop: home-bound\n"
+                "A follower, term max, voted A, promise 10, tried 9, answers A\n"
+                "10 A's candidacy, votes ABC => store term max for A; elected by rule 2; "
+                "promise 310; heartbeat to B | since 10, beat 110\n");
+    ring_of(2, QUORUM_MAJORITY);
+    STORY(step, "B follower, tried 5\n"
+                "10 A's candidacy => pass to A, votes AB | tried 10\n"
+                "A follower, tried 5, answers A\n"
+                "10 A's candidacy, votes AB => store term 1 for A; elected by rule 2; "
+                "promise 310; heartbeat to B | since 10, beat 110\n");
+}
+
+TEST(rule_2_a_free_node_passes_better_candidates_on_and_promises_nothing) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 4, voted C, promise 10, tried 9\n"
+                "10 C's candidacy, votes AC => drop: worse\n"
+                "10 A's candidacy => pass to C, votes AB | tried 10\n"
+                "C follower, term 4, voted C, promise 10, tried 9\n"
+                "10 A's candidacy, votes AB => pass to A, votes ABC | tried 10\n"
+                "B elected, promise 10\n"
+                "10 A's candidacy => pass to C, votes AB | tried 10\n"
+                "B follower, term 4, voted C, promise 11, tried 9\n"
+                "10 A's candidacy => drop: not-free\n"
+                "10 C's candidacy, votes AC => drop: not-free\n"
+                "B follower, term 4, voted C, promise 8\n" /* Its own turn has come. */
+                "10 C's candidacy, votes AC "
+                "=> drop: worse; campaign; candidacy to C | answers B\n");
+}
+
+TEST(rule_2_a_candidate_gives_way_only_to_a_better_one_and_is_then_not_elected) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, tried 0, answers B\n"
+                "3 C's candidacy, votes AC => drop: worse\n"
+                "4 B's candidacy => drop: no-quorum\n"
+                "5 A's candidacy => pass to C, votes AB | tried 5, answers -\n"
+                "7 B's candidacy, direct, from C, votes BC => drop: gave-way\n"
+                "8 B's candidacy, votes ABC => drop: gave-way\n");
+}
+
+/* A better node that asks directly may be half connected, and fail for ever. */
+TEST(rule_2_a_node_waits_e_for_a_direct_candidate_once_and_then_only_th) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower\n"
+                "0 A's candidacy, direct => answer A, votes AB | tried 0\n"
+                "deadline => 60\n"
+                "55 A's candidacy, direct => answer A, votes AB | tried 5\n"
+                "deadline => 65\n"
+                "65 => campaign; candidacy directly to C | answers B\n"
+                /* No wait gets shorter. */
+                "66 A's candidacy, direct => answer A, votes AB | answers -\n"
+                /* The ring works: E again. */
+                "90 A's candidacy => pass to C, votes AB | tried 90\n");
+}
+
+TEST(rule_3_a_free_node_votes_in_a_higher_term_or_asks_for_one) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, promise 10, tried 9\n"
+                "10 A's heartbeat, sent 9 => store term 1 for A; promise 310; follow A; "
+                "pass to C, votes AB | tried never\n"
+                "A follower, promise 10, tried 9\n" /* Rank does not matter here. */
+                "10 B's heartbeat, sent 9, votes BC => store term 1 for B; promise 310; "
+                "follow B; pass to B, votes ABC | tried never\n"
+                "B elected, promise 10\n"
+                "10 A's heartbeat, term 2 => store term 2 for A; follower by rule 3; "
+                "promise 310; follow A; pass to C, votes AB | tried never\n"
+                "B follower, term 1, voted C, promise 10, tried 9\n"
+                "10 A's heartbeat => pass to C, need 2\n"
+                "B follower, term 5, voted C, promise 10, tried 9\n"
+                "10 A's heartbeat, need 3 => pass to C, need 6\n"
+                "10 ack 1\n"
+                "10 A's heartbeat, need 9 => pass to C\n" /* The greater need stays. */
+                "B follower, term 3, voted A, promise 10, tried 9\n"
+                "10 A's heartbeat => pass to C, need 4\n"
+                "B follower, term max, voted C, promise 10, tried 9\n"
+                "10 A's heartbeat => pass to C, need max\n");
+}
+
+TEST(rule_3_a_node_renews_its_vote_unless_the_term_is_lower) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 1, voted A, follows, promise 200\n"
+                "10 A's heartbeat, sent 9 => promise 310; pass to C, votes AB\n"
+                "B follower, term 1, voted A, follows, promise 200\n"
+                "10 A's heartbeat, term 3 "
+                "=> store term 3 for A; promise 310; follow A; pass to C, votes AB\n"
+                "B follower, term 3, voted A, follows, promise 200\n"
+                "10 A's heartbeat, term 2 => pass to C\n"
+                /* After a restart, or once its promise has ended, it follows again. */
+                "B follower, term 1, voted A, promise 200\n"
+                "10 A's heartbeat => promise 310; follow A; pass to C, votes AB\n"
+                "B follower, term 1, voted A, follows, promise 10, tried 9\n"
+                "10 A's heartbeat => promise 310; follow A; pass to C, votes AB | tried never\n");
+}
+
+TEST(rule_3_a_bound_node_passes_a_heartbeat_on_unchanged) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, voted C, promise 11, tried 9\n"
+                "10 A's heartbeat, sent 9 => pass to C\n"
+                "B elected\n"
+                "10 A's heartbeat, term 2 => pass to C\n"
+                "B leader\n"
+                "10 A's heartbeat, term 9 => pass to C\n");
+}
+
+TEST(rule_4_a_heartbeat_that_returns_with_a_quorum_gives_a_lease_from_its_sending) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A elected\n"
+                "10 A's heartbeat, sent 3, votes A => drop: no-quorum\n"
+                "10 A's heartbeat, sent 3, votes ABC, term 2 => drop: other-term\n"
+                "10 A's heartbeat, sent 3, votes AB => leader by rule 4; lease 203 by AB\n"
+                "A elected, term 2\n"
+                "10 A's heartbeat, sent 3, votes ABC => drop: other-term\n"
+                "A leader, beat 150\n"
+                "110 A's heartbeat, sent 50, votes ABC => lease 250 by ABC\n"
+                "110 A's heartbeat, sent 50, votes ABC => drop: overtaken\n"
+                "110 A's heartbeat, sent 20, votes AB => drop: overtaken\n"
+                "A elected, since 100, beat 300\n"
+                "210 A's heartbeat, sent 10, votes AB => drop: too-late\n"
+                "A elected, since 100, beat 300\n"
+                "209 A's heartbeat, sent 10, votes AB => leader by rule 4; lease 210 by AB\n"
+                "A follower, term 1, voted A, promise 300, tried 0\n"
+                "10 A's heartbeat, sent 3, votes AB => drop: not-leading\n"
+                "10 A's heartbeat, sent 3, votes AB, need 7 => drop: not-leading\n");
+}
+
+TEST(rule_4_a_term_that_a_voter_needs_is_asked_for_at_once_by_the_way_that_works) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A leader, beat 150\n"
+                "110 A's heartbeat, sent 100, votes AB, need 4 => lease 300 by AB; "
+                "store term 4 for A; leader by rule 4; promise 410; heartbeat to B "
+                "| beat 210, answers A\n"
+                /* The fencing token rises only now, and the need is met. */
+                "113 A's heartbeat, sent 110, votes AB, need 4, term 4 "
+                "=> lease 310 by AB | answers -\n"
+                "A leader, beat 150, lease 250\n"
+                "110 A's heartbeat, sent 20, votes AB, need 5 => drop: overtaken; "
+                "store term 5 for A; leader by rule 4; promise 410; heartbeat to B "
+                "| beat 210, answers A\n"
+                "A elected\n"
+                "10 A's heartbeat, sent 3, need 2 => drop: no-quorum; store term 2 for A; "
+                "elected by rule 4; promise 310; heartbeat to B | beat 110, answers A\n"
+                "A elected, answers A\n"
+                "10 A's heartbeat, need 4 => drop: no-quorum; store term 4 for A; "
+                "elected by rule 4; promise 310; heartbeat to B | beat 110\n"
+                "A elected, answers A\n"
+                "10 A's heartbeat, need 4, direct => store term 4 for A; elected by rule 4; "
+                "promise 310; heartbeat directly to BC | beat 110\n"
+                "11 A's heartbeat, need 4, direct, from B => drop: other-term\n");
+}
+
+TEST(rule_4_with_quorum_active_a_term_that_another_was_granted_is_spent) {
+    ring_of(3, QUORUM_ACTIVE);
+    STORY(step, "A elected, term 2\n"
+                "10 A's heartbeat, votes ABC, granted 2 => drop: other-term\n"
+                "10 A's heartbeat, votes ABC, granted 2, term 2 => drop: spent-term; "
+                "store term 3 for A; elected by rule 4; promise 310; heartbeat to B "
+                "| beat 110, answers A\n"
+                "A elected\n"
+                "10 A's heartbeat, votes ABC, granted 0 => leader by rule 4; lease 200 by ABC\n"
+                /* It is its own. */
+                "20 A's heartbeat, votes ABC, granted 1, sent 10 => lease 210 by ABC\n"
+                "30 A's heartbeat, votes ABC, granted 2, sent 20 => drop: spent-term; "
+                "store term 3 for A; leader by rule 4; promise 330; heartbeat to B "
+                "| beat 130, answers A\n");
+    /* The greater of the two terms counts, and is given as the reason. */
+    STORY(step, "A elected\n"
+                "10 A's heartbeat, votes ABC, granted 5, need 5 => [...]store term 6 for A[...]\n");
+    assert_int_equal(effects.v[effects.count - 3].why, WHY_TERM_SPENT);
+    STORY(step, "A elected\n"
+                "10 A's heartbeat, votes ABC, granted 5, need 6 => [...]store term 6 for A[...]\n");
+    assert_int_equal(effects.v[effects.count - 3].why, WHY_TERM_NEEDED);
+    STORY(step, "A elected\n"
+                "10 A's heartbeat, votes ABC, granted 5, need 8 => [...]store term 8 for A[...]\n");
+    ring_of(3, QUORUM_MAJORITY); /* where votes are enough */
+    STORY(step, "A elected\n"
+                "10 A's heartbeat, votes ABC, granted 1 => leader by rule 4; lease 200 by ABC\n");
+}
+
+TEST(rule_5_a_heartbeat_leaves_every_h_and_a_late_one_only_once) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A leader\n"
+                "99\n"
+                "100 => promise 400; heartbeat to B | beat 200, answers A\n"
+                "A elected\n"
+                "105 => promise 405; heartbeat to B | beat 205, answers A\n"
+                "A leader, promise 600, lease 500, beat 0\n"
+                "350 => promise 650; heartbeat to B | beat 450, answers A\n"
+                "A follower, term 1, voted C, promise 500, tried 0\n"
+                "400\n");
+}
+
+TEST(rule_6_a_leader_steps_down_when_its_lease_ends_and_before_anything_else) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A leader, beat 250, answers AB\n"
+                "199\n"
+                "200 => follower by rule 6 | promise 200, tried 250, answers -\n"
+                /* It campaigns no sooner than its promise would have ended. */
+                "299\n"
+                "300 => campaign; candidacy directly to BC | answers A\n"
+                "A leader, beat 250, promise 200\n"
+                "200 => follower by rule 6; campaign; candidacy directly to BC | answers A\n"
+                "A leader, beat 200\n"
+                "200 => follower by rule 6 | promise 200, tried 250\n"
+                "A leader, beat 250\n"
+                "200 A's heartbeat, sent 150, votes ABC "
+                "=> follower by rule 6; drop: not-leading | promise 200, tried 250\n"
+                "A leader, beat 250\n"
+                "200 B's heartbeat, term 2, sent 190, votes BC => follower by rule 6; "
+                "store term 2 for B; promise 500; follow B; pass to B, votes ABC | tried never\n"
+                /* An elected node gives up after L. */
+                "A elected, beat 250\n"
+                "199\n"
+                "200 => follower by rule 6 | promise 200, tried 250\n");
+}
+
+TEST(rule_7_a_node_that_does_not_acknowledge_within_th_is_skipped) {
+    ring_of(4, QUORUM_MAJORITY);
+    STORY(step, "A follower\n"
+                "0 => campaign; candidacy to B | answers A\n"
+                "1 ack 9\n"
+                "waiting => A's candidacy at B until 10\n"
+                "9.999\n"
+                "10 => skip B; pass to C\n"
+                "12 ack 1, took 12 => | backoff 1\n" /* The next hop waits longer. */
+                "20 => skip C; pass to D\n"
+                "waiting => A's candidacy at D until 40\n"
+                "21 ack 3, from D, took 1 => | backoff 0\n"
+                "40\n"
+                /* Only time skips a node, not a message that comes when it is due. */
+                "A follower\n"
+                "0 => campaign; candidacy to B | answers A\n"
+                "10 ack 9\n"
+                "11 ack 1, took 11 => | backoff 1\n"
+                "waiting\n");
+}
+
+/* Like the back-off of RFC 6298, 5.5. */
+TEST(rule_7_an_answer_that_comes_after_the_wait_doubles_it_up_to_about_h) {
+    ring_of(3, QUORUM_MAJORITY);
+    config.timers.heartbeat_us = MS(160);
+    STORY(step, "B follower, voted C, promise 900\n"
+                "600 ack 9, took 10\n"
+                "600 ack 9, took 11 => | backoff 1\n"
+                "600 ack 9, took 20\n"
+                "600 ack 9, took 21 => | backoff 2\n"
+                "600 ack 9, took 500 => | backoff 3\n" /* Once, however late. */
+                "600 A's heartbeat => pass to C\n"
+                "waiting => A's heartbeat at C until 680\n"
+                "600 ack 9, took 500 => | backoff 4\n"
+                "600 ack 9, took 500\n"
+                "611 ack 1, took 10.001\n"
+                "611 ack 9, took 10 => | backoff 0\n");
+}
+
+TEST(rule_7_a_message_that_no_node_takes_is_home_or_ends_at_its_origin) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A follower\n"
+                "0 => campaign; candidacy to B | answers A\n"
+                "10 => skip B; pass to C\n"
+                "20 => skip C; drop: no-quorum\n"
+                "B follower, voted C, promise 100\n"
+                "0 A's heartbeat => pass to C\n"
+                "10 => skip C; pass to A\n"
+                "20 => skip A; drop: unanswered\n"
+                /* Hop 0 marks an own message that never left; one that came did leave. */
+                "30 A's candidacy, hop 0 => drop: not-free\n");
+    ring_of(3, QUORUM_NONE);
+    STORY(step, "A elected, beat 0\n"
+                "0 => promise 300; heartbeat to B | beat 100, answers A\n"
+                "10 => skip B; pass to C\n"
+                "20 => skip C; leader by rule 4; lease 200 by A | answers -\n");
+}
+
+TEST(rule_7_messages_wait_side_by_side_unless_kind_and_origin_are_the_same) {
+    ring_of(4, QUORUM_MAJORITY);
+    STORY(step, "C follower, tried 0\n"
+                "1 B's candidacy => pass to D, votes BC | tried 1\n"
+                "2 A's candidacy, votes AB => pass to D, votes ABC | tried 2\n"
+                "3 A's heartbeat, votes AB, sent 1 => store term 1 for A; promise 303; follow A; "
+                "pass to D, votes ABC | tried never\n"
+                /* One is given up at each step: by kind and origin, not by age. */
+                "20 => skip D; pass to A\n"
+                "waiting => B's candidacy at D until 11, A's heartbeat at D until 13, A's "
+                "candidacy at A until 30\n"
+                "20 => skip D; pass to A\n"
+                "waiting => A's heartbeat at D until 13, A's candidacy at A until 30, B's "
+                "candidacy at A until 30\n"
+                "deadline => 13\n"
+                "B follower, voted C, promise 100\n"
+                "0 A's heartbeat => pass to C\n"
+                "5 A's heartbeat, sent 4 => drop A's heartbeat: superseded; pass to C\n"
+                "6 ack 1\n"
+                "waiting => A's heartbeat at C until 15\n"
+                "7 ack 2\n"
+                "waiting\n"
+                "C follower, tried 0\n" /* The same when they came in the other order. */
+                "1 A's candidacy, votes AB => pass to D, votes ABC | tried 1\n"
+                "2 B's candidacy => pass to D, votes BC | tried 2\n"
+                "20 => skip D; pass to A\n"
+                "waiting => B's candidacy at D until 12, A's candidacy at A until 30\n");
+}
+
+TEST(rule_7_all_messages_of_ten_nodes_can_wait_at_once) {
+    ring_of(10, QUORUM_MAJORITY);
+    config.timers.hop_timeout_us = MS(10000);
+    given("J follower, tried 0");
+    for (int i = 0; i < 27; i++) {
+        struct text ignored = text_local(200);
+        const char *kind = i < 9 ? "candidacy" : "heartbeat";
+        if (i == 18) step("900", &ignored); /* it campaigns, and then all heartbeats come again */
+        step(text_temp("%d %s's %s", i < 18 ? 1 : 900, node_name(i % 9), kind), &ignored);
     }
+    assert_int_equal(node.waiting_count, 19); /* with its own candidacy */
 }
 
-static void steps_change_as_their_rules_say(void **state) {
-    const struct broken_row rows[] = {
-        { RULE_VOTE_ONCE, 'B', "F t1 vC p10 s9", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
-          "F t1 vC p10 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t1 s9 n2 {A} h1",
-          "F t1 vA p310 s- f wLA>C@20",
-          "send A HOPACK A h7 · persist t1 vA · sign vA t1 p310 · follow A t1 · "
-          "send C LEADER A t1 s9 n0 {AB} h1" },
-        { RULE_VOTE_ONCE, 'B', "F t3 vC p10 s9", rig_leader(10, 'A', 'A', 2, 9, "A", 0),
-          "F t3 vC p10 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t2 s9 n4 {A} h1",
-          "F t3 vC p10 s9 wLA>C@20", /* twice in one term, but in no lower one */
-          "send A HOPACK A h7 · send C LEADER A t2 s9 n4 {A} h1" },
-        { RULE_PROMISE, 'B', "F t0 v- p10 s9", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
-          "F t1 vA p310 s- f wLA>C@20",
-          "send A HOPACK A h7 · persist t1 vA · sign vA t1 p310 · follow A t1 · "
-          "send C LEADER A t1 s9 n0 {AB} h1",
-          "F t1 vA p10 s- f wLA>C@20",
-          "send A HOPACK A h7 · persist t1 vA · sign vA t1 p10 · follow A t1 · "
-          "send C LEADER A t1 s9 n0 {AB} h1" },
-        { RULE_SELF_PROMISE, 'A', "E t1 vA p10 s0 e0 b10", rig_time(10),
-          "E t1 vA p310 s0 e0 b110 aA wLA>B@20",
-          "sign vA t1 p310 · send B LEADER A t1 s10 n0 {A} h1",
-          "E t1 vA p10 s0 e0 b110 aA wLA>B@20",
-          "sign vA t1 p10 · send B LEADER A t1 s10 n0 {A} h1" },
-        { RULE_LEASE_FROM_SEND, 'A', "E t1 vA p300 s0 e0 b100",
-          rig_leader(60, 'C', 'A', 1, 3, "AB", 0), "L t1 vA p300 s0 e0 b100 l203/1",
-          "send C HOPACK A h7 · role leader t1 r4 · lease t1 l203 {AB}",
-          "L t1 vA p300 s0 e0 b100 l260/1",
-          "send C HOPACK A h7 · role leader t1 r4 · lease t1 l260 {AB}" },
-        { RULE_LEASE_WITHIN_PROMISE, 'B', "F t0 v- p10 s9", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
-          "F t1 vA p310 s- f wLA>C@20",
-          "send A HOPACK A h7 · persist t1 vA · sign vA t1 p310 · follow A t1 · "
-          "send C LEADER A t1 s9 n0 {AB} h1",
-          "F t1 vA p110 s- f wLA>C@20", /* P = L/2 */
-          "send A HOPACK A h7 · persist t1 vA · sign vA t1 p110 · follow A t1 · "
-          "send C LEADER A t1 s9 n0 {AB} h1" },
-        { RULE_TERM_ORDER, 'B', "F t5 vC p10 s9", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
-          "F t5 vC p10 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t1 s9 n6 {A} h1",
-          "F t1 vA p310 s- f wLA>C@20",
-          "send A HOPACK A h7 · persist t1 vA · sign vA t1 p310 · follow A t1 · "
-          "send C LEADER A t1 s9 n0 {AB} h1" },
-        { RULE_TERM_ORDER, 'B', "F t5 vA p200 s- f", rig_leader(10, 'A', 'A', 3, 9, "A", 0),
-          "F t5 vA p200 s- f wLA>C@20", "send A HOPACK A h7 · send C LEADER A t3 s9 n0 {A} h1",
-          "F t3 vA p310 s- f wLA>C@20",
-          "send A HOPACK A h7 · persist t3 vA · sign vA t3 p310 · follow A t3 · "
-          "send C LEADER A t3 s9 n0 {AB} h1" },
-        { RULE_TERM_ORDER, 'B', "F t5 vC p200 s- f", rig_leader(10, 'A', 'A', 9, 9, "A", 0),
-          "F t5 vC p200 s- f wLA>C@20", "send A HOPACK A h7 · send C LEADER A t9 s9 n0 {A} h1",
-          "F t5 vC p200 s- f wLA>C@20", "send A HOPACK A h7 · send C LEADER A t9 s9 n0 {A} h1" },
-        { RULE_HOME_TERM, 'A', "E t2 vA p300 s0 e0 b100", rig_leader(10, 'C', 'A', 1, 3, "ABC", 0),
-          "E t2 vA p300 s0 e0 b100", "send C HOPACK A h7 · drop LEADER A other-term",
-          "L t2 vA p300 s0 e0 b100 l203/2",
-          "send C HOPACK A h7 · role leader t2 r4 · lease t2 l203 {ABC}" },
-        { RULE_HOME_QUORUM, 'A', "E t1 vA p300 s0 e0 b100", rig_leader(10, 'C', 'A', 1, 3, "A", 0),
-          "E t1 vA p300 s0 e0 b100", "send C HOPACK A h7 · drop LEADER A no-quorum",
-          "L t1 vA p300 s0 e0 b100 l203/1",
-          "send C HOPACK A h7 · role leader t1 r4 · lease t1 l203 {A}" },
-        { RULE_EXTINCTION, 'B', "F t4 vC p10 s9", rig_election(10, 'A', 'C', "CA"),
-          "F t4 vC p10 s9", "send A HOPACK C h7 · drop ELECTION C worse", "F t4 vC p10 s9 wEC>C@20",
-          "send A HOPACK C h7 · send C ELECTION C {ABC} h1" },
-        { RULE_FREE_TO_PASS, 'B', "F t4 vC p11 s9", rig_election(10, 'A', 'A', "A"),
-          "F t4 vC p11 s9", "send A HOPACK A h7 · drop ELECTION A not-free",
-          "F t4 vC p11 s10 wEA>C@20", "send A HOPACK A h7 · send C ELECTION A {AB} h1" },
-        { RULE_ELECTED_TIMEOUT, 'A', "E t1 vA p300 s0 e0 b250", rig_time(200), "F t1 vA p200 s250",
-          "role follower t1 r6", "E t1 vA p300 s0 e0 b250", "" },
-        { RULE_NEED, 'B', "F t1 vC p10 s9", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
-          "F t1 vC p10 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t1 s9 n2 {A} h1",
-          "F t1 vC p10 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t1 s9 n0 {A} h1" },
-        { RULE_NEED_WHEN_FREE, 'B', "F t1 vC p11 s9", rig_leader(10, 'A', 'A', 1, 9, "A", 0),
-          "F t1 vC p11 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t1 s9 n0 {A} h1",
-          "F t1 vC p11 s9 wLA>C@20", "send A HOPACK A h7 · send C LEADER A t1 s9 n2 {A} h1" },
-        { RULE_ELECTION_QUORUM, 'A', "F t4 vC p10 s9 aA", rig_election(10, 'C', 'A', "A"),
-          "F t4 vC p10 s9 aA", "send C HOPACK A h7 · drop ELECTION A no-quorum",
-          "E t5 vA p310 s9 e10 b110 aA wLA>B@20",
-          "send C HOPACK A h7 · persist t5 vA · role elected t5 r2 · sign vA t5 p310 · "
-          "send B LEADER A t5 s10 n0 {A} h1" },
-        { RULE_DIRECTLY, 'B', "F t0 v- p0 s0", rig_time(60), /* E and one TH, or one D */
-          "F t0 v- p0 s60 aB", "stand t0 · send C ELECTION B {B} direct",
-          "F t0 v- p0 s60 aB wEB>C@70", "stand t0 · send C ELECTION B {B} h1" },
-        { RULE_DIRECTLY, 'B', "F t0 v- p0 s0", rig_time(52), "F t0 v- p0 s0", "",
-          "F t0 v- p0 s52 aB wEB>C@62", "stand t0 · send C ELECTION B {B} h1" },
-        { RULE_DIRECTLY, 'A', "L t1 vA p300 s0 e0 b100 l200/1 aA", rig_time(100),
-          "L t1 vA p400 s0 e0 b200 l200/1 aA",
-          "sign vA t1 p400 · send B LEADER A t1 s100 n0 {A} direct · "
-          "send C LEADER A t1 s100 n0 {A} direct",
-          "L t1 vA p400 s0 e0 b200 l200/1 aA wLA>B@110",
-          "sign vA t1 p400 · send B LEADER A t1 s100 n0 {A} h1" },
-        { RULE_GIVE_WAY, 'B', "F t0 v- p0 s9 aB", rig_election(10, 'A', 'A', "A"),
-          "F t0 v- p0 s10 wEA>C@20", "send A HOPACK A h7 · send C ELECTION A {AB} h1",
-          "F t0 v- p0 s9 aB wEA>C@20", "send A HOPACK A h7 · send C ELECTION A {AB} h1" },
-        { RULE_RELEASE, 'A', "E t1 vA p300 s0 e0 b250", rig_time(200), "F t1 vA p200 s250",
-          "role follower t1 r6", "F t1 vA p300 s0", "role follower t1 r6" },
-        { RULE_TERM_AT_ONCE, 'A', "E t1 vA p300 s0 e0 b100 aA",
-          rig_leader(10, 'C', 'A', 1, 0, "A", 3), "E t3 vA p310 s0 e0 b110 aA wLA>B@20",
-          "send C HOPACK A h7 · drop LEADER A no-quorum · persist t3 vA · role elected t3 r4 · "
-          "sign vA t3 p310 · send B LEADER A t3 s10 n0 {A} h1",
-          "E t3 vA p300 s0 e0 b100",
-          "send C HOPACK A h7 · drop LEADER A no-quorum · persist t3 vA · role elected t3 r4" },
-        { RULE_RELEASE_TERM, 'B', "F t3 vA p300 s- f", rig_release(10, 'A', 'A', 2),
-          "F t3 vA p300 s- f wRA>C@20", "send A HOPACK A h7 · send C RELEASE A t2 h1",
-          "F t3 vA p8 s10 aB wRA>C@20 wEB>C@20",
-          "send A HOPACK A h7 · release vA t3 · send C RELEASE A t2 h1 · stand t3 · "
-          "send C ELECTION B {B} h2" },
-        { RULE_STAND_LAST, 'A', "L t1 vA p300 s0 e0 b100 l200/1", rig_resign(50),
-          "F t1 vA p50 s250 r wRA>B@60", "role follower t1 r9 · send B RELEASE A t1 h1",
-          "F t1 vA p50 s250 wRA>B@60", "role follower t1 r9 · send B RELEASE A t1 h1" },
-    };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        check_one(&rows[i], false);
-        check_one(&rows[i], true);
-        tested |= UINT32_C(1) << rows[i].rule;
+TEST(rule_7_absent_nodes_are_skipped_at_once) {
+    ring_of(4, QUORUM_MAJORITY);
+    STORY(step, "A follower\n"
+                "0 absent BC => campaign; candidacy to D | answers A\n"
+                "B follower, voted C, promise 100\n"
+                "0 A's heartbeat, from D, absent C => pass to D\n"
+                "10 absent AC => skip D; drop: unanswered\n"
+                "D follower, voted B, promise 100\n"
+                "0 A's heartbeat, absent A => drop: unanswered\n");
+}
+
+TEST(rule_7_messages_follow_the_order_of_the_ring) {
+    ring_of(4, QUORUM_MAJORITY);
+    elect_ring(&config, (const uint8_t[]){ B, D, A, C }, 4);
+    STORY(step, "A follower\n"
+                "0 => campaign; candidacy to C | answers A\n"
+                "10 => skip C; pass to B\n"
+                "20 => skip B; pass to D\n");
+}
+
+TEST(the_last_node_of_the_active_list_leads_in_one_step) {
+    for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes += 8) {
+        ring_of(nodes, QUORUM_ACTIVE);
+        STORY(step, "A follower\n"
+                    "0 absent BCDEFGHIJ => campaign; store term 1 for A; elected by rule 2; "
+                    "promise 300; leader by rule 4; lease 200 by A | since 0, beat 100\n"
+                    "100 absent BCDEFGHIJ => promise 400; lease 300 by A | beat 200\n"
+                    "A follower, tried 0\n"
+                    "50 absent BCDEFGHIJ => campaign; store term 1 for A; elected by rule 2; "
+                    "promise 350; leader by rule 4; lease 250 by A | since 50, beat 150\n"
+                    "A follower\n" /* An empty list elects nobody. */
+                    "0 absent BCDEFGHIJ, members - => campaign | answers A\n");
     }
+    ring_of(3, QUORUM_NONE); /* The list need not know that the node lives. */
+    STORY(step, "A follower\n"
+                "0 absent ABC => campaign; [...]; lease 200 by A | since 0, beat 100\n");
 }
 
-static struct elect start(struct rule_set broken, struct stable stable, struct effects *effects) {
-    struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-    struct elect self;
-    config.broken = broken;
-    elect_start(&self, &config, 1, stable, 0, MS(50), effects);
-    return self;
+TEST(rule_8_a_direct_message_is_answered_directly_by_a_node_that_agrees) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "C follower, promise 10\n"
+                "10 A's candidacy, direct, from A => answer A, votes AC | tried 10\n"
+                "C follower, promise 10\n"
+                "10 B's candidacy, direct => answer B, votes BC | tried 10\n"
+                "C follower, promise 10\n"
+                "10 A's heartbeat, direct, from A, sent 9 "
+                "=> store term 1 for A; promise 310; follow A; answer A, votes AC\n"
+                "C follower, term 4, voted B, promise 10, tried 9\n"
+                "10 A's heartbeat, direct, from A, sent 9 => answer A, need 5\n"
+                "C follower, voted B, promise 11\n"
+                "10 A's candidacy, direct, from A => drop: not-free\n"
+                "10 A's heartbeat, direct, from A\n"
+                "A follower, promise 10, tried 9\n"
+                "10 B's candidacy, direct, from B => drop: worse\n");
 }
 
-static void stable_storage_loses_term_and_vote_but_not_the_promise(void **state) {
-    const struct rule_set broken = rule_break((struct rule_set){ 0 }, RULE_STABLE_STORAGE);
-    struct effects effects;
-    struct elect self = start(broken, (struct stable){ 3, 0 }, &effects);
-    assert_string_equal(rig_say_state(&self), "F t0 v- p350 s-");
-    assert_string_equal(rig_say_effects(&effects), "persist t0 v-");
-    self = start(broken, (struct stable){ 0, NODE_NONE }, &effects);
-    assert_string_equal(rig_say_state(&self), "F t0 v- p50 s-");
-    tested |= UINT32_C(1) << RULE_STABLE_STORAGE;
+TEST(rule_8_direct_answers_add_up_to_an_election) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "A follower, tried 0\n"
+                "50 => campaign; candidacy directly to BCDE | answers A\n"
+                "52 A's candidacy, direct, from D, votes AD => | answers AD\n"
+                "52 A's candidacy, direct, from D, votes AD\n"
+                "53 A's candidacy, direct, from B, votes AB => store term 1 for A; "
+                "elected by rule 2; promise 353; heartbeat directly to BCDE "
+                "| since 53, beat 153, answers A\n"
+                "54 A's candidacy, direct, from C, votes AC => drop: not-follower\n");
 }
 
-static void abstain_lets_a_revived_node_sign_at_once(void **state) {
-    const struct rule_set broken = rule_break((struct rule_set){ 0 }, RULE_ABSTAIN);
-    struct effects effects;
-    const struct elect whole = start((struct rule_set){ 0 }, (struct stable){ 3, 0 }, &effects);
-    assert_string_equal(rig_say_state(&whole), "F t3 vA p350 s-");
-    const struct elect self = start(broken, (struct stable){ 3, 0 }, &effects);
-    assert_string_equal(rig_say_state(&self), "F t3 vA p50 s-");
-    assert_int_equal(effects.count, 0);
-    tested |= UINT32_C(1) << RULE_ABSTAIN;
+TEST(rule_8_after_a_lost_heartbeat_the_leader_asks_directly_until_all_answer) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "A leader, lease 250\n"
+                "100 => promise 400; heartbeat to B | beat 200, answers A\n"
+                "101 ack 1\n"
+                "200 => promise 500; heartbeat directly to BCDE | beat 300\n"
+                "202 A's heartbeat, direct, from C, sent 200, votes AC => | answers AC\n"
+                "202 A's heartbeat, direct, from B, sent 200, votes AB "
+                "=> lease 400 by ABC | answers ABC\n"
+                "203 A's heartbeat, direct, from D, sent 200, votes AD => | answers ABCD\n"
+                "300 => promise 600; heartbeat directly to BCDE | beat 400, answers A\n");
+    ring_of(3, QUORUM_MAJORITY); /* All have answered: it tries the ring as well. */
+    STORY(step, "A leader, answers ABC\n"
+                "100 => promise 400; heartbeat directly to BC; heartbeat to B | beat 200, "
+                "answers A\n"
+                "101 A's heartbeat, direct, from B, sent 100, votes AB "
+                "=> lease 300 by AB | answers AB\n"
+                "101 ack 1\n"
+                "103 A's heartbeat, sent 100, votes ABC => drop: overtaken | answers -\n"
+                "104 A's heartbeat, direct, from C, sent 100, votes AC\n"
+                "200 => promise 500; heartbeat to B | beat 300, answers A\n"
+                "A leader, answers AC\n" /* It does not wait for the absent. */
+                "100 absent B "
+                "=> promise 400; heartbeat directly to C; heartbeat to C | beat 200, answers A\n");
 }
 
-static void hold_off_changes_the_list_at_once(void **state) {
-    for (int broken = 0; broken < 2; broken++) {
-        struct elect_config config = rig_config(3, QUORUM_ACTIVE);
-        struct rule_set rules = { 0 };
-        struct active active;
-        if (broken) rules = rule_break(rules, RULE_HOLD_OFF);
-        active_init(&active, 3, &config.timers, rules);
-        active_killed(&active, 0, 0);
-        active_killed(&active, 1, 0);
-        active_revived(&active, 0, 0); /* cancels its removal */
-        active_killed(&active, 0, 0);
-        int changes = 0;
-        while (active_advance(&active, 0)) changes++;
-        assert_int_equal(changes, broken ? 2 : 1);
-        active_revived(&active, 1, 0);
-        while (active_advance(&active, 0)) changes++;
-        assert_int_equal(set_has(active.members, 1), broken == 1);
-    }
-    tested |= UINT32_C(1) << RULE_HOLD_OFF;
+/* Or a lease would rest on votes that were not given for it. */
+TEST(rule_8_only_direct_answers_to_the_last_heartbeat_add_up) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "A leader, term 3, promise 500, beat 300, lease 250, token 2, answers AB\n"
+                "210 A's heartbeat, term 3, sent 100, votes AC, direct\n"
+                "210 A's heartbeat, term 2, sent 200, votes AC, direct => drop: other-term\n"
+                "210 A's heartbeat, term 3, sent 200, votes AC => drop: no-quorum\n"
+                /* An older one counts with a quorum of its own, but the answers stay. */
+                "210 A's heartbeat, term 3, sent 100, votes ACD => lease 300 by ACD\n"
+                "210 A's heartbeat, term 3, sent 200, votes AC, direct "
+                "=> lease 400 by ABC | answers ABC\n"
+                "A follower, term 3, voted A, promise 500, tried 0, answers AB\n"
+                "210 A's heartbeat, term 3, sent 200, votes AC, direct => drop: not-leading\n");
 }
 
-/* The list says that `granted` is the greatest term granted. */
-static void granted_term_lets_two_nodes_be_granted_one_term(void **state) {
+TEST(rule_9_only_a_leader_with_a_lease_resigns) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A leader, beat 210\n"
+                "200 resign => follower by rule 6 | promise 200, tried 250\n"
+                "A elected\n"
+                "50 resign\n"
+                "B follower, term 1, voted A, follows, promise 300\n"
+                "50 resign\n"
+                "A leader, term 2, token 1\n"
+                "50 resign => follower by rule 9; resignation to B | promise 50, tried 250, "
+                "resigned\n"
+                "53 A's resignation, term 2\n");
+}
+
+TEST(rule_9_a_resignation_ends_only_promises_to_that_leader_up_to_that_term) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 1, voted A, follows, promise 300\n"
+                "10 A's resignation => free of A; pass to C; campaign; candidacy to C "
+                "| promise 8, no leader, answers B\n"
+                "C follower, term 1, voted A, follows, promise 300\n"
+                "10 A's resignation => free of A; pass to A | promise 8\n"
+                "C follower, term 1, voted A, follows, promise 300\n"
+                "10 A's resignation, term 4 => free of A; pass to A | promise 8\n"
+                "C follower, term 2, voted A, follows, promise 300\n"
+                "10 A's resignation => pass to A\n"
+                "C follower, term 1, voted B, follows, promise 300\n"
+                "10 A's resignation => pass to A\n"
+                "C follower, term 1, voted A, promise 9, tried 9\n"
+                "10 A's resignation => pass to A\n"
+                /* It may lead again in the last term. */
+                "C follower, term max, voted A, follows, promise 300\n"
+                "10 A's resignation, term max => pass to A\n");
+}
+
+TEST(rule_9_the_old_leader_lets_worse_candidates_pass_until_it_votes_or_campaigns) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "A follower, term 1, voted A, promise 10, tried 250, resigned\n"
+                "10 B's candidacy, votes BC => pass to B, votes ABC\n"
+                "20 B's heartbeat, term 2, sent 18, votes BC => store term 2 for B; promise 320; "
+                "follow B; pass to B, votes ABC | tried never, not resigned\n"
+                "A follower, term 1, voted A, promise 10, tried 5, resigned\n"
+                "20 B's candidacy, votes BC => pass to B, votes ABC | tried 20\n"
+                "A follower, term 1, voted A, promise 10, tried 250, resigned\n"
+                "300 => campaign; candidacy directly to BC | answers A, not resigned\n");
+}
+
+/* Or the heartbeat would come after it, and bind the nodes that it has just set free. */
+TEST(rule_9_a_resignation_replaces_a_waiting_heartbeat_of_its_term_and_nothing_else) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 1, voted A, follows, promise 300\n"
+                "10 A's heartbeat => promise 310; pass to C, votes AB\n"
+                "11 A's resignation, term 0 => pass to C\n"
+                "12 A's resignation => free of A; drop A's heartbeat: superseded; "
+                "drop A's resignation: superseded; pass to C; campaign; candidacy to C "
+                "| promise 10, no leader, answers B\n"
+                "C follower, term 1, voted A, promise 9, tried 9\n"
+                "10 A's candidacy, votes AB => pass to A, votes ABC | tried 10\n"
+                "11 A's resignation => pass to A\n"
+                "12 A's heartbeat, term 2, votes AB => store term 2 for A; promise 312; "
+                "follow A; pass to A, votes ABC | tried never\n");
+}
+
+/* Or the node after a dead one gets the candidacy first, and is not yet free. */
+TEST(past_a_silent_node_a_release_goes_ahead_of_the_candidate) {
+    ring_of(4, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 1, voted A, follows, promise 300\n"
+                "12 A's resignation => free of A; pass to C; campaign; candidacy to C "
+                "| promise 10, no leader, answers B\n"
+                "22 => skip C; pass to D\n"
+                "waiting => B's candidacy at C until 22, A's resignation at D until 32\n");
+}
+
+TEST(with_quorum_none_the_ring_is_that_of_the_textbook) {
+    ring_of(3, QUORUM_NONE);
+    /* A worse leader steps down, although it is bound. */
+    STORY(step, "B leader\n"
+                "10 A's heartbeat => follower by rule 3; pass to C\n"
+                "A leader\n"
+                "10 B's heartbeat, votes BC => pass to B\n"
+                /* One vote is enough. */
+                "A follower, promise 10, tried 9, answers A\n"
+                "10 A's candidacy => store term 1 for A; elected by rule 2; promise 310; "
+                "heartbeat to B | since 10, beat 110\n"
+                /* No node gives way, or asks directly. */
+                "B follower, tried 5, answers B\n"
+                "10 A's candidacy => pass to C, votes AB\n"
+                "B follower, tried 0\n"
+                "52 => campaign; candidacy to C | answers B\n"
+                "A leader, answers A\n"
+                "100 => promise 400; heartbeat to B | beat 200\n");
+}
+
+TEST(messages_that_cannot_be_change_nothing) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 1, voted C, promise 300, tried 9\n"
+                "10 D's candidacy\n"
+                "10 A's candidacy, from D\n"
+                "10 A's heartbeat, from B\n"
+                "10 A's postcard\n"
+                "10 ack 99\n"
+                "10 ack 0\n");
+}
+
+TEST(the_deadline_is_the_first_instant_at_which_time_has_an_effect) {
     static const struct {
-        const char *before;
-        uint32_t granted, need;
-        enum quorum_policy policy;
-        const char *whole, *broken;
+        const char *state;
+        int deadline_ms;
     } rows[] = {
-        { "E t1 vA p300 s0 e0 b100", 1, 0, QUORUM_ACTIVE,
-          "drop LEADER A spent-term · persist t2 vA · role elected t2 r4",
-          "role leader t1 r4 · lease t1 l203 {ABC}" },
-        { "E t1 vA p300 s0 e0 b100", 5, 6, QUORUM_ACTIVE, /* a free node asks for as much */
-          "drop LEADER A spent-term · persist t6 vA · role elected t6 r4",
-          "role leader t1 r4 · lease t1 l203 {ABC} · persist t6 vA · role leader t6 r4" },
-        { "E t1 vA p300 s0 e0 b100", 5, 5, QUORUM_ACTIVE, /* … for less … */
-          "drop LEADER A spent-term · persist t6 vA · role elected t6 r4",
-          "role leader t1 r4 · lease t1 l203 {ABC} · persist t5 vA · role leader t5 r4" },
-        { "E t1 vA p300 s0 e0 b100", 5, 8, QUORUM_ACTIVE, /* … or for more */
-          "drop LEADER A spent-term · persist t8 vA · role elected t8 r4",
-          "role leader t1 r4 · lease t1 l203 {ABC} · persist t8 vA · role leader t8 r4" },
-        { "E t1 vA p300 s0 e0 b100", 0, 0, QUORUM_ACTIVE, "role leader t1 r4 · lease t1 l203 {ABC}",
-          "role leader t1 r4 · lease t1 l203 {ABC}" },
-        { "L t1 vA p300 s0 e0 b100 l90/1", 1, 0, QUORUM_ACTIVE, /* it is its own */
-          "lease t1 l203 {ABC}", "lease t1 l203 {ABC}" },
-        { "L t1 vA p300 s0 e0 b100 l90/1", 2, 0, QUORUM_ACTIVE, /* another leads already */
-          "drop LEADER A spent-term · persist t3 vA · role leader t3 r4", "lease t1 l203 {ABC}" },
-        { "E t1 vA p300 s0 e0 b100", 1, 0, QUORUM_MAJORITY, /* votes are enough there */
-          "role leader t1 r4 · lease t1 l203 {ABC}", "role leader t1 r4 · lease t1 l203 {ABC}" },
+        { "A follower", 0 },
+        { "C follower", 4 },
+        { "B follower, term 1, voted A, promise 300", 302 },
+        { "B follower, term 1, voted A, promise 20, tried 10", 70 },
+        { "A elected", 100 },
+        { "A elected, beat 250", 200 },
+        { "A leader", 100 },
+        { "A leader, lease 90", 90 },
     };
-    for (size_t i = 0; i < 2 * sizeof rows / sizeof rows[0]; i++) {
-        const bool broken = i % 2 != 0;
-        struct elect_config config = rig_config(3, rows[i / 2].policy);
-        struct elect self = rig_state('A', rows[i / 2].before);
-        struct effects effects;
-        struct input input = rig_leader(10, 'C', 'A', 1, 3, "ABC", rows[i / 2].need);
-        char expected[300];
-        if (broken) config.broken = rule_break(config.broken, RULE_GRANTED_TERM);
-        input.roster = rig_roster(&config);
-        input.roster.granted = rows[i / 2].granted;
-        rig_step(&self, &config, input, &effects);
-        const char *told = broken ? rows[i / 2].broken : rows[i / 2].whole;
-        const unsigned term = self.stable.term;
-        char announced[80] = ""; /* a new term is, at once */
-        if (term != 1) {
-            snprintf(announced, sizeof announced,
-                     " · sign vA t%u p310 · send B LEADER A t%u s10 n0 {A} h1", term, term);
-        }
-        snprintf(expected, sizeof expected, "send C HOPACK A h7 · %s%s", told, announced);
-        assert_string_equal(rig_say_effects(&effects), expected);
-        if (strstr(told, "spent") == NULL) continue;
-        assert_int_equal(effects.v[effects.count - 3].kind, EFFECT_ROLE);
-        /* said of the one that asks for the most */
-        assert_int_equal(effects.v[effects.count - 3].why,
-                         rows[i / 2].need > rows[i / 2].granted ? WHY_TERM_NEEDED : WHY_TERM_SPENT);
-    }
-    tested |= UINT32_C(1) << RULE_GRANTED_TERM;
-}
-
-static void hop_skip_gives_up_at_the_first_silent_node(void **state) {
-    static const char *const expected[2][2] = {
-        { "skip B · send C ELECTION A {A} h2", "F t0 v- p0 s0 aA wEA>C@20" },
-        { "skip B · drop ELECTION A unanswered", "F t0 v- p0 s0 aA" },
-    };
-    for (int broken = 0; broken < 2; broken++) {
-        struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-        struct elect self = rig_state('A', "F t0 v- p0 s-");
-        struct effects effects;
-        if (broken) config.broken = rule_break(config.broken, RULE_HOP_SKIP);
-        rig_step(&self, &config, rig_time(0), &effects);
-        assert_string_equal(rig_say_effects(&effects), "stand t0 · send B ELECTION A {A} h1");
-        rig_step(&self, &config, rig_time(10), &effects);
-        assert_string_equal(rig_say_effects(&effects), expected[broken][0]);
-        assert_string_equal(rig_say_state(&self), expected[broken][1]);
-        /* nor does it pass over a node that is known to be dead */
-        struct input input = rig_time(100);
-        self = rig_state('A', "F t0 v- p0 s-");
-        input.roster = (struct roster){ .members = set_all(3), .absent = set_of(1), .version = 1 };
-        rig_step(&self, &config, input, &effects);
-        assert_int_equal(effects.v[1].to, broken ? 1 : 2);
-    }
-    tested |= UINT32_C(1) << RULE_HOP_SKIP;
-}
-
-/* Last: it counts what the others have done. */
-static void every_rule_of_the_table_has_a_test(void **state) {
-    for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
-        if ((tested >> rule & 1u) == 0) fail_msg("no test breaks `%s`", rule_table[rule].name);
-    }
-}
-
-static void every_rule_has_a_name_and_says_what_it_changes_and_who_catches_it(void **state) {
-    for (unsigned i = 0; i < RULE_COUNT; i++) {
-        const enum rule rule = (enum rule)i;
-        assert_int_equal(rule_by_name(rule_table[rule].name), i);
-        assert_true(strlen(rule_table[rule].change) > 0);
-        assert_true(rule_table[rule].caught[0] == 'S' ||
-                    text_equal(rule_table[rule].caught, "L1") ||
-                    text_equal(rule_table[rule].caught, "livelock") ||
-                    text_equal(rule_table[rule].caught, "terms race"));
-        assert_true(rule_broken(rule_break((struct rule_set){ 0 }, rule), rule));
-        assert_false(rule_broken(rule_break((struct rule_set){ 0 }, rule),
-                                 (enum rule)((i + 1) % RULE_COUNT)));
-    }
-    assert_int_equal(rule_by_name("luck"), RULE_COUNT);
-}
-
-/* Where the broken rule's case does not come up, both behave alike. */
-static void a_broken_rule_changes_nothing_else(void **state) {
-    const struct {
-        const char *before;
-        struct input input;
-    } quiet[] = {
-        { "F t1 vA p300 s9 f", rig_time(20) },
-        { "F t0 v- p0 s9", rig_hopack(10, 'A', 3) },
-        { "L t1 vB p300 s0 e0 b100 l200/1", rig_time(20) },
-        { "F t1 vB p300 s0", rig_leader(10, 'A', 'B', 1, 3, "AB", 0) },
-    };
-    for (size_t i = 0; i < sizeof quiet / sizeof quiet[0]; i++) {
-        for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
-            struct elect_config config = rig_config(3, QUORUM_MAJORITY);
-            struct elect whole = rig_state('B', quiet[i].before), broken = whole;
-            struct effects whole_effects, broken_effects;
-            rig_step(&whole, &config, quiet[i].input, &whole_effects);
-            config.broken = rule_break(config.broken, (enum rule)rule);
-            rig_step(&broken, &config, quiet[i].input, &broken_effects);
-            assert_memory_equal(&whole, &broken, sizeof whole);
-            assert_int_equal(whole_effects.count, broken_effects.count);
+    ring_of(3, QUORUM_MAJORITY);
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        struct input input = input_of("0");
+        given(rows[i].state);
+        assert_int_equal(elect_deadline(&node, &config), MS(rows[i].deadline_ms));
+        for (int early = 1; early >= 0; early--) {
+            input.now_us = MS(rows[i].deadline_ms) - early;
+            elect_step(&node, &config, &input, &effects);
+            assert_int_equal(effects.count == 0, early);
         }
     }
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(steps_change_as_their_rules_say),
-        cmocka_unit_test(stable_storage_loses_term_and_vote_but_not_the_promise),
-        cmocka_unit_test(abstain_lets_a_revived_node_sign_at_once),
-        cmocka_unit_test(hold_off_changes_the_list_at_once),
-        cmocka_unit_test(granted_term_lets_two_nodes_be_granted_one_term),
-        cmocka_unit_test(hop_skip_gives_up_at_the_first_silent_node),
-        cmocka_unit_test(a_broken_rule_changes_nothing_else),
-        cmocka_unit_test(every_rule_has_a_name_and_says_what_it_changes_and_who_catches_it),
-        cmocka_unit_test(every_rule_of_the_table_has_a_test),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+/* Why the first message of a step was sent. */
+static enum reason why_sent(const char *before, const char *input) {
+    struct text ignored = text_local(200);
+    given(before);
+    step(input, &ignored);
+    for (int i = 1; i < effects.count; i++) { /* after the acknowledgement, or the new role */
+        if (effects.v[i].kind == EFFECT_SEND) return (enum reason)effects.v[i].message.why;
+    }
+    return WHY_COUNT;
+}
+
+TEST(a_message_says_why_it_was_sent) {
+    const char *resigned = "B follower, term 1, voted B, promise 9, tried 250, resigned";
+    const char *free = "B follower, term 1, voted B, promise 9, tried 250";
+    const char *bound = "B follower, term 2, voted A, follows, promise 300";
+    ring_of(3, QUORUM_MAJORITY);
+    assert_int_equal(why_sent("A leader", "50 resign"), WHY_RESIGNED);
+    assert_int_equal(why_sent(resigned, "10 C's candidacy"), WHY_GOES_FIRST);
+    assert_int_equal(why_sent(resigned, "10 A's candidacy"), WHY_BETTER);
+    assert_int_equal(why_sent(free, "10 A's candidacy"), WHY_BETTER);
+    assert_int_equal(why_sent(bound, "10 A's resignation, term 2"), WHY_RELEASED);
+    assert_int_equal(why_sent(bound, "10 A's resignation, term 1"), WHY_NOT_ITS_LEADER);
+    config.broken = rule_break(config.broken, RULE_EXTINCTION);
+    assert_int_equal(why_sent(free, "10 C's candidacy"), WHY_BETTER);
+}
+
+/* ---- `--break RULE` changes just what the rule's row says ---- */
+
+TEST(broken_rules_of_voting) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, term 3, voted A\n"
+                "50 restart => | promise 350\n"
+                "without stable-storage => store term 0 for nobody | promise 350\n"
+                "without abstain\n"
+                "B follower\n"
+                "50 restart\n"
+                "without stable-storage => store term 0 for nobody\n"
+                "B follower, term 1, voted C, promise 10, tried 9\n"
+                "10 A's heartbeat => pass to C, need 2\n"
+                "without vote-once => store term 1 for A; promise 310; follow A; "
+                "pass to C, votes AB | tried never\n"
+                "without need => pass to C\n"
+                "B follower, term 3, voted C, promise 10, tried 9\n"
+                "10 A's heartbeat, term 2 => pass to C, need 4\n"
+                "without vote-once => pass to C, need 4\n"
+                "without term-order => store term 2 for A; promise 310; follow A; "
+                "pass to C, votes AB | tried never\n"
+                "B follower, term 5, voted A, follows, promise 200\n"
+                "10 A's heartbeat, term 3 => pass to C\n"
+                "without term-order "
+                "=> store term 3 for A; promise 310; follow A; pass to C, votes AB\n"
+                "B follower, term 5, voted C, follows, promise 200\n"
+                "10 A's heartbeat, term 9 => pass to C\n"
+                "without term-order => pass to C\n"
+                "without need-when-free => pass to C, need 6\n"
+                "B follower, promise 10, tried 9\n"
+                "10 A's heartbeat => [...]promise 310[...]\n"
+                "without promise "
+                "=> store term 1 for A; promise 10; follow A; pass to C, votes AB | tried never\n"
+                "without lease-within-promise => [...]promise 110[...]\n"
+                "B follower, term 3, voted A, follows, promise 300\n"
+                "10 A's resignation, term 2 => pass to C\n"
+                "without release-term => free of A; pass to C; campaign; candidacy to C "
+                "| promise 8, no leader, answers B\n");
+}
+
+TEST(broken_rules_of_leading) {
+    ring_of(3, QUORUM_ACTIVE);
+    STORY(step, "A elected, promise 10, beat 10\n"
+                "10 => promise 310; heartbeat to B | beat 110, answers A\n"
+                "without self-promise => promise 10; heartbeat to B | beat 110, answers A\n"
+                "A elected\n"
+                "60 A's heartbeat, sent 3, votes AB => leader by rule 4; lease 203 by AB\n"
+                "without lease-from-send => leader by rule 4; lease 260 by AB\n"
+                "A elected, term 2\n"
+                "10 A's heartbeat, votes ABC => drop: other-term\n"
+                "without home-term => leader by rule 4; lease 200 by ABC\n"
+                "A elected\n"
+                "10 A's heartbeat => drop: no-quorum\n"
+                "without home-quorum => leader by rule 4; lease 200 by A\n"
+                "A elected\n"
+                "10 A's heartbeat, votes ABC, granted 1 "
+                "=> drop: spent-term; store term 2 for A[...]\n"
+                "without granted-term => leader by rule 4; lease 200 by ABC\n"
+                "A leader, lease 90\n"
+                "10 A's heartbeat, votes ABC, granted 5, need 3 "
+                "=> drop: spent-term; store term 6[...]\n"
+                "without granted-term => lease 200 by ABC; store term 3[...]\n"
+                "A elected, answers A\n"
+                "10 A's heartbeat, need 3 => [...]promise 310; heartbeat to B | beat 110\n"
+                "without term-at-once "
+                "=> drop: no-quorum; store term 3 for A; elected by rule 4 | answers -\n"
+                "A elected, beat 250\n"
+                "deadline => 200\n"
+                "200 => follower by rule 6 | promise 200, tried 250\n"
+                "without elected-timeout\n"
+                "without release => follower by rule 6\n"
+                "A leader, answers A\n"
+                "100 => promise 400; heartbeat directly to BC | beat 200\n"
+                "without directly => promise 400; heartbeat to B | beat 200\n"
+                "A leader\n"
+                "50 resign => [...] | promise 50, tried 250, resigned\n"
+                "without stand-last => [...] | promise 50, tried 250\n");
+    config.broken = rule_break(config.broken, RULE_ELECTED_TIMEOUT);
+    STORY(step, "A elected, beat 250\n"
+                "deadline => 250\n");
+}
+
+TEST(broken_rules_of_campaigning) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "B follower, promise 10, tried 9, answers B\n"
+                "10 C's candidacy => drop: worse\n"
+                "without extinction => pass to C, votes BC\n"
+                "10 A's candidacy => pass to C, votes AB | tried 10, answers -\n"
+                "without give-way => pass to C, votes AB\n"
+                "B follower, term 4, voted C, promise 11, tried 9\n"
+                "10 A's candidacy => drop: not-free\n"
+                "without free-to-pass => pass to C, votes AB | tried 10\n"
+                "A follower, tried 9, answers A\n"
+                "10 A's candidacy => drop: no-quorum\n"
+                "without election-quorum => store term 1 for A; elected by rule 2[...]\n"
+                "B follower, tried 0\n"
+                "52\n"
+                "without directly => campaign; candidacy to C | answers B\n"
+                "A follower\n"
+                "0 absent B => campaign; candidacy to C | answers A\n"
+                "without hop-skip => campaign; candidacy to B | answers A\n"
+                "10 => skip B; pass to C\n"
+                "without hop-skip => skip B; drop: unanswered\n");
+}
+
+TEST(a_broken_rule_changes_nothing_where_it_does_not_apply) {
+    ring_of(3, QUORUM_MAJORITY);
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        config.broken = rule_break((struct rule_set){ 0 }, rule);
+        STORY(step, "B follower, term 1, voted A, follows, promise 300, tried 9\n"
+                    "20\n"
+                    "B follower, tried 9\n"
+                    "10 ack 3\n"
+                    "B leader\n"
+                    "20\n"
+                    "B follower, term 1, voted B, promise 300, tried 0\n"
+                    "10 B's heartbeat, votes AB => drop: not-leading\n");
+    }
+}
+
+/* The last test of this file: it counts what the others have done. */
+TEST(every_rule_is_broken_by_some_test) {
+    tried_without = rule_break(tried_without, RULE_HOLD_OFF); /* in election_parts.c */
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (!rule_broken(tried_without, rule)) fail_msg("none breaks %s", rule_table[rule].name);
+    }
 }

@@ -1,0 +1,70 @@
+/* In stories nodes are letters, sets are words of letters, and times are milliseconds. */
+#ifndef UNIT_NOTATION_H
+#define UNIT_NOTATION_H
+
+#include "election.h"
+#include "test.h"
+
+enum { A, B, C, D, E };
+#define MS(ms) ((ms)*US_PER_MS)
+
+/* "ABC"; "-" is nobody. */
+static inline struct node_set nodes_of(const char *word) {
+    struct node_set set = SET_EMPTY;
+    for (; *word >= 'A' && *word <= 'J'; word++) set = set_with(set, (uint8_t)(*word - 'A'));
+    return set;
+}
+
+static inline uint8_t node_of(const char *word) {
+    return set_first(nodes_of(word));
+}
+
+static inline struct short_text letters(struct node_set set) {
+    struct short_text out = { "-" };
+    if (set_is_empty(set)) return out;
+    struct text text = text_in(out.at, sizeof out.at);
+    text_add_set(&text, set, NULL);
+    return out;
+}
+
+static inline struct short_text ms_of(int64_t us) {
+    struct short_text out = { "never" };
+    if (us == TIME_PAST || us == TIME_NEVER) return out;
+    snprintf(out.at, sizeof out.at, "%.12g", (double)us / 1000);
+    return out;
+}
+
+/* These cut the next word off a line; "" at its end.  Commas count as blanks. */
+static inline const char *next_word(char **line) {
+    const char *word = strtok_r(*line, " ,", line);
+    return word != NULL ? word : "";
+}
+
+static inline uint32_t next_number(char **line) {
+    const char *word = next_word(line);
+    return text_equal(word, "max") ? UINT32_MAX : (uint32_t)strtoul(word, NULL, 10);
+}
+
+static inline int64_t next_time(char **line) {
+    const char *word = next_word(line);
+    return text_equal(word, "never") ? TIME_PAST : (int64_t)(strtod(word, NULL) * 1000 + 0.5);
+}
+
+/* "candidacy", "heartbeat" and so on; MESSAGE_COUNT for other words. */
+static inline enum message_kind message_by_word(const char *word) {
+    enum message_kind kind = 0;
+    while (kind < MESSAGE_COUNT && !text_equal(word, message_table[kind].words)) kind++;
+    return kind;
+}
+
+/* A ring A B C ..., with the timers that follow from the wanted ones. */
+static inline struct elect_config config_of(uint8_t nodes, enum quorum_policy policy,
+                                            struct timers wanted) {
+    struct elect_config config = { .policy = policy };
+    wanted.drift_ppm = DRIFT_PPM_DEFAULT;
+    config.timers = timers_derive(nodes, policy, &wanted);
+    elect_ring(&config, (const uint8_t[]){ 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 }, nodes);
+    return config;
+}
+
+#endif
