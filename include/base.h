@@ -215,6 +215,8 @@ static inline bool text_equal(const char *a, const char *b) {
 static inline bool text_starts(const char *string, const char *prefix) {
     return strncmp(string, prefix, strlen(prefix)) == 0;
 }
+/* The line at *at, without its LF or CRLF; moves *at to the next.  Requires *at < end. */
+const char *text_next_line(const char **at, const char *end, size_t *length);
 /* The offset of `part` in text[0..bytes), ignoring case; -1: it is not there. */
 int text_find(const char *text, size_t bytes, const char *part);
 /* For "did you mean": the most similar of the words, or NULL if none is close. */

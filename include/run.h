@@ -121,7 +121,7 @@ struct engine {
     struct ring *ring;      /* of sim or cluster */
     bool own_clocks;        /* some nodes have a clock that ignores engine_speed() */
     uint32_t read_permille; /* of a recording's file; 0 of a pipe */
-    bool behind;            /* follow_renew() has left lines unread */
+    bool behind;            /* session_renew() has left lines unread */
     bool stopped;
     enum err err;
     struct err_info info;
@@ -165,15 +165,7 @@ bool engine_retrace(struct engine *self, const struct event *was, struct event *
 /* Of the simulator: ends retracing, pauses, and sets the clock forward to t_us. */
 void engine_jump(struct engine *self, int64_t t_us);
 
-/* Logs that grow (--follow).  Errors as logs_read() and feeds_open(). */
-enum err follow_open(struct engine *engine, const struct options *line,
-                     struct trace_header *header);
-void follow_close(struct follow *self);
-enum engine_answer follow_next(struct engine *engine, struct event *out);
-int64_t follow_now_us(const struct follow *self);
-/* Reads what has arrived.  True: the recording was rebuilt, and begins again with this header. */
-bool follow_renew(struct engine *engine, struct trace_header *header);
-/* What is wrong with the logs, preferably this member's.  False: nothing. */
+/* What is wrong with logs that grow (--follow), preferably this member's.  False: nothing. */
 bool follow_say(const struct follow *self, uint8_t member, struct text *out);
 
 /* ==== A parsed command line.  Options are looked up by their long name; each command declares its
@@ -270,9 +262,6 @@ enum engine_answer recording_next(struct recording *self, struct event *out, enu
                                   struct err_info *info);
 void recording_close(struct recording *self);
 
-struct analysis_options recording_options(const struct options *line);
-/* The name of operand `number` (from 1): its path, "stdin", or for /dev/fd/63 "pipe2" in *out. */
-const char *recording_name_pipe(const char *path, int number, struct text *out);
 /* Is this a regular file with a trace? */
 bool recording_is_trace(const char *path);
 /* "12.345 s"; of logs "2026-12-23 22:03:11.4 UTC". */
@@ -362,7 +351,7 @@ void session_detour(struct session *self, const struct session *from);
 static inline bool session_follows(const struct session *self) {
     return self->engine.follow != NULL;
 }
-/* See follow_renew(). */
+/* Of logs that grow: reads what has arrived.  True: all begins again, with a new header. */
 bool session_renew(struct session *self);
 
 /* ==== Second run (--beside): the same seed and commands with other settings or nodes.
@@ -439,6 +428,8 @@ FILE *output_open(const struct options *line, const char *path, enum output_kind
  *   below  only below the working directory, and not through links: a script of keys may be hostile
  */
 FILE *output_new(const char *path, bool below, struct err_info *info);
+/* Closes such a file, and removes it unless all was written.  False: it was NULL, or see *info. */
+bool output_close_new(FILE *file, const char *path, struct err_info *info);
 /* Says "cannot write PATH: REASON", and returns `err`. */
 enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info);
 /* Flushes it, and closes it unless it is stdout.  ERR_WRITE. */

@@ -380,6 +380,14 @@ uint32_t text_code(const char *character, size_t bytes) {
     return code;
 }
 
+const char *text_next_line(const char **at, const char *end, size_t *length) {
+    const char *line = *at, *newline = memchr(line, '\n', (size_t)(end - line));
+    *length = (size_t)((newline != NULL ? newline : end) - line);
+    *at += *length + (newline != NULL);
+    if (*length > 0 && line[*length - 1] == '\r') --*length;
+    return line;
+}
+
 int text_find(const char *text, size_t bytes, const char *part) {
     const size_t length = strlen(part);
     for (size_t at = 0; at + length <= bytes; at++) {

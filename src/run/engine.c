@@ -1,7 +1,7 @@
 /* The four sources of events: the simulator, a cluster in real time, a recording, growing logs. */
 #include <stdlib.h>
 
-#include "run.h"
+#include "run/logs/operands.h"
 
 #define WAIT_MAX_NS INT64_C(100000000)
 
@@ -107,17 +107,15 @@ void engine_jump(struct engine *self, int64_t t_us) {
 
 /* ---- opening ---------------------------------------------------------------------------- */
 
+/* command: that starts a node's program, if they have one. */
 static enum err open_sim(struct engine *self, const struct trace_header *header,
-                         enum engine_clock clock) {
+                         enum engine_clock clock, const char *command) {
     if (header->elect.programs) {
-        char command[PROGRAM_COMMAND_BYTES];
         enum lockstep_kind kind = LOCKSTEP_PAST;
         if (clock != CLOCK_RETRACED)
             kind = programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
-        enum err err = programs_prepare(header, command, &self->info);
-        if (err == ERR_NONE)
-            err = lockstep_open(header, command, &programs_launcher, kind, &self->sink, &self->sim,
-                                &self->info);
+        const enum err err = lockstep_open(header, command, &programs_launcher, kind, &self->sink,
+                                           &self->sim, &self->info);
         if (err != ERR_NONE) return err;
     } else {
         self->sim = calloc(1, sizeof *self->sim);
@@ -135,21 +133,20 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
 
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
+    const bool simulated = header->engine == ENGINE_SIM;
+    char command[PROGRAM_COMMAND_BYTES] = "";
+    enum err err = ERR_NONE;
     *self = (struct engine){ .sink.put = enqueue };
-    if (header->engine == ENGINE_SIM) return open_sim(self, header, clock);
-    if (IN_BROWSER) return err_say(&self->info, ERR_USAGE, "a page has no threads; " PAGE_ADVICE);
-
-    enum err err;
-    if (header->elect.system) {
-        err = systems_open(header, &self->cluster, &self->info);
-    } else if (header->elect.programs) {
-        char command[PROGRAM_COMMAND_BYTES];
+    if (IN_BROWSER && !simulated)
+        return err_say(&self->info, ERR_USAGE, "a page has no threads; " PAGE_ADVICE);
+    if (header->elect.programs && (simulated || !header->elect.system))
         err = programs_prepare(header, command, &self->info);
-        if (err == ERR_NONE)
-            err = live_open(header, command, &programs_launcher, &self->cluster, &self->info);
-    } else {
-        err = threads_open(header, &self->cluster, &self->info);
-    }
+    if (err != ERR_NONE) return err;
+    if (IN_BROWSER || simulated) return open_sim(self, header, clock, command);
+
+    if (header->elect.system) err = systems_open(header, &self->cluster, &self->info);
+    else if (!header->elect.programs) err = threads_open(header, &self->cluster, &self->info);
+    else err = live_open(header, command, &programs_launcher, &self->cluster, &self->info);
     if (self->cluster != NULL) self->ring = self->cluster->ring;
     return err;
 }

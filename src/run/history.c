@@ -6,35 +6,33 @@
 
 enum { LEVEL = 1, CACHED = 2 };
 
-struct packed {
-    void *at; /* owned */
-    size_t bytes;
+struct contents {
+    struct moment before;
+    struct event event[HISTORY_BLOCK];
 };
 
 struct block {
-    int64_t from_us;                /* of its first event */
-    unsigned kinds;                 /* that it has: a set of enum history_find */
-    struct packed events, snapshot; /* a struct moment, before the events */
+    int64_t from_us; /* of its first event */
+    unsigned kinds;  /* that it has: a set of enum history_find */
+    void *packed;    /* its contents; owned */
+    size_t bytes;
 };
 
 struct history_store {
-    ZSTD_CCtx *packer;
-    ZSTD_DCtx *unpacker;
     uint64_t unpacked;
-    struct state state;     /* after all events, unless history_follow() names another */
-    struct view newest;     /* after all events */
-    struct block filling;   /* the newest block: not packed, but in … */
-    struct moment snapshot; /* … these two */
-    struct event event[HISTORY_BLOCK];
+    struct state state;   /* after all events, unless history_follow() names another */
+    struct view newest;   /* after all events */
+    struct block filling; /* the newest block, which is not packed but in `open` */
+    struct contents open;
     struct block *full; /* from the block of `first` on */
     size_t full_count, capacity;
     struct cached {
-        size_t number; /* of the block; SIZE_MAX: none */
-        struct event event[HISTORY_BLOCK];
-    } cached[CACHED]; /* by number % CACHED: neighbours never evict each other */
+        size_t end; /* the number of the event after this block; 0: none */
+        struct contents contents;
+    } cached[CACHED]; /* by block number % CACHED: neighbours never evict each other */
 };
 
-/* ---- packing ---------------------------------------------------------------------------- */
+/* ---- blocks ----------------------------------------------------------------------------- */
 
 /* Replaces each event by its difference from the last one of its kind, or undoes that.  Heartbeats
  * always differ by the same few numbers, and then compress to almost nothing. */
@@ -58,32 +56,11 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
     }
 }
 
-/* at == NULL: no memory. */
-static struct packed pack(const struct history_store *store, const void *data, size_t bytes) {
-    struct packed packed = { malloc(ZSTD_compressBound(bytes)), 0 };
-    if (packed.at == NULL) return packed;
-    packed.bytes =
-        ZSTD_compressCCtx(store->packer, packed.at, ZSTD_compressBound(bytes), data, bytes, LEVEL);
-    void *fits = ZSTD_isError(packed.bytes) ? NULL : realloc(packed.at, packed.bytes);
-    if (fits == NULL) free(packed.at);
-    packed.at = fits;
-    return packed;
-}
-
-static void unpack(struct history_store *store, const struct packed *packed, void *out,
-                   size_t bytes) {
-    ENSURE(ZSTD_decompressDCtx(store->unpacker, out, bytes, packed->at, packed->bytes) == bytes);
-    store->unpacked++;
-}
-
-/* ---- blocks ------------------------------------------------------------------------------- */
-
 static void forget_oldest(struct history *self) {
     struct history_store *store = self->store;
     REQUIRE(store->full_count > 0);
-    self->bytes -= store->full[0].events.bytes + store->full[0].snapshot.bytes;
-    free(store->full[0].events.at);
-    free(store->full[0].snapshot.at);
+    self->bytes -= store->full[0].bytes;
+    free(store->full[0].packed);
     store->full_count--;
     memmove(store->full, store->full + 1, store->full_count * sizeof *store->full);
     self->first += HISTORY_BLOCK;
@@ -91,7 +68,6 @@ static void forget_oldest(struct history *self) {
 
 /* False: no memory. */
 static bool pack_block(struct history *self) {
-    static struct event events[HISTORY_BLOCK];
     struct history_store *store = self->store;
     if (store->full_count == store->capacity) {
         struct block *full = realloc(store->full, (2 * store->capacity + 64) * sizeof *full);
@@ -100,23 +76,23 @@ static bool pack_block(struct history *self) {
         store->capacity = 2 * store->capacity + 64;
     }
     struct block block = store->filling;
-    memcpy(events, store->event, sizeof events);
-    subtract(events, false);
-    block.events = pack(store, events, sizeof events);
-    block.snapshot = pack(store, &store->snapshot, sizeof store->snapshot);
-    if (block.events.at == NULL || block.snapshot.at == NULL) {
-        free(block.events.at);
-        free(block.snapshot.at);
+    const size_t most = ZSTD_compressBound(sizeof store->open);
+    void *room = malloc(most);
+    if (room == NULL) return false;
+    block.bytes = ZSTD_compress(room, most, &store->open, sizeof store->open, LEVEL);
+    block.packed = ZSTD_isError(block.bytes) ? NULL : realloc(room, block.bytes);
+    if (block.packed == NULL) {
+        free(room);
         return false;
     }
     store->full[store->full_count++] = block;
-    self->bytes += block.events.bytes + block.snapshot.bytes;
+    self->bytes += block.bytes;
     return true;
 }
 
 /* Of the newest state.  Unused slots are zeroed, which compresses well. */
 static void take_snapshot(const struct history *self) {
-    struct moment *snapshot = &self->store->snapshot;
+    struct moment *snapshot = &self->store->open.before;
     const struct state *state = self->store->newest.state;
     memset(&snapshot->state, 0, sizeof snapshot->state);
     snapshot->run = self->run;
@@ -133,17 +109,20 @@ static const struct block *block_of(const struct history *self, size_t number) {
     return at < self->store->full_count ? &self->store->full[at] : &self->store->filling;
 }
 
-static const struct event *events_of(const struct history *self, const struct block *block) {
+static const struct contents *contents_of(const struct history *self, size_t number) {
     struct history_store *store = self->store;
-    if (block == &store->filling) return store->event;
-    const size_t number = self->first / HISTORY_BLOCK + (size_t)(block - store->full);
-    struct cached *cached = &store->cached[number % CACHED];
-    if (cached->number != number) {
-        unpack(store, &block->events, cached->event, sizeof cached->event);
-        subtract(cached->event, true);
-        cached->number = number;
+    const struct block *block = block_of(self, number);
+    if (block == &store->filling) return &store->open;
+    struct cached *cached = &store->cached[number / HISTORY_BLOCK % CACHED];
+    const size_t end = number - number % HISTORY_BLOCK + HISTORY_BLOCK;
+    if (cached->end != end) {
+        ENSURE(ZSTD_decompress(&cached->contents, sizeof cached->contents, block->packed,
+                               block->bytes) == sizeof cached->contents);
+        subtract(cached->contents.event, true);
+        cached->end = end;
+        store->unpacked++;
     }
-    return cached->event;
+    return &cached->contents;
 }
 
 /* ---- adding --------------------------------------------------------------------------------- */
@@ -172,14 +151,9 @@ bool history_open(struct history *self, const struct trace_header *header) {
     struct history_store *store = calloc(1, sizeof *store);
     *self = (struct history){ .run = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
     if (store == NULL) return false;
-    store->packer = ZSTD_createCCtx();
-    store->unpacker = ZSTD_createDCtx();
-    for (int i = 0; i < CACHED; i++) store->cached[i].number = SIZE_MAX;
     state_init(&store->state, &header->elect);
     view_init(&store->newest, header, &store->state);
-    if (store->packer != NULL && store->unpacker != NULL) return true;
-    history_close(self);
-    return false;
+    return true;
 }
 
 void history_close(struct history *self) {
@@ -187,8 +161,6 @@ void history_close(struct history *self) {
     if (store == NULL) return;
     while (store->full_count > 0) forget_oldest(self);
     free(store->full);
-    ZSTD_freeCCtx(store->packer);
-    ZSTD_freeDCtx(store->unpacker);
     free(store);
     self->store = NULL;
 }
@@ -206,11 +178,12 @@ void history_add(struct history *self, const struct event *event) {
     }
     self->count++;
     store->filling.kinds |= history_kind(event);
-    store->event[at] = *event;
+    store->open.event[at] = *event;
     view_event(&store->newest, event);
     if (store->newest.state == &store->state) state_event(&store->state, event);
     if (at < HISTORY_BLOCK - 1) return;
 
+    subtract(store->open.event, false);
     while (self->first < self->count && !pack_block(self)) {
         if (store->full_count > 0) forget_oldest(self);
         else self->first = self->count; /* no memory even for this block alone */
@@ -222,8 +195,8 @@ void history_add(struct history *self, const struct event *event) {
 /* ---- looking back ---------------------------------------------------------------------------- */
 
 const struct event *history_get(const struct history *self, size_t number, struct event *out) {
-    REQUIRE(number >= self->first && number < self->count);
-    *out = events_of(self, block_of(self, number))[number % HISTORY_BLOCK];
+    REQUIRE(history_has(self, number));
+    *out = contents_of(self, number)->event[number % HISTORY_BLOCK];
     return out;
 }
 
@@ -232,10 +205,9 @@ size_t history_until(const struct history *self, int64_t t_us) {
     while (low < high) { /* unpacks only the block that has the answer */
         const size_t half = low + (high - low) / 2;
         const size_t begin = half - half % HISTORY_BLOCK, end = begin + HISTORY_BLOCK;
-        const struct block *block = block_of(self, half);
-        if (block->from_us > t_us) high = begin;
+        if (block_of(self, half)->from_us > t_us) high = begin;
         else if (end < self->count && block_of(self, end)->from_us <= t_us) low = end;
-        else if (events_of(self, block)[half - begin].t_us <= t_us) low = half + 1;
+        else if (contents_of(self, half)->event[half - begin].t_us <= t_us) low = half + 1;
         else high = half;
     }
     return low;
@@ -250,18 +222,15 @@ const struct view *history_newest(const struct history *self) {
 }
 
 const struct view *history_view(const struct history *self, struct moment *at, size_t number) {
-    struct history_store *store = self->store;
     const size_t begin = number - number % HISTORY_BLOCK;
     REQUIRE(number >= self->first && number <= self->count);
     if (at->run != self->run || at->number < begin || at->number > number) {
-        const struct block *block = block_of(self, begin);
         if (begin == self->count) take_snapshot(self);
-        if (block == &store->filling) *at = store->snapshot;
-        else unpack(store, &block->snapshot, at, sizeof *at);
+        *at = contents_of(self, begin)->before;
         at->view.state = &at->state;
     }
     if (at->number == number) return &at->view;
-    const struct event *events = events_of(self, block_of(self, begin));
+    const struct event *events = contents_of(self, begin)->event;
     while (at->number < number) {
         const struct event *event = &events[at->number++ % HISTORY_BLOCK];
         view_event(&at->view, event);
@@ -275,12 +244,11 @@ size_t history_find(const struct history *self, unsigned wanted, size_t number, 
     if (number < self->first) number = self->first;
     while (forward ? number < self->count : number > self->first) {
         const size_t at = forward ? number : number - 1;
-        const struct block *block = block_of(self, at);
-        if ((block->kinds & wanted) == 0) {
+        if ((block_of(self, at)->kinds & wanted) == 0) {
             number = at - at % HISTORY_BLOCK + (forward ? HISTORY_BLOCK : 0);
             continue;
         }
-        const struct event *event = &events_of(self, block)[at % HISTORY_BLOCK];
+        const struct event *event = &contents_of(self, at)->event[at % HISTORY_BLOCK];
         if ((history_kind(event) & wanted) != 0) {
             *out = *event;
             return at;

@@ -81,7 +81,5 @@ void options_print_settings(const struct settings *settings, struct text *out) {
 }
 
 void options_print_program(const struct settings *settings, struct text *out) {
-    if (settings_run_program(settings)) {
-        text_addf(out, " -- %s", settings->programs.command);
-    }
+    if (settings_run_program(settings)) text_addf(out, " -- %s", settings->programs.command);
 }

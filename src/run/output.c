@@ -100,6 +100,13 @@ enum err output_close(FILE *file, const char *path, struct err_info *info) {
     return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
 }
 
+bool output_close_new(FILE *file, const char *path, struct err_info *info) {
+    if (file == NULL) return false;
+    if (output_close(file, path, info) == ERR_NONE) return true;
+    unlink(path);
+    return false;
+}
+
 /* ---- stdout -------------------------------------------------------------------------- */
 
 int output_end(int exit_code) {

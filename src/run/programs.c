@@ -3,18 +3,18 @@
 
 #include <limits.h>
 #include <pthread.h>
-#include <stdio.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 struct launcher programs_launcher;
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* for opening it, and for `twins` */
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* for opening it, and its folder */
 static struct {
-    bool by_seed; /* runs with `seed` have them; else the first run has */
+    atomic_bool by_seed; /* runs with `seed` have them; else the first run has */
     uint64_t seed;
-    bool done;
+    atomic_bool done;
 } twins;
 static char untrusted[PROGRAM_BYTES], trusted[PROGRAM_BYTES]; /* set before anything runs */
 
@@ -206,11 +206,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 /* ---- twins ------------------------------------------------------------------------------ */
 
 bool programs_have_twins(uint64_t seed) {
-    ENSURE(pthread_mutex_lock(&lock) == 0);
-    const bool have = twins.by_seed ? seed == twins.seed : !twins.done;
-    twins.done |= have;
-    ENSURE(pthread_mutex_unlock(&lock) == 0);
-    return have;
+    return twins.by_seed ? seed == twins.seed : !atomic_exchange(&twins.done, true);
 }
 
 void programs_first_seed(uint64_t seed) {
@@ -219,10 +215,7 @@ void programs_first_seed(uint64_t seed) {
 }
 
 void programs_end_twins(uint64_t seed) {
-    ENSURE(pthread_mutex_lock(&lock) == 0);
-    if (twins.by_seed && seed == twins.seed) {
-        twins.by_seed = false;
-        twins.done = true;
-    }
-    ENSURE(pthread_mutex_unlock(&lock) == 0);
+    if (!twins.by_seed || seed != twins.seed) return;
+    twins.done = true; /* first, so that no other run takes itself for the first */
+    twins.by_seed = false;
 }

@@ -204,15 +204,6 @@ enum err session_open(struct session *self, const struct session_options *option
     return ERR_NONE;
 }
 
-bool session_renew(struct session *self) {
-    if (IN_BROWSER || !follow_renew(&self->engine, &self->header)) return false;
-    self->now_us = 0;
-    self->pending_next = self->pending_count = 0;
-    monitor_init(&self->monitor, &self->header, &self->sink);
-    begin_playing(self, NULL);
-    return true;
-}
-
 void session_write(struct session *self, FILE *file) {
     self->file = file;
     trace_file_begin(&self->trace, &self->header, file);

@@ -194,13 +194,12 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     }
 
     bool late = false;
-    size_t at = length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
-    for (uint32_t line = 1; at < length && errors.count < max; line++) {
-        const char *text = bytes + at, *newline = memchr(text, '\n', length - at);
-        const size_t size = newline != NULL ? (size_t)(newline - text) : length - at;
-        at += size + 1;
+    const char *at = bytes + (length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0);
+    for (uint32_t line = 1; at < bytes + length && errors.count < max; line++) {
         struct reader in;
-        reader_init(&in, text, size - (size > 0 && text[size - 1] == '\r'), NODES_MAX);
+        size_t size;
+        const char *text = text_next_line(&at, bytes + length, &size);
+        reader_init(&in, text, size, NODES_MAX);
         if (!in.failed && !reader_more(&in)) continue;
 
         const bool timed = reader_starts(&in, "0123456789+-.") || statement_needs_no_time(&in);

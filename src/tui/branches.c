@@ -9,8 +9,6 @@ static void store_shown(struct dashboard *d) {
     branch->recorder = d->recorder;
     branch->played = d->played;
     branch->paused = d->paused;
-    branch->ended = d->ended;
-    branch->reading = d->reading;
     branch->speed_permille = d->speed_permille;
 }
 
@@ -27,13 +25,14 @@ void branch_show(struct dashboard *d, int to) {
     d->recorder = branch->recorder;
     d->played = branch->played;
     d->paused = branch->paused;
-    d->ended = branch->ended;
-    d->reading = branch->reading;
     d->speed_permille = branch->speed_permille;
 
     d->playhead.past = d->playhead.recorded; /* a recording has no present */
     d->playhead.playing = false;
     d->live = !d->playhead.recorded;
+    d->ended = d->live && d->session->ended;
+    d->reading = !d->live && !d->session->ended;
+    playhead_follow(&d->playhead, d->session);
     if (d->playhead.past) story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
     pace_apply(d);
@@ -87,7 +86,6 @@ bool branch_here(struct dashboard *d, const struct command *did) {
         playhead_add(&branch->playhead, history_get(&from->history, i, &event));
         recorder_event(branch->recorder, &event, history_newest(&branch->playhead.history));
     }
-    follow_session(d, &branch->playhead, session);
     branch_show(d, to);
     return true;
 }

@@ -13,8 +13,8 @@ enum { FILE_BYTES_MAX = 1 << 16 };
 
 struct small_file {
     char path[PATH_MAX]; /* "": there is none */
-    size_t length;
     char bytes[FILE_BYTES_MAX];
+    const char *end;
 };
 
 /* Sets the path to `name` in the XDG folder of `variable`, which by default is `usual` at home. */
@@ -33,7 +33,7 @@ static void find_file(struct small_file *self, const char *variable, const char 
 /* Returns NULL, or why it cannot be read.  A missing file is empty; a pipe must not block us. */
 static const char *read_file(struct small_file *self) {
     struct stat status;
-    self->length = 0;
+    self->end = self->bytes;
     if (stat(self->path, &status) != 0)
         return errno == ENOENT || errno == ENOTDIR ? NULL : strerror(errno);
     if (!S_ISREG(status.st_mode)) return "it is not a file";
@@ -42,18 +42,8 @@ static const char *read_file(struct small_file *self) {
     const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;
     const char *wrong = count < 0 ? strerror(errno) : NULL;
     if (fd >= 0) close(fd);
-    if (count > 0) self->length = (size_t)count;
+    if (count > 0) self->end += count;
     return wrong;
-}
-
-/* The line that begins at *at, without its line break; moves *at to the next. */
-static const char *next_line(const struct small_file *self, size_t *at, size_t *length) {
-    const char *line = self->bytes + *at;
-    const char *newline = memchr(line, '\n', self->length - *at);
-    *length = newline != NULL ? (size_t)(newline - line) : self->length - *at;
-    *at += *length + (newline != NULL);
-    if (*length > 0 && line[*length - 1] == '\r') --*length;
-    return line;
 }
 
 /* ---- the config file ---- */
@@ -97,19 +87,23 @@ bool config_parse(const char *line, size_t length, struct choices *out,
     return true;
 }
 
-void config_read(struct choices *out, char wrong[ANSWER_BYTES]) {
+void config_read(struct options *line, char wrong[ANSWER_BYTES]) {
     static struct small_file file;
     struct text message = text_in(wrong, ANSWER_BYTES);
-    *out = (struct choices){ .theme = THEME_DARK };
+    struct choices choices = { .theme = THEME_DARK };
     find_file(&file, "XDG_CONFIG_HOME", "/.config", "config");
-    const char *unreadable = read_file(&file);
+    const char *unreadable = read_file(&file), *at = file.bytes;
     if (unreadable != NULL) text_addf(&message, "cannot read %s: %s", file.path, unreadable);
-    for (size_t at = 0, number = 1, length; at < file.length; number++) {
+    for (size_t number = 1, length; at < file.end; number++) {
         struct statement_error error;
-        const char *line = next_line(&file, &at, &length);
-        if (!config_parse(line, length, out, &error) && message.length == 0)
+        const char *text = text_next_line(&at, file.end, &length);
+        if (!config_parse(text, length, &choices, &error) && message.length == 0)
             text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
     }
+    if (!options_has(line, "theme") && choices.theme != THEME_DARK) /* else a browser's applies */
+        options_set(line, (struct option_value){ "theme", .number = choices.theme });
+    if (!options_has(line, "speed"))
+        options_set(line, (struct option_value){ "speed", .number = choices.speed_permille });
 }
 
 /* ---- progress ---- */
@@ -117,10 +111,22 @@ void config_read(struct choices *out, char wrong[ANSWER_BYTES]) {
 static struct small_file progress;
 static bool done[MENU_ROWS_MAX]; /* by index in builtins */
 
-static const struct builtin *named_by(const char *line, size_t length) {
-    struct text name = text_local(NAME_BYTES);
-    text_add_n(&name, line, length);
-    return builtin_find(name.at);
+/* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others, unless
+ * that is NULL.  Returns as read_file(). */
+static const char *read_progress(struct text *others) {
+    const char *wrong = read_file(&progress);
+    for (const char *at = progress.bytes; at < progress.end;) {
+        struct text name = text_local(NAME_BYTES);
+        size_t length;
+        const char *line = text_next_line(&at, progress.end, &length);
+        text_add_n(&name, line, length);
+        const struct builtin *scenario = builtin_find(name.at);
+        if (scenario != NULL) done[scenario - builtins] = true;
+        if (scenario != NULL || others == NULL) continue;
+        text_add_n(others, line, length);
+        text_add(others, "\n");
+    }
+    return wrong;
 }
 
 void progress_read(const struct options *options) {
@@ -129,12 +135,7 @@ void progress_read(const struct options *options) {
     if (given != NULL) text_copy(progress.path, sizeof progress.path, given);
     else if (!options_has(options, "keys"))
         find_file(&progress, "XDG_STATE_HOME", "/.local/state", "done");
-    read_file(&progress);
-    for (size_t at = 0, length; at < progress.length;) {
-        const char *line = next_line(&progress, &at, &length);
-        const struct builtin *scenario = named_by(line, length);
-        if (scenario != NULL) done[scenario - builtins] = true;
-    }
+    read_progress(NULL);
 }
 
 bool progress_has(const struct builtin *scenario) {
@@ -162,8 +163,7 @@ void progress_add(const struct builtin *scenario) {
     done[scenario - builtins] = true;
     if (progress.path[0] == '\0' || read_file(&progress) != NULL) return;
     struct text line = text_local(NAME_BYTES + 2);
-    const bool open_line = progress.length > 0 && progress.bytes[progress.length - 1] != '\n';
-    text_add(&line, open_line ? "\n" : "");
+    if (progress.end > progress.bytes && progress.end[-1] != '\n') text_add(&line, "\n");
     text_addf(&line, "%s\n", scenario->name);
     write_progress(progress.path, O_APPEND, &line);
 }
@@ -171,15 +171,10 @@ void progress_add(const struct builtin *scenario) {
 void progress_forget(struct dashboard *d) {
     static char bytes[FILE_BYTES_MAX + 2];
     struct text kept = text_in(bytes, sizeof bytes);
-    const char *wrong = read_file(&progress);
+    const char *wrong = read_progress(&kept);
     memset(done, 0, sizeof done);
-    for (size_t at = 0, length; at < progress.length;) {
-        const char *line = next_line(&progress, &at, &length);
-        if (named_by(line, length) != NULL) continue;
-        text_add_n(&kept, line, length);
-        text_add(&kept, "\n");
-    }
-    if (kept.length < progress.length) { /* in one step, so that a failure loses no line */
+    if (progress.bytes + kept.length <
+        progress.end) { /* in one step, so that a failure loses no line */
         char fresh[PATH_MAX + 24];
         (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
         wrong = write_progress(fresh, O_EXCL, &kept);

@@ -25,8 +25,9 @@ void dashboard_close(struct dashboard *d);
 int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast);
 /* Takes what has happened, as much as one turn of the loop allows. */
 void take_events(struct dashboard *d);
-/* From now on this session's events go to the playhead that is shown, which will be this one. */
-void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session);
+/* Ends a paste whose end has not come by paste_due_us(), in real time (keys.c). */
+void paste_time(struct dashboard *d);
+int64_t paste_due_us(void);
 /* Of logs that grow: takes new lines, which rebuilds the whole history (logs/follow.c). */
 void follow_logs(struct dashboard *d);
 
@@ -136,7 +137,7 @@ struct branches {
         struct playhead playhead;
         struct recorder *recorder;
         struct played played;
-        bool paused, ended, reading;
+        bool paused;
         uint32_t speed_permille;
     } branch[BRANCHES_MAX];
 };
@@ -257,8 +258,6 @@ void library_stop(struct dashboard *d);
 
 enum { NOTES_BYTES = 4096 };
 
-/* A run begins. */
-void playlist_reset(void);
 /* The first lesson that is not done; -1: all are. */
 int playlist_next_lesson(void);
 /* "act 2 of 3", "lesson 2 of 9", or nothing. */
@@ -292,8 +291,9 @@ struct choices {
 /* Applies one line, without its line break.  False: *out is unchanged, and *error says why. */
 bool config_parse(const char *line, size_t length, struct choices *out,
                   struct statement_error *error);
-/* Reads every valid line.  `wrong` gets the first mistake as "FILE:LINE:COLUMN: ...", or "". */
-void config_read(struct choices *out, char wrong[ANSWER_BYTES]);
+/* Fills in the options that are not given from every valid line.  `wrong` gets the first mistake as
+ * "FILE:LINE:COLUMN: ...", or "". */
+void config_read(struct options *line, char wrong[ANSWER_BYTES]);
 
 /* ==== Progress (config.c): $XDG_STATE_HOME/ringleader/done, or the file of --progress
  *
@@ -307,5 +307,17 @@ bool progress_has(const struct builtin *scenario);
 void progress_add(const struct builtin *scenario);
 /* Forgets all progress, and says so in the answer. */
 void progress_forget(struct dashboard *d);
+
+/* ==== Scripts of keys (script.c) */
+
+/* Checks the text (borrowed) and makes it the script.  Returns 0, or the first wrong line. */
+uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
+                      struct statement_error *error);
+/* The same of a file, or stdin (-).  Prints errors on stderr and returns the exit code. */
+int script_load(const char *path, bool has_terminal);
+/* Plays as far as it can go now.  A failure ends the dashboard; script_report() prints why, once
+ * the terminal is restored. */
+void script_play(struct dashboard *d);
+void script_report(const struct dashboard *d);
 
 #endif

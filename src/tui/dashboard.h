@@ -10,7 +10,6 @@
 #include <stdio.h>
 
 #include "tui/control.h"
-#include "tui/script.h"
 #include "tui/terminal/display.h"
 #include "tui/web/link.h"
 
@@ -51,10 +50,8 @@ struct dashboard {
     int64_t answered_us;
 
     /* ---- the screen; times are real time */
-    struct cells cells; /* as drawn last */
     int rows, cols;
     bool ascii;
-    enum theme theme;
     enum depth depth;
     bool first_start;  /* no key was pressed yet: suggest some */
     bool changed;      /* the screen must be drawn again */
@@ -66,11 +63,17 @@ struct dashboard {
     int code;
     struct next_run *next; /* this run, and the one that replaces it */
     struct played played;
-    struct script *script; /* keys from a file; NULL: none, or over */
+    bool finished;                     /* this ring's own scenario has reached its last page */
+    const struct scenario_line *noted; /* the page whose notes were written last; NULL: none */
+    bool scripted;                     /* keys come from a file */
 
     /* ---- from here on, members are kept when another run begins */
-    bool projector; /* large and bright, for a lecture hall */
-    bool rehearsal; /* the speaker's notes are on the screen */
+    struct cells cells;      /* as drawn last; only the part that is in use takes memory */
+    struct term_key resized; /* rows and columns that a script has asked for; 0: none */
+    enum theme theme;
+    bool theme_chosen; /* else a browser's applies */
+    bool projector;    /* large and bright, for a lecture hall */
+    bool rehearsal;    /* the speaker's notes are on the screen */
 };
 
 /* The present, even while the screen shows the past. */

@@ -419,6 +419,58 @@ int key_if_useful(const struct dashboard *d, const struct key *key) {
     return CODE_NONE;
 }
 
+/* ---- pasted text, which the terminal marks: a stray paste must not kill nodes ---- */
+
+/* Real time after which a paste is over, even if its end never came. */
+enum { PASTE_TIMEOUT_US = 400000 };
+
+static struct paste {
+    bool active;
+    bool blank;      /* a line break is waiting to become a blank */
+    int ignored;     /* characters */
+    int64_t last_us; /* when the last one came */
+} paste;
+
+static bool is_text(int code) {
+    return (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
+}
+
+static void end_paste(struct dashboard *d) {
+    paste.active = false;
+    if (paste.ignored == 0) return;
+    answer_refuse(d, "pasted text is not taken as keys (%d characters); : takes a statement",
+                  paste.ignored);
+}
+
+int64_t paste_due_us(void) {
+    return paste.active ? paste.last_us + PASTE_TIMEOUT_US : TIME_NEVER;
+}
+
+void paste_time(struct dashboard *d) {
+    if (d->real_us >= paste_due_us()) end_paste(d);
+}
+
+/* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
+static bool paste_takes(struct dashboard *d, int code) {
+    paste_time(d);
+    if (code == CODE_PASTE_BEGIN) paste = (struct paste){ .active = true, .last_us = d->real_us };
+    else if (paste.active && code == CODE_PASTE_END) end_paste(d);
+    else if (!paste.active || !is_text(code)) return false;
+    if (!is_text(code)) return true;
+
+    /* Text goes into an open input as one line, which waits for a real Enter. */
+    const bool breaks = code == CODE_ENTER || code == CODE_TAB;
+    if (page_on_top(d)->kind != PAGE_INPUT) {
+        paste.ignored++;
+    } else if (!breaks) {
+        if (paste.blank) input_type(d, ' ');
+        input_type(d, code);
+    }
+    paste.blank = breaks;
+    paste.last_us = d->real_us;
+    return true;
+}
+
 /* ---- pressing one ---------------------------------------------------------------------------- */
 
 static void call(struct dashboard *d, const struct key *key, int code) {
@@ -489,14 +541,13 @@ void key_press(struct dashboard *d, const struct term_key *pressed) {
 
     const bool is_clicker =
         (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && playlist_has_clicker(d);
-    const bool is_text = (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
     const struct key *key = is_clicker ? find(d, &main_page, true, code) : key_find(d, code);
     if (key == NULL || key->press != redraw) answer_begin(d, false);
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {
         press(d, key, code);
-    } else if (!input_type(d, code) && is_text) {
+    } else if (!input_type(d, code) && is_text(code)) {
         if (find(d, d->page, true, code) != NULL)
             answer_refuse(d, "Esc first, then %s", code_name(code));
         else if (d->view->header.elect.logs) answer_refuse(d, "%s", why_no_branch(d));

@@ -20,36 +20,20 @@ enum {
 enum { KEYS_PER_TURN = 512, EVENTS_PER_TURN = 5000 };
 
 static struct {
-    struct dashboard *d;                   /* for on_event() */
     int64_t opened_us, drawn_us, taken_us; /* real time: the start, the last frame and events */
     struct cast *cast;                     /* NULL: nothing is recorded */
     bool unpainted;                        /* the terminal was not ready for the last frame */
-    bool suspending;                       /* ^Z was pressed */
     int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
 } loop;
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-/* The session's sink: the history needs the state before the event. */
-static void on_event(struct event_sink *sink, const struct event *event) {
-    struct playhead *head = &loop.d->playhead;
-    const int64_t shown_us = head->t_us;
-    (void)sink;
-    playhead_add(head, event);
-    if (head->t_us != shown_us) say_forgotten(loop.d, shown_us);
-}
-
-void follow_session(struct dashboard *d, struct playhead *playhead, struct session *session) {
-    static struct event_sink sink = { .put = on_event };
-    loop.d = d;
-    session->to = &sink;
-    history_follow(&playhead->history, &session->monitor.state);
-}
-
 /* False: no more for now. */
 static bool take_event(struct dashboard *d) {
     struct event event;
+    const int64_t shown_us = d->playhead.t_us;
     const enum engine_answer answer = session_next(d->session, false, &event);
+    if (d->playhead.t_us != shown_us) say_forgotten(d, shown_us);
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
         recorder_event(d->recorder, &event, present_view(d));
@@ -122,7 +106,6 @@ static void end_by_signal(struct dashboard *d, int signal) {
 /* Gives the terminal back and stops until the shell continues the process. */
 static void suspend(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
-    loop.suspending = false;
     if (pauses) set_paused(d, true);
     display_suspend();
     if (pauses) set_paused(d, false);
@@ -135,33 +118,40 @@ static void suspend(struct dashboard *d) {
 
 void key_suspend(struct dashboard *d, int code) {
     (void)code;
-    if (display_has_terminal()) loop.suspending = true;
+    if (display_has_terminal()) suspend(d);
     else answer_refuse(d, "--no-terminal: there is none to give back");
 }
 
-static void take_keys(struct dashboard *d, int revents) {
+/* Reads them all first: those typed after `q` must not go to the shell. */
+static void take_keys(struct dashboard *d) {
     static struct term_key keys[KEYS_PER_TURN];
     int count = 0;
     for (; count < KEYS_PER_TURN; count++) {
-        const enum term_answer answer = display_read(count == 0 ? revents : 0, &keys[count]);
-        if (answer == TERM_LOST) end_by_signal(d, SIGHUP);
-        if (answer != TERM_KEY) break;
+        keys[count] = display_read();
+        if (keys[count].code == CODE_LOST) end_by_signal(d, SIGHUP);
+        if (keys[count].code == CODE_NONE || d->over) break;
         loop.opening_us = -1;
     }
-    for (int i = 0; i < count && !d->over; i++) {
-        key_press(d, &keys[i]);
-        if (loop.suspending) suspend(d);
-    }
+    for (int i = 0; i < count && !d->over; i++) key_press(d, &keys[i]);
 }
 
 /* ---- frames ----------------------------------------------------------------------------- */
 
+/* A script's `resize` goes before --size, and that before the display's own. */
+static void find_size(struct dashboard *d) {
+    display_size(&d->rows, &d->cols);
+    d->rows = d->resized.row > 0 ? d->resized.row
+                                 : (int)options_second(d->next->given, "size", (uint64_t)d->rows);
+    d->cols = d->resized.col > 0 ? d->resized.col
+                                 : (int)options_number(d->next->given, "size", (uint64_t)d->cols);
+}
+
 static void draw(struct dashboard *d) {
     if ((!d->changed && !loop.unpainted) || d->real_us - loop.drawn_us < FRAME_MIN_US) return;
-    display_size(&d->rows, &d->cols);
+    find_size(d);
     const bool caught_up = worlds_follow(d);
     screen_draw(d);
-    loop.unpainted = !display_draw(&d->cells);
+    loop.unpainted = !display_draw(&d->cells, d->theme);
     loop.drawn_us = clock_now_us();
     if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, d->depth, loop.drawn_us);
     d->changed = !caught_up;
@@ -184,15 +174,14 @@ static int wait_ms(const struct dashboard *d) {
         due_us = time_min(due_us, loop.taken_us + (plays ? SCENARIO_US : frame_us));
     }
     if (d->playhead.playing) due_us = time_min(due_us, d->played_us + frame_us);
-    if (d->script != NULL) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
+    if (d->scripted) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
     due_us = time_min(due_us, paste_due_us());
     if (due_us == TIME_NEVER) return -1;
     return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
 
 static void turn(struct dashboard *d) {
-    int keys;
-    display_wait(wait_ms(d), &keys);
+    const bool keys = display_wait(wait_ms(d));
     d->real_us = clock_now_us();
 
     const struct display_signals signals = display_take_signals();
@@ -212,7 +201,7 @@ static void turn(struct dashboard *d) {
         take_events(d);
     }
     play_past(d);
-    if (keys != 0) take_keys(d, keys);
+    if (keys) take_keys(d);
     playlist_follow(d);
 
     if (d->real_us >= answer_ends_us(d)) answer_begin(d, false);
@@ -229,20 +218,24 @@ static void turn(struct dashboard *d) {
 
 bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next) {
     const struct options *options = &next->options;
-    memset(d, 0, offsetof(struct dashboard, projector));
+    memset(d, 0, offsetof(struct dashboard, cells));
     memset(&loop, 0, sizeof loop);
     d->session = d->branches.branch[0].session = session;
     d->branches.count = 1;
     d->next = next;
-    d->theme = (enum theme)options_number(options, "theme", THEME_DARK);
+    if (next->number == 1) {
+        d->theme = (enum theme)options_number(options, "theme", THEME_DARK);
+        d->theme_chosen = options_has(options, "theme");
+        d->projector = options_has(options, "projector");
+    }
     d->depth = options_has(options, "no-color") ? DEPTH_MONO : DEPTH_256;
+    d->ascii = options_has(options, "ascii");
     d->readonly = options_has(options, "readonly");
-    if (next->number == 1) d->projector = options_has(options, "projector");
+    d->scripted = options_has(options, "keys");
     d->live = !session->recorded || session_follows(session);
     d->reading = !d->live;
     d->speed_permille = d->past_speed_permille = (uint32_t)options_number(options, "speed", 1000);
     pages_reset(d);
-    playlist_reset();
 
     d->recorder = calloc(1, sizeof *d->recorder);
     if (d->recorder == NULL || !playhead_open(&d->playhead, &session->header, !d->live)) {
@@ -250,7 +243,7 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
         return false;
     }
     d->playhead.history.bytes_max = (size_t)options_number(options, "memory", HISTORY_BYTES_MAX);
-    follow_session(d, &d->playhead, session);
+    playhead_follow(&d->playhead, session);
     pace_apply(d);
     show_moment(d);
     return true;
@@ -276,35 +269,22 @@ static void open_recording(struct dashboard *d, int64_t at_us) {
 }
 
 int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
-    const struct options *options = &d->next->options;
-    const bool no_terminal = options_has(options, "no-terminal"), first = d->next->number == 1;
-    const struct display_options display = {
-        .ascii = options_has(options, "ascii"),
-        .no_color = d->depth == DEPTH_MONO,
-        .theme = d->theme,
-        .no_terminal = no_terminal,
-        .rows = (int)options_second(options, "size", no_terminal ? 24 : 0),
-        .cols = (int)options_number(options, "size", no_terminal ? 80 : 0),
-    };
+    const bool first = d->next->number == 1;
     struct err_info info = { "" };
     if (!d->live) open_recording(d, at_us);
     if (d->session->err != ERR_NONE) return EXIT_HOLDS;
+    if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
+    const enum err err = display_open(!options_has(d->next->given, "no-terminal"), d->depth, &info);
+    if (err != ERR_NONE) return setup_fail(err, &info);
+    end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
 
-    enum err err = display_catch_signals(&info);
-    end_by_signal(d, signals_pending()); /* it came before the display's handlers */
-    if (err == ERR_NONE && !d->over) err = display_open(&display, &info);
-    if (err != ERR_NONE || d->over) {
-        display_release_signals();
-        return d->over ? d->code : setup_fail(err, &info);
-    }
-
-    d->ascii = display.ascii || !display_is_unicode();
-    display_size(&d->rows, &d->cols);
+    d->ascii |= !display_is_unicode();
+    find_size(d);
     d->real_us = loop.opened_us = clock_now_us();
     loop.drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;
-    d->first_start = first && !d->session->recorded && !d->readonly && d->script == NULL &&
+    d->first_start = first && !d->session->recorded && !d->readonly && !d->scripted &&
                      d->session->player.count == 0;
     if (first && *warning != '\0') {
         answer_refuse(d, "%s", warning);
@@ -320,6 +300,5 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
     end_by_signal(d, display_take_signals().ending);
     display_close();
     script_report(d);
-    display_release_signals();
     return d->code;
 }

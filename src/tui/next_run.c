@@ -196,7 +196,6 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next;
     struct err_info why;
     next->number++;
-    options_set(&next->options, (struct option_value){ "theme", .number = d->theme });
     number_output(next, "trace", text_in(next->trace, sizeof next->trace));
     number_output(next, "logs", text_in(next->logs, sizeof next->logs));
 

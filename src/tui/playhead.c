@@ -79,6 +79,16 @@ void playhead_add(struct playhead *self, const struct event *event) {
     marks->kinds[shown_us / marks->bin_us] |= (uint8_t)(1u << kind);
 }
 
+static void on_event(struct event_sink *sink, const struct event *event) {
+    playhead_add((struct playhead *)sink, event); /* its first member */
+}
+
+void playhead_follow(struct playhead *self, struct session *session) {
+    self->sink.put = on_event;
+    session->to = &self->sink;
+    history_follow(&self->history, &session->monitor.state);
+}
+
 void playhead_to(struct playhead *self, int64_t t_us) {
     self->past = true;
     self->t_us = time_min(time_max(t_us, history_from_us(&self->history)), self->last_us);

@@ -35,6 +35,7 @@ enum mark logs_mark_of(const struct event *event);
 enum mark marks_find(const struct marks *self, int64_t from_us, int64_t to_us);
 
 struct playhead {
+    struct event_sink sink;
     const struct trace_header *header; /* borrowed */
     struct history history;
     struct marks marks;
@@ -59,6 +60,8 @@ bool playhead_open(struct playhead *self, const struct trace_header *header, boo
 void playhead_close(struct playhead *self);
 /* If the history drops the moment that is shown, it moves to the oldest one. */
 void playhead_add(struct playhead *self, const struct event *event);
+/* Adds the session's events from now on.  Call it again whenever *self has moved. */
+void playhead_follow(struct playhead *self, struct session *session);
 
 /* Goes to the past at this time, or as near as the history reaches. */
 void playhead_to(struct playhead *self, int64_t t_us);

@@ -7,13 +7,6 @@
 #include "tui/pages/pages.h"
 
 static int notes_fd = -1;
-static bool finished;                     /* this ring's own scenario has reached its last page */
-static const struct scenario_line *noted; /* the page whose notes were written last; NULL: none */
-
-void playlist_reset(void) {
-    finished = false;
-    noted = NULL;
-}
 
 /* ---- where we are ----------------------------------------------------------------------- */
 
@@ -81,7 +74,7 @@ static bool is_on_last_page(const struct dashboard *d) {
 
 bool playlist_waits(const struct dashboard *d) {
     const struct place place = place_of(d);
-    return place.at + 1 < place.count && (place.lecture || finished) && !scenario_step(d, NULL);
+    return place.at + 1 < place.count && (place.lecture || d->finished) && !scenario_step(d, NULL);
 }
 
 static void say_end(bool lecture, struct text *out) {
@@ -229,8 +222,8 @@ static void write_notes(struct dashboard *d, const struct player_page *shown) {
     const struct pages at = find_pages(d);
     if (at.scenario == NULL) return;
     const struct scenario_line *line = at.scenario->line;
-    if (noted == &line[at.current] || (noted != NULL && shown == NULL)) return;
-    noted = &line[at.current];
+    if (d->noted == &line[at.current] || (d->noted != NULL && shown == NULL)) return;
+    d->noted = &line[at.current];
 
     struct text text = text_local(NOTES_BYTES);
     text_add(&text, OUTPUT_NOTES_BEGIN);
@@ -261,5 +254,5 @@ void playlist_follow(struct dashboard *d) {
     const bool own = d->played.scenario == NULL;
     const struct builtin *builtin = own ? place_of(d).builtin : builtin_find(d->played.name);
     if (builtin != NULL && !d->actions.borrowed) progress_add(builtin);
-    finished |= own;
+    d->finished |= own;
 }

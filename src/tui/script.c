@@ -1,11 +1,18 @@
-/* Scripts of keys: their language, and playing them. */
-#include "tui/script.h"
-
+/* Scripts of keys (--keys FILE): keys from a file, with waits for what the screen shows.
+ *
+ *     # kill the leader and see the next one
+ *     wait "A leads"
+ *     key K
+ *     wait "B leads" 5s
+ *     screen after.txt
+ */
 #include <errno.h>
 
 #include "tui/pages/pages.h"
 
-enum { TEXT_BYTES_MAX = 400, TIMEOUT_S = 20, STEPS_PER_TURN = 512 };
+enum { SCRIPT_BYTES_MAX = 1 << 18, TEXT_BYTES_MAX = 400, TIMEOUT_S = 20, STEPS_PER_TURN = 512 };
+
+#define NOT_SHARED " for itself; name a file, or add --no-terminal"
 
 enum { KEY, TYPE, PASTE, CLICK, WAIT, WAIT_NOT, SLEEP, PASS, SCREEN, RESIZE, TIMEOUT, QUIT, KINDS };
 
@@ -28,6 +35,29 @@ static const struct {
     [QUIT] = { "quit", "quit", "leave; else the keyboard takes over at the end of the file" },
 };
 
+/* The lines are read twice: to check them all, and then one by one as they are played. */
+static struct {
+    const char *path;
+    const char *at, *end; /* the lines that are still to be read */
+    uint32_t line;        /* the one read last */
+    int64_t timeout_us;   /* for the waits that follow */
+    struct reader in;
+    struct err_info failure; /* "" unless a step has failed */
+} script;
+
+/* The statement that was read last. */
+static struct step {
+    int kind;
+    uint32_t column;
+    int row, col;           /* of a click; the size of `resize` */
+    int64_t us, timeout_us; /* to let pass; real time after which it fails */
+    char text[TEXT_BYTES_MAX];
+    int keys, pressed; /* of `codes` */
+    enum { STEP_DONE, STEP_READ, STEP_BEGUN } progress;
+    int64_t real_us, cluster_us; /* when it began */
+} step;
+static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least two bytes */
+
 void script_help(struct manual *out) {
     manual_head(out, "FILE of --keys, one statement per line, # starts a comment");
     for (int i = 0; i < KINDS; i++) manual_row(out, statements[i].syntax, statements[i].help);
@@ -35,14 +65,7 @@ void script_help(struct manual *out) {
 
 /* ---- parsing ---- */
 
-static bool add_step(struct script *self, struct reader *in, struct script_step step, int code) {
-    if (self->count == SCRIPT_STEPS_MAX) return reader_fail_with(in, "too many steps for one file");
-    step.key.code = code;
-    self->step[self->count++] = step;
-    return true;
-}
-
-static bool read_keys(struct script *self, struct reader *in, struct script_step step) {
+static bool read_keys(struct reader *in) {
     do {
         const struct reader before = *in;
         const char *word = "";
@@ -53,37 +76,30 @@ static bool read_keys(struct script *self, struct reader *in, struct script_step
             for (int i = 0; i < CODE_NAME_COUNT; i++) reader_word(in, code_names[i].name);
             return reader_fail(in);
         }
-        if (!add_step(self, in, step, code)) return false;
+        codes[step.keys++] = code;
     } while (reader_more(in));
     return true;
 }
 
 /* A quoted text or, if it may be `bare`, the rest of the line. */
-static bool read_text(struct script *self, struct reader *in, bool bare, const char **text) {
-    char *out = self->texts + self->used;
-    if (self->used + TEXT_BYTES_MAX > SCRIPT_BYTES_MAX)
-        return reader_fail_with(in, "too much text for one file");
-    if (!reader_quoted(in, out, TEXT_BYTES_MAX) &&
-        (in->failed || !bare || !reader_text(in, out, TEXT_BYTES_MAX)))
-        return reader_fail(in);
-    self->used += strlen(out) + 1;
-    *text = out;
-    return true;
+static bool read_text(struct reader *in, bool bare) {
+    if (reader_quoted(in, step.text, sizeof step.text)) return true;
+    return (!in->failed && bare && reader_text(in, step.text, sizeof step.text)) || reader_fail(in);
 }
 
-static bool read_typed(struct script *self, struct reader *in, struct script_step step) {
+static bool read_typed(struct reader *in) {
     const struct reader before = *in;
-    const char *text = "";
-    if (!read_text(self, in, step.kind == TYPE, &text)) return false;
-    if (step.kind == PASTE && !add_step(self, in, step, CODE_PASTE_BEGIN)) return false;
-    for (; *text != '\0'; text++) {
-        if (*text < ' ' || *text > '~') {
+    if (!read_text(in, step.kind == TYPE)) return false;
+    if (step.kind == PASTE) codes[step.keys++] = CODE_PASTE_BEGIN;
+    for (const char *at = step.text; *at != '\0'; at++) {
+        if (*at < ' ' || *at > '~') {
             *in = before;
             return reader_fail_with(in, "only ASCII characters can be typed");
         }
-        if (!add_step(self, in, step, *text)) return false;
+        codes[step.keys++] = (unsigned char)*at;
     }
-    return step.kind != PASTE || add_step(self, in, step, CODE_PASTE_END);
+    if (step.kind == PASTE) codes[step.keys++] = CODE_PASTE_END;
+    return true;
 }
 
 static bool read_duration(struct reader *in, int64_t *us) {
@@ -95,7 +111,7 @@ static bool read_duration(struct reader *in, int64_t *us) {
 }
 
 /* "80x24", or "own" for 0 x 0. */
-static bool read_size(struct reader *in, struct term_key *size) {
+static bool read_size(struct reader *in) {
     const struct reader before = *in;
     const char *word = "";
     uint64_t cols = 0, rows = 0;
@@ -105,99 +121,102 @@ static bool read_size(struct reader *in, struct term_key *size) {
     if (x != NULL && text_parse_uint(word, (size_t)(x - word), &cols) &&
         text_parse_uint(x + 1, (size_t)(word + length - x - 1), &rows) && cols > 0 && rows > 0 &&
         cols <= CELLS_COLS_MAX && rows <= CELLS_ROWS_MAX) {
-        *size = (struct term_key){ .row = (int)rows, .col = (int)cols };
+        step.row = (int)rows;
+        step.col = (int)cols;
         return true;
     }
     *in = before;
     return reader_fail_with(in, "expected COLUMNSxROWS, 1x1 to 320x110, or own");
 }
 
-static bool read_statement(struct script *self, struct reader *in, uint32_t line) {
-    struct script_step step = { 0, line, reader_column(in), .timeout_us = self->timeout_us };
+static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
+    step = (struct step){ 0, reader_column(in), .timeout_us = script.timeout_us,
+                          .progress = STEP_READ };
     while (step.kind < KINDS && !reader_word(in, statements[step.kind].word)) step.kind++;
     switch (step.kind) {
-    case KEY: return read_keys(self, in, step);
+    case KEY: return read_keys(in);
     case TYPE:
-    case PASTE: return read_typed(self, in, step);
+    case PASTE: return read_typed(in);
     case CLICK:
-        if (reader_starts(in, "\""))
-            return read_text(self, in, false, &step.text) && add_step(self, in, step, CODE_MOUSE);
+        if (reader_starts(in, "\"")) return read_text(in, false);
         if (!reader_int(in, WANT_ROW, 1, CELLS_ROWS_MAX, &row) ||
             !reader_int(in, WANT_COLUMN, 1, CELLS_COLS_MAX, &col))
             return reader_fail(in);
-        step.key = (struct term_key){ .row = (int)row - 1, .col = (int)col - 1 };
-        return add_step(self, in, step, CODE_MOUSE);
+        step.row = (int)row - 1;
+        step.col = (int)col - 1;
+        return true;
     case WAIT:
     case WAIT_NOT:
-        if (!read_text(self, in, false, &step.text)) return false;
-        if (reader_more(in) && !read_duration(in, &step.timeout_us)) return false;
-        return add_step(self, in, step, CODE_NONE);
+        return read_text(in, false) && (!reader_more(in) || read_duration(in, &step.timeout_us));
     case SLEEP:
-    case PASS: return read_duration(in, &step.us) && add_step(self, in, step, CODE_NONE);
-    case SCREEN:
-        return read_text(self, in, true, &step.text) && add_step(self, in, step, CODE_NONE);
-    case RESIZE: return read_size(in, &step.key) && add_step(self, in, step, CODE_RESIZE);
-    case TIMEOUT: return read_duration(in, &self->timeout_us);
-    case QUIT: return add_step(self, in, step, CODE_NONE);
+    case PASS: return read_duration(in, &step.us);
+    case SCREEN: return read_text(in, true);
+    case RESIZE: return read_size(in);
+    case TIMEOUT: return read_duration(in, &script.timeout_us);
+    case QUIT: return true;
     default: return reader_fail(in);
     }
 }
 
-uint32_t script_parse(struct script *self, const char *bytes, size_t length,
-                      struct statement_error *error) {
-    memset(self, 0, offsetof(struct script, texts));
-    self->timeout_us = TIMEOUT_S * US_PER_S;
-    for (uint32_t line = 1; length > 0; line++) {
-        struct reader in;
-        const char *newline = memchr(bytes, '\n', length);
-        const size_t taken = newline != NULL ? (size_t)(newline + 1 - bytes) : length;
-        size_t end = taken - (newline != NULL);
-        if (end > 0 && bytes[end - 1] == '\r') end--;
-        reader_init(&in, bytes, end, NODES_MAX);
-        if (reader_more(&in) && read_statement(self, &in, line)) reader_end(&in);
-        if (in.failed) {
-            *error = in.error;
-            return line;
-        }
-        bytes += taken;
-        length -= taken;
+/* False: there is none, or script.in has failed. */
+static bool read_step(void) {
+    struct reader *in = &script.in;
+    while (script.at < script.end) {
+        size_t length;
+        const char *line = text_next_line(&script.at, script.end, &length);
+        script.line++;
+        reader_init(in, line, length, NODES_MAX);
+        if (in->failed) return false;
+        if (reader_more(in)) return read_statement(in) && reader_end(in);
     }
+    return false;
+}
+
+static void go_to_start(const char *bytes, size_t length) {
+    script.at = bytes;
+    script.end = bytes + length;
+    script.line = 0;
+    script.timeout_us = TIMEOUT_S * US_PER_S;
+    script.in.failed = false;
+    step.progress = STEP_DONE;
+}
+
+uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
+                      struct statement_error *error) {
+    if (length >= SCRIPT_BYTES_MAX) {
+        *error = (struct statement_error){ .column = 1 };
+        text_format(error->message, sizeof error->message, "the file is larger than %d bytes",
+                    SCRIPT_BYTES_MAX - 1);
+        return 1;
+    }
+    for (go_to_start(bytes, length); read_step();) {
+        if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-")) continue;
+        *error = (struct statement_error){ step.column, "the dashboard has stdout" NOT_SHARED };
+        return script.line;
+    }
+    *error = script.in.error;
+    if (script.in.failed) return script.line;
+    go_to_start(bytes, length);
     return 0;
 }
 
-int script_load(struct script *self, const char *path, bool has_terminal) {
+int script_load(const char *path, bool has_terminal) {
     static char bytes[SCRIPT_BYTES_MAX];
     const bool from_stdin = text_equal(path, "-");
+    struct statement_error error;
     size_t length;
     if (from_stdin && has_terminal)
-        return setup_refuse(
-            "--keys -: the dashboard has stdin for itself; name a file, or add --no-terminal");
+        return setup_refuse("--keys -: the dashboard has stdin" NOT_SHARED);
     const int code = setup_read(path, bytes, sizeof bytes, &length);
     if (code != EXIT_HOLDS) {
         print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
         return code;
     }
-    if (from_stdin) path = "stdin";
-    if (length == sizeof bytes) {
-        print(stderr, "%s:1:1: the file is larger than %d bytes\n", path, SCRIPT_BYTES_MAX - 1);
-        return EXIT_USAGE;
-    }
-    struct statement_error error;
-    const uint32_t line = script_parse(self, bytes, length, &error);
-    if (line != 0) {
-        print(stderr, "%s:%u:%u: %s\n", path, line, error.column, error.message);
-        return EXIT_USAGE;
-    }
-    self->path = path;
-    for (const struct script_step *step = self->step; step < self->step + self->count; step++) {
-        if (!has_terminal || step->kind != SCREEN || strcmp(step->text, "-") != 0) continue;
-        print(stderr,
-              "%s:%u:%u: the dashboard has stdout for itself; name a file, or add --no-terminal\n",
-              path, step->line, step->column);
-        return EXIT_USAGE;
-    }
-    return EXIT_HOLDS;
+    script.path = from_stdin ? "stdin" : path;
+    const uint32_t line = script_parse(bytes, length, has_terminal, &error);
+    if (line != 0) print(stderr, "%s:%u:%u: %s\n", script.path, line, error.column, error.message);
+    return line != 0 ? EXIT_USAGE : EXIT_HOLDS;
 }
 
 /* ---- playing ---- */
@@ -233,72 +252,70 @@ static bool write_screen(struct dashboard *d, const char *path) {
     }
     enum picture_format format = PICTURE_TEXT;
     picture_format(path, &format);
-    FILE *file = output_new(path, true, &d->script->failure);
-    if (file == NULL) return fail(d, EXIT_ENVIRONMENT);
-    picture_write(&d->cells, format, d->theme, d->depth, file);
-    return output_close(file, path, &d->script->failure) == ERR_NONE || fail(d, EXIT_ENVIRONMENT);
+    FILE *file = output_new(path, true, &script.failure);
+    if (file != NULL) picture_write(&d->cells, format, d->theme, d->depth, file);
+    return output_close_new(file, path, &script.failure) || fail(d, EXIT_ENVIRONMENT);
 }
 
-/* Returns whether the step is done.  The times are those since it began.  Steps that look at the
- * screen first wait until it is up to date. */
-static bool try_step(struct dashboard *d, const struct script_step *step, int64_t real_us,
-                     int64_t cluster_us) {
-    struct term_key key = step->key;
-    switch (step->kind) {
+/* Returns whether the step, or one key of it, is done.  The times are those since it began.  Steps
+ * that look at the screen first wait until it is up to date. */
+static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
+    struct term_key key = { CODE_NONE, step.row, step.col };
+    switch (step.kind) {
     case CLICK:
     case WAIT:
     case WAIT_NOT:
         if (d->changed) return false;
-        if (step->text == NULL ||
-            find_on_screen(&d->cells, step->text, &key) != (step->kind == WAIT_NOT))
+        if (step.kind == CLICK) key.code = CODE_MOUSE;
+        if (step.text[0] == '\0' ||
+            find_on_screen(&d->cells, step.text, &key) != (step.kind == WAIT_NOT))
             break;
-        if (real_us < step->timeout_us) return false;
-        err_info_say(&d->script->failure, "\"%.300s\" did not %s within %s", step->text,
-                     step->kind == WAIT_NOT ? "go away" : "appear",
-                     short_duration(step->timeout_us).at);
+        if (real_us < step.timeout_us) return false;
+        err_info_say(&script.failure, "\"%.300s\" did not %s within %s", step.text,
+                     step.kind == WAIT_NOT ? "go away" : "appear",
+                     short_duration(step.timeout_us).at);
         return fail(d, EXIT_VIOLATED);
-    case SLEEP: return real_us >= step->us;
+    case SLEEP: return real_us >= step.us;
     case PASS:
-        if (cluster_us >= step->us) return true;
-        if ((real_us - step->timeout_us) / 20 < step->us) return false; /* it may just run slowly */
-        err_info_say(&d->script->failure,
-                     "the cluster's clock did not move on by %s (is it paused?)",
-                     short_duration(step->us).at);
+        if (cluster_us >= step.us) return true;
+        if ((real_us - step.timeout_us) / 20 < step.us) return false; /* it may just run slowly */
+        err_info_say(&script.failure, "the cluster's clock did not move on by %s (is it paused?)",
+                     short_duration(step.us).at);
         return fail(d, EXIT_VIOLATED);
-    case SCREEN: return !d->changed && write_screen(d, step->text);
-    case RESIZE: display_resize(key.row, key.col); break;
+    case SCREEN: return !d->changed && write_screen(d, step.text);
+    case RESIZE:
+        d->resized = key;
+        key.code = CODE_RESIZE;
+        break;
     case QUIT: d->over = true; return false;
-    default: break;
+    case TIMEOUT: return true;
+    default: key.code = codes[step.pressed++];
     }
     if (key.code != CODE_NONE) key_press(d, &key);
     return true;
 }
 
 void script_play(struct dashboard *d) {
-    struct script *self = d->script;
-    for (int i = 0; i < STEPS_PER_TURN && self != NULL && !d->over; i++) {
+    for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
         const int64_t cluster_us = d->playhead.recorded ? d->playhead.t_us : d->present_us;
-        if (self->at == self->count) {
-            d->script = NULL;
+        if (step.progress == STEP_DONE && !read_step()) {
+            d->scripted = false;
             d->over = !display_has_terminal(); /* no key would ever come */
             return;
         }
-        if (!self->begun) {
-            self->real_us = d->real_us;
-            self->cluster_us = cluster_us;
+        if (step.progress == STEP_READ) {
+            step.progress = STEP_BEGUN;
+            step.real_us = d->real_us;
+            step.cluster_us = cluster_us;
         }
-        self->begun = !try_step(d, &self->step[self->at], d->real_us - self->real_us,
-                                cluster_us - self->cluster_us);
-        if (self->begun) return;
-        self->at++;
+        if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us)) return;
+        if (step.pressed == step.keys) step.progress = STEP_DONE;
     }
 }
 
 void script_report(const struct dashboard *d) {
-    const struct script *self = d->script;
-    if (self == NULL || self->failure.text[0] == '\0') return;
-    const struct script_step *step = &self->step[self->at];
-    print(stderr, "%s:%u:%u: %s%s\n", self->path, step->line, step->column, self->failure.text,
-          step->kind == SCREEN ? "" : "; the screen shows:");
-    if (step->kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, stderr);
+    if (script.failure.text[0] == '\0') return;
+    print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,
+          step.kind == SCREEN ? "" : "; the screen shows:");
+    if (step.kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, stderr);
 }

@@ -1,12 +1,12 @@
-/* From the command line of `tui` or `replay` to one run after another on the screen. */
+/* From the command line of `tui` or `replay` to one run after another on the screen; `snapshot`. */
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "tui/dashboard.h"
+#include "tui/pages/pages.h"
 
-/* These outlast a run. */
+static struct dashboard dashboard;
+static struct session session;
 static struct next_run next;
-static struct script script;
 static struct cast cast;
 
 static bool is_replay(const struct options *options) {
@@ -61,7 +61,7 @@ static int check_beside(const struct trace_header *first) {
 }
 
 /* Creates neither file unless both may be written. */
-static int open_outputs(struct session *session, const struct options *options) {
+static int open_outputs(const struct options *options) {
     const char *trace = options_text(options, "trace");
     const char *record = cast.file == NULL ? options_text(options, "record") : NULL;
     struct err_info info;
@@ -76,30 +76,28 @@ static int open_outputs(struct session *session, const struct options *options) 
     if (trace != NULL) {
         FILE *file = output_open(options, trace, OUTPUT_TRACE, &info);
         if (file == NULL) return setup_fail(ERR_WRITE, &info);
-        session_write(session, file);
+        session_write(&session, file);
     }
     if (record == NULL) return EXIT_HOLDS;
     cast.file = output_open(options, record, OUTPUT_RECORDING, &info);
     return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
 }
 
-static int show_session(struct session *session, const char *warning) {
-    static struct dashboard dashboard;
+static int show_session(const char *warning) {
     const struct options *options = &next.options;
     struct err_info info;
     int64_t at_us = 0;
     if (reads_stdin(options) && !options_has(options, "no-terminal"))
         display_reopen_stdin(); /* the recording has its own descriptor by now */
-    int code = check_beside(&session->header);
+    int code = check_beside(&session.header);
     if (code == EXIT_HOLDS)
-        code = setup_fail(options_moment(options, "at", &session->header, &at_us, &info), &info);
-    if (code == EXIT_HOLDS) code = open_outputs(session, options);
+        code = setup_fail(options_moment(options, "at", &session.header, &at_us, &info), &info);
+    if (code == EXIT_HOLDS) code = open_outputs(options);
     if (code != EXIT_HOLDS) return code;
-    if (session->header.elect.logs && options_has(options, "at"))
+    if (session.header.elect.logs && options_has(options, "at"))
         at_us = time_max(at_us, 1); /* 0 would mean the first incident */
 
-    if (!dashboard_open(&dashboard, session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
-    dashboard.script = options_has(options, "keys") ? &script : NULL;
+    if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     code = dashboard_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
     dashboard_close(&dashboard);
     return code;
@@ -107,7 +105,6 @@ static int show_session(struct session *session, const char *warning) {
 
 /* Opens the run in `next`, shows it and closes it.  By then `next` may describe another. */
 static int show_run(const struct scenario *scenario, const char *warning) {
-    static struct session session;
     const struct options *given = next.given;
     const bool replay = is_replay(given), follows = options_has(given, "follow");
     const struct session_options opening = { .header = &next.header,
@@ -123,7 +120,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
         clock_still();
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
 
-    const int shown = show_session(&session, warning);
+    const int shown = show_session(warning);
     session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = setup_fail(session_close(&session), &session.info);
     if (shown != EXIT_HOLDS) return shown;
@@ -140,19 +137,12 @@ int tui_main(const struct options *options) {
         return refuse_without_terminal(options, !in ? "stdin" : "stdout");
     if (no_terminal && keys == NULL)
         return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
-    int code = keys != NULL ? script_load(&script, keys, !no_terminal) : EXIT_HOLDS;
+    int code = keys != NULL ? script_load(keys, !no_terminal) : EXIT_HOLDS;
 
-    /* The user's defaults do not apply to a script, which must always do the same. */
     static struct options line;
-    struct choices choices = { THEME_DARK, 1000 };
     char warning[ANSWER_BYTES] = "";
-    if (keys == NULL) config_read(&choices, warning);
     line = *options;
-    /* Unless a theme is chosen the option stays unset, so that a browser can use its own. */
-    if (!options_has(&line, "theme") && choices.theme != THEME_DARK)
-        options_set(&line, (struct option_value){ "theme", .number = choices.theme });
-    if (!options_has(&line, "speed"))
-        options_set(&line, (struct option_value){ "speed", .number = choices.speed_permille });
+    if (keys == NULL) config_read(&line, warning); /* a script must always do the same */
     progress_read(&line);
 
     if (code == EXIT_HOLDS) code = next_first(&next, &line);
@@ -174,4 +164,41 @@ int tui_main(const struct options *options) {
         code = exit_code_worse(code, setup_fail(err, &info));
     }
     return no_terminal ? output_end(code) : code;
+}
+
+/* Reads the whole trace and shows the moment of --at as if it were the present. */
+static enum err write_snapshot(struct dashboard *d, const struct options *options, FILE *out,
+                               FILE *errors) {
+    int64_t at_us = TIME_NEVER;
+    const enum err err = options_moment(options, "at", &session.header, &at_us, &session.info);
+    if (err != ERR_NONE) return err;
+    d->playhead.history.bytes_max = SIZE_MAX;
+    while (d->reading) take_events(d);
+    if (session.err != ERR_NONE) return session.err;
+    if (d->playhead.folds.no_memory) return err_say(&session.info, ERR_NO_MEMORY, "out of memory");
+    if (session.info.text[0] != '\0') print(errors, "ringleader: %s\n", session.info.text);
+
+    const int64_t last_us = d->playhead.last_us;
+    if (at_us == TIME_NEVER) at_us = last_us;
+    go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
+    d->playhead.past = false;
+    answer_begin(d, false);
+    d->rows = (int)options_second(options, "size", 24);
+    d->cols = (int)options_number(options, "size", 80);
+    if (options_has(options, "view")) page_open_named(d, options_text(options, "view"));
+    screen_draw(d);
+    picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
+                  d->theme, d->depth, out);
+    return ERR_NONE;
+}
+
+int snapshot_main(const struct options *options, FILE *out, FILE *errors) {
+    const struct session_options opening = { .recording = options, .interactive = true };
+    next = (struct next_run){ .given = options, .options = *options, .number = 1 };
+    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+    if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    const enum err err = write_snapshot(&dashboard, options, out, errors);
+    dashboard_close(&dashboard);
+    session_close(&session);
+    return setup_fail(err, &session.info);
 }

@@ -4,6 +4,8 @@
 #include "tui/pages/pages.h"
 #include "web/page.h"
 
+#pragma clang diagnostic ignored "-Wunused-parameter"
+
 /* ---- a screen as JSON, for assets/web/page.js ------------------------------------------------ */
 
 static bool is_foreign(const struct cells *cells, int row, int col) {
@@ -110,18 +112,13 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
 
 enum { CALM_FRAME_US = 2000000 }; /* between frames, with reduced motion */
 
-static bool ascii;
-static bool theme_chosen;
 static bool keyed = true; /* since the last frame */
 
 static bool prefers(const char *what) {
     return page_prefers(what, strlen(what));
 }
 
-enum err display_open(const struct display_options *options, struct err_info *info) {
-    (void)info;
-    ascii = options->ascii;
-
+enum err display_open(bool terminal, enum depth most, struct err_info *info) {
     return ERR_NONE;
 }
 
@@ -134,12 +131,11 @@ bool display_is_calm(void) {
 }
 
 bool display_is_unicode(void) {
-    return !ascii;
+    return true;
 }
 
-bool display_link(const char *line) {
+void display_link(const char *line) {
     page_link(line, strlen(line));
-    return true;
 }
 
 void display_size(int *rows, int *cols) {
@@ -148,14 +144,9 @@ void display_size(int *rows, int *cols) {
     *cols = clamp(*cols, 1, CELLS_COLS_MAX);
 }
 
-void display_theme(enum theme theme) {
-    (void)theme;
-    theme_chosen = true;
-}
-
 /* Uses the browser's theme until the user chooses one. */
 static void follow_theme(struct dashboard *d) {
-    if (theme_chosen || options_has(d->next->given, "theme")) return;
+    if (d->theme_chosen) return;
     const bool light = prefers("light");
     if (prefers("forced")) d->theme = THEME_MONO;
     else if (prefers("contrast")) d->theme = light ? THEME_COLOUR_BLIND_LIGHT : THEME_CONTRAST;
@@ -187,7 +178,7 @@ static uint32_t news_hash(const struct dashboard *d) {
     return mix_view(hash, second_view(d->second, d->now_us), second_time_us(d->second, d->now_us));
 }
 
-bool display_draw(const struct cells *cells) {
+bool display_draw(const struct cells *cells, enum theme theme) {
     static struct sent {
         enum theme theme;
         uint32_t news;
@@ -213,18 +204,19 @@ bool display_draw(const struct cells *cells) {
     return true;
 }
 
-void display_wait(int ms, int *keys) {
+bool display_wait(int ms) {
     page_wait(ms);
-    *keys = 1;
+    return true;
 }
 
-enum term_answer display_read(int keys, struct term_key *out) {
+struct term_key display_read(void) {
+    struct term_key key = { .code = CODE_NONE };
     char name[16];
-    (void)keys;
-    if (!page_key(name, sizeof name, &out->row, &out->col)) return TERM_NOTHING;
-    out->code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
+    if (!page_key(name, sizeof name, &key.row, &key.col)) return key;
+    key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
+    if (key.code == CODE_NONE) key.code = CODE_OTHER;
     keyed = true;
-    return TERM_KEY;
+    return key;
 }
 
 /* ---- what only a terminal needs ------------------------------------------------------------ */
@@ -233,17 +225,7 @@ void display_close(void) {}
 void display_redraw(void) {}
 void display_suspend(void) {}
 void display_resume(void) {}
-void display_release_signals(void) {}
 void display_reopen_stdin(void) {}
-
-void display_resize(int rows, int cols) {
-    (void)rows, (void)cols;
-}
-
-enum err display_catch_signals(struct err_info *info) {
-    (void)info;
-    return ERR_NONE;
-}
 
 struct display_signals display_take_signals(void) {
     return (struct display_signals){ 0 };

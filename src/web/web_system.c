@@ -210,8 +210,7 @@ size_t ZSTD_compressBound(size_t bytes) {
     return 2 * bytes + 2;
 }
 
-size_t ZSTD_compressCCtx(ZSTD_CCtx *self, void *out, size_t room, const void *data, size_t bytes,
-                         int level) {
+size_t ZSTD_compress(void *out, size_t room, const void *data, size_t bytes, int level) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out;
     while (from < end) {
@@ -232,8 +231,7 @@ size_t ZSTD_compressCCtx(ZSTD_CCtx *self, void *out, size_t room, const void *da
     return (size_t)(to - (uint8_t *)out);
 }
 
-size_t ZSTD_decompressDCtx(ZSTD_DCtx *self, void *out, size_t room, const void *data,
-                           size_t bytes) {
+size_t ZSTD_decompress(void *out, size_t room, const void *data, size_t bytes) {
     const uint8_t *from = data, *const end = from + bytes;
     uint8_t *to = out, *const last = to + room;
     while (from < end) {

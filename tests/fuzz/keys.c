@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "tui/script.h"
+#include "tui/dashboard.h"
 
 static void must(int holds, const char *what) {
     if (holds) return;
@@ -16,9 +16,8 @@ static void must(int holds, const char *what) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    static struct script script;
     struct statement_error error;
-    if (script_parse(&script, (const char *)data, size, &error) == 0) return 0;
+    if (script_parse((const char *)data, size, true, &error) == 0) return 0;
     must(error.column >= 1 && error.column <= size + 2, "no such place");
     must(error.message[0] != '\0', "an error without a message");
     return 0;

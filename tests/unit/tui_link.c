@@ -23,7 +23,6 @@ static uint32_t below(uint32_t count) {
 /* ---- a dashboard, as `ringleader tui` opens it ----------------------------------------------- */
 
 static void begin_run(void) {
-    const struct display_options display = { .no_terminal = true, .rows = ROWS, .cols = COLS };
     const struct session_options opening = {
         .header = &next.header, .scenario = next.scenario, .clock = CLOCK_PACED, .interactive = true
     };
@@ -32,7 +31,6 @@ static void begin_run(void) {
     next.begins = false;
     assert_int_equal(next.wrong.exit, EXIT_HOLDS);
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
-    assert_int_equal(display_open(&display, &(struct err_info){ "" }), ERR_NONE);
     assert_true(dashboard_open(&d, &session, &next));
     d.speed_permille = d.past_speed_permille = (uint32_t)options_number(&options, "speed", 0);
     pace_apply(&d);

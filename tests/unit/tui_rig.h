@@ -50,10 +50,8 @@ static inline void open_ring(const char *settings) {
     struct scenario_error error;
     struct settings none;
     struct trace_header header;
-    struct err_info info = { "" };
     static const struct options line = { .command = "snapshot" };
     static struct next_run next;
-    const struct display_options display = { .no_terminal = true, .rows = 30, .cols = 100 };
     next = (struct next_run){ .given = &line, .options = line, .number = 1 };
     char text[200] = "engine sim\nseed 7\nhop 40ms\n";
     clock_still();
@@ -65,7 +63,6 @@ static inline void open_ring(const char *settings) {
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
-    assert_int_equal(display_open(&display, &info), ERR_NONE);
     assert_true(dashboard_open(&d, &session, &next));
     actions_begin(&d);
     d.projector = d.rehearsal = false; /* they outlast a run, and random keys may have set them */

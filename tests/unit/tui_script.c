@@ -7,32 +7,12 @@
 
 #include <cmocka.h>
 
-#include "tui/script.h"
+#include "tui/dashboard.h"
 
-static struct script script;
 static struct statement_error error;
 
 static uint32_t parse(const char *text) {
-    return script_parse(&script, text, strlen(text), &error);
-}
-
-static void keys_are_named_typed_or_pasted(void **state) {
-    const int wanted[] = { 'k', CODE_BACKTAB, CONTROL('L'),     '^', ':',           'h',
-                           '"', '#',          CODE_PASTE_BEGIN, 'K', CODE_PASTE_END };
-    assert_int_equal(parse("key k S-Tab ^L ^ # a comment\r\n\n"
-                           "  type :h # another\n"
-                           "type \"\\\"#\"\n"
-                           "paste \"K\""),
-                     0);
-    assert_int_equal(script.count, COUNT_OF(wanted));
-    for (int i = 0; i < script.count; i++) assert_int_equal(script.step[i].key.code, wanted[i]);
-}
-
-static void a_timeout_holds_for_the_waits_after_it(void **state) {
-    assert_int_equal(parse("wait \"a\"\ntimeout 1s\nwait \"b\"\nwait \"c\" 2s"), 0);
-    assert_int_equal(script.step[0].timeout_us, 20 * US_PER_S);
-    assert_int_equal(script.step[1].timeout_us, US_PER_S);
-    assert_int_equal(script.step[2].timeout_us, 2 * US_PER_S);
+    return script_parse(text, strlen(text), false, &error);
 }
 
 static void mistakes_say_line_column_and_what_was_meant(void **state) {
@@ -63,25 +43,12 @@ static void mistakes_say_line_column_and_what_was_meant(void **state) {
         assert_int_equal(error.column, cases[i].column);
         if (strstr(error.message, cases[i].says) == NULL) fail_msg("said: %s", error.message);
     }
-    assert_int_equal(script_parse(&script, "key \0k", 6, &error), 1);
-}
-
-static void too_many_steps_are_refused(void **state) {
-    static char text[2 * SCRIPT_STEPS_MAX + 100];
-    strcpy(text, "key");
-    for (int i = 0; i < SCRIPT_STEPS_MAX; i++) memcpy(text + 3 + 2 * i, " k", 3);
-    assert_int_equal(parse(text), 0);
-    strcat(text, " k");
-    assert_int_equal(parse(text), 1);
-    assert_non_null(strstr(error.message, "too many steps"));
+    assert_int_equal(script_parse("key \0k", 6, false, &error), 1);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(keys_are_named_typed_or_pasted),
-        cmocka_unit_test(a_timeout_holds_for_the_waits_after_it),
         cmocka_unit_test(mistakes_say_line_column_and_what_was_meant),
-        cmocka_unit_test(too_many_steps_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,7 +2,7 @@
  * same lines would give as files.  Members may appear, and inferences may be withdrawn. */
 #include <stdlib.h>
 
-#include "run.h"
+#include "run/logs/operands.h"
 #include "run/logs/feeds.h"
 
 enum {
@@ -162,7 +162,8 @@ static enum err make_recording(struct follow *self) {
     return ERR_NONE;
 }
 
-bool follow_renew(struct engine *engine, struct trace_header *header) {
+bool session_renew(struct session *session) {
+    struct engine *engine = &session->engine;
     struct follow *self = engine->follow;
     if (engine->err != ERR_NONE || engine->stopped) return false;
     engine->err = feeds_read(&self->feeds, &engine->info);
@@ -170,8 +171,14 @@ bool follow_renew(struct engine *engine, struct trace_header *header) {
     if (engine->err != ERR_NONE || !self->feeds.news || clock_now_us() < self->due_real_us)
         return false;
     engine->err = make_recording(self);
-    if (engine->err == ERR_NONE) *header = self->recording.header;
-    return engine->err == ERR_NONE;
+    if (engine->err != ERR_NONE) return false;
+
+    session->header = self->recording.header;
+    session->now_us = 0;
+    session->pending_next = session->pending_count = 0;
+    monitor_init(&session->monitor, &session->header, &session->sink);
+    player_begin(&session->player, NULL, 0, &session->monitor.state, 0);
+    return true;
 }
 
 /* ---- its events ------------------------------------------------------------------------------ */

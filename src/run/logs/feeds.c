@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "run.h"
+#include "run/logs/operands.h"
 
 #define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */
 #define REFILL_NS INT64_C(2000000) /* time for the writer of a full pipe to refill it */

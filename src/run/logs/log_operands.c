@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "run/operands.h"
+#include "run/logs/operands.h"
 
 const char *recording_name_pipe(const char *path, int number, struct text *out) {
     if (text_equal(path, "-")) return "stdin";

@@ -63,7 +63,7 @@ void follow_logs(struct dashboard *d) {
     static struct event event;
     struct session *session = d->session;
     old.logs = session->header.logs;
-    if (!session_renew(session)) {
+    if (IN_BROWSER || !session_renew(session)) {
         reach_present(d);
         return;
     }
@@ -75,7 +75,7 @@ void follow_logs(struct dashboard *d) {
         return;
     }
     d->playhead.history.bytes_max = old.playhead.history.bytes_max;
-    follow_session(d, &d->playhead, session);
+    playhead_follow(&d->playhead, session);
     while (session_next(session, false, &event) == ENGINE_EVENT) continue;
     reach_present(d);
     restore_view(d, &old);

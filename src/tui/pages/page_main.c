@@ -359,7 +359,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
     scene_draw_writes(self, rect);
-    if (!display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
+    if (!IN_BROWSER || !display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
 }
 
 /* ---- two worlds ---- */

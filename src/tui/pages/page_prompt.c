@@ -54,7 +54,7 @@ static bool run_choice(struct dashboard *d, const char *rest) {
         return refuse(d, &error);
     d->theme = choices.theme;
     if (choices.speed_permille != UINT32_MAX) set_speed(d, choices.speed_permille);
-    else display_theme(d->theme);
+    else d->theme_chosen = true;
     return true;
 }
 

@@ -267,14 +267,6 @@ bool save_scenario(struct dashboard *d, const char *path);
 /* The extension chooses the format: .svg, .ans or .txt. */
 bool save_screen(struct dashboard *d, const char *path);
 
-/* ==== Pasted text (paste.c) */
-
-/* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
-bool paste_takes(struct dashboard *d, int code);
-/* Ends a paste after a timeout, which is due at paste_due_us() in real time. */
-void paste_time(struct dashboard *d);
-int64_t paste_due_us(void);
-
 /* ==== What single pages offer to others */
 
 /* Around every page. */

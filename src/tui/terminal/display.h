@@ -36,6 +36,7 @@ enum code {
     CODE_PASTE_BEGIN, /* bracketed paste: what follows is text, never keys */
     CODE_PASTE_END,
     CODE_OTHER,
+    CODE_LOST, /* no key: the terminal is gone for good */
 };
 #define CONTROL(letter) ((letter)&0x1f)
 
@@ -56,69 +57,50 @@ const char *code_name(int code);
 /* CODE_NONE if no key has this name. */
 int code_by_name(const char *name, size_t length);
 
-/* ---- signals (tty.c) ----
- *
- * Handlers only write to a pipe, which wakes display_wait().  Those of fatal signals restore the
- * terminal and raise the signal again. */
+/* ---- the display (display.c) ---- */
 
-/* The signals that came since the last display_take_signals(). */
+/* The terminfo entry of an xterm, as $TERMINFO takes it, or "".  The Makefile generates it. */
+extern const char term_xterm[];
+
+/* Catches all signals that are not ignored (nohup), and takes the terminal over: alternate screen,
+ * raw keys, mouse, bracketed paste.  Fails with ERR_NO_FD, or with ERR_NO_TERMINAL and advice, and
+ * then leaves the terminal untouched.
+ *   most  the colours to use if the terminal has them */
+enum err display_open(bool terminal, enum depth most, struct err_info *info);
+void display_close(void);
+/* Gives the terminal back and stops the process as SIGTSTP does; returns after SIGCONT. */
+void display_suspend(void);
+/* Takes the terminal again after a stop. */
+void display_resume(void);
+/* If stdin is a pipe or a file that is no longer needed, replaces it by the terminal of stdout. */
+void display_reopen_stdin(void);
+
+bool display_has_terminal(void);
+bool display_is_unicode(void);
+/* Only IN_BROWSER: does the user prefer reduced motion?  And: sets the page's address. */
+bool display_is_calm(void);
+void display_link(const char *line);
+
+/* At least 1 x 1, at most CELLS_ROWS_MAX x CELLS_COLS_MAX; without a terminal 24 x 80. */
+void display_size(int *rows, int *cols);
+/* Never blocks.  False: the terminal has not taken the last frame yet; try again later. */
+bool display_draw(const struct cells *cells, enum theme theme);
+/* Makes the next frame draw everything. */
+void display_redraw(void);
+
+/* Waits for a key or a signal, at most `ms` (-1: forever).  True: there are keys to read. */
+bool display_wait(int ms);
+/* CODE_NONE: no more for now. */
+struct term_key display_read(void);
+
+/* Those since the last call.  Handlers only write to a pipe, which wakes display_wait(); those of
+ * fatal signals restore the terminal and raise the signal again. */
 struct display_signals {
     int ending;     /* the first that ends the program, or 0 */
     bool stop;      /* SIGTSTP */
     bool continued; /* SIGCONT: another program may have used the terminal */
     bool resized;   /* SIGWINCH */
 };
-
-/* Call it before display_open(), so that curses installs no handlers.  Ignored signals (nohup) stay
- * ignored.  Fails with ERR_NO_FD. */
-enum err display_catch_signals(struct err_info *info);
-void display_release_signals(void);
 struct display_signals display_take_signals(void);
-/* Gives the terminal back and stops the process as SIGTSTP does; returns after SIGCONT. */
-void display_suspend(void);
-
-/* If stdin is a pipe or a file that is no longer needed, replaces it by the terminal of stdout. */
-void display_reopen_stdin(void);
-
-/* ---- the display (display.c) ---- */
-
-struct display_options {
-    bool ascii; /* even if the locale is UTF-8 */
-    bool no_color;
-    enum theme theme;
-    bool no_terminal;
-    int rows, cols; /* to draw at; 0: the terminal's size */
-};
-
-/* Takes the terminal over: alternate screen, raw keys, mouse, bracketed paste.  Fails with
- * ERR_NO_TERMINAL and advice if it is unusable, and then leaves it untouched. */
-enum err display_open(const struct display_options *options, struct err_info *info);
-void display_close(void);
-/* Takes the terminal again after a stop. */
-void display_resume(void);
-
-bool display_has_terminal(void);
-bool display_is_unicode(void);
-/* Does the user prefer reduced motion? */
-bool display_is_calm(void);
-/* In a browser, makes this command line the page's address; elsewhere returns false. */
-bool display_link(const char *line);
-
-void display_theme(enum theme theme);
-/* Overrides the size; 0 x 0 ends that. */
-void display_resize(int rows, int cols);
-/* At least 1 x 1, at most CELLS_ROWS_MAX x CELLS_COLS_MAX. */
-void display_size(int *rows, int *cols);
-/* Never blocks.  False: the terminal has not taken the last frame yet; try again later. */
-bool display_draw(const struct cells *cells);
-/* Makes the next frame draw everything. */
-void display_redraw(void);
-
-/* Waits for a key or a signal, at most `ms` (-1: forever).  Pass *keys to the first display_read();
- * it is 0 if no key is waiting. */
-void display_wait(int ms, int *keys);
-
-enum term_answer { TERM_KEY, TERM_NOTHING, TERM_LOST /* the terminal is gone for good */ };
-enum term_answer display_read(int keys, struct term_key *out);
 
 #endif

@@ -167,7 +167,9 @@ static char link_line[LINK_BYTES], link_kept[LINK_BYTES];
 
 bool link_to_page(const struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
-    return link_write(d, &text) == NULL && display_link(link_line);
+    if (!IN_BROWSER || link_write(d, &text) != NULL) return false;
+    display_link(link_line);
+    return true;
 }
 
 void key_link(struct dashboard *d, int code) {
@@ -177,7 +179,9 @@ void key_link(struct dashboard *d, int code) {
     (void)code;
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);
-    } else if (!display_link(link_line)) {
+    } else if (IN_BROWSER) {
+        display_link(link_line);
+    } else {
         text_copy(link_kept, sizeof link_kept, link_line);
         answer_with(d, "its command line is printed when you quit%s",
                     exact ? "" : "; threads are simulated there, so it is only similar");
