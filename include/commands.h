@@ -119,8 +119,6 @@ struct option_row {
 
 #define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
-enum { JOBS_MAX = 256 };
-
 /* Rows that several commands have. */
 /* clang-format off */
 #define FORMAT_OPTION(...) \

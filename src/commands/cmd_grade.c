@@ -228,6 +228,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
     options_print_settings(&settings, &words);
     const struct options *line = begin_line(self, words.at, NULL, out);
     if (line == NULL) return;
+    sweep_read_request(&sum.request, line);
     self->exit = setup_fail(sweep_run(&sum, line, &info), &info);
     out->holds = sum.counts.failed == 0;
     if (sum.described > 0) {

@@ -1,10 +1,8 @@
-/* `sweep`: many seeds of random faults in virtual time, on all cores. */
+/* `sweep`: many seeds of random faults in virtual time, on all cores; and the sum of its shards. */
 #include <errno.h>
 #include <inttypes.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "commands/report.h"
 
@@ -30,473 +28,6 @@ static const struct option_row options[] = {
     QUIET_OPTION,
     { 0 },
 };
-
-/* ---- one seed whose nodes are programs ------------------------------------------------------- */
-
-/* It is an ordinary session.  Commands are given when a scenario would give them, so that `run`
- * sees the same in the scenario that is saved of it. */
-struct injector {
-    struct trial *trial;
-    const struct fault_plan *plan;
-    struct session session;
-    struct chooser chance;
-    uint16_t next;                /* fault of the plan */
-    uint16_t given;               /* commands so far */
-    bool time_passed;             /* without an event */
-    struct node_set dying;        /* these will die in the middle of their next answer */
-    int64_t revive_us[NODES_MAX]; /* when one that has died so comes back, or TIME_NEVER */
-};
-
-/* It comes back while its last messages are on their way: that shows if it had stored what it
- * should. */
-enum { REVIVE_WITHIN_HOPS = 8 };
-
-static void submit(struct injector *self, const struct command *command) {
-    if (self->time_passed) monitor_time(&self->session.monitor, self->session.now_us);
-    self->time_passed = false;
-    if (self->trial->failed) return;
-    self->given++;
-    if (command->kind == COMMAND_KILL && command->midway)
-        self->dying = set_or(self->dying, command->who);
-    if (command->kind == COMMAND_REVIVE) self->dying = set_minus(self->dying, command->who);
-    engine_submit(&self->session.engine, command, 1);
-}
-
-static void submit_to(struct injector *self, enum command_kind kind, struct node_set who) {
-    const struct command command = {
-        .kind = kind, .midway = kind == COMMAND_KILL, .who = who, .x = NODE_NONE, .y = NODE_NONE
-    };
-    submit(self, &command);
-}
-
-/* All are alive at the start, before the state has seen them start. */
-static struct node_set live_nodes(const struct injector *self) {
-    const struct monitor *monitor = &self->session.monitor;
-    return monitor->seq > 0 ? state_live(&monitor->state) : set_all(self->plan->config.nodes);
-}
-
-/* Then all nodes are to die in their next answer, or one of them, which is often the leader. */
-static void revive_and_kill_again(struct injector *self, uint8_t revived) {
-    submit_to(self, COMMAND_REVIVE, set_of(revived));
-    const struct node_set live = live_nodes(self);
-    if (choose(&self->chance, 2) != 0) {
-        submit_to(self, COMMAND_KILL, live);
-        return;
-    }
-    const bool plan_is_full =
-        self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX;
-    if (set_is_empty(live) || plan_is_full) return;
-    uint32_t nth = choose(&self->chance, set_count(live));
-    uint8_t node = 0;
-    while (!set_has(live, node) || nth-- > 0) node++;
-    const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
-    if (leader != NODE_NONE && choose(&self->chance, 2) == 0) node = leader;
-    submit_to(self, COMMAND_KILL, set_of(node));
-}
-
-/* Gives the commands that are due.  Returns when the next one is. */
-static int64_t inject(struct injector *self) {
-    const struct fault_plan *plan = self->plan;
-    const struct state *state = &self->session.monitor.state;
-    const int64_t now_us = self->session.now_us;
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (self->revive_us[node] > now_us) continue;
-        self->revive_us[node] = TIME_NEVER;
-        if (!set_has(live_nodes(self), node)) revive_and_kill_again(self, node);
-    }
-    while (self->next < plan->count && plan->fault[self->next].at_us <= now_us) {
-        const struct fault *fault = &plan->fault[self->next++];
-        struct command command = fault->command;
-        const uint8_t leader = fault->at_leader ? state_leader(state, now_us) : NODE_NONE;
-        if (leader != NODE_NONE) command.who = set_of(leader);
-        /* a repair that would change nothing is left out */
-        const bool spares_dying = command.kind == COMMAND_REVIVE && !set_is_empty(self->dying);
-        if (!fault->cure || spares_dying || !state_reflects(state, &fault->command))
-            submit(self, &command);
-    }
-    int64_t next_us = self->next < plan->count ? plan->fault[self->next].at_us : TIME_NEVER;
-    for (int node = 0; node < NODES_MAX; node++) next_us = time_min(next_us, self->revive_us[node]);
-    return next_us;
-}
-
-static void inject_to_end(struct injector *self) {
-    const struct fault_plan *plan = self->plan;
-    struct session *session = &self->session;
-    struct trial *trial = self->trial;
-    struct event event;
-    enum engine_answer answer;
-    do {
-        const int64_t next_us = trial->failed ? TIME_NEVER : inject(self);
-        /* a plan that is being shortened need not wait for what is still open at its end */
-        if (trial->failed || (plan->as_done && session->now_us > plan->end_us))
-            session_end(session, 0);
-        session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
-        session->for_us = plan->end_us;
-        if (!plan->as_done && session->now_us >= plan->calm_us) { /* until one leads, or too late */
-            if (set_is_empty(state_leaders(&session->monitor.state, session->now_us)))
-                session->for_us = plan->calm_us + plan_recovery_us(plan) + 1;
-            else if (trial->recovered_us < 0) trial->recovered_us = session->now_us - plan->calm_us;
-        }
-
-        answer = session_next(session, true, &event);
-        self->time_passed = answer == ENGINE_TIME;
-        if (answer != ENGINE_EVENT || event.kind != EVENT_STOP || !set_has(self->dying, event.node))
-            continue;
-        self->dying = set_without(self->dying, event.node);
-        if (plan->as_done) continue;
-        const int64_t span_us = REVIVE_WITHIN_HOPS * plan->config.timers.hop_us;
-        const int64_t at_us = event.t_us + choose(&self->chance, (uint32_t)span_us);
-        if (at_us < plan->calm_us) self->revive_us[event.node] = at_us;
-    } while (answer == ENGINE_EVENT || answer == ENGINE_TIME);
-}
-
-static void play_programs(struct trial *trial, const struct trace_header *header) {
-    struct injector *self = calloc(1, sizeof *self);
-    if (self == NULL) {
-        trial->err = err_say(&trial->info, ERR_NO_MEMORY, "out of memory for a run");
-        trial->broken_off = true;
-        return;
-    }
-    struct session *session = &self->session;
-    self->trial = trial;
-    self->plan = trial->plan;
-    chooser_init(&self->chance, header->seed);
-    for (int i = 0; i < NODES_MAX; i++) self->revive_us[i] = TIME_NEVER;
-    if (session_open(session, &(struct session_options){ .header = header }) == ERR_NONE) {
-        session->to = &trial->sink;
-        trial->state = &session->monitor.state;
-        if (!self->plan->as_done && choose(&self->chance, 4) > 0)
-            submit_to(self, COMMAND_KILL, live_nodes(self));
-        inject_to_end(self);
-    }
-    trial->err = session_close(session);
-    trial->info = session->info;
-    trial->monitor = session->monitor;
-    trial->ended_us = session->now_us;
-    trial->broken_off = trial->err != ERR_NONE || (!trial->failed && trial->interrupted());
-    free(self);
-}
-
-/* ---- the workers ----------------------------------------------------------------------------- */
-
-enum {
-    DESCRIBED_MAX = 200, /* failures */
-    /* Shortening takes a few seconds, also where each life of a node is a new Python process. */
-    SHRINK_RUNS_MAX = 400,
-    SHRINK_LIVES_MAX = 300,
-};
-
-struct seed_result {
-    uint64_t nth;
-    struct sweep_counts counts;
-    int64_t outage_us, split_us;
-};
-
-/* Shared by the workers.  The lock guards all that follows it. */
-struct work {
-    const struct options *line;
-    bool keep_going;
-    pthread_mutex_t lock;
-    struct sweep_totals *sum;
-    uint64_t next, end; /* the seeds [next, end) are still to be handed out */
-    /* Seeds are added in their order, so the sum is the same for any number of workers. */
-    uint64_t counted;          /* UINT64_MAX: a failure has ended the sweep */
-    struct seed_result *early; /* owned; finished before their turn */
-    size_t early_count;
-    int running;
-    enum err err; /* the first one */
-    struct err_info info;
-};
-
-struct worker {
-    struct event_sink sink; /* first, so that write_event() finds the rest */
-    struct trace_file trace;
-    pthread_t thread;
-    struct work *work;
-    struct trial trial;
-    struct fault_plan plan, scratch;
-};
-
-static void note_error(struct work *work, enum err err, const struct err_info *info) {
-    if (work->err != ERR_NONE) return;
-    work->err = err;
-    work->info = *info;
-}
-
-static void write_event(struct event_sink *sink, const struct event *event) {
-    trace_file_event(&((struct worker *)sink)->trace, event);
-}
-
-/* Runs the plan once more, into a file. */
-static enum err write_trace(struct worker *self, const char *path, struct err_info *info) {
-    const struct trace_header header = plan_header(&self->plan, program_version);
-    FILE *file = output_open(self->work->line, path, OUTPUT_TRACE, info);
-    if (file == NULL) return ERR_WRITE;
-    trace_file_begin(&self->trace, &header, file);
-    (void)trial_run(&self->trial, &self->plan, &self->sink);
-    trace_file_end(&self->trace, &self->trial.monitor.verdict);
-    const enum err err = output_close(file, path, info);
-    if (err == ERR_NONE && self->trial.broken_off) (void)unlink(path); /* it is incomplete */
-    return err;
-}
-
-/* Of the plan in `scratch`, which the trial has just run. */
-static enum err write_scenario(const struct worker *self, const char *path, struct err_info *info) {
-    const struct fault_plan *plan = &self->scratch;
-    const struct violation *violation = &self->trial.violation;
-    const struct trace_header header = plan_header(plan, "");
-    struct text head = text_local(1200);
-    struct settings settings;
-    FILE *file = output_open(self->work->line, path, OUTPUT_FOUND, info);
-    if (file == NULL) return ERR_WRITE;
-    settings_of_run(&header, &settings); /* with all timers: a shortened ring would get others */
-    settings_print(&settings, &head);
-    print(file, "# found by a sweep: %s\n", violation->detail);
-    print_lines(file, head.at);
-    for (int i = 0; i < plan->count; i++) {
-        struct text command = text_local(256);
-        command_print(&plan->fault[i].command, &command);
-        print(file, "%" PRId64 "us %s\n", plan->fault[i].at_us, command.at);
-    }
-    /* A timeout shows at its very moment.  An event may be one of several at its time. */
-    const bool exact = plan->programs != NULL && self->trial.by_time;
-    print(file, "%" PRId64 "us note the property is violated by now\n", violation->t_us + !exact);
-    return output_close(file, path, info);
-}
-
-/* Writes the files of --out; *failure names those that exist. */
-static enum err write_failure(struct worker *self, struct sweep_failure *failure,
-                              struct err_info *info) {
-    const char *folder = options_text(self->work->line, "out");
-    const enum property property = self->trial.violation.property;
-    char path[SWEEP_PATH_BYTES];
-    if (folder == NULL) return ERR_NONE;
-    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".jsonl", folder, failure->seed);
-    enum err err = write_trace(self, path, info);
-    if (err != ERR_NONE) return err;
-    if (!self->trial.broken_off) text_copy(failure->trace, sizeof failure->trace, path);
-
-    /* A scenario names its nodes and has no random ties, so it may not fail in the same way. */
-    self->scratch = self->trial.done;
-    if (trial_run(&self->trial, &self->scratch, NULL) || self->trial.violation.property != property)
-        return ERR_NONE;
-    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".ring", folder, failure->seed);
-    err = write_scenario(self, path, info);
-    if (err == ERR_NONE) text_copy(failure->scenario, sizeof failure->scenario, path);
-    return err;
-}
-
-/* Shortens the plan that has just failed, and adds it to the sum even if its files cannot be
- * written. The lock must not be held. */
-static void describe_failure(struct worker *self) {
-    struct work *work = self->work;
-    const struct sweep_request *request = &work->sum->request;
-    struct fault_plan *plan = &self->plan;
-    const struct violation *violation = &self->trial.violation;
-    struct err_info info = { "" };
-    if (plan->programs != NULL) *plan = self->trial.done;
-    if (violation->property != PROPERTY_N1) programs_end_twins(plan->seed);
-    const int effort = plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX;
-    if (!request->as_found) (void)trial_shrink(&self->trial, plan, &self->scratch, effort);
-
-    struct sweep_failure failure = { .seed = plan->seed,
-                                     .t_us = (uint64_t)violation->t_us,
-                                     .nodes = plan->config.nodes };
-    for (int i = 0; i < plan->count; i++) failure.faults += !plan->fault[i].cure;
-    text_copy(failure.property, sizeof failure.property, property_name(violation->property));
-    text_copy(failure.detail, sizeof failure.detail, violation->detail);
-    text_copy(failure.version, sizeof failure.version, program_version);
-    snprintf(failure.replay, sizeof failure.replay,
-             "ringleader sweep --seeds %" PRIu64 "..%" PRIu64 "%s", plan->seed, plan->seed,
-             request->options);
-    enum err err = write_failure(self, &failure, &info);
-
-    pthread_mutex_lock(&work->lock);
-    if (!sweep_add_failure(work->sum, &failure) && err == ERR_NONE) err = ERR_NO_MEMORY;
-    note_error(work, err, &info);
-    pthread_mutex_unlock(&work->lock);
-}
-
-static struct seed_result result_of(const struct worker *self, uint64_t nth) {
-    const struct trial *trial = &self->trial;
-    const struct monitor *monitor = &trial->monitor;
-    const struct availability availability = state_availability(&monitor->state, trial->ended_us);
-    struct sweep_counts counts = {
-        .runs = 1,
-        .failed = trial->failed,
-        .events = monitor->verdict.events,
-        .elections = monitor->verdict.elections,
-        .faults = self->plan.count,
-        .cluster_us = (uint64_t)monitor->state.now_us,
-        .recovery_seed = self->plan.seed,
-        .unjudged = monitor_unjudged(monitor, trial->ended_us),
-    };
-    if (trial->failed && counts.unjudged.why[PROPERTY_L1] == UNJUDGED_FAULTS)
-        counts.unjudged.why[PROPERTY_L1] = UNJUDGED_NOT; /* it was stopped amid its faults */
-    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++)
-        counts.sometimes[kind] = sometimes_saw(&trial->sometimes, kind);
-    if (trial->recovered_us >= 0)
-        counts.recovery_permille =
-            (uint64_t)(trial->recovered_us * 1000 / plan_recovery_us(&self->plan));
-    return (struct seed_result){ nth, counts, availability.longest.length_us,
-                                 availability.split_us };
-}
-
-static void add_to_sum(struct sweep_totals *sum, const struct seed_result *result) {
-    sweep_add_counts(&sum->counts, &result->counts);
-    histogram_add(&sum->outage, result->outage_us, result->counts.recovery_seed);
-    histogram_add(&sum->split, result->split_us, result->counts.recovery_seed);
-}
-
-/* Takes a result, and adds all whose turn has come to the sum.  The lock is held. */
-static void count_result(struct work *work, struct seed_result result) {
-    if (work->counted == UINT64_MAX) return;
-    struct seed_result *early = realloc(work->early, (work->early_count + 1) * sizeof *early);
-    if (early == NULL) {
-        note_error(work, ERR_NO_MEMORY, &(struct err_info){ "out of memory for the sum" });
-        work->end = 0;
-        return;
-    }
-    work->early = early;
-    early[work->early_count++] = result;
-    for (size_t i = 0; i < work->early_count;) {
-        if (early[i++].nth != work->counted) continue;
-        result = early[i - 1];
-        early[i - 1] = early[--work->early_count];
-        add_to_sum(work->sum, &result);
-        work->counted++;
-        i = 0;
-        if (result.counts.failed == 0 || work->keep_going) continue;
-        work->early_count = 0; /* the sweep ends here, whatever other workers have begun */
-        work->counted = UINT64_MAX;
-    }
-}
-
-static void *work_through_seeds(void *argument) {
-    struct worker *self = argument;
-    struct work *work = self->work;
-    const struct sweep_totals *sum = work->sum;
-    pthread_mutex_lock(&work->lock);
-    while (work->next < work->end) {
-        const uint64_t nth = work->next++;
-        pthread_mutex_unlock(&work->lock);
-        plan_draw(&self->plan, &sum->request.wish, sweep_nth_seed(&sum->request, nth));
-        const bool holds = trial_run(&self->trial, &self->plan, NULL);
-        pthread_mutex_lock(&work->lock);
-
-        note_error(work, self->trial.err, &self->trial.info);
-        if (self->trial.err != ERR_NONE) work->end = 0;
-        if (self->trial.broken_off) break;
-        count_result(work, result_of(self, nth));
-        if (holds) continue;
-        if (!work->keep_going) { /* the worker keeps its failure, in case it is the first of all */
-            work->end = 0;
-            break;
-        }
-        if (sum->described >= DESCRIBED_MAX &&
-            sum->failures[DESCRIBED_MAX - 1].seed < self->plan.seed)
-            continue;
-        pthread_mutex_unlock(&work->lock);
-        describe_failure(self);
-        pthread_mutex_lock(&work->lock);
-    }
-    work->running--;
-    pthread_mutex_unlock(&work->lock);
-    return NULL;
-}
-
-/* The main thread only watches for signals, and shows the progress:
- * "1204 of 100000 seeds, 0 failed, 812 a second, 2 min left". */
-static void watch(struct work *work, bool shows_progress, int64_t from_us) {
-    const uint64_t seeds = sweep_seed_count(&work->sum->request);
-    int64_t shown_us = from_us;
-    for (bool over = false; !over;) {
-        (void)sys_poll(NULL, 0, 25 * NS_PER_MS);
-        pthread_mutex_lock(&work->lock);
-        over = work->running == 0;
-        const uint64_t runs = work->sum->counts.runs, failed = work->sum->counts.failed;
-        if (signals_pending() != 0) work->end = 0;
-        pthread_mutex_unlock(&work->lock);
-        if (!shows_progress || clock_now_us() - shown_us < 200 * US_PER_MS) continue;
-
-        shown_us = clock_now_us();
-        struct text pace = text_local(100);
-        if (runs > 0 && shown_us - from_us >= US_PER_S) { /* before that it means little */
-            const double per_second = (double)runs * US_PER_S / (double)(shown_us - from_us);
-            const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
-            text_addf(&pace, per_second < 10 ? ", %.1f a second, " : ", %.0f a second, ",
-                      per_second);
-            text_add(&pace, words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).at);
-            text_add(&pace, " left");
-        }
-        print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
-              failed, pace.at);
-    }
-    if (shown_us > from_us) fputs("\r\033[K", stderr);
-}
-
-/* Returns their number.  The lock is held.  After an error, those already started find no work. */
-static int start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
-    const int jobs = options_jobs(work->line, JOBS_MAX);
-    int count = 0;
-    while (count < jobs && (uint64_t)count < work->end) {
-        struct worker *worker = calloc(1, sizeof *worker);
-        if (worker != NULL) {
-            worker->sink.put = write_event;
-            worker->work = work;
-            worker->trial.interrupted = signals_interrupt;
-            worker->trial.play = play_programs;
-        }
-        if (worker != NULL && sys_thread(&worker->thread, work_through_seeds, worker)) {
-            workers[count++] = worker;
-            continue;
-        }
-        work->err = err_say(&work->info, ERR_NO_THREAD,
-                            "cannot start a job: %s; take fewer (--jobs)", strerror(errno));
-        work->end = 0;
-        free(worker);
-    }
-    work->running = count;
-    return count;
-}
-
-enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info) {
-    struct worker *workers[JOBS_MAX], *first = NULL;
-    struct work work = { line, options_has(line, "keep-going"), PTHREAD_MUTEX_INITIALIZER,
-                         .sum = sum };
-    const bool shows_progress = isatty(STDERR_FILENO) != 0 && !options_has(line, "quiet");
-    const int64_t from_us = clock_now_us();
-    sweep_read_request(&sum->request, line);
-    text_copy(sum->version, sizeof sum->version, program_version);
-    work.end = sweep_seed_count(&sum->request);
-
-    pthread_mutex_lock(&work.lock);
-    const int count = start_workers(&work, workers);
-    pthread_mutex_unlock(&work.lock);
-    watch(&work, shows_progress, from_us);
-    for (int i = 0; i < count; i++) {
-        ENSURE(pthread_join(workers[i]->thread, NULL) == 0);
-        if (workers[i]->trial.failed && (first == NULL || workers[i]->plan.seed < first->plan.seed))
-            first = workers[i];
-    }
-
-    if (first != NULL && !work.keep_going) {
-        if (shows_progress)
-            print(stderr, "seed %" PRIu64 ": %s; looking for a shorter way there\033[K",
-                  first->plan.seed, first->trial.violation.detail);
-        describe_failure(first);
-        if (shows_progress) fputs("\r\033[K", stderr);
-    }
-    for (int i = 0; i < count; i++) free(workers[i]);
-    for (size_t i = 0; i < work.early_count; i++) add_to_sum(sum, &work.early[i]);
-    free(work.early);
-    if (sum->described > DESCRIBED_MAX) sum->described = DESCRIBED_MAX;
-    sum->counts.seconds = (double)(clock_now_us() - from_us) / US_PER_S;
-    *info = work.info;
-    return work.err;
-}
-
-/* ---- the command ----------------------------------------------------------------------------- */
 
 void sweep_read_request(struct sweep_request *self, const struct options *line) {
     const struct settings *settings = &line->settings;
@@ -540,6 +71,480 @@ void sweep_read_request(struct sweep_request *self, const struct options *line) 
     options_print_program(settings, &again);
 }
 
+/* ---- printing -------------------------------------------------------------------------------- */
+
+static void put_failure(struct writer *out, const struct sweep_failure *failure,
+                        const struct sweep_totals *sum) {
+    const struct sweep_request *request = &sum->request;
+    const struct programs *programs = request->wish.programs;
+    struct text trace = text_local(2 * SWEEP_PATH_BYTES);
+    struct text scenario = text_local(2 * SWEEP_PATH_BYTES);
+    writer_begin(out, NULL, '{');
+    writer_seed(out, "seed", failure->seed, "seed %s: ");
+    writer_put(out, "version", sum->version);
+    writer_put(out, "property", failure->property);
+    writer_show(out, "detail", failure->detail, "%s\n");
+    writer_put(out, "replay", failure->replay);
+    writer_put(out, "trace", failure->trace[0] != '\0' ? failure->trace : NULL);
+    writer_put(out, "scenario", failure->scenario[0] != '\0' ? failure->scenario : NULL);
+    writer_put(out, "t_us", failure->t_us);
+    writer_put(out, "nodes", failure->nodes);
+    writer_put(out, "faults", failure->faults);
+    writer_end(out);
+
+    text_add_shell_word(&trace, failure->trace);
+    text_add_shell_word(&scenario, failure->scenario);
+    writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
+                request->as_found ? "" : "shortened to ", failure->faults, plural(failure->faults),
+                failure->nodes, short_time((int64_t)failure->t_us).at);
+    writer_text(out, "  again:    %s" VERSION_COMMENT "\n", failure->replay, sum->version);
+    if (failure->trace[0] == '\0')
+        writer_text(out, "  look:     the same with --out DIR keeps its trace\n");
+    else
+        writer_text(out, "  look:     ringleader replay %s" VERSION_COMMENT "\n", trace.at,
+                    program_version);
+    if (failure->scenario[0] != '\0')
+        writer_text(out, "  scenario: ringleader run %s%s%s\n", scenario.at,
+                    programs != NULL ? " -- " : "", programs != NULL ? programs->command : "");
+}
+
+/* What a good search should have seen.  The text ends with what it has never seen. */
+static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
+    const bool as_text = sum->counts.runs > 0 && sum->request.wish.programs == NULL;
+    const uint64_t *runs = sum->counts.sometimes;
+    if (as_text) writer_text(out, "sometimes (in how many runs):\n");
+    writer_begin(out, "sometimes", '{');
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        if (!sometimes_applies(kind, sum->request.wish.policy)) continue;
+        writer_put(out, sometimes_table[kind].name, runs[kind]);
+        if (as_text && runs[kind] > 0)
+            writer_text(out, "%10" PRIu64 "  %s\n", runs[kind], sometimes_table[kind].help);
+    }
+    writer_end(out);
+    for (enum sometimes_kind kind = 0; as_text && kind < SOMETIMES_COUNT; kind++) {
+        if (sometimes_applies(kind, sum->request.wish.policy) && runs[kind] == 0)
+            writer_text(out, "     NEVER  %s\n", sometimes_table[kind].help);
+    }
+}
+
+static int64_t percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t percent) {
+    uint64_t all = 0, so_far = 0;
+    int bucket = 0;
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) all += runs[i];
+    while (all > 0 && (so_far += runs[bucket]) * 100 < all * percent) bucket++;
+    return histogram_us(bucket);
+}
+
+static void put_histogram(struct writer *out, const char *key,
+                          const uint64_t runs[HISTOGRAM_BUCKETS], struct sweep_worst worst) {
+    const int64_t median_us = percentile_us(runs, 50), p99_us = percentile_us(runs, 99);
+    if (worst.value == 0) writer_text(out, "never");
+    else
+        writer_text(out, "median %s, 99 of 100 within %s, worst %s (seed %" PRIu64 ")",
+                    short_time(median_us).at, short_time(p99_us).at,
+                    short_time((int64_t)worst.value).at, worst.seed);
+    writer_begin(out, key, '{');
+    writer_put(out, "median", median_us);
+    writer_put(out, "p99", p99_us);
+    writer_put(out, "worst", worst.value);
+    writer_seed(out, "worst_seed", worst.seed, NULL);
+    writer_begin(out, "times", '['); /* pairs of a duration and a number of runs */
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
+        if (runs[i] == 0) continue;
+        writer_begin(out, NULL, '[');
+        writer_put(out, NULL, histogram_us(i));
+        writer_put(out, NULL, runs[i]);
+        writer_end(out);
+    }
+    writer_end(out);
+    writer_end(out);
+}
+
+static void put_outages(struct writer *out, const struct sweep_totals *sum) {
+    writer_text(out, "longest outage: ");
+    put_histogram(out, "outage_us", sum->outages, sum->counts.outage);
+    writer_text(out, "; two leaders: ");
+    put_histogram(out, "two_leaders_us", sum->splits, sum->counts.split);
+}
+
+static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
+    const struct sweep_counts *counts = &sum->counts;
+    const struct programs *programs = sum->request.wish.programs;
+    put_sometimes(out, sum);
+    writer_text(out,
+                "%" PRIu64 " faults, %" PRIu64 " events, %" PRIu64 " elections, %" PRIu64
+                " s of virtual time in %.1f s\n",
+                counts->faults, counts->events, counts->elections, counts->cluster_us / US_PER_S,
+                sum->seconds);
+    put_outages(out, sum);
+    writer_text(out, "\n");
+    if (programs != NULL) {
+        const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
+        writer_text(out, "once faults stopped, somebody had to lead within %s (--recover)",
+                    short_time(programs->recover_us).at);
+        if (slowest_us > 0)
+            writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).at,
+                        counts->recovery.seed);
+        writer_text(out, "\n");
+    } else if (counts->recovery.value > 0) {
+        writer_text(out,
+                    "slowest recovery once faults stopped: %.1f%% of the bound, seed %" PRIu64 "\n",
+                    (double)counts->recovery.value / 10, counts->recovery.seed);
+    }
+}
+
+/* The last line of the text. */
+static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
+    const struct sweep_request *request = &sum->request;
+    const struct plan_options *wish = &request->wish;
+    const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
+    writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), wish->nodes_min);
+    if (wish->nodes_max > wish->nodes_min) writer_text(out, "..%d", wish->nodes_max);
+    if (wish->programs != NULL) writer_text(out, " nodes, each `%s`", wish->programs->command);
+    else writer_text(out, " nodes, quorum %s", quorum_table[wish->policy].name);
+    writer_text(out, ", seeds %" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed);
+    if (request->shards > 1)
+        writer_text(out, ", shard %" PRIu64 "/%" PRIu64, request->shard, request->shards);
+    if (sum->counts.failed == 0) writer_text(out, ": no violation");
+    else writer_text(out, ": %" PRIu64 " FAILED", sum->counts.failed);
+    if (runs < seeds)
+        writer_text(out, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, seeds);
+    if (sum->missing[0] != '\0') writer_text(out, "; run again: --shard %s", sum->missing);
+    writer_unjudged(out, "not_judged", &sum->counts.unjudged);
+    writer_text(out, "\n");
+}
+
+/* Every seed is a test case.  Those that passed are only counted, but they come in order. */
+static void put_junit(struct writer *out, const struct sweep_totals *sum) {
+    size_t next = 0;
+    writer_text(out, JUNIT_HEAD, (int)sum->counts.runs);
+    for (uint64_t nth = 0; nth < sum->counts.runs; nth++) {
+        const uint64_t seed = sweep_nth_seed(&sum->request, nth);
+        const bool failed = next < sum->described && sum->failures[next].seed == seed;
+        writer_text(out, JUNIT_CASE "seed %" PRIu64 "\" time=\"0.000000\"%s>\n", seed,
+                    failed ? "" : "/");
+        if (!failed) continue;
+        const struct sweep_failure *failure = &sum->failures[next++];
+        junit_print(out->out, "    <failure message=\"", failure->detail);
+        junit_print(out->out, "\">", failure->detail);
+        junit_print(out->out, "\n", failure->replay);
+        junit_print(out->out, "", text_temp(VERSION_COMMENT, sum->version));
+        writer_text(out, "\n</failure>\n  </testcase>\n");
+    }
+    writer_text(out, "  <system-out>");
+    put_outages(out, sum);
+    writer_unjudged(out, NULL, &sum->counts.unjudged);
+    writer_text(out, "</system-out>\n</testsuite>\n");
+}
+
+static void put_sum(const struct sweep_totals *sum, const struct options *line) {
+    const struct sweep_counts *counts = &sum->counts;
+    const struct sweep_request *request = &sum->request;
+    struct writer writer = { .out = stdout, .json = options_json(line) }, *out = &writer;
+    if (options_has(line, "format") && text_equal(options_text(line, "format"), "junit")) {
+        put_junit(out, sum);
+        return;
+    }
+    writer_begin(out, NULL, '{');
+    writer_put(out, "seeds",
+               text_temp("%" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed));
+    writer_put(out, "shard", text_temp("%" PRIu64 "/%" PRIu64, request->shard, request->shards));
+    writer_put(out, "nodes", text_temp("%d..%d", request->wish.nodes_min, request->wish.nodes_max));
+    writer_put(out, "quorum", quorum_table[request->wish.policy].name);
+    writer_rules(out, "broken", request->wish.broken);
+    writer_put(out, "options", request->options + (request->options[0] == ' '));
+    writer_bool(out, "complete", sum->counts.runs >= sweep_seed_count(request), NULL);
+    if (sum->missing[0] != '\0') writer_put(out, "missing", sum->missing);
+    writer_put(out, "runs", counts->runs);
+    writer_put(out, "failed", counts->failed);
+    writer_put(out, "events", counts->events);
+    writer_put(out, "elections", counts->elections);
+    writer_put(out, "faults", counts->faults);
+    writer_put(out, "cluster_us", counts->cluster_us);
+    writer_begin(out, "failures", '[');
+    for (size_t i = 0; i < sum->described; i++) put_failure(out, &sum->failures[i], sum);
+    writer_end(out);
+    if (counts->failed > sum->described)
+        writer_text(out, "... and %" PRIu64 " more failing seeds\n",
+                    counts->failed - sum->described);
+    if (out->json || !options_has(line, "quiet")) put_statistics(out, sum);
+    put_verdict(out, sum);
+    writer_put(out, "recovery_permille_max", counts->recovery.value);
+    writer_seed(out, "recovery_seed", counts->recovery.seed, NULL);
+    writer_put(out, "seconds", sum->seconds);
+    writer_put(out, "version", sum->version);
+    writer_end(out);
+}
+
+/* ---- reading a sum back ---------------------------------------------------------------------- */
+
+#define COUNT_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */
+
+/* The first problem is kept in *info, whose text is empty until then.  Reading goes on with empty
+ * values. */
+#define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_say(info, __VA_ARGS__) : (void)0)
+
+static const char *member(const char *object, const char *key, struct err_info *info) {
+    struct json_member found;
+    for (bool is_object = json_type_of(object) == JSON_OBJECT;
+         is_object && json_next(&object, &found);) {
+        if (json_string_is(found.name, key)) return found.value;
+    }
+    refuse(info, "`%s` is missing", key);
+    return "null";
+}
+
+static const char *read_list(const char *object, const char *key, struct err_info *info) {
+    const char *list = member(object, key, info);
+    if (json_type_of(list) == JSON_LIST) return list;
+    refuse(info, "`%s`: expected a list", key);
+    return "[]";
+}
+
+static uint64_t count_in(const char *value, const char *key, struct err_info *info) {
+    int64_t count = -1;
+    if (json_type_of(value) == JSON_INTEGER) (void)json_integer(value, &count);
+    if (count >= 0 && count <= COUNT_MAX) return (uint64_t)count;
+    refuse(info, "`%s`: expected a number from 0 to %" PRId64, key, COUNT_MAX);
+    return 0;
+}
+
+static uint64_t read_count(const char *object, const char *key, struct err_info *info) {
+    return count_in(member(object, key, info), key, info);
+}
+
+/* null is "". */
+static void read_text(const char *object, const char *key, char *out, size_t bytes,
+                      struct err_info *info) {
+    const char *value = member(object, key, info);
+    struct text text = text_in(out, bytes);
+    if (json_type_of(value) == JSON_STRING) json_string(value, &text);
+    else if (json_type_of(value) != JSON_NULL) refuse(info, "`%s`: expected a string", key);
+    if (text.cut) refuse(info, "`%s` is too long", key);
+}
+
+static uint64_t read_seed(const char *object, const char *key, struct err_info *info) {
+    char digits[40];
+    uint64_t seed = 0;
+    read_text(object, key, digits, sizeof digits, info);
+    if (!text_parse_uint(digits, strlen(digits), &seed))
+        refuse(info, "`%s`: expected a number in quotes", key);
+    return seed;
+}
+
+/* What was asked for is made into a command line again, and checked as one. */
+static void read_request(const char *object, struct sweep_request *out, struct err_info *info) {
+    static const char *const keys[] = { "seeds", "shard", "nodes", "quorum" };
+    enum { FIXED = 2 + COUNT_OF(keys), WORDS = FIXED + RULE_COUNT };
+    char words[WORDS][80] = { "ringleader", "sweep" }, *argv[WORDS + 1] = { words[0], words[1] };
+    struct json_member rule;
+    struct options line;
+    int count = 2;
+    for (char value[64]; count < FIXED; count++) {
+        read_text(object, keys[count - 2], value, sizeof value, info);
+        argv[count] = text_format(words[count], sizeof words[0], "--%s=%s", keys[count - 2], value);
+    }
+    for (const char *list = read_list(object, "broken", info);
+         count < WORDS && json_next(&list, &rule); count++) {
+        struct text name = text_local(64);
+        if (json_type_of(rule.value) == JSON_STRING) json_string(rule.value, &name);
+        argv[count] = text_format(words[count], sizeof words[0], "--break=%s", name.at);
+    }
+    if (info->text[0] == '\0' && options_parse(&line, count, argv, info) == ERR_NONE)
+        sweep_read_request(out, &line);
+    read_text(object, "options", out->options, sizeof out->options, info);
+}
+
+static struct sweep_worst read_histogram(const char *object, uint64_t runs[HISTOGRAM_BUCKETS],
+                                         struct err_info *info) {
+    struct json_member pair, us, count;
+    for (const char *list = read_list(object, "times", info); json_next(&list, &pair);) {
+        if (json_type_of(pair.value) == JSON_LIST && json_next(&pair.value, &us) &&
+            json_next(&pair.value, &count))
+            runs[histogram_bucket((int64_t)count_in(us.value, "times", info))] +=
+                count_in(count.value, "times", info);
+        else refuse(info, "`times`: expected pairs of a time and a number of runs");
+    }
+    const uint64_t worst_us = read_count(object, "worst", info);
+    return (struct sweep_worst){ worst_us, read_seed(object, "worst_seed", info) };
+}
+
+static void read_counts(const char *object, const struct sweep_request *request,
+                        struct sweep_counts *out, struct err_info *info) {
+    struct json_member item;
+    const uint64_t seeds = sweep_seed_count(request);
+    out->runs = read_count(object, "runs", info);
+    out->failed = read_count(object, "failed", info);
+    out->events = read_count(object, "events", info);
+    out->elections = read_count(object, "elections", info);
+    out->faults = read_count(object, "faults", info);
+    out->cluster_us = read_count(object, "cluster_us", info);
+    out->recovery.value = read_count(object, "recovery_permille_max", info);
+    out->recovery.seed = read_seed(object, "recovery_seed", info);
+    if (out->runs > seeds) refuse(info, "`runs` is more than the %" PRIu64 " seeds", seeds);
+    if (out->failed > out->runs) refuse(info, "`failed` is more than `runs`");
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        const char *name = sometimes_table[kind].name;
+        if (!sometimes_applies(kind, request->wish.policy)) continue;
+        out->sometimes[kind] = read_count(member(object, "sometimes", info), name, info);
+        if (out->sometimes[kind] > out->runs) refuse(info, "`%s` is more than `runs`", name);
+    }
+    for (const char *list = read_list(object, "not_judged", info); json_next(&list, &item);) {
+        char name[8], words[64];
+        read_text(item.value, "property", name, sizeof name, info);
+        read_text(item.value, "why", words, sizeof words, info);
+        const enum property property = property_by_name(name);
+        enum unjudged_reason why = UNJUDGED_NOT + 1;
+        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words)) why++;
+        if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT) out->unjudged.why[property] = why;
+        else refuse(info, "`not_judged`: there is no `%s: %s`", name, words);
+    }
+}
+
+static void read_failure(const char *object, struct sweep_failure *out, struct err_info *info) {
+    out->seed = read_seed(object, "seed", info);
+    read_text(object, "property", out->property, sizeof out->property, info);
+    read_text(object, "detail", out->detail, sizeof out->detail, info);
+    read_text(object, "replay", out->replay, sizeof out->replay, info);
+    read_text(object, "trace", out->trace, sizeof out->trace, info);
+    read_text(object, "scenario", out->scenario, sizeof out->scenario, info);
+    out->t_us = read_count(object, "t_us", info);
+    out->nodes = read_count(object, "nodes", info);
+    out->faults = read_count(object, "faults", info);
+}
+
+/* *out begins as zeroes.  ERR_USAGE, ERR_NO_MEMORY. */
+static enum err read_sum(const char *object, struct sweep_totals *out, struct err_info *info) {
+    struct json_member item;
+    struct sweep_failure failure;
+    char *end;
+    read_request(object, &out->request, info);
+    if (info->text[0] != '\0') return ERR_USAGE;
+    read_counts(object, &out->request, &out->counts, info);
+    read_text(object, "version", out->version, sizeof out->version, info);
+    const char *seconds = member(object, "seconds", info);
+    out->seconds = strtod(seconds, &end); /* the object's brace ends it at the latest */
+    if (end == seconds || !(out->seconds >= 0 && out->seconds < (double)COUNT_MAX))
+        refuse(info, "`seconds`: expected a duration");
+    out->counts.outage = read_histogram(member(object, "outage_us", info), out->outages, info);
+    out->counts.split = read_histogram(member(object, "two_leaders_us", info), out->splits, info);
+    for (const char *list = read_list(object, "failures", info); json_next(&list, &item);) {
+        read_failure(item.value, &failure, info);
+        if (out->described == out->counts.failed) refuse(info, "`failures`: more than `failed`");
+        if (info->text[0] != '\0') break;
+        if (!sweep_add_failure(out, &failure)) return ERR_NO_MEMORY;
+    }
+    return info->text[0] != '\0' ? ERR_USAGE : ERR_NONE;
+}
+
+/* ---- merging --------------------------------------------------------------------------------- */
+
+struct shards {
+    struct sweep_totals *sum; /* owned; one for each line that was read */
+    size_t count;
+};
+
+/* ERR_USAGE also if it does not belong to the same sweep as the first one. */
+static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
+    struct sweep_totals *all = realloc(self->sum, (self->count + 1) * sizeof *all);
+    if (all == NULL) return ERR_NO_MEMORY;
+    self->sum = all;
+    struct sweep_totals *sum = memset(&all[self->count++], 0, sizeof *all);
+    const enum err err = read_sum(object, sum, info);
+    if (err != ERR_NONE) return err;
+
+    const struct sweep_request *a = &sum->request, *b = &all->request;
+    if (a->first_seed != b->first_seed || a->last_seed != b->last_seed || a->shards != b->shards ||
+        a->wish.nodes_min != b->wish.nodes_min || a->wish.nodes_max != b->wish.nodes_max ||
+        a->wish.policy != b->wish.policy || a->wish.broken.bits != b->wish.broken.bits ||
+        !text_equal(a->options, b->options))
+        return err_say(info, ERR_USAGE,
+                       "this is the sum of another sweep: seeds or options differ");
+    if (text_equal(sum->version, all->version)) return ERR_NONE;
+    return err_say(info, ERR_USAGE,
+                   "this is a sum of %s, the first one is of %s; a seed is the same run "
+                   "only in the same version",
+                   sum->version, all->version);
+}
+
+static enum err read_shards(struct shards *self, struct err_info *info) {
+    struct lines in;
+    const char *line;
+    size_t bytes, column = 0, wrong;
+    enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
+    while (err == ERR_NONE && (err = lines_next(&in, &line, &bytes, info)) == ERR_NONE &&
+           bytes > 0) {
+        if (json_check(line, bytes, &wrong)) {
+            err = read_shard(self, line + strspn(line, " \t\r"), info);
+        } else {
+            column = wrong;
+            err = err_say(info, ERR_USAGE,
+                          "expected one object per line, as `sweep --format json` prints it");
+        }
+    }
+    if (err == ERR_NONE && self->count == 0) {
+        in.line_no = 1;
+        err = err_say(info, ERR_USAGE, "there is no sum of a sweep");
+    }
+    if (err == ERR_USAGE) (void)lines_refuse(&in, (int)column + 1, info->text, info);
+    lines_close(&in);
+    return err;
+}
+
+/* Of several sums of one shard, the one with most failures counts, and then with most runs. */
+static const struct sweep_totals *find_shard(const struct shards *self, uint64_t shard) {
+    const struct sweep_totals *best = NULL;
+    for (size_t i = 0; i < self->count; i++) {
+        const struct sweep_counts *counts = &self->sum[i].counts;
+        if (self->sum[i].request.shard != shard) continue;
+        if (best == NULL || counts->failed > best->counts.failed ||
+            (counts->failed == best->counts.failed && counts->runs >= best->counts.runs))
+            best = &self->sum[i];
+    }
+    return best;
+}
+
+/* The shards that are absent or unfinished.  One that stopped at a failure would do so again. */
+static void name_missing(const struct shards *shards, struct text *out) {
+    struct sweep_request request = shards->sum->request;
+    for (request.shard = 1; request.shards > 1 && request.shard <= request.shards;
+         request.shard++) {
+        const struct sweep_totals *sum = find_shard(shards, request.shard);
+        const uint64_t seeds = sweep_seed_count(&request);
+        if (seeds == 0) return;
+        if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0)) continue;
+        if (out->length > 0) text_add_char(out, ' ');
+        if (out->bytes - out->length < 64) {
+            text_add(out, "...");
+            return;
+        }
+        text_addf(out, "%" PRIu64 "/%" PRIu64, request.shard, request.shards);
+    }
+}
+
+/* Adds up the shards on stdin, a line of JSON each.  ERR_USAGE, ERR_READ, ERR_NO_MEMORY. */
+static enum err merge(struct sweep_totals *sum, struct err_info *info) {
+    struct shards shards = { 0 };
+    struct text missing = text_in(sum->missing, sizeof sum->missing);
+    enum err err = read_shards(&shards, info);
+    if (err == ERR_NONE) {
+        sum->request = shards.sum->request;
+        sum->request.shard = sum->request.shards = 1;
+        text_copy(sum->version, sizeof sum->version, shards.sum->version);
+        name_missing(&shards, &missing);
+    }
+    for (size_t i = 0; i < shards.count; i++) {
+        const struct sweep_totals *part = &shards.sum[i];
+        const bool counts = err == ERR_NONE && part == find_shard(&shards, part->request.shard);
+        if (counts && !sweep_add(sum, part)) err = ERR_NO_MEMORY;
+        free(part->failures);
+    }
+    free(shards.sum);
+    return err;
+}
+
+/* ---- the command ----------------------------------------------------------------------------- */
+
 /* Checks --tell, and the timers on every size of ring; makes the folder of --out. */
 static int prepare(const struct options *line) {
     const char *folder = options_text(line, "out");
@@ -582,15 +587,16 @@ static int sweep_main(const struct options *line) {
     const bool merges = options_has(line, "merge");
     int code = merges ? EXIT_HOLDS : prepare(line);
     if (code != EXIT_HOLDS) return code;
+    memset(&sum, 0, sizeof sum);
     if (!merges) {
         signals_install();
-        programs_first_seed(options_number(line, "seeds", 1) + options_number(line, "shard", 1) -
-                            1);
+        sweep_read_request(&sum.request, line);
+        programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }
-    const enum err err = merges ? sweep_merge(&sum, &info) : sweep_run(&sum, line, &info);
+    const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, line, &info);
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
-    if (has_result) sweep_print(&sum, line);
+    if (has_result) put_sum(&sum, line);
     free(sum.failures);
     code = setup_fail(err, &info);
     if (has_result && sum.counts.failed > 0) return EXIT_VIOLATED;

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "commands/report.h"
+#include "commands.h"
 #include "fuzz/fuzz.h"
 
 static FILE *in, *out;
@@ -25,19 +25,15 @@ static void put_in(const void *bytes, size_t size) {
 
 /* What it prints goes to `said`; 0: it was refused. */
 static size_t merge(char *said, size_t bytes) {
-    static struct sweep_totals sum;
-    struct err_info info = { "" };
-    memset(&sum, 0, sizeof sum);
-    const enum err err = sweep_merge(&sum, &info);
-    must(err == ERR_NONE || (err == ERR_USAGE && info.text[0] != '\0'), "an error without words");
+    static const struct options line = {
+        .value_count = 2, .value = { { .name = "merge" }, { "format", .text = "json" } }
+    };
     rewind(out);
     must(ftruncate(STDOUT_FILENO, 0) == 0, "no file");
-    if (err == ERR_NONE)
-        sweep_print(
-            &sum, &(struct options){ .value_count = 1, .value = { { "format", .text = "json" } } });
+    const int code = cmd_sweep.main(&line);
     fflush(stdout);
-    free(sum.failures);
-    const ssize_t length = err == ERR_NONE ? pread(STDOUT_FILENO, said, bytes - 1, 0) : 0;
+    const ssize_t length = pread(STDOUT_FILENO, said, bytes - 1, 0);
+    must(length >= 0 && (length == 0) == (code == EXIT_USAGE), "neither a sum nor refused");
     said[length] = '\0';
     return (size_t)length;
 }

@@ -1,0 +1,530 @@
+/* Runs the seeds of a sweep on worker threads, shortens those that fail, and adds up the rest. */
+#include <errno.h>
+#include <inttypes.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "run.h"
+
+/* ---- adding up ------------------------------------------------------------------------------- */
+
+uint64_t sweep_seed_count(const struct sweep_request *request) {
+    const uint64_t span = request->last_seed - request->first_seed; /* the seeds, less one */
+    if (request->shard - 1 > span) return 0;
+    return (span - (request->shard - 1)) / request->shards + 1;
+}
+
+static void keep_worst(struct sweep_worst *worst, struct sweep_worst other) {
+    if (other.value > worst->value || (other.value == worst->value && other.seed < worst->seed))
+        *worst = other;
+}
+
+static void add_counts(struct sweep_counts *to, const struct sweep_counts *part) {
+    if (to->runs == 0) to->unjudged = part->unjudged;
+    else if (part->runs > 0) unjudged_add(&to->unjudged, &part->unjudged);
+    to->runs += part->runs;
+    to->failed += part->failed;
+    to->events += part->events;
+    to->elections += part->elections;
+    to->faults += part->faults;
+    to->cluster_us += part->cluster_us;
+    for (int i = 0; i < SOMETIMES_COUNT; i++) to->sometimes[i] += part->sometimes[i];
+    keep_worst(&to->recovery, part->recovery);
+    keep_worst(&to->outage, part->outage);
+    keep_worst(&to->split, part->split);
+}
+
+bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure) {
+    struct sweep_failure *all = realloc(sum->failures, (sum->described + 1) * sizeof *all);
+    if (all == NULL) return false;
+    sum->failures = all;
+    size_t i = sum->described++;
+    for (; i > 0 && all[i - 1].seed > failure->seed; i--) all[i] = all[i - 1];
+    all[i] = *failure;
+    return true;
+}
+
+bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
+    add_counts(&sum->counts, &shard->counts);
+    sum->seconds += shard->seconds;
+    for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
+        sum->outages[i] += shard->outages[i];
+        sum->splits[i] += shard->splits[i];
+    }
+    size_t added = 0;
+    while (added < shard->described && sweep_add_failure(sum, &shard->failures[added])) added++;
+    return added == shard->described;
+}
+
+int histogram_bucket(int64_t us) {
+    int64_t digits = us / US_PER_MS;
+    int bucket = 0;
+    for (; digits >= 1000; digits /= 10) bucket += 900;
+    return bucket + digits < HISTOGRAM_BUCKETS ? bucket + (int)digits : HISTOGRAM_BUCKETS - 1;
+}
+
+int64_t histogram_us(int bucket) {
+    int64_t digits = bucket, unit_us = US_PER_MS;
+    for (; digits >= 1000; digits -= 900) unit_us *= 10;
+    return digits * unit_us;
+}
+
+/* ---- one seed whose nodes are programs ------------------------------------------------------- */
+
+/* It is an ordinary session.  Commands are given when a scenario would give them, so that `run`
+ * sees the same in the scenario that is saved of it. */
+struct injector {
+    struct trial *trial;
+    const struct fault_plan *plan;
+    struct session session;
+    struct chooser chance;
+    uint16_t next;                /* fault of the plan */
+    uint16_t given;               /* commands so far */
+    bool time_passed;             /* without an event */
+    struct node_set dying;        /* these will die in the middle of their next answer */
+    int64_t revive_us[NODES_MAX]; /* when one that has died so comes back, or TIME_NEVER */
+};
+
+/* It comes back while its last messages are on their way: that shows if it had stored what it
+ * should. */
+enum { REVIVE_WITHIN_HOPS = 8 };
+
+static void submit(struct injector *self, const struct command *command) {
+    if (self->time_passed) monitor_time(&self->session.monitor, self->session.now_us);
+    self->time_passed = false;
+    if (self->trial->failed) return;
+    self->given++;
+    if (command->kind == COMMAND_KILL && command->midway)
+        self->dying = set_or(self->dying, command->who);
+    if (command->kind == COMMAND_REVIVE) self->dying = set_minus(self->dying, command->who);
+    engine_submit(&self->session.engine, command, 1);
+}
+
+static void submit_to(struct injector *self, enum command_kind kind, struct node_set who) {
+    const struct command command = {
+        .kind = kind, .midway = kind == COMMAND_KILL, .who = who, .x = NODE_NONE, .y = NODE_NONE
+    };
+    submit(self, &command);
+}
+
+/* All are alive at the start, before the state has seen them start. */
+static struct node_set live_nodes(const struct injector *self) {
+    const struct monitor *monitor = &self->session.monitor;
+    return monitor->seq > 0 ? state_live(&monitor->state) : set_all(self->plan->config.nodes);
+}
+
+/* Then all nodes are to die in their next answer, or one of them, which is often the leader. */
+static void revive_and_kill_again(struct injector *self, uint8_t revived) {
+    submit_to(self, COMMAND_REVIVE, set_of(revived));
+    const struct node_set live = live_nodes(self);
+    if (choose(&self->chance, 2) != 0) {
+        submit_to(self, COMMAND_KILL, live);
+        return;
+    }
+    const bool plan_is_full =
+        self->given + self->plan->count - self->next >= FAULTS_MAX - NODES_MAX;
+    if (set_is_empty(live) || plan_is_full) return;
+    uint32_t nth = choose(&self->chance, set_count(live));
+    uint8_t node = 0;
+    while (!set_has(live, node) || nth-- > 0) node++;
+    const uint8_t leader = state_leader(&self->session.monitor.state, self->session.now_us);
+    if (leader != NODE_NONE && choose(&self->chance, 2) == 0) node = leader;
+    submit_to(self, COMMAND_KILL, set_of(node));
+}
+
+/* Gives the commands that are due.  Returns when the next one is. */
+static int64_t inject(struct injector *self) {
+    const struct fault_plan *plan = self->plan;
+    const struct state *state = &self->session.monitor.state;
+    const int64_t now_us = self->session.now_us;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (self->revive_us[node] > now_us) continue;
+        self->revive_us[node] = TIME_NEVER;
+        if (!set_has(live_nodes(self), node)) revive_and_kill_again(self, node);
+    }
+    while (self->next < plan->count && plan->fault[self->next].at_us <= now_us) {
+        const struct fault *fault = &plan->fault[self->next++];
+        struct command command = fault->command;
+        const uint8_t leader = fault->at_leader ? state_leader(state, now_us) : NODE_NONE;
+        if (leader != NODE_NONE) command.who = set_of(leader);
+        /* a repair that would change nothing is left out */
+        const bool spares_dying = command.kind == COMMAND_REVIVE && !set_is_empty(self->dying);
+        if (!fault->cure || spares_dying || !state_reflects(state, &fault->command))
+            submit(self, &command);
+    }
+    int64_t next_us = self->next < plan->count ? plan->fault[self->next].at_us : TIME_NEVER;
+    for (int node = 0; node < NODES_MAX; node++) next_us = time_min(next_us, self->revive_us[node]);
+    return next_us;
+}
+
+static void inject_to_end(struct injector *self) {
+    const struct fault_plan *plan = self->plan;
+    struct session *session = &self->session;
+    struct trial *trial = self->trial;
+    struct event event;
+    enum engine_answer answer;
+    do {
+        const int64_t next_us = trial->failed ? TIME_NEVER : inject(self);
+        /* a plan that is being shortened need not wait for what is still open at its end */
+        if (trial->failed || (plan->as_done && session->now_us > plan->end_us))
+            session_end(session, 0);
+        session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
+        session->for_us = plan->end_us;
+        if (!plan->as_done && session->now_us >= plan->calm_us) { /* until one leads, or too late */
+            if (set_is_empty(state_leaders(&session->monitor.state, session->now_us)))
+                session->for_us = plan->calm_us + plan_recovery_us(plan) + 1;
+            else if (trial->recovered_us < 0) trial->recovered_us = session->now_us - plan->calm_us;
+        }
+
+        answer = session_next(session, true, &event);
+        self->time_passed = answer == ENGINE_TIME;
+        if (answer != ENGINE_EVENT || event.kind != EVENT_STOP || !set_has(self->dying, event.node))
+            continue;
+        self->dying = set_without(self->dying, event.node);
+        if (plan->as_done) continue;
+        const int64_t span_us = REVIVE_WITHIN_HOPS * plan->config.timers.hop_us;
+        const int64_t at_us = event.t_us + choose(&self->chance, (uint32_t)span_us);
+        if (at_us < plan->calm_us) self->revive_us[event.node] = at_us;
+    } while (answer == ENGINE_EVENT || answer == ENGINE_TIME);
+}
+
+static void play_programs(struct trial *trial, const struct trace_header *header) {
+    struct injector *self = calloc(1, sizeof *self);
+    if (self == NULL) {
+        trial->err = err_say(&trial->info, ERR_NO_MEMORY, "out of memory for a run");
+        trial->broken_off = true;
+        return;
+    }
+    struct session *session = &self->session;
+    self->trial = trial;
+    self->plan = trial->plan;
+    chooser_init(&self->chance, header->seed);
+    for (int i = 0; i < NODES_MAX; i++) self->revive_us[i] = TIME_NEVER;
+    if (session_open(session, &(struct session_options){ .header = header }) == ERR_NONE) {
+        session->to = &trial->sink;
+        trial->state = &session->monitor.state;
+        if (!self->plan->as_done && choose(&self->chance, 4) > 0)
+            submit_to(self, COMMAND_KILL, live_nodes(self));
+        inject_to_end(self);
+    }
+    trial->err = session_close(session);
+    trial->info = session->info;
+    trial->monitor = session->monitor;
+    trial->ended_us = session->now_us;
+    trial->broken_off = trial->err != ERR_NONE || (!trial->failed && trial->interrupted());
+    free(self);
+}
+
+/* ---- the workers ----------------------------------------------------------------------------- */
+
+enum {
+    DESCRIBED_MAX = 200, /* failures */
+    /* Shortening takes a few seconds, also where each life of a node is a new Python process. */
+    SHRINK_RUNS_MAX = 400,
+    SHRINK_LIVES_MAX = 300,
+};
+
+/* Shared by the workers.  The lock guards all that follows it. */
+struct work {
+    const struct options *line;
+    bool keep_going;
+    pthread_mutex_t lock;
+    struct sweep_totals *sum;
+    uint64_t next, end; /* the seeds [next, end) are still to be handed out */
+    /* Seeds are added in their order, so the sum is the same for any number of workers. */
+    uint64_t counted;           /* UINT64_MAX: a failure has ended the sweep */
+    struct sweep_counts *early; /* owned; [i] is of seed counted + i, and has no runs until then */
+    size_t early_count;
+    int running;
+    enum err err; /* the first one */
+    struct err_info info;
+};
+
+struct worker {
+    struct event_sink sink; /* first, so that write_event() finds the rest */
+    struct trace_file trace;
+    pthread_t thread;
+    struct work *work;
+    struct trial trial;
+    struct fault_plan plan, scratch;
+};
+
+/* Keeps the first one. */
+static void note_error(struct work *work, enum err err, const struct err_info *info) {
+    if (work->err != ERR_NONE) return;
+    work->err = err;
+    work->info = *info;
+}
+
+static void write_event(struct event_sink *sink, const struct event *event) {
+    trace_file_event(&((struct worker *)sink)->trace, event);
+}
+
+/* Runs the plan once more, into a file. */
+static enum err write_trace(struct worker *self, const char *path, struct err_info *info) {
+    const struct trace_header header = plan_header(&self->plan, program_version);
+    FILE *file = output_open(self->work->line, path, OUTPUT_TRACE, info);
+    if (file == NULL) return ERR_WRITE;
+    trace_file_begin(&self->trace, &header, file);
+    (void)trial_run(&self->trial, &self->plan, &self->sink);
+    trace_file_end(&self->trace, &self->trial.monitor.verdict);
+    const enum err err = output_close(file, path, info);
+    if (err == ERR_NONE && self->trial.broken_off) (void)unlink(path); /* it is incomplete */
+    return err;
+}
+
+/* Of the plan in `scratch`, which the trial has just run. */
+static enum err write_scenario(const struct worker *self, const char *path, struct err_info *info) {
+    const struct fault_plan *plan = &self->scratch;
+    const struct violation *violation = &self->trial.violation;
+    const struct trace_header header = plan_header(plan, "");
+    struct text head = text_local(1200);
+    struct settings settings;
+    FILE *file = output_open(self->work->line, path, OUTPUT_FOUND, info);
+    if (file == NULL) return ERR_WRITE;
+    settings_of_run(&header, &settings); /* with all timers: a shortened ring would get others */
+    settings_print(&settings, &head);
+    print(file, "# found by a sweep: %s\n", violation->detail);
+    print_lines(file, head.at);
+    for (int i = 0; i < plan->count; i++) {
+        struct text command = text_local(256);
+        command_print(&plan->fault[i].command, &command);
+        print(file, "%" PRId64 "us %s\n", plan->fault[i].at_us, command.at);
+    }
+    /* A timeout shows at its very moment.  An event may be one of several at its time. */
+    const bool exact = plan->programs != NULL && self->trial.by_time;
+    print(file, "%" PRId64 "us note the property is violated by now\n", violation->t_us + !exact);
+    return output_close(file, path, info);
+}
+
+/* Writes the files of --out; *failure names those that exist. */
+static enum err write_failure(struct worker *self, struct sweep_failure *failure,
+                              struct err_info *info) {
+    const char *folder = options_text(self->work->line, "out");
+    const enum property property = self->trial.violation.property;
+    char path[SWEEP_PATH_BYTES];
+    if (folder == NULL) return ERR_NONE;
+    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".jsonl", folder, failure->seed);
+    enum err err = write_trace(self, path, info);
+    if (err != ERR_NONE) return err;
+    if (!self->trial.broken_off) text_copy(failure->trace, sizeof failure->trace, path);
+
+    /* A scenario names its nodes and has no random ties, so it may not fail in the same way. */
+    self->scratch = self->trial.done;
+    if (trial_run(&self->trial, &self->scratch, NULL) || self->trial.violation.property != property)
+        return ERR_NONE;
+    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".ring", folder, failure->seed);
+    err = write_scenario(self, path, info);
+    if (err == ERR_NONE) text_copy(failure->scenario, sizeof failure->scenario, path);
+    return err;
+}
+
+/* Shortens the plan that has just failed, and adds it to the sum even if its files cannot be
+ * written. The lock must not be held. */
+static void describe_failure(struct worker *self) {
+    struct work *work = self->work;
+    const struct sweep_request *request = &work->sum->request;
+    struct fault_plan *plan = &self->plan;
+    const struct violation *violation = &self->trial.violation;
+    struct err_info info = { "" };
+    if (plan->programs != NULL) *plan = self->trial.done;
+    if (violation->property != PROPERTY_N1) programs_end_twins(plan->seed);
+    const int effort = plan->programs != NULL ? SHRINK_LIVES_MAX : SHRINK_RUNS_MAX;
+    if (!request->as_found) (void)trial_shrink(&self->trial, plan, &self->scratch, effort);
+
+    struct sweep_failure failure = { .seed = plan->seed,
+                                     .t_us = (uint64_t)violation->t_us,
+                                     .nodes = plan->config.nodes };
+    for (int i = 0; i < plan->count; i++) failure.faults += !plan->fault[i].cure;
+    text_copy(failure.property, sizeof failure.property, property_name(violation->property));
+    text_copy(failure.detail, sizeof failure.detail, violation->detail);
+    snprintf(failure.replay, sizeof failure.replay,
+             "ringleader sweep --seeds %" PRIu64 "..%" PRIu64 "%s", plan->seed, plan->seed,
+             request->options);
+    enum err err = write_failure(self, &failure, &info);
+
+    pthread_mutex_lock(&work->lock);
+    if (!sweep_add_failure(work->sum, &failure) && err == ERR_NONE) err = ERR_NO_MEMORY;
+    note_error(work, err, &info);
+    pthread_mutex_unlock(&work->lock);
+}
+
+static struct sweep_counts counts_of(const struct worker *self) {
+    const struct trial *trial = &self->trial;
+    const struct monitor *monitor = &trial->monitor;
+    const struct availability availability = state_availability(&monitor->state, trial->ended_us);
+    const int64_t permille =
+        time_max(trial->recovered_us, 0) * 1000 / plan_recovery_us(&self->plan);
+    struct sweep_counts counts = {
+        .runs = 1,
+        .failed = trial->failed,
+        .events = monitor->verdict.events,
+        .elections = monitor->verdict.elections,
+        .faults = self->plan.count,
+        .cluster_us = (uint64_t)monitor->state.now_us,
+        .recovery = { (uint64_t)permille, self->plan.seed },
+        .outage = { (uint64_t)availability.longest.length_us, self->plan.seed },
+        .split = { (uint64_t)availability.split_us, self->plan.seed },
+        .unjudged = monitor_unjudged(monitor, trial->ended_us),
+    };
+    if (trial->failed && counts.unjudged.why[PROPERTY_L1] == UNJUDGED_FAULTS)
+        counts.unjudged.why[PROPERTY_L1] = UNJUDGED_NOT; /* it was stopped amid its faults */
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++)
+        counts.sometimes[kind] = sometimes_saw(&trial->sometimes, kind);
+    return counts;
+}
+
+static void add_seed(struct sweep_totals *sum, const struct sweep_counts *seed) {
+    add_counts(&sum->counts, seed);
+    sum->outages[histogram_bucket((int64_t)seed->outage.value)] += seed->runs;
+    sum->splits[histogram_bucket((int64_t)seed->split.value)] += seed->runs;
+}
+
+/* Takes the result of a seed, and adds all whose turn has come to the sum.  The lock is held. */
+static void count_seed(struct work *work, uint64_t nth, struct sweep_counts counts) {
+    if (work->counted == UINT64_MAX) return;
+    const size_t begun = (size_t)(work->next - work->counted);
+    struct sweep_counts *early = realloc(work->early, begun * sizeof *early);
+    if (early == NULL) {
+        note_error(work, ERR_NO_MEMORY, &(struct err_info){ "out of memory for the sum" });
+        work->end = 0;
+        return;
+    }
+    work->early = early;
+    while (work->early_count < begun) early[work->early_count++] = (struct sweep_counts){ 0 };
+    early[nth - work->counted] = counts;
+    while (work->early_count > 0 && early->runs > 0) {
+        add_seed(work->sum, early);
+        if (early->failed > 0 && !work->keep_going) { /* whatever other workers have begun */
+            work->early_count = 0;
+            work->counted = UINT64_MAX;
+            return;
+        }
+        memmove(early, early + 1, --work->early_count * sizeof *early);
+        work->counted++;
+    }
+}
+
+static void *work_through_seeds(void *argument) {
+    struct worker *self = argument;
+    struct work *work = self->work;
+    const struct sweep_totals *sum = work->sum;
+    pthread_mutex_lock(&work->lock);
+    while (work->next < work->end) {
+        const uint64_t nth = work->next++;
+        pthread_mutex_unlock(&work->lock);
+        plan_draw(&self->plan, &sum->request.wish, sweep_nth_seed(&sum->request, nth));
+        const bool holds = trial_run(&self->trial, &self->plan, NULL);
+        pthread_mutex_lock(&work->lock);
+
+        note_error(work, self->trial.err, &self->trial.info);
+        if (self->trial.err != ERR_NONE) work->end = 0;
+        if (self->trial.broken_off) break;
+        count_seed(work, nth, counts_of(self));
+        if (holds) continue;
+        if (!work->keep_going) { /* the worker keeps its failure, in case it is the first of all */
+            work->end = 0;
+            break;
+        }
+        if (sum->described >= DESCRIBED_MAX &&
+            sum->failures[DESCRIBED_MAX - 1].seed < self->plan.seed)
+            continue;
+        pthread_mutex_unlock(&work->lock);
+        describe_failure(self);
+        pthread_mutex_lock(&work->lock);
+    }
+    work->running--;
+    pthread_mutex_unlock(&work->lock);
+    return NULL;
+}
+
+/* The main thread only watches for signals, and shows the progress:
+ * "1204 of 100000 seeds, 0 failed, 812 a second, 2 min left". */
+static void watch(struct work *work, bool shows_progress, int64_t from_us) {
+    const uint64_t seeds = sweep_seed_count(&work->sum->request);
+    int64_t shown_us = from_us;
+    for (bool over = false; !over;) {
+        (void)sys_poll(NULL, 0, 25 * NS_PER_MS);
+        pthread_mutex_lock(&work->lock);
+        over = work->running == 0;
+        const uint64_t runs = work->sum->counts.runs, failed = work->sum->counts.failed;
+        if (signals_pending() != 0) work->end = 0;
+        pthread_mutex_unlock(&work->lock);
+        if (!shows_progress || clock_now_us() - shown_us < 200 * US_PER_MS) continue;
+
+        shown_us = clock_now_us();
+        struct text pace = text_local(100);
+        if (runs > 0 && shown_us - from_us >= US_PER_S) { /* before that it means little */
+            const double per_second = (double)runs * US_PER_S / (double)(shown_us - from_us);
+            const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
+            text_addf(&pace, per_second < 10 ? ", %.1f a second, " : ", %.0f a second, ",
+                      per_second);
+            text_add(&pace, words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).at);
+            text_add(&pace, " left");
+        }
+        print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
+              failed, pace.at);
+    }
+    if (shown_us > from_us) fputs("\r\033[K", stderr);
+}
+
+/* Returns their number.  The lock is held.  After an error, those already started find no work. */
+static int start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
+    const int jobs = options_jobs(work->line, JOBS_MAX);
+    int count = 0;
+    while (count < jobs && (uint64_t)count < work->end) {
+        struct worker *worker = calloc(1, sizeof *worker);
+        if (worker != NULL) {
+            worker->sink.put = write_event;
+            worker->work = work;
+            worker->trial.interrupted = signals_interrupt;
+            worker->trial.play = play_programs;
+        }
+        if (worker != NULL && sys_thread(&worker->thread, work_through_seeds, worker)) {
+            workers[count++] = worker;
+            continue;
+        }
+        work->err = err_say(&work->info, ERR_NO_THREAD,
+                            "cannot start a job: %s; take fewer (--jobs)", strerror(errno));
+        work->end = 0;
+        free(worker);
+    }
+    work->running = count;
+    return count;
+}
+
+enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info) {
+    struct worker *workers[JOBS_MAX], *first = NULL;
+    struct work work = { line, options_has(line, "keep-going"), PTHREAD_MUTEX_INITIALIZER,
+                         .sum = sum };
+    const bool shows_progress = isatty(STDERR_FILENO) != 0 && !options_has(line, "quiet");
+    const int64_t from_us = clock_now_us();
+    text_copy(sum->version, sizeof sum->version, program_version);
+    work.end = sweep_seed_count(&sum->request);
+
+    pthread_mutex_lock(&work.lock);
+    const int count = start_workers(&work, workers);
+    pthread_mutex_unlock(&work.lock);
+    watch(&work, shows_progress, from_us);
+    for (int i = 0; i < count; i++) {
+        ENSURE(pthread_join(workers[i]->thread, NULL) == 0);
+        if (workers[i]->trial.failed && (first == NULL || workers[i]->plan.seed < first->plan.seed))
+            first = workers[i];
+    }
+
+    if (first != NULL && !work.keep_going) {
+        if (shows_progress)
+            print(stderr, "seed %" PRIu64 ": %s; looking for a shorter way there\033[K",
+                  first->plan.seed, first->trial.violation.detail);
+        describe_failure(first);
+        if (shows_progress) fputs("\r\033[K", stderr);
+    }
+    for (int i = 0; i < count; i++) free(workers[i]);
+    for (size_t i = 0; i < work.early_count; i++) add_seed(sum, &work.early[i]);
+    free(work.early);
+    if (sum->described > DESCRIBED_MAX) sum->described = DESCRIBED_MAX;
+    sum->seconds = (double)(clock_now_us() - from_us) / US_PER_S;
+    *info = work.info;
+    return work.err;
+}
