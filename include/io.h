@@ -108,8 +108,6 @@ void writer_double(struct writer *self, const char *key, double value, const cha
 void writer_bool(struct writer *self, const char *key, bool value, const char *format);
 /* A value that is valid JSON as it is: 2.301, null. */
 void writer_literal(struct writer *self, const char *key, const char *value, const char *format);
-/* Microseconds in JSON; "155 ms" or "0" in the text.  TIME_NEVER is null, or "-". */
-void writer_time(struct writer *self, const char *key, int64_t us, const char *format);
 /* A string in JSON: not every reader keeps all 64 bits of a number. */
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format);
 /* The names of the broken rules; only in the JSON. */
@@ -123,7 +121,7 @@ struct manual {
     FILE *out;
     bool markdown;
     int width;     /* text: the column at which a row's description begins, less one */
-    bool indented; /* rows stand under a heading */
+    bool indented; /* rows are below a heading */
     bool begun;    /* something has been printed */
 };
 

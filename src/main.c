@@ -30,15 +30,14 @@ int main(int argc, char **argv) {
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0) member_main();
-    /* With 0, 1 or 2 closed, the first pipe would take its place and our text would go to a node.
-     */
+    /* If 0, 1 or 2 is closed, a pipe would take its place, and our text would go to a node. */
     for (int fd = 0; fd <= 2; fd++) {
         if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF) continue;
         if (open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY) != fd) return EXIT_ENVIRONMENT;
     }
     /* All our text is UTF-8, and its width must not depend on the user's locale. */
     if (setlocale(LC_CTYPE, "C.UTF-8") == NULL) setlocale(LC_CTYPE, "");
-    if (getenv("COMP_LINE") != NULL) { /* a shell asks what can stand there */
+    if (getenv("COMP_LINE") != NULL) { /* a shell asks for completions */
         return (int)completion_answer(getenv("COMP_LINE"));
     }
     require_on_failure = on_require_failed;

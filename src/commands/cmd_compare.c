@@ -59,14 +59,14 @@ struct trial_result {
     uint64_t seed;
     int64_t figure[FIGURE_COUNT]; /* LEADER is TIME_NEVER if no node ever led */
     bool holds;
-    char wrong[16]; /* what failed first: a property, or "line 11"; "" if it holds */
+    char wrong[16]; /* what failed first: a property, or "line 11" */
 };
 
 struct variant {
     char label[160];          /* as given, or its `name` */
     struct settings settings; /* of its --with */
     struct trace_header header;
-    struct trial_result *runs; /* owned; by rising seed */
+    struct trial_result *runs; /* by rising seed */
 };
 
 struct comparison {
@@ -77,14 +77,19 @@ struct comparison {
 
 /* ---- playing --------------------------------------------------------------------------------- */
 
-static int play(const struct session_options *opening, struct trial_result *run) {
+static int play(const struct options *line, const struct scenario *scenario,
+                struct trace_header header, struct trial_result *run) {
     static struct session session; /* large, both */
     static struct event event;
     const struct state *state = &session.monitor.state;
     const struct trace_verdict *verdict = &session.monitor.verdict;
     int64_t *figure = run->figure;
+    const struct session_options opening = { .header = &header,
+                                             .scenario = scenario,
+                                             .for_us = options_us(line, "for", 0) };
+    header.seed = run->seed;
     figure[LEADER] = TIME_NEVER;
-    if (session_open(&session, opening) != ERR_NONE) return setup_fail(session.err, &session.info);
+    if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
     while (!session.ended) {
         if (session_next(&session, true, &event) != ENGINE_EVENT) continue;
         if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER) figure[LEADER] = event.t_us;
@@ -113,24 +118,7 @@ static int play(const struct session_options *opening, struct trial_result *run)
     const bool unread = state->elect.clients && !writes_read_back(&state->writes);
     if (unread && run->wrong[0] == '\0') text_copy(run->wrong, sizeof run->wrong, "reading back");
     run->holds = verdict->exit == EXIT_HOLDS && !unread;
-    if (run->holds) run->wrong[0] = '\0';
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
-}
-
-static int play_world(const struct options *line, const struct scenario *scenario,
-                      struct variant *world, int count) {
-    const struct session_options opening = { .header = &world->header,
-                                             .scenario = scenario,
-                                             .for_us = options_us(line, "for", 0) };
-    const uint64_t first_seed = options_number(line, "seeds", world->header.seed);
-    int code = EXIT_HOLDS;
-    world->runs = calloc((size_t)count, sizeof *world->runs);
-    if (world->runs == NULL) return setup_fail(ERR_NO_MEMORY, NULL);
-    for (int i = 0; i < count && code == EXIT_HOLDS; i++) {
-        world->header.seed = world->runs[i].seed = first_seed + (uint64_t)i;
-        code = play(&opening, &world->runs[i]);
-    }
-    return code;
 }
 
 /* ---- for people: a row per world ------------------------------------------------------------- */
@@ -304,19 +292,25 @@ static int compare_main(const struct options *line) {
         self.clients |= self.world[i].header.elect.clients;
     }
 
-    signals_install();
+    const int total = self.world_count * self.run_count;
+    struct trial_result *runs = calloc((size_t)total, sizeof *runs);
     bool all_hold = true;
-    for (int i = 0; i < self.world_count && code == EXIT_HOLDS; i++) {
-        code = play_world(line, scenario, &self.world[i], self.run_count);
-        for (int k = 0; code == EXIT_HOLDS && k < self.run_count; k++)
-            all_hold &= self.world[i].runs[k].holds;
+    if (runs == NULL) code = setup_fail(ERR_NO_MEMORY, NULL);
+    signals_install();
+    for (int i = 0; i < total && code == EXIT_HOLDS; i++) {
+        struct variant *world = &self.world[i / self.run_count];
+        const int nth = i % self.run_count;
+        world->runs = &runs[i - nth];
+        runs[i].seed = options_number(line, "seeds", world->header.seed) + (uint64_t)nth;
+        code = play(line, scenario, world->header, &runs[i]);
+        all_hold &= runs[i].holds;
     }
     if (code == EXIT_HOLDS) {
         if (options_number(line, "format", 0) == 0) print_table(&self);
         else put_runs(&(struct writer){ .out = stdout, .json = options_json(line) }, &self);
         if (!all_hold && options_has(line, "strict")) code = EXIT_VIOLATED;
     }
-    for (int i = 0; i < self.world_count; i++) free(self.world[i].runs);
+    free(runs);
     free(scenario);
     return code;
 }

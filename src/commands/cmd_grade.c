@@ -93,18 +93,6 @@ static const struct grading_rule {
 static const char misbehaves[] =
     "The program does not keep to the protocol (ringleader help nodes).";
 
-/* The result of one command line. */
-struct finding {
-    bool holds;               /* nothing was found; else `seen` says what was */
-    enum property broken;     /* of a run only N1; PROPERTY_COUNT: none, or the line was refused */
-    bool unexpected;          /* of a run: the first failure is an expectation */
-    struct unjudged unjudged; /* of a check */
-    bool complete;            /* of a check: it has seen every state within its bounds */
-    int first_term;           /* of a check: the lowest in which a node has led */
-    char seen[600];
-    char command[6000]; /* for a shell */
-};
-
 enum mark_result {
     MARK_OPEN, /* not tried yet */
     MARK_HOLDS,
@@ -242,20 +230,10 @@ static void try_sweep(struct grading *self, struct finding *out) {
 }
 
 static void try_check(struct grading *self, const char *words, struct finding *out) {
-    static struct check check; /* large */
     struct err_info info = { "" };
     const struct options *line = begin_line(self, words, NULL, out);
     if (line == NULL) return;
-    const enum err err = check_run(&check, line, NULL, &info);
-    if (err == ERR_NONE) {
-        const uint32_t first_term = check.program.first_term;
-        out->unjudged = check.unjudged;
-        out->complete = check.stats.limit == LIMIT_NONE;
-        out->first_term = first_term >= 1 && first_term <= EXPLORE_TERMS_MAX ? (int)first_term : 1;
-        out->broken = check.broken;
-        out->holds = !check.fails;
-        text_copy(out->seen, sizeof out->seen, check.detail);
-    }
+    const enum err err = check_silently(line, out, &info);
     if (err == ERR_USAGE || err == ERR_BUDGET) text_copy(out->seen, sizeof out->seen, info.text);
     else self->exit = setup_fail(err, &info);
     end_line(self, out);

@@ -286,8 +286,8 @@ static void put_sum(const struct sweep_totals *sum, const struct options *line) 
 
 static const char *member(const char *object, const char *key, struct err_info *info) {
     struct json_member found;
-    for (bool is_object = json_type_of(object) == JSON_OBJECT;
-         is_object && json_next(&object, &found);) {
+    const bool is_object = json_type_of(object) == JSON_OBJECT;
+    while (is_object && json_next(&object, &found)) {
         if (json_string_is(found.name, key)) return found.value;
     }
     refuse(info, "`%s` is missing", key);
@@ -421,11 +421,11 @@ static enum err read_sum(const char *object, struct sweep_totals *out, struct er
     read_request(object, &out->request, info);
     if (info->text[0] != '\0') return ERR_USAGE;
     read_counts(object, &out->request, &out->counts, info);
-    read_text(object, "version", out->version, sizeof out->version, info);
     const char *seconds = member(object, "seconds", info);
     out->seconds = strtod(seconds, &end); /* the object's brace ends it at the latest */
     if (end == seconds || !(out->seconds >= 0 && out->seconds < (double)COUNT_MAX))
         refuse(info, "`seconds`: expected a duration");
+    read_text(object, "version", out->version, sizeof out->version, info);
     out->counts.outage = read_histogram(member(object, "outage_us", info), out->outages, info);
     out->counts.split = read_histogram(member(object, "two_leaders_us", info), out->splits, info);
     for (const char *list = read_list(object, "failures", info); json_next(&list, &item);) {

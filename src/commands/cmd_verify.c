@@ -36,7 +36,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         print(stdout, "%s (%s)\n", text.at, event->expected ? "expected" : "reported only");
 }
 
-/* Each event is judged only after the violations behind it are read: they say what was expected. */
+/* Each event is judged only after the violations that follow it are read: they say what was
+ * expected. */
 static enum err judge_events(struct verifier *self, struct err_info *info) {
     static struct event event, next, last; /* large */
     struct monitor *monitor = &self->monitor;
@@ -74,26 +75,27 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
 /* If the counts of the last line differ from ours, lines were lost or added.  Violations and the
  * exit code are not compared: they depend on the run's options, on signals, or on a full disk. */
 static enum err check_counts(const struct verifier *self, struct err_info *info) {
-    const struct trace_verdict *said = &self->recording.verdict, *counted = &self->outcome.verdict;
+    const struct trace_verdict *stated = &self->recording.verdict,
+                               *counted = &self->outcome.verdict;
     const struct {
         const char *what;
-        uint64_t said, counted;
+        uint64_t stated, counted;
     } counts[] = {
-        { "events", said->events, counted->events },
-        { "elections", said->elections, counted->elections },
-        { "expectations met", said->expectations_met, counted->expectations_met },
-        { "expectations failed", said->expectations_failed, counted->expectations_failed },
+        { "events", stated->events, counted->events },
+        { "elections", stated->elections, counted->elections },
+        { "expectations met", stated->expectations_met, counted->expectations_met },
+        { "expectations failed", stated->expectations_failed, counted->expectations_failed },
 #define X(symbol, name, help)                                                                      \
-    { name " messages", said->messages[MESSAGE_##symbol], counted->messages[MESSAGE_##symbol] },
+    { name " messages", stated->messages[MESSAGE_##symbol], counted->messages[MESSAGE_##symbol] },
         MESSAGE_KINDS(X)
 #undef X
     };
     for (size_t i = 0; self->recording.has_verdict && i < COUNT_OF(counts); i++) {
-        if (counts[i].said == counts[i].counted) continue;
+        if (counts[i].stated == counts[i].counted) continue;
         return err_say(info, ERR_TRACE,
                        "%.120s:%" PRIu64 ":1: the verdict counts %" PRIu64
                        " %s, but the trace has %" PRIu64,
-                       self->recording.lines.path, self->recording.lines.line_no, counts[i].said,
+                       self->recording.lines.path, self->recording.lines.line_no, counts[i].stated,
                        counts[i].what, counts[i].counted);
     }
     return ERR_NONE;

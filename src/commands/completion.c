@@ -16,16 +16,9 @@ static void offer_builtins(const char *typed, const struct builtin *rows, int co
 /* The option that `word` names, up to any "=", if it takes a value; else NULL. */
 static const struct option_row *option_with_value(const struct subcommand *command,
                                                   const char *word) {
-    const struct option_row *rows[OPTIONS_MAX];
-    const int count = subcommand_options(command, rows);
-    char name[40];
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(word, "="), word);
-    for (int i = 0; name[0] == '-' && name[1] != '\0' && i < count; i++) {
-        const bool named = name[1] == '-' ? text_equal(name + 2, rows[i]->name)
-                                          : name[1] == rows[i]->letter && name[2] == '\0';
-        if (named && rows[i]->argument[0] != '\0') return rows[i];
-    }
-    return NULL;
+    const struct option_row *row =
+        subcommand_option(command, text_temp("%.*s", (int)strcspn(word, "="), word));
+    return row != NULL && row->argument[0] != '\0' ? row : NULL;
 }
 
 /* value_at: where the value begins in `typed`, which may be "--option=value". */

@@ -61,24 +61,13 @@ static void quote_role(const struct narrator *self, const struct event *event, s
 
 /* Of a leader's duties fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
 static bool is_routine(const struct event *event) {
+    const enum event_kind kind = event->kind;
     uint32_t count = event->count;
-    switch ((int)event->kind) {
-    case EVENT_SIGN:
-    case EVENT_RELEASE:
-    case EVENT_SEND:
-    case EVENT_DELIVER:
-    case EVENT_DROP:
-    case EVENT_SKIP:
-    case EVENT_ALARM:
-    case EVENT_STORE:
-    case EVENT_CONFIRM:
-    case EVENT_ERROR: return true; /* its violation is printed */
-    case EVENT_WRITE: return event->accepted;
-    case EVENT_DUTY:
-        while (count > 3 && count % 10 == 0) count /= 10;
-        return count > 3;
-    default: return false;
-    }
+    while (count > 3 && count % 10 == 0) count /= 10;
+    if (kind == EVENT_DUTY) return count > 3;
+    if (kind == EVENT_ERROR) return true; /* its violation is printed */
+    if (kind == EVENT_RELEASE || kind == EVENT_STORE) return true;
+    return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
 /* Follows what the nodes know.  The event becomes a node's `quote`, a plain `line`, or neither. */

@@ -49,12 +49,12 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
     return count;
 }
 
-/* NULL: the command has no option of this name. */
-static const struct option_row *find_option(const struct subcommand *self, const char *name) {
+const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
-    const int count = subcommand_options(self, rows);
-    for (int i = 0; i < count; i++) {
-        if (text_equal(rows[i]->name, name)) return rows[i];
+    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
+        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name)) return rows[i];
+        if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
+            return rows[i];
     }
     return NULL;
 }
@@ -192,11 +192,11 @@ static enum err take_option(struct options *self, const struct option_row *row, 
 
 enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 
-/* Is `name` an option of other commands only?  getopt may have taken it for an abbreviation. */
-static bool is_foreign(const struct subcommand *command, const char *name) {
+/* Is it a long option of other commands only?  getopt may have taken it for an abbreviation. */
+static bool is_foreign(const struct subcommand *command, const char *word) {
     const struct subcommand *const *other = subcommands;
-    while (*other != NULL && find_option(*other, name) == NULL) other++;
-    return *other != NULL && find_option(command, name) == NULL;
+    while (*other != NULL && subcommand_option(*other, word) == NULL) other++;
+    return word[1] == '-' && *other != NULL && subcommand_option(command, word) == NULL;
 }
 
 static enum err take_options(struct options *self, const struct subcommand *command, int argc,
@@ -226,19 +226,19 @@ static enum err take_options(struct options *self, const struct subcommand *comm
         if (code > 0 && code < LONG_OPTION) text_addf(&typed, "-%c", code);
         else text_add_n(&typed, word, strcspn(word, "="));
 
-        if (is_foreign(command, typed.at + 2))
+        if (is_foreign(command, typed.at))
             return err_say(info, ERR_USAGE, "%s does not belong to `%s` (ringleader %s --help)",
                            typed.at, command->name, command->name);
         if (answer == ':') return err_say(info, ERR_USAGE, "`%s` needs a value", typed.at);
-        if (bad && find_option(command, typed.at + 2) != NULL)
+        if (bad && subcommand_option(command, typed.at) != NULL)
             return err_say(info, ERR_USAGE, "`%s` takes no value", typed.at);
         if (bad)
             return err_say(info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)",
                            typed.at, did_you_mean(typed.at, names, typed.length > 2 ? count : 0),
                            command->name);
-        int i = 0;
-        while (answer != LONG_OPTION + i && answer != rows[i]->letter) i++;
-        const enum err err = take_option(self, rows[i], optarg != NULL ? optarg : "", info);
+        const struct option_row *row = answer >= LONG_OPTION ? rows[answer - LONG_OPTION]
+                                                             : subcommand_option(command, typed.at);
+        const enum err err = take_option(self, row, optarg != NULL ? optarg : "", info);
         if (err != ERR_NONE) return err;
     }
     self->operands = argv + optind;

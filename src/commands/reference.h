@@ -8,6 +8,8 @@ enum { OPTION_WORDS_MAX = SETTING_WORDS_MAX };
 
 /* All options of a command, in the order of --help.  Returns their number. */
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);
+/* The one that "--name" or "-x" means, or NULL. */
+const struct option_row *subcommand_option(const struct subcommand *self, const char *word);
 /* The fixed words that an option takes.  Returns their number. */
 int option_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]);
 /* The same as "text, json or tap". */

@@ -101,11 +101,13 @@ static void put_outages(struct writer *out, const struct outcome *o, bool on_ter
     if (o->header.elect.logs) {
         report_logged_outage(out, &o->logs);
     } else {
+        const int64_t split_us = o->availability.split_us;
         writer_text(out, "%s %s", o->header.elect.clients ? "no leader for" : "longest outage",
                     short_time(o->availability.longest.length_us).at);
         writer_put(out, "outage_us", o->availability.longest.length_us);
         writer_put(out, "outage_from_us", o->availability.longest.from_us);
-        writer_time(out, "two_leaders_us", o->availability.split_us, ", two leaders %s");
+        writer_put(out, "two_leaders_us", split_us);
+        writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).at : "0");
         report_writes(out, o, on_terminal);
     }
     writer_unjudged(out, "not_judged", &o->unjudged);

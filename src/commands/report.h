@@ -63,10 +63,6 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *line);
 
-/* Plays one scenario as `run` would, and prints only errors.  Returns the exit code. */
-int run_silently(const struct options *line, const struct scenario *scenario, const char *source,
-                 struct outcome *out);
-
 /* ==== The report of `run` and `verify`: one outcome after the other. */
 
 enum report_format { REPORT_TEXT, REPORT_JSON, REPORT_TAP, REPORT_JUNIT }; /* as in --format */
@@ -94,38 +90,25 @@ void report_writes(struct writer *out, const struct outcome *outcome, bool on_te
 /* Prints the markup as it is, and then the text escaped. */
 void junit_print(FILE *out, const char *markup, const char *text);
 
-/* ==== `check`, whose result `grade` uses too. */
+/* ==== What `grade` needs of other commands.  These print only errors and progress. */
 
-struct check {
-    const struct options *line; /* borrowed */
-    bool programs;              /* else the built-in election */
-    char command[PROGRAM_COMMAND_BYTES];
-    struct explore_config config;
-    struct search_limits limits;
-
-    bool searched; /* the rest is valid */
-    struct search_stats stats;
-    double seconds;
-    bool complete;        /* everything within the bounds was seen */
-    enum property broken; /* PROPERTY_COUNT: none */
-    bool fails;           /* it is broken, or no program ever leads */
-    char detail[EVENT_TEXT_BYTES];
-    struct unjudged unjudged;
-    int steps_found; /* before the election's counterexample was shortened */
-    struct explore_result election;
-    struct program_check program; /* one of these two stays zero */
+/* The result of one command line. */
+struct finding {
+    bool holds;               /* nothing was found; else `seen` says what was */
+    enum property broken;     /* of a run only N1; PROPERTY_COUNT: none, or the line was refused */
+    bool unexpected;          /* of a run: the first failure is an expectation */
+    struct unjudged unjudged; /* of a check */
+    bool complete;            /* of a check: it has seen every state within its bounds */
+    int first_term;           /* of a check: the lowest in which a node has led */
+    char seen[600];
+    char command[6000]; /* for a shell */
 };
 
-/* Runs the search that a command line of `check` asks for, and writes a counterexample as below. */
-enum err check_run(struct check *self, const struct options *line, FILE *out,
-                   struct err_info *info);
-
-/* As text on `out` unless that is NULL, and as a trace if --trace asks for it.  Sets check->detail.
- * Errors: ERR_WRITE, ERR_NO_MEMORY; ERR_TRACE if the judges of the trace find no violation. */
-enum err counterexample_write(struct check *check, FILE *out, struct err_info *info);
-
-/* ==== `sweep`, whose result `grade` uses too. */
-
+/* Plays one scenario as `run` would.  Returns the exit code. */
+int run_silently(const struct options *line, const struct scenario *scenario, const char *source,
+                 struct outcome *out);
+/* Searches as `check` would.  *out keeps its command, and is unchanged after an error. */
+enum err check_silently(const struct options *line, struct finding *out, struct err_info *info);
 void sweep_read_request(struct sweep_request *self, const struct options *line);
 
 #endif

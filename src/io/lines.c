@@ -45,7 +45,7 @@ void lines_close(struct lines *self) {
     self->buffer = NULL;
 }
 
-/* More of the file, behind the bytes that are still to be taken. */
+/* Appends more of the file to the unread bytes. */
 static enum err read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
     memmove(self->buffer, self->buffer + self->begin, self->end - self->begin);
@@ -112,6 +112,6 @@ bool lines_wait(struct lines *self) {
         const bool has_line = memchr(self->buffer + self->begin, '\n', bytes) != NULL;
         if (has_line || ended || bytes > self->bytes_max) return false;
         if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
-        if (read_more(self, &ended, &info) != ERR_NONE) return false; /* so it will be again */
+        if (read_more(self, &ended, &info) != ERR_NONE) return false; /* lines_next() reports it */
     }
 }

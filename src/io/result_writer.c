@@ -74,12 +74,6 @@ void writer_bool(struct writer *self, const char *key, bool value, const char *f
     writer_literal(self, key, value ? "true" : "false", format);
 }
 
-void writer_time(struct writer *self, const char *key, int64_t us, const char *format) {
-    if (self->json && us == TIME_NEVER) writer_literal(self, key, "null", NULL);
-    else if (self->json || us == 0) writer_number(self, key, us, format);
-    else writer_literal(self, key, short_time(us).at, format);
-}
-
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
     writer_string(self, key, short_format("%" PRIu64, seed).at, format);
 }

@@ -228,7 +228,8 @@ enum {
 /* Shared by the workers.  The lock guards all that follows it. */
 struct work {
     const struct options *line;
-    bool keep_going;
+    bool keep_going, shows_progress;
+    int64_t began_us;
     pthread_mutex_t lock;
     struct sweep_totals *sum;
     uint64_t next, end; /* the seeds [next, end) are still to be handed out */
@@ -236,8 +237,8 @@ struct work {
     uint64_t counted;           /* UINT64_MAX: a failure has ended the sweep */
     struct sweep_counts *early; /* owned; [i] is of seed counted + i, and has no runs until then */
     size_t early_count;
-    int running;
-    enum err err; /* the first one */
+    int64_t shown_us; /* the last line of progress, since began_us; 0: none yet */
+    enum err err;     /* the first one */
     struct err_info info;
 };
 
@@ -406,12 +407,29 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
     }
 }
 
+/* "1204 of 100000 seeds, 0 failed, 812 a second, 2 min left".  The lock is held. */
+static void show_progress(struct work *work) {
+    const uint64_t seeds = sweep_seed_count(&work->sum->request), runs = work->sum->counts.runs;
+    const int64_t passed_us = clock_now_us() - work->began_us;
+    struct text pace = text_local(100);
+    if (passed_us - work->shown_us < 200 * US_PER_MS) return;
+    work->shown_us = passed_us;
+    if (runs > 0 && passed_us >= US_PER_S) { /* before that it means little */
+        const double per_second = (double)runs * US_PER_S / (double)passed_us;
+        const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
+        text_addf(&pace, ", %.*f a second, %s left", per_second < 10 ? 1 : 0, per_second,
+                  words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).at);
+    }
+    print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
+          work->sum->counts.failed, pace.at);
+}
+
 static void *work_through_seeds(void *argument) {
     struct worker *self = argument;
     struct work *work = self->work;
     const struct sweep_totals *sum = work->sum;
     pthread_mutex_lock(&work->lock);
-    while (work->next < work->end) {
+    while (work->next < work->end && signals_pending() == 0) {
         const uint64_t nth = work->next++;
         pthread_mutex_unlock(&work->lock);
         plan_draw(&self->plan, &sum->request.wish, sweep_nth_seed(&sum->request, nth));
@@ -422,6 +440,7 @@ static void *work_through_seeds(void *argument) {
         if (self->trial.err != ERR_NONE) work->end = 0;
         if (self->trial.broken_off) break;
         count_seed(work, nth, counts_of(self));
+        if (work->shows_progress) show_progress(work);
         if (holds) continue;
         if (!work->keep_going) { /* the worker keeps its failure, in case it is the first of all */
             work->end = 0;
@@ -434,97 +453,60 @@ static void *work_through_seeds(void *argument) {
         describe_failure(self);
         pthread_mutex_lock(&work->lock);
     }
-    work->running--;
     pthread_mutex_unlock(&work->lock);
     return NULL;
 }
 
-/* The main thread only watches for signals, and shows the progress:
- * "1204 of 100000 seeds, 0 failed, 812 a second, 2 min left". */
-static void watch(struct work *work, bool shows_progress, int64_t from_us) {
-    const uint64_t seeds = sweep_seed_count(&work->sum->request);
-    int64_t shown_us = from_us;
-    for (bool over = false; !over;) {
-        (void)sys_poll(NULL, 0, 25 * NS_PER_MS);
-        pthread_mutex_lock(&work->lock);
-        over = work->running == 0;
-        const uint64_t runs = work->sum->counts.runs, failed = work->sum->counts.failed;
-        if (signals_pending() != 0) work->end = 0;
-        pthread_mutex_unlock(&work->lock);
-        if (!shows_progress || clock_now_us() - shown_us < 200 * US_PER_MS) continue;
-
-        shown_us = clock_now_us();
-        struct text pace = text_local(100);
-        if (runs > 0 && shown_us - from_us >= US_PER_S) { /* before that it means little */
-            const double per_second = (double)runs * US_PER_S / (double)(shown_us - from_us);
-            const double left_us = (double)(seeds - runs) / per_second * US_PER_S;
-            text_addf(&pace, per_second < 10 ? ", %.1f a second, " : ", %.0f a second, ",
-                      per_second);
-            text_add(&pace, words_duration(left_us < 1e15 ? (int64_t)left_us : TIME_NEVER).at);
-            text_add(&pace, " left");
-        }
-        print(stderr, "\r%" PRIu64 " of %" PRIu64 " seeds, %" PRIu64 " failed%s\033[K", runs, seeds,
-              failed, pace.at);
-    }
-    if (shown_us > from_us) fputs("\r\033[K", stderr);
-}
-
-/* Returns their number.  The lock is held.  After an error, those already started find no work. */
-static int start_workers(struct work *work, struct worker *workers[JOBS_MAX]) {
-    const int jobs = options_jobs(work->line, JOBS_MAX);
-    int count = 0;
-    while (count < jobs && (uint64_t)count < work->end) {
-        struct worker *worker = calloc(1, sizeof *worker);
-        if (worker != NULL) {
-            worker->sink.put = write_event;
-            worker->work = work;
-            worker->trial.interrupted = signals_interrupt;
-            worker->trial.play = play_programs;
-        }
-        if (worker != NULL && sys_thread(&worker->thread, work_through_seeds, worker)) {
-            workers[count++] = worker;
-            continue;
-        }
-        work->err = err_say(&work->info, ERR_NO_THREAD,
-                            "cannot start a job: %s; take fewer (--jobs)", strerror(errno));
-        work->end = 0;
-        free(worker);
-    }
-    work->running = count;
-    return count;
+/* False: it cannot start, and those that have started will find no work.  The lock is held. */
+static bool start_worker(struct work *work, struct worker *worker) {
+    worker->sink.put = write_event;
+    worker->work = work;
+    worker->trial.interrupted = signals_interrupt;
+    worker->trial.play = play_programs;
+    if (sys_thread(&worker->thread, work_through_seeds, worker)) return true;
+    work->err = err_say(&work->info, ERR_NO_THREAD, "cannot start a job: %s; take fewer (--jobs)",
+                        strerror(errno));
+    work->end = 0;
+    return false;
 }
 
 enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info) {
-    struct worker *workers[JOBS_MAX], *first = NULL;
-    struct work work = { line, options_has(line, "keep-going"), PTHREAD_MUTEX_INITIALIZER,
-                         .sum = sum };
-    const bool shows_progress = isatty(STDERR_FILENO) != 0 && !options_has(line, "quiet");
-    const int64_t from_us = clock_now_us();
+    struct work work = {
+        .line = line,
+        .keep_going = options_has(line, "keep-going"),
+        .shows_progress = isatty(STDERR_FILENO) != 0 && !options_has(line, "quiet"),
+        .began_us = clock_now_us(),
+        .lock = PTHREAD_MUTEX_INITIALIZER,
+        .sum = sum,
+        .end = sweep_seed_count(&sum->request),
+    };
+    const int jobs = options_jobs(line, work.end < JOBS_MAX ? (int)work.end : JOBS_MAX);
+    struct worker *workers = calloc((size_t)jobs, sizeof *workers), *first = NULL;
+    int started = 0;
     text_copy(sum->version, sizeof sum->version, program_version);
-    work.end = sweep_seed_count(&sum->request);
+    if (workers == NULL && jobs > 0) return ERR_NO_MEMORY;
 
     pthread_mutex_lock(&work.lock);
-    const int count = start_workers(&work, workers);
+    while (started < jobs && start_worker(&work, &workers[started])) started++;
     pthread_mutex_unlock(&work.lock);
-    watch(&work, shows_progress, from_us);
-    for (int i = 0; i < count; i++) {
-        ENSURE(pthread_join(workers[i]->thread, NULL) == 0);
-        if (workers[i]->trial.failed && (first == NULL || workers[i]->plan.seed < first->plan.seed))
-            first = workers[i];
+    for (int i = 0; i < started; i++) {
+        ENSURE(pthread_join(workers[i].thread, NULL) == 0);
+        if (workers[i].trial.failed && (first == NULL || workers[i].plan.seed < first->plan.seed))
+            first = &workers[i];
     }
-
     if (first != NULL && !work.keep_going) {
-        if (shows_progress)
-            print(stderr, "seed %" PRIu64 ": %s; looking for a shorter way there\033[K",
+        if (work.shows_progress)
+            print(stderr, "\rseed %" PRIu64 ": %s; looking for a shorter way there\033[K",
                   first->plan.seed, first->trial.violation.detail);
         describe_failure(first);
-        if (shows_progress) fputs("\r\033[K", stderr);
     }
-    for (int i = 0; i < count; i++) free(workers[i]);
+    if (work.shows_progress && (work.shown_us > 0 || first != NULL)) fputs("\r\033[K", stderr);
+
     for (size_t i = 0; i < work.early_count; i++) add_seed(sum, &work.early[i]);
     free(work.early);
+    free(workers);
     if (sum->described > DESCRIBED_MAX) sum->described = DESCRIBED_MAX;
-    sum->seconds = (double)(clock_now_us() - from_us) / US_PER_S;
+    sum->seconds = (double)(clock_now_us() - work.began_us) / US_PER_S;
     *info = work.info;
     return work.err;
 }

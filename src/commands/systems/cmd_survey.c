@@ -168,7 +168,8 @@ static const char *last_leader(const struct row *row) {
 
 /* In the text it is a column of seconds, or is left out. */
 static void put_duration(struct writer *out, const char *key, int64_t us, bool in_text) {
-    writer_time(out, key, us, NULL);
+    if (us == TIME_NEVER) writer_string(out, key, NULL, NULL);
+    else writer_put(out, key, us);
     if (!in_text) return;
     if (us == TIME_NEVER || us < 50 * US_PER_MS)
         writer_text(out, "%7s", us == TIME_NEVER ? "-" : "0");
