@@ -552,8 +552,8 @@ enum { SWEEP_PATH_BYTES = 1024, JOBS_MAX = 256 };
 
 /* What the command line asks for. */
 struct sweep_request {
-    struct plan_options wish;
-    struct programs programs;       /* wish.programs points here, or is NULL */
+    struct plan_options plan;
+    struct programs programs;       /* plan.programs points here, or is NULL */
     uint64_t first_seed, last_seed; /* inclusive */
     uint64_t shard, shards;         /* from 1: of every `shards` seeds, the shard-th */
     bool as_found;                  /* failures are not shortened */

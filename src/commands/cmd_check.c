@@ -458,8 +458,7 @@ static enum err write_counterexample(struct check *check, FILE *out, struct err_
 
     print(out, "VIOLATED: %s\n", check->detail);
     if (check->programs && check->broken == PROPERTY_L1)
-        fputs("stuck for ever: whatever arrives and whoever is woken, in any order, nobody leads\n",
-              out);
+        fputs("stuck for ever: no order of messages and wakes leads to a leader\n", out);
     if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
         struct text file = text_local(1 << 15);
         text_add_shell_word(&file, path != NULL ? path : "FILE");
@@ -663,10 +662,9 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
           "          at most %d ticks, L1 allows %d\n",
           liveness->leaderless, liveness->ticks_max, liveness->bound_ticks);
     if (liveness->one_way > 0)
-        writer_show(
-            writer, NULL, liveness->one_way,
-            "          in %s of all states a link is cut one way: there somebody must lead,\n"
-            "          but a node that the ring skips may stay unserved\n");
+        writer_show(writer, NULL, liveness->one_way,
+                    "          in %s of all states a link is cut one way: there a node must lead,\n"
+                    "          but a node that the ring skips may stay unserved\n");
     if (liveness->no_quorum > 0)
         writer_show(
             writer, NULL, liveness->no_quorum,

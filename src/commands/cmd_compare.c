@@ -277,7 +277,7 @@ static int make_header(const struct options *line, const struct scenario *scenar
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
     (void)setup_header(&all, scenario, line->operands[0], &world->header, &wrong);
     if (setup_say(&wrong) == EXIT_HOLDS) return EXIT_HOLDS;
-    return setup_refuse("compare: so there is no world `%s`; nothing was run", world->label);
+    return setup_refuse("compare: the settings of `%s` are refused; nothing was run", world->label);
 }
 
 static int compare_main(const struct options *line) {

@@ -30,7 +30,7 @@ static void put_exit_codes(struct manual *out) {
 
 static void put_overview(struct manual *out) {
     print_lines(stdout, help_text("overview"));
-    manual_head(out, "Commands (ringleader COMMAND --help tells more)");
+    manual_head(out, "Commands (for options: ringleader COMMAND --help)");
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
         manual_row(out, text_temp("%-8s %s", (*command)->name, (*command)->operands),
                    (*command)->summary);

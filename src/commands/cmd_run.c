@@ -115,9 +115,9 @@ static void narrate_to_end(struct session *session, const struct job *job,
     while (!session->ended) {
         if (ferror(narrator->out)) session_end(session, 0);
         const enum engine_answer answer = session_next(session, true, &event);
-        for (const char *said; (said = player_next_text(&session->player)) != NULL;) {
+        for (const char *text; (text = player_next_text(&session->player)) != NULL;) {
             if (is_misleading || narrator->level <= NARRATE_QUIET) continue;
-            print(narrator->out, said[0] != '\0' ? "            %s\n" : "%s\n", said);
+            print(narrator->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
             fflush(narrator->out);
         }
         if (answer == ENGINE_EVENT) narrator_event(narrator, &event);

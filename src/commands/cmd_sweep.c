@@ -15,7 +15,7 @@ static const struct option_row options[] = {
     { "for", "DUR", "how long faults continue, cluster time (default: 10 recoveries)",
       TAKES_DURATION, .min = 1 },
     { "tell", "MESSAGE",
-      "what programs are told now and then, such as {\"type\":\"stand\"} (repeatable)",
+      "a message to send to programs at random, such as {\"type\":\"stand\"} (repeatable)",
       .type = TAKES_TEXTS },
     JOBS_OPTION,
     { "keep-going", "", "collect failures instead of stopping at the first", .letter = 'k' },
@@ -31,9 +31,9 @@ static const struct option_row options[] = {
 
 void sweep_read_request(struct sweep_request *self, const struct options *line) {
     const struct settings *settings = &line->settings;
-    struct plan_options *wish = &self->wish;
+    struct plan_options *plan = &self->plan;
     *self = (struct sweep_request){
-        .wish = { .nodes_min = (uint8_t)options_number(line, "nodes", NODES_MIN),
+        .plan = { .nodes_min = (uint8_t)options_number(line, "nodes", NODES_MIN),
                   .nodes_max = (uint8_t)options_second(line, "nodes", NODES_MAX),
                   .policy = settings->quorum,
                   .broken = settings->broken,
@@ -50,11 +50,11 @@ void sweep_read_request(struct sweep_request *self, const struct options *line) 
         .as_found = options_has(line, "no-shorten"),
     };
     if (settings_run_program(settings)) {
-        wish->programs = &self->programs;
-        wish->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
+        plan->programs = &self->programs;
+        plan->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
         /* A program's answer takes thousands of times as long as a step of ours: fewer faults. */
-        if (wish->faults_us == 0) wish->faults_us = 3 * US_PER_S;
-        if (wish->timers.hop_us == 0) wish->timers.hop_us = 5 * US_PER_MS;
+        if (plan->faults_us == 0) plan->faults_us = 3 * US_PER_S;
+        if (plan->timers.hop_us == 0) plan->timers.hop_us = 5 * US_PER_MS;
         /* Ten elections of a program whose timeout is two or three seconds. */
         if (self->programs.recover_us == 0) self->programs.recover_us = 30 * US_PER_S;
     }
@@ -76,7 +76,7 @@ void sweep_read_request(struct sweep_request *self, const struct options *line) 
 static void put_failure(struct writer *out, const struct sweep_failure *failure,
                         const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
-    const struct programs *programs = request->wish.programs;
+    const struct programs *programs = request->plan.programs;
     struct text trace = text_local(2 * SWEEP_PATH_BYTES);
     struct text scenario = text_local(2 * SWEEP_PATH_BYTES);
     writer_begin(out, NULL, '{');
@@ -110,19 +110,19 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
 
 /* What a good search should have seen.  The text ends with what it has never seen. */
 static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
-    const bool as_text = sum->counts.runs > 0 && sum->request.wish.programs == NULL;
+    const bool as_text = sum->counts.runs > 0 && sum->request.plan.programs == NULL;
     const uint64_t *runs = sum->counts.sometimes;
     if (as_text) writer_text(out, "sometimes (in how many runs):\n");
     writer_begin(out, "sometimes", '{');
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
-        if (!sometimes_applies(kind, sum->request.wish.policy)) continue;
+        if (!sometimes_applies(kind, sum->request.plan.policy)) continue;
         writer_put(out, sometimes_table[kind].name, runs[kind]);
         if (as_text && runs[kind] > 0)
             writer_text(out, "%10" PRIu64 "  %s\n", runs[kind], sometimes_table[kind].help);
     }
     writer_end(out);
     for (enum sometimes_kind kind = 0; as_text && kind < SOMETIMES_COUNT; kind++) {
-        if (sometimes_applies(kind, sum->request.wish.policy) && runs[kind] == 0)
+        if (sometimes_applies(kind, sum->request.plan.policy) && runs[kind] == 0)
             writer_text(out, "     NEVER  %s\n", sometimes_table[kind].help);
     }
 }
@@ -169,7 +169,7 @@ static void put_outages(struct writer *out, const struct sweep_totals *sum) {
 
 static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_counts *counts = &sum->counts;
-    const struct programs *programs = sum->request.wish.programs;
+    const struct programs *programs = sum->request.plan.programs;
     put_sometimes(out, sum);
     writer_text(out,
                 "%" PRIu64 " faults, %" PRIu64 " events, %" PRIu64 " elections, %" PRIu64
@@ -180,7 +180,7 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "\n");
     if (programs != NULL) {
         const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
-        writer_text(out, "once faults stopped, somebody had to lead within %s (--recover)",
+        writer_text(out, "once faults stopped, a node had to lead within %s (--recover)",
                     short_time(programs->recover_us).at);
         if (slowest_us > 0)
             writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).at,
@@ -196,12 +196,12 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
 /* The last line of the text. */
 static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
-    const struct plan_options *wish = &request->wish;
+    const struct plan_options *plan = &request->plan;
     const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
-    writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), wish->nodes_min);
-    if (wish->nodes_max > wish->nodes_min) writer_text(out, "..%d", wish->nodes_max);
-    if (wish->programs != NULL) writer_text(out, " nodes, each `%s`", wish->programs->command);
-    else writer_text(out, " nodes, quorum %s", quorum_table[wish->policy].name);
+    writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), plan->nodes_min);
+    if (plan->nodes_max > plan->nodes_min) writer_text(out, "..%d", plan->nodes_max);
+    if (plan->programs != NULL) writer_text(out, " nodes, each `%s`", plan->programs->command);
+    else writer_text(out, " nodes, quorum %s", quorum_table[plan->policy].name);
     writer_text(out, ", seeds %" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed);
     if (request->shards > 1)
         writer_text(out, ", shard %" PRIu64 "/%" PRIu64, request->shard, request->shards);
@@ -249,9 +249,9 @@ static void put_sum(const struct sweep_totals *sum, const struct options *line) 
     writer_put(out, "seeds",
                text_temp("%" PRIu64 "..%" PRIu64, request->first_seed, request->last_seed));
     writer_put(out, "shard", text_temp("%" PRIu64 "/%" PRIu64, request->shard, request->shards));
-    writer_put(out, "nodes", text_temp("%d..%d", request->wish.nodes_min, request->wish.nodes_max));
-    writer_put(out, "quorum", quorum_table[request->wish.policy].name);
-    writer_rules(out, "broken", request->wish.broken);
+    writer_put(out, "nodes", text_temp("%d..%d", request->plan.nodes_min, request->plan.nodes_max));
+    writer_put(out, "quorum", quorum_table[request->plan.policy].name);
+    writer_rules(out, "broken", request->plan.broken);
     writer_put(out, "options", request->options + (request->options[0] == ' '));
     writer_bool(out, "complete", sum->counts.runs >= sweep_seed_count(request), NULL);
     if (sum->missing[0] != '\0') writer_put(out, "missing", sum->missing);
@@ -385,7 +385,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
     if (out->failed > out->runs) refuse(info, "`failed` is more than `runs`");
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         const char *name = sometimes_table[kind].name;
-        if (!sometimes_applies(kind, request->wish.policy)) continue;
+        if (!sometimes_applies(kind, request->plan.policy)) continue;
         out->sometimes[kind] = read_count(member(object, "sometimes", info), name, info);
         if (out->sometimes[kind] > out->runs) refuse(info, "`%s` is more than `runs`", name);
     }
@@ -455,8 +455,8 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
 
     const struct sweep_request *a = &sum->request, *b = &all->request;
     if (a->first_seed != b->first_seed || a->last_seed != b->last_seed || a->shards != b->shards ||
-        a->wish.nodes_min != b->wish.nodes_min || a->wish.nodes_max != b->wish.nodes_max ||
-        a->wish.policy != b->wish.policy || a->wish.broken.bits != b->wish.broken.bits ||
+        a->plan.nodes_min != b->plan.nodes_min || a->plan.nodes_max != b->plan.nodes_max ||
+        a->plan.policy != b->plan.policy || a->plan.broken.bits != b->plan.broken.bits ||
         !text_equal(a->options, b->options))
         return err_say(info, ERR_USAGE,
                        "this is the sum of another sweep: seeds or options differ");

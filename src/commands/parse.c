@@ -301,7 +301,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
                        self->operands[most], command->name, blank, syntax);
     if (self->operand_count > 0 || most == 0 || syntax[0] == '[') return ERR_NONE;
     return err_say(info, ERR_USAGE,
-                   "something is missing; usage: ringleader %s [OPTIONS] %s (--help tells more)",
+                   "an argument is missing; usage: ringleader %s [OPTIONS] %s (see --help)",
                    command->name, syntax);
 }
 

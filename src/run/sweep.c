@@ -432,7 +432,7 @@ static void *work_through_seeds(void *argument) {
     while (work->next < work->end && signals_pending() == 0) {
         const uint64_t nth = work->next++;
         pthread_mutex_unlock(&work->lock);
-        plan_draw(&self->plan, &sum->request.wish, sweep_nth_seed(&sum->request, nth));
+        plan_draw(&self->plan, &sum->request.plan, sweep_nth_seed(&sum->request, nth));
         const bool holds = trial_run(&self->trial, &self->plan, NULL);
         pthread_mutex_lock(&work->lock);
 
@@ -464,7 +464,7 @@ static bool start_worker(struct work *work, struct worker *worker) {
     worker->trial.interrupted = signals_interrupt;
     worker->trial.play = play_programs;
     if (sys_thread(&worker->thread, work_through_seeds, worker)) return true;
-    work->err = err_say(&work->info, ERR_NO_THREAD, "cannot start a job: %s; take fewer (--jobs)",
+    work->err = err_say(&work->info, ERR_NO_THREAD, "cannot start a job: %s; try fewer (--jobs)",
                         strerror(errno));
     work->end = 0;
     return false;
@@ -496,8 +496,8 @@ enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct 
     }
     if (first != NULL && !work.keep_going) {
         if (work.shows_progress)
-            print(stderr, "\rseed %" PRIu64 ": %s; looking for a shorter way there\033[K",
-                  first->plan.seed, first->trial.violation.detail);
+            print(stderr, "\rseed %" PRIu64 ": %s; shortening it\033[K", first->plan.seed,
+                  first->trial.violation.detail);
         describe_failure(first);
     }
     if (work.shows_progress && (work.shown_us > 0 || first != NULL)) fputs("\r\033[K", stderr);

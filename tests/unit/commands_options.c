@@ -174,7 +174,7 @@ static void a_line_that_makes_no_sense_is_refused_in_words(void **state) {
         { "run x --quiet=yes", "`--quiet` takes no value" },
         { "run x --seed", "`--seed` needs a value" },
         { "run x -n", "`-n` needs a value" },
-        { "run", "something is missing; usage: ringleader run" },
+        { "run", "an argument is missing; usage: ringleader run" },
         { "new a b", "`b` is one word too many; usage: ringleader new" },
         { "check a", "`a` is one word too many" },
         { "run --strict x", "--strict does not belong to `run`" }, /* not --strict-liveness */

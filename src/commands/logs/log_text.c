@@ -56,7 +56,8 @@ enum err logs_refuse_member(const struct trace_header *header, const char *word,
     struct names names;
     names_fit(&names, header, NAME_BYTES);
     names_add(&all, &names, set_all(header->elect.nodes));
-    return err_say(info, ERR_USAGE, "why: --node: `%.60s`; these logs tell of %s", word, all.at);
+    return err_say(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s", word,
+                   all.at);
 }
 
 /* ---- replay --headless and verify ---- */
