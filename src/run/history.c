@@ -32,8 +32,6 @@ struct history_store {
     } cached[CACHED]; /* by block number % CACHED: neighbours never evict each other */
 };
 
-/* ---- blocks ----------------------------------------------------------------------------- */
-
 /* Replaces each event by its difference from the last one of its kind, or undoes that.  Heartbeats
  * always differ by the same few numbers, and then compress to almost nothing. */
 static void subtract(struct event events[HISTORY_BLOCK], bool back) {
@@ -125,8 +123,6 @@ static const struct contents *contents_of(const struct history *self, size_t num
     return &cached->contents;
 }
 
-/* ---- adding --------------------------------------------------------------------------------- */
-
 enum history_find history_kind(const struct event *event) {
     switch ((int)event->kind) {
     case EVENT_SEND:
@@ -191,8 +187,6 @@ void history_add(struct history *self, const struct event *event) {
     while (self->bytes > self->bytes_max && store->full_count > 1) forget_oldest(self);
     store->filling = (struct block){ 0 };
 }
-
-/* ---- looking back ---------------------------------------------------------------------------- */
 
 const struct event *history_get(const struct history *self, size_t number, struct event *out) {
     REQUIRE(history_has(self, number));

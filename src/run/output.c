@@ -19,8 +19,6 @@ enum err output_refuse(const char *path, enum err err, const char *reason, struc
     return err_say(info, err, "cannot write %.200s: %s", path, reason);
 }
 
-/* ---- what may be replaced ------------------------------------------------------------------- */
-
 /* - is stdin. */
 static bool is_same(const char *path, const struct stat *status) {
     struct stat other;
@@ -52,8 +50,6 @@ enum err output_check(const struct options *line, const char *path, enum output_
         text_temp("it exists and is no %s; name another file, or add --force", kinds[kind].name),
         info);
 }
-
-/* ---- files --------------------------------------------------------------------------- */
 
 FILE *output_open(const struct options *line, const char *path, enum output_kind kind,
                   struct err_info *info) {
@@ -106,8 +102,6 @@ bool output_close_new(FILE *file, const char *path, struct err_info *info) {
     unlink(path);
     return false;
 }
-
-/* ---- stdout -------------------------------------------------------------------------- */
 
 int output_end(int exit_code) {
     if (fflush(stdout) == 0 && !ferror(stdout)) return exit_code;

@@ -4,8 +4,6 @@
 
 #include "run/logs/operands.h"
 
-/* ---- writing ---------------------------------------------------------------------------- */
-
 static void write_line(struct trace_file *self, const struct text *line) {
     ENSURE(!line->cut);
     if (fwrite(line->at, 1, line->length, self->file) == line->length &&
@@ -37,8 +35,6 @@ void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict
     write_verdict_line(verdict, self->header, &line);
     write_line(self, &line);
 }
-
-/* ---- reading a trace -------------------------------------------------------------------- */
 
 /* Parses the next line that is not empty; ENGINE_EVENT stands for a record of any kind.  A last
  * line that is torn counts as the end. */

@@ -3,8 +3,6 @@
 
 enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
 
-/* ---- which event ------------------------------------------------------------------- */
-
 /* Is it the node's own event, a message from it or to it, or about all nodes? */
 static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
@@ -54,8 +52,6 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
             return at;
     }
 }
-
-/* ---- cause and effect ------------------------------------------------------------------- */
 
 /* What may come between the events of one step of a node: verdicts about them, and the HOPACK,
  * which in the explorer arrives at once. */
@@ -146,8 +142,7 @@ static bool find_sent(const struct history *history, size_t before, const struct
 }
 
 /* The number of events before the state that decided.  Rule 6 comes first in a step: a leader that
- * stepped down reads the token as a follower.  A node that stands after a RELEASE was freed by it.
- */
+ * stepped down reads the token as a follower.  A candidate after a RELEASE was freed by it. */
 static size_t state_before(const struct history *history, size_t cause, size_t number,
                            const struct event *event) {
     static struct event first;

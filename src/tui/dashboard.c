@@ -1,7 +1,5 @@
 #include "tui/dashboard.h"
 
-/* ---- answers -------------------------------------------------------------------------- */
-
 struct text answer_begin(struct dashboard *d, bool bad) {
     struct text text = text_in(d->answer, sizeof d->answer);
     d->answer_bad = bad;
@@ -31,8 +29,6 @@ bool answer_refuse(struct dashboard *d, const char *format, ...) {
 bool refuse_earlier(struct dashboard *d, const char *words) {
     return answer_refuse(d, "%s", playhead_none_before(&d->playhead, words));
 }
-
-/* ---- acting on the ring ------------------------------------------------------------------- */
 
 struct command command_of(enum command_kind kind) {
     return (struct command){ .kind = kind, .x = NODE_NONE, .y = NODE_NONE };
@@ -64,8 +60,6 @@ bool may_act(struct dashboard *d) {
     const char *why_not = layout.too_small ? "not done: too small" : why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
-
-/* ---- what is shown -------------------------------------------------------------------------- */
 
 int64_t newest_us(const struct dashboard *d) {
     const int64_t newest = d->playhead.recorded ? d->playhead.last_us : d->present_us;

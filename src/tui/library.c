@@ -46,8 +46,6 @@ void library_stop(struct dashboard *d) {
     answer_with(d, "scenario stopped; what it did stays, and L opens it again");
 }
 
-/* ---- the menu of scenarios -------------------------------------------------------------- */
-
 static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
 
 static void open_scenario(struct dashboard *d, const struct menu *menu) {
@@ -114,8 +112,6 @@ void key_library(struct dashboard *d, int code) {
     (void)code;
     menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
-
-/* ---- the menu of elections -------------------------------------------------------------- */
 
 static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;

@@ -76,21 +76,15 @@ void take_events(struct dashboard *d) {
     if (!d->ended) breakpoint_check(d, d->present_us);
 }
 
-/* Moves the playhead of a recording to where it opens: the time asked for, the first incident of
- * logs, or just before a violation.  It tries again while that is not read yet. */
+/* Moves the playhead of a trace to where it opens: the time asked for, or just before a violation.
+ * It tries again while that is not read yet. */
 static void go_to_opening(struct dashboard *d) {
-    const struct trace_header *header = &d->session->header;
-    const int64_t t_us = loop.opening_us > 0 ? loop.opening_us : header->logs.incident_us;
-    if (loop.opening_us == 0 && !header->elect.logs) {
+    if (loop.opening_us == 0) {
         if (!playhead_before_violation(&d->playhead)) return;
         answer_with(d, "the step before things go wrong: . steps forward, Space plays");
-    } else if (loop.opening_us >= 0) {
-        playhead_to(&d->playhead, t_us);
-        if (d->reading && d->playhead.last_us <= t_us) return;
-        if (loop.opening_us == 0 && t_us == TIME_NEVER)
-            answer_with(d, "no incident: this is the end of the logs; , steps back");
-        else if (loop.opening_us == 0)
-            answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
+    } else if (loop.opening_us > 0) {
+        playhead_to(&d->playhead, loop.opening_us);
+        if (d->reading && d->playhead.last_us <= loop.opening_us) return;
     }
     loop.opening_us = -1;
 }
@@ -255,23 +249,22 @@ void dashboard_close(struct dashboard *d) {
     branches_drop(d, 0);
 }
 
-/* Reads logs to their end, and a trace for a moment. */
-static void open_recording(struct dashboard *d, int64_t at_us) {
-    const bool logs = d->session->header.elect.logs;
+/* Reads it for a moment before it is shown. */
+static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
-    while (d->reading && (logs || clock_now_us() < until_us)) take_events(d);
+    while (d->reading && clock_now_us() < until_us) take_events(d);
     loop.opening_us = at_us;
     playhead_to(&d->playhead, 0);
     go_to_opening(d);
-    d->playhead.playing = loop.opening_us == 0 && !logs; /* until something goes wrong */
-    d->answered_us = d->played_us = d->real_us = clock_now_us();
+    d->playhead.playing = loop.opening_us == 0; /* until something goes wrong */
     show_moment(d);
 }
 
 int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };
-    if (!d->live) open_recording(d, at_us);
+    if (!d->live && d->session->header.elect.logs) open_logs(d, at_us);
+    else if (!d->live) open_trace(d, at_us);
     if (d->session->err != ERR_NONE) return EXIT_HOLDS;
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
     const enum err err = display_open(!options_has(d->next->given, "no-terminal"), d->depth, &info);
@@ -280,7 +273,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
 
     d->ascii |= !display_is_unicode();
     find_size(d);
-    d->real_us = loop.opened_us = clock_now_us();
+    d->real_us = d->answered_us = d->played_us = loop.opened_us = clock_now_us();
     loop.drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;

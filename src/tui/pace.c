@@ -1,12 +1,12 @@
 /* Automatic speed: slow while an election is under way, and from just before the next one. */
-#include "tui/control.h"
+#include "tui/dashboard.h"
 
 enum { NORMAL = 1000, HURRIED = 2000 };
 
-/* Is a candidacy that begins at stood_us worth slowing down for?  Not while its voters have a
+/* Is a candidacy that begins at begin_us worth slowing down for?  Not while its voters have a
  * leader, and not once the ring has failed for longer than the protocol needs.  A hopeless one,
  * without a quorum in reach, is shown once, until its token is lost. */
-static bool is_worth_showing(const struct state *state, uint8_t node, int64_t stood_us,
+static bool is_worth_showing(const struct state *state, uint8_t node, int64_t begin_us,
                              int64_t now_us) {
     const struct timers *timers = &state->elect.timers;
     const struct node_set leaders = state_leaders(state, now_us);
@@ -14,10 +14,10 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t st
     if (!set_is_empty(set_and(leaders, reached))) return false;
     /* A node that joins the active list may complete the quorum. */
     if (state_is_quorum(state, reached) || !set_is_empty(set_and(state->joining, reached)))
-        return stood_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
-    const int64_t since_us = time_max(stood_us, state->disturbed_us);
+        return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
+    const int64_t since_us = time_max(begin_us, state->disturbed_us);
     return set_is_empty(leaders) && now_us <= time_plus(since_us, 2 * timers->hop_timeout_us) &&
-           stood_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
+           begin_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
 }
 
 /* Is there a candidate, or a token of an election?  The last votes for a new leader count, too. */
@@ -43,21 +43,21 @@ static bool is_election(const struct state *state, int64_t now_us) {
     return false;
 }
 
-/* When the next node stands, judging by its promises.  One whose time came while it was stalled or
- * dead stands at once; one that has let its time pass has other reasons. */
+/* When the next node becomes a candidate, judging by its promises.  One whose time came while it
+ * was stalled or dead does so at once; one that has let its time pass has other reasons. */
 static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *node = &state->node[i];
         if (!node->live || node->stalled || node->role != ROLE_FOLLOWER) continue;
-        const int64_t stands_us = time_max(state_stands_us(state, i), node->changed_us);
-        if (stands_us + state->elect.timers.hop_us <= now_us || stands_us >= next_us) continue;
-        if (is_worth_showing(state, i, stands_us, stands_us)) next_us = stands_us;
+        const int64_t due_us = time_max(state_stands_us(state, i), node->changed_us);
+        if (due_us + state->elect.timers.hop_us <= now_us || due_us >= next_us) continue;
+        if (is_worth_showing(state, i, due_us, due_us)) next_us = due_us;
     }
     return next_us;
 }
 
-/* Programs do not reveal when they will stand.  So time is fairly slow while a node reaches no
+/* Programs do not reveal when an election is due.  So time is fairly slow while a node reaches no
  * leader (but not for ever), and slow during a candidate's messages and a new leader's first ones.
  */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
@@ -88,7 +88,7 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
     if (state->elect.programs) slow = speed_of_programs(state, now_us, slow);
     struct pace pace = { slow, TIME_NEVER, slow };
-    /* Before the first event, all nodes are about to start and stand. */
+    /* Before the first event, all nodes are about to start an election. */
     if (state->elect.programs || state->events == 0 || is_election(state, now_us)) return pace;
 
     const int64_t next_us = next_candidacy_us(state, now_us);

@@ -2,8 +2,6 @@
 
 #include <stdlib.h>
 
-/* ---- marks ------------------------------------------------------------------------------ */
-
 /* MARK_COUNT: it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
@@ -42,8 +40,6 @@ enum mark marks_find(const struct marks *self, int64_t from_us, int64_t to_us) {
     while ((found >> kind & 1u) == 0) kind++;
     return kind;
 }
-
-/* ---- the playhead ----------------------------------------------------------------------- */
 
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded) {
     *self = (struct playhead){ .header = header,

@@ -1,14 +1,17 @@
 /* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
-#include "tui/control.h"
+#include "tui/dashboard.h"
 
 #define NOT_PROMISED "# not promised as things are: "
 
 /* ---- recording -------------------------------------------------------------------------- */
 
-static void add_row(struct recorder *self, struct recorded row, const char *text) {
-    text_copy(row.text, sizeof row.text, text);
-    if (self->count < RECORDED_MAX) self->row[self->count++] = row;
-    else self->cut = true;
+static void add_row(struct recorder *self, int64_t t_us, enum recorded_kind kind,
+                    const char *text) {
+    self->cut |= self->count == RECORDED_MAX;
+    if (self->cut) return;
+    struct recorded *row = &self->row[self->count++];
+    *row = (struct recorded){ t_us, .kind = kind };
+    text_copy(row->text, sizeof row->text, text);
 }
 
 /* How long an expectation waits: L1's bound, plus the time that the active list needs to take in
@@ -22,7 +25,7 @@ static struct short_text deadline(const struct elect_config *elect) {
 }
 
 static void add_outcome(struct recorder *self, const struct state *state, const char *condition) {
-    add_row(self, (struct recorded){ state->now_us, .kind = RECORDED_OUTCOME },
+    add_row(self, state->now_us, RECORDED_OUTCOME,
             text_temp("expect %s within %s", condition, deadline(&state->elect).at));
 }
 
@@ -40,7 +43,7 @@ static void add_story(struct recorder *self, const struct story *story, const st
         /* Without a quorum it may only have outlasted another leader. */
         if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
             add_row(
-                self, (struct recorded){ state->now_us, .kind = RECORDED_OUTCOME },
+                self, state->now_us, RECORDED_OUTCOME,
                 text_temp("expect stable for %s", short_duration(state->elect.timers.lease_us).at));
     }
 }
@@ -58,12 +61,10 @@ void recorder_event(struct recorder *self, const struct event *event, const stru
                                   (int64_t)event->kind * 256 + event->node);
 
     if (event->kind == EVENT_COMMAND) {
-        add_row(self, (struct recorded){ event->t_us, .command = event->command }, "");
+        add_row(self, event->t_us, RECORDED_COMMAND, "");
+        if (!self->cut) self->row[self->count - 1].command = event->command;
     } else if (event->kind == EVENT_EXPECT) {
-        add_row(
-            self,
-            (struct recorded){ event->t_us, .kind = event->met ? RECORDED_MET : RECORDED_FAILED },
-            event->text);
+        add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->text);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         if ((self->broken >> event->property & 1u) == 0 && !event->expected)
             add_outcome(self, state, text_temp("violation %s", property_name(event->property)));
@@ -117,7 +118,7 @@ static int heal(const struct recorder *self, int fault, const struct state *stat
                 struct command *out) {
     const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
     int count = 0;
-    out[0] = (struct command){ .kind = COMMAND_HEAL, .x = NODE_NONE, .y = NODE_NONE };
+    out[0] = command_of(COMMAND_HEAL);
     if (!cuts_any(&before)) return cuts_any(now);
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
@@ -137,9 +138,7 @@ static int repair(const struct recorder *self, int fault, int end, const struct 
 
     if (was->kind == COMMAND_KILL || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
         const bool stall = was->kind == COMMAND_STALL;
-        *out = (struct command){ .kind = stall ? COMMAND_WAKE : COMMAND_REVIVE,
-                                 .x = NODE_NONE,
-                                 .y = NODE_NONE };
+        *out = command_of(stall ? COMMAND_WAKE : COMMAND_REVIVE);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             const struct state_node *node = &state->node[i];
             if (set_has(was->who, i) && (stall ? node->live && node->frozen : !node->live))

@@ -94,8 +94,6 @@ static int show_session(const char *warning) {
         code = setup_fail(options_moment(options, "at", &session.header, &at_us, &info), &info);
     if (code == EXIT_HOLDS) code = open_outputs(options);
     if (code != EXIT_HOLDS) return code;
-    if (session.header.elect.logs && options_has(options, "at"))
-        at_us = time_max(at_us, 1); /* 0 would mean the first incident */
 
     if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     code = dashboard_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);

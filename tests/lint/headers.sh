@@ -1,6 +1,6 @@
 #!/bin/sh
 # include/ has one header for each room, and nothing else.  Every header compiles alone and is guarded by its path:
-# src/tui/control.h by TUI_CONTROL_H.  A file name exists once.
+# src/tui/dashboard.h by TUI_DASHBOARD_H.  A file name exists once.
 set -eu
 export LC_ALL=C
 status=0

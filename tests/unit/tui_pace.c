@@ -1,7 +1,7 @@
 /* Goal: whoever is elected is seen to be, from standing to leading, and the clock never forgets to
  * go on. */
 #include "sim_scene.h"
-#include "tui/control.h"
+#include "tui/dashboard.h"
 
 static struct scene scene;
 static struct state ring;

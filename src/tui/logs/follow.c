@@ -1,5 +1,5 @@
-/* Logs that still grow.  New lines can change the past, so the history is rebuilt; the screen keeps
- * its time, its selected member and its picked events. */
+/* Opening logs, and following those that still grow.  New lines can change the past, so the history
+ * is rebuilt; the screen keeps its time, its selected member and its picked events. */
 #include "tui/logs/logs_pages.h"
 
 /* The history that is being replaced. */
@@ -81,4 +81,16 @@ void follow_logs(struct dashboard *d) {
     restore_view(d, &old);
     playhead_close(&old.playhead);
     d->changed = true;
+}
+
+void open_logs(struct dashboard *d, int64_t at_us) {
+    const int64_t incident_us = d->session->header.logs.incident_us;
+    const bool asked = options_has(d->next->given, "at");
+    while (d->reading) take_events(d);
+    playhead_to(&d->playhead, asked ? time_max(at_us, 1) : incident_us);
+    show_moment(d);
+    if (asked) return;
+    if (incident_us == TIME_NEVER)
+        answer_with(d, "no incident: this is the end of the logs; , steps back");
+    else answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
 }
