@@ -830,6 +830,8 @@ struct state_flight {
     int64_t left_us;             /* LEADER: when it left home */
     char word[EVENT_WORD_BYTES]; /* a program's type of message, or "" */
 };
+/* The message of a SEND that has this number in its run; without due_us. */
+struct state_flight flight_of(const struct event *event, uint64_t number);
 
 enum outage_cause {
     OUTAGE_START,

@@ -91,6 +91,13 @@ const char *story_step_sign(const struct story_step *step);                 /* o
 void story_step_say_short(const struct story_step *step, struct text *out); /* at most 18 columns */
 void story_step_say(const struct story_step *step, struct text *out);       /* at most 35 columns */
 
+/* For view/logs/, which makes the story of log files.  A new step begins an incident, if need be.
+ */
+void story_logged(struct story *self, const struct state *before, const struct event *event);
+struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
+                             int64_t t_us, uint8_t node);
+struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us);
+
 /* ==== The view: what a screen needs besides the state.  About 300 KB, so keep it static. */
 
 enum { VIEW_NOTABLE_MAX = 512, VIEW_ENDS_MAX = 16, VIEW_TYPES_MAX = 8, SIDE_CLIENTS = 2 };
@@ -146,10 +153,10 @@ struct view {
         char detail[EVENT_TEXT_BYTES]; /* of that */
     } property[PROPERTY_COUNT];
     uint64_t violations; /* unexpected ones */
-    uint32_t end_count;  /* ever; the last VIEW_ENDS_MAX are kept */
-    struct view_end end[VIEW_ENDS_MAX];
-    struct state_flight arrived; /* the last delivery; a DROP may follow */
-    uint64_t notable_count;      /* lines ever; the last VIEW_NOTABLE_MAX are kept */
+    int end_count;
+    struct view_end end[VIEW_ENDS_MAX]; /* the last ones, oldest first */
+    struct state_flight arrived;        /* the last delivery; a DROP may follow */
+    uint64_t notable_count;             /* lines ever; the last VIEW_NOTABLE_MAX are kept */
     struct view_line notable[VIEW_NOTABLE_MAX];
     struct view_report reported[NODES_MAX];
     struct view_type {
@@ -170,7 +177,5 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
 /* back 0 is the newest.  Requires back < the count. */
 int view_log_count(const struct view *self);
 const struct view_line *view_log_at(const struct view *self, int back);
-int view_end_count(const struct view *self);
-const struct view_end *view_end_at(const struct view *self, int back);
 
 #endif

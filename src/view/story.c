@@ -68,9 +68,8 @@ static struct story_step *append(struct story *self, struct story_step step) {
     return &self->step[self->count++];
 }
 
-/* Appends a step.  If all was well, it begins a new incident. */
-static struct story_step *add(struct story *self, const struct state *state, enum story_kind kind,
-                              int64_t t_us, uint8_t node) {
+struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
+                             int64_t t_us, uint8_t node) {
     if (self->over) {
         const bool foretold = self->omen.times > 0 && !kinds[kind].is_cause;
         self->over = false;
@@ -81,7 +80,7 @@ static struct story_step *add(struct story *self, const struct state *state, enu
     return append(self, new_step(state, kind, t_us, node));
 }
 
-static struct story_step *repeat(struct story_step *step, const struct state *state, int64_t t_us) {
+struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us) {
     step->times++;
     step->last_us = t_us;
     step->last = state->events;
@@ -92,11 +91,11 @@ static struct story_step *repeat(struct story_step *step, const struct state *st
 static struct story_step *add_or_repeat(struct story *self, const struct state *state,
                                         enum story_kind kind, int64_t t_us, uint8_t node) {
     struct story_step *step = self->over ? NULL : find(self, kind, node, true);
-    return step != NULL ? repeat(step, state, t_us) : add(self, state, kind, t_us, node);
+    return step != NULL ? story_repeat(step, state, t_us)
+                        : story_add(self, state, kind, t_us, node);
 }
 
-/* Extends the node's last step of this kind to the current event, so that it covers a whole round.
- */
+/* Extends the node's last step of this kind to the current event, to cover a whole round. */
 static void extend(struct story *self, const struct state *state, enum story_kind kind,
                    uint8_t node) {
     for (int i = self->count - 1; i >= 0 && !self->over; i--) {
@@ -106,8 +105,7 @@ static void extend(struct story *self, const struct state *state, enum story_kin
     }
 }
 
-/* When the last cause happened; with `harmful`, the last one that can cost a leader its majority.
- */
+/* When the last cause happened; with `harmful`, the last that can cost a leader its majority. */
 static int64_t last_cause_us(const struct story *self, bool harmful) {
     for (int i = self->count - 1; i >= 0; i--) {
         const enum story_kind kind = self->step[i].kind;
@@ -131,8 +129,8 @@ static void add_cause(struct story *self, const struct state *before, const stru
     /* The common start is one step, whatever programs say in between. */
     if (kind == STORY_START && !self->over && first->kind == kind && first->t_us == event->t_us)
         step = first;
-    step = step != NULL ? repeat(step, before, event->t_us)
-                        : add(self, before, kind, event->t_us, event->node);
+    step = step != NULL ? story_repeat(step, before, event->t_us)
+                        : story_add(self, before, kind, event->t_us, event->node);
     step->who = set_with(step->who, event->node);
     const uint32_t term = before->node[event->node].lease_term;
     if (term != 0 && state_leads(before, event->node, event->t_us)) step->term = term;
@@ -163,10 +161,10 @@ static void on_command(struct story *self, const struct state *before, const str
     if (cut) kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
     struct story_step *step = newest(self, kind);
     if (step != NULL && (cut || (fault && step->command == command->kind))) {
-        repeat(step, before, event->t_us);
+        story_repeat(step, before, event->t_us);
         if (step->x != command->x || step->y != command->y) step->x = step->y = NODE_NONE;
     } else {
-        step = add(self, before, kind, event->t_us, NODE_NONE);
+        step = story_add(self, before, kind, event->t_us, NODE_NONE);
         step->command = (uint8_t)command->kind;
         step->x = command->x;
         step->y = command->y;
@@ -183,7 +181,7 @@ static void add_lapse(struct story *self, const struct state *state, uint8_t nod
     const struct story_step *known = find(self, STORY_LAPSE, node, true);
     if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node))) return;
     if (known != NULL && (term == 0 || known->term == term)) return;
-    add(self, state, STORY_LAPSE, t_us, node)->term = term;
+    story_add(self, state, STORY_LAPSE, t_us, node)->term = term;
 }
 
 /* A heartbeat has not reached a majority, or will not. */
@@ -196,7 +194,7 @@ static void on_drop(struct story *self, const struct state *before, const struct
         return;
 
     if (!self->over) add_or_repeat(self, before, STORY_HEARTBEAT, event->t_us, leader);
-    else if (self->omen.times > 0) repeat(&self->omen, before, event->t_us);
+    else if (self->omen.times > 0) story_repeat(&self->omen, before, event->t_us);
     else self->omen = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
 }
 
@@ -210,12 +208,12 @@ static void on_stand(struct story *self, const struct state *before, const struc
         struct story_step *step = &self->step[i];
         const bool again = set_has(step->who, event->node);
         if (step->kind != STORY_STAND || (!again && i < self->count - 1)) continue;
-        if (again) repeat(step, before, event->t_us);
+        if (again) story_repeat(step, before, event->t_us);
         step->who = set_with(step->who, event->node);
         step->last = before->events;
         return;
     }
-    add(self, before, STORY_STAND, event->t_us, event->node);
+    story_add(self, before, STORY_STAND, event->t_us, event->node);
 }
 
 static void on_role(struct story *self, const struct state *before, const struct event *event) {
@@ -242,7 +240,7 @@ static void on_program_role(struct story *self, const struct state *before,
                             const struct event *event) {
     const uint8_t node = event->node;
     if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over)
-        add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
+        story_add(self, before, STORY_STEP_DOWN, event->t_us, node)->term = event->term;
     if (event->role != ROLE_ELECTED) return;
     /* A node that is cut off from the leader keeps asking; that is no new incident. */
     if (self->over && !is_led(before, node, event->t_us) &&
@@ -250,7 +248,7 @@ static void on_program_role(struct story *self, const struct state *before,
         return;
 
     struct story_step *ask = newest(self, STORY_ASK); /* several in a row are one step */
-    ask = ask != NULL ? repeat(ask, before, event->t_us)
+    ask = ask != NULL ? story_repeat(ask, before, event->t_us)
                       : add_or_repeat(self, before, STORY_ASK, event->t_us, node);
     ask->who = set_with(ask->who, node);
     ask->term = event->term;
@@ -261,7 +259,7 @@ static void on_lease(struct story *self, const struct state *before, const struc
     self->omen.times = 0;
     if (!before->node[event->node].led) {
         extend(self, before, STORY_ASK, event->node);
-        lead = add(self, before, STORY_LEAD, event->t_us, event->node);
+        lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
         lead->votes = state_votes(before, event->signatures);
     }
     if (lead != NULL) lead->term = event->term;
@@ -285,7 +283,8 @@ static struct story_step *add_damage(struct story *self, const struct state *bef
                                      const struct event *event, enum story_kind kind) {
     const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
     struct story_step *step = find(self, kind, node, false);
-    if (step != NULL && step->property == event->property) return repeat(step, before, event->t_us);
+    if (step != NULL && step->property == event->property)
+        return story_repeat(step, before, event->t_us);
     step = append(self, new_step(before, kind, event->t_us, node));
     step->property = event->property;
     return step;
@@ -296,7 +295,7 @@ static void add_two_leaders(struct story *self, const struct state *state, struc
     struct story_step *step = self->over ? NULL : find(self, STORY_TWO_LEADERS, NODE_NONE, false);
     if (step != NULL && set_count(leaders) <= set_count(step->who)) return;
     if (step == NULL || now_us - step->t_us > state->elect.timers.promise_us)
-        step = add(self, state, STORY_TWO_LEADERS, now_us, NODE_NONE);
+        step = story_add(self, state, STORY_TWO_LEADERS, now_us, NODE_NONE);
     step->who = leaders;
 }
 
@@ -311,32 +310,6 @@ static void on_violation(struct story *self, const struct state *before,
     else add_damage(self, before, event, STORY_VIOLATION);
 }
 
-static void on_logged(struct story *self, const struct state *before, const struct event *event) {
-    enum { CALM_US = 5000000, QUIET_US = 60000000 };
-    const enum logged_weight weight = logged_weight(event);
-    if (event->kind != EVENT_LOG || weight < WEIGHT_STORY) return;
-
-    /* A new incident begins after a calm time with one leader, or after a long silence. */
-    const int64_t gap_us = self->count > 0 ? event->t_us - self->step[self->count - 1].last_us : 0;
-    const bool calm = gap_us > CALM_US && set_count(logs_claimants(&before->logs)) == 1;
-    const bool ended = gap_us > QUIET_US || (calm && weight == WEIGHT_MARK);
-    self->over = self->count == 0 || (ended && before->logs.outage_us == TIME_NEVER);
-
-    for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
-        struct story_step *step = &self->step[i];
-        if (step->amount == WEIGHT_MARK) break;
-        if (step->command != event->logged.what || step->node != event->node ||
-            step->x != event->leader)
-            continue;
-        repeat(step, before, event->t_us);
-        return;
-    }
-    struct story_step *step = add(self, before, STORY_LOGGED, event->t_us, event->node);
-    step->command = event->logged.what;
-    step->amount = weight;
-    step->x = event->leader;
-}
-
 /* ---- what time alone does ---- */
 
 /* A promise has ended, so the node can be elected, or vote for a node that can. */
@@ -347,7 +320,7 @@ static void add_free(struct story *self, const struct state *state, uint8_t node
         if (step->kind == STORY_FREE && step->node == n->voted && step->term == n->term) return;
     }
     if (state_reaches_quorum(state, node) && !is_led(state, node, t_us))
-        add(self, state, STORY_FREE, t_us, n->voted)->term = n->term;
+        story_add(self, state, STORY_FREE, t_us, n->voted)->term = n->term;
 }
 
 /* Once until the next leader: no side has a majority. */
@@ -359,7 +332,7 @@ static void add_stuck(struct story *self, const struct state *state, int64_t now
     const struct node_set largest = state_connected(state);
     if (!set_is_empty(largest) && state_is_quorum(state, largest)) return;
     const int64_t since_us = self->step[self->count - 1].last_us;
-    add(self, state, STORY_STUCK, since_us, NODE_NONE)->votes = set_count(largest);
+    story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->votes = set_count(largest);
 }
 
 /* What a program needs to lead is unknown.  It is steady if all follow it, or if it has led for a
@@ -423,7 +396,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
                                  last->kind == STORY_VIOLATION))
         last--;
     if ((last->kind != STORY_LEAD && last->kind != STORY_FOLLOW) || last->node != leader) {
-        struct story_step *step = add(self, state, STORY_STILL_LEAD, now_us, leader);
+        struct story_step *step = story_add(self, state, STORY_STILL_LEAD, now_us, leader);
         step->term = state->node[leader].lease_term;
         step->votes = state_votes(state, state->node[leader].signatures);
     }
@@ -451,7 +424,7 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
 void story_event(struct story *self, const struct state *before, const struct event *event) {
     const bool programs = before->elect.programs;
     if (before->elect.logs) {
-        on_logged(self, before, event);
+        story_logged(self, before, event);
         return;
     }
     /* An instant is complete when time moves on, and before a command. */

@@ -195,15 +195,6 @@ static void note_report(struct view *self, const struct event *event) {
 
 /* ---- messages ---- */
 
-int view_end_count(const struct view *self) {
-    return (int)(self->end_count < VIEW_ENDS_MAX ? self->end_count : VIEW_ENDS_MAX);
-}
-
-const struct view_end *view_end_at(const struct view *self, int back) {
-    REQUIRE(back >= 0 && back < view_end_count(self));
-    return &self->end[(self->end_count - 1 - (uint32_t)back) % VIEW_ENDS_MAX];
-}
-
 bool view_any_travels(const struct view *self, int64_t now_us) {
     for (int i = 0; i < self->state->flight_count; i++) {
         const struct state_flight *flight = &self->state->flight[i];
@@ -225,7 +216,9 @@ static void note_arrival(struct view *self, const struct event *event) {
     } else if (event->message != MESSAGE_HOPACK && reason != DROP_SUPERSEDED &&
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
-        self->end[self->end_count++ % VIEW_ENDS_MAX] = (struct view_end){ *flight, reason };
+        if (self->end_count == VIEW_ENDS_MAX)
+            memmove(self->end, self->end + 1, (size_t)--self->end_count * sizeof self->end[0]);
+        self->end[self->end_count++] = (struct view_end){ *flight, reason };
     }
 }
 

@@ -267,7 +267,7 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     } else if (page == &beliefs_page) {
         for (uint8_t node = 0; node < d->view->nodes; node++) say_node(d, node, out);
         text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
-                  node_name(beliefs_cursor()));
+                  node_name(beliefs_cursor));
     } else if (page == &prompt_page) {
         text_add(out, prompt_error());
     } else if (page->kind != PAGE_INPUT) {

@@ -169,8 +169,8 @@ static void the_help_finds_every_key_word_and_statement(void **state) {
 static void who_is_reached_through_others_is_on_their_side(void **state) {
     open_led_ring("");
     type(":cut A B\np");
-    assert_int_equal(links_group(0), links_group(1));
-    assert_int_not_equal(links_group(0), links_group(2));
+    assert_int_equal(links_group[0], links_group[1]);
+    assert_int_not_equal(links_group[0], links_group[2]);
     close_ring();
 }
 

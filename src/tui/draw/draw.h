@@ -233,8 +233,11 @@ uint32_t theme_paper(enum theme theme, struct theme_look look);
 char theme_ascii(uint32_t rune);
 
 /* How a node's status looks on every page. */
-enum style status_style(enum node_status status);
-const char *status_glyph(enum node_status status);
+extern const struct status_look {
+    enum style style;
+    const char *glyph;
+    uint32_t lane; /* in the space-time diagram */
+} status_looks[STATUS_COUNT];
 
 /* ---- escape sequences for terminals (ansi.c) ---- */
 

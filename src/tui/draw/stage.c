@@ -83,8 +83,7 @@ static void place_path(struct rect ring, struct stage *out) {
         if (corner) edge = (edge + 1) % 4;
         ENSURE(count < STAGE_PATH_MAX);
         if (!stage_is_panel(out, row, col))
-            out->path[count++] =
-                (struct stage_cell){ (int16_t)row, (int16_t)col, (uint8_t)edge, corner };
+            out->path[count++] = (struct stage_cell){ row, col, edge, corner };
         else if (count > out->first[place]) out->first[++place] = count;
     }
 }
@@ -195,15 +194,11 @@ enum { ANCHORS = 8 };
 
 /* Where a line may leave a panel: three places above it, three below, then left and right. */
 static struct stage_cell anchor(struct rect panel, int i) {
-    const int fifth = panel.cols / 5;
-    const int cols[] = { fifth, panel.cols / 2, panel.cols - 1 - fifth };
-    int row = i < 3 ? -1 : panel.rows, col = cols[i % 3];
-    if (i >= 6) {
-        row = (panel.rows - 1) / 2;
-        col = i == 6 ? -1 : panel.cols;
-    }
-    return (struct stage_cell){ .row = (int16_t)(panel.row + row),
-                                .col = (int16_t)(panel.col + col) };
+    const int fifth = panel.cols / 5, middle = (panel.rows - 1) / 2, below = panel.rows;
+    const int left = fifth, centre = panel.cols / 2, right = panel.cols - 1 - fifth;
+    const int rows[ANCHORS] = { -1, -1, -1, below, below, below, middle, middle };
+    const int cols[ANCHORS] = { left, centre, right, left, centre, right, -1, panel.cols };
+    return (struct stage_cell){ .row = panel.row + rows[i], .col = panel.col + cols[i] };
 }
 
 /* A row is twice as high as a column is wide, so it counts as two steps. */
@@ -213,8 +208,8 @@ static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_ro
     const int whole = steps > 0 ? steps : 1, half = whole / 2;
     for (out->count = 0; out->count <= steps; out->count++) {
         out->cell[out->count] = (struct stage_cell){
-            .row = (int16_t)(a.row + (rows * out->count + (rows < 0 ? -half : half)) / whole),
-            .col = (int16_t)(a.col + (cols * out->count + (cols < 0 ? -half : half)) / whole),
+            .row = a.row + (rows * out->count + (rows < 0 ? -half : half)) / whole,
+            .col = a.col + (cols * out->count + (cols < 0 ? -half : half)) / whole,
             .edge = EDGE_NONE,
         };
     }

@@ -14,9 +14,9 @@ enum { HEADLINE_LINES = 3 };
 enum stage_edge { EDGE_TOP, EDGE_RIGHT, EDGE_BOTTOM, EDGE_LEFT, EDGE_NONE /* off the ring */ };
 
 struct stage_cell {
-    int16_t row, col;
-    uint8_t edge; /* enum stage_edge */
-    bool corner;  /* the first cell of its edge, going clockwise */
+    int row, col;
+    enum stage_edge edge;
+    bool corner; /* the first cell of its edge, going clockwise */
 };
 
 struct stage {

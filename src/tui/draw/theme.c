@@ -113,20 +113,12 @@ char theme_ascii(uint32_t rune) {
     return '?';
 }
 
-static const struct {
-    enum style style;
-    const char *glyph;
-} statuses[STATUS_COUNT] = {
-    [STATUS_DOWN] = { STYLE_DOWN, "✖" },         [STATUS_STALLED] = { STYLE_STALLED, "‖" },
-    [STATUS_LEADER] = { STYLE_LEADER, "★" },     [STATUS_LAPSED] = { STYLE_WARN, "☆" },
-    [STATUS_ELECTED] = { STYLE_ELECTED, "◆" },   [STATUS_STANDING] = { STYLE_STANDING, "◇" },
-    [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●" },
+const struct status_look status_looks[STATUS_COUNT] = {
+    [STATUS_DOWN] = { STYLE_DOWN, "✖", U'·' },
+    [STATUS_STALLED] = { STYLE_STALLED, "‖", U'‖' },
+    [STATUS_LEADER] = { STYLE_LEADER, "★", U'█' },
+    [STATUS_LAPSED] = { STYLE_WARN, "☆", U'░' },
+    [STATUS_ELECTED] = { STYLE_ELECTED, "◆", U'┃' },
+    [STATUS_STANDING] = { STYLE_STANDING, "◇", U'│' },
+    [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●", U'│' },
 };
-
-enum style status_style(enum node_status status) {
-    return statuses[status].style;
-}
-
-const char *status_glyph(enum node_status status) {
-    return statuses[status].glyph;
-}

@@ -5,23 +5,6 @@ enum {
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */
 };
 
-/* ---- messages -------------------------------------------------------------------------------- */
-
-static struct arrow arrow_of(const struct event *send, size_t number) {
-    struct arrow arrow = { .sent = { .id = send->id,
-                                     .number = number,
-                                     .from = send->from,
-                                     .to = send->to,
-                                     .origin = send->origin,
-                                     .message = send->message,
-                                     .routine = send->routine,
-                                     .term = send->term,
-                                     .signatures = send->signatures,
-                                     .sent_us = send->t_us } };
-    memcpy(arrow.sent.word, send->word, sizeof arrow.sent.word);
-    return arrow;
-}
-
 /* If the event is the DELIVER or DROP of one of these, ends that one. */
 static void end_arrow(struct arrow *arrows, int count, const struct event *event) {
     if (event->kind != EVENT_DELIVER && event->kind != EVENT_DROP) return;
@@ -38,43 +21,42 @@ static void end_arrow(struct arrow *arrows, int count, const struct event *event
     }
 }
 
-/* ---- the window ------------------------------------------------------------------------------ */
-
-static void add_arrow(struct diagram *self, struct arrow arrow) {
-    if ((arrow.sent.message == MESSAGE_HOPACK || arrow.sent.routine) && !self->acks) return;
+static void add_arrow(struct diagram *self, struct state_flight sent) {
+    if ((sent.message == MESSAGE_HOPACK || sent.routine) && !self->acks) return;
     if (self->arrow_count == DIAGRAM_ITEMS_MAX) self->crowded = true;
-    else self->arrow[self->arrow_count++] = arrow;
+    else self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
-/* state: before the event */
-static void add_event(struct diagram *self, const struct state *state, const struct event *event,
-                      size_t number) {
-    uint8_t node = event->node < state->elect.nodes ? event->node : NODE_NONE;
-    switch ((int)event->kind) {
-    case EVENT_SEND: add_arrow(self, arrow_of(event, number)); return;
-    case EVENT_DELIVER:
-    case EVENT_DROP: end_arrow(self->arrow, self->arrow_count, event); return;
-    case EVENT_FOLLOW:
-    case EVENT_ALARM:
-    case EVENT_READY:
-    case EVENT_CONFIRM:
-    case EVENT_READ:
-    case EVENT_STORE:
-    case EVENT_DUTY:
-    case EVENT_WRITE:
-    case EVENT_LIST:
-    case EVENT_CLOCK: return;
-    case EVENT_COMMAND:
-    case EVENT_VIOLATION:
-    case EVENT_EXPECT: node = NODE_NONE; break;
-    default: break;
-    }
-    if (event->kind == EVENT_EXPECT && event->met) return;
-    const bool renews = node != NODE_NONE && state->node[node].led;
+/* An event that is no message, with the state before it. */
+static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
+                     size_t number) {
+    static const struct diagram_sign of_kind[EVENT_COUNT] = {
+        [EVENT_STOP] = { U'✖', STYLE_BAD, 9, "killed" },
+        [EVENT_START] = { U'●', STYLE_GOOD, 9, "starts" },
+        [EVENT_LOST] = { U'✗', STYLE_BAD, 9, "writes gone" },
+        [EVENT_ERROR] = { U'✗', STYLE_BAD, 9, "error" },
+        [EVENT_STALL] = { U'‖', STYLE_STALLED, 8, "stalls" },
+        [EVENT_HANG] = { U'‖', STYLE_STALLED, 8, "disk" },
+        [EVENT_WAKE] = { U'●', STYLE_GOOD, 8, "wakes" },
+        [EVENT_LEASE] = { U'★', STYLE_LEADER, 7, NULL },
+        [EVENT_ROLE] = { U'●', STYLE_FOLLOWER, 5, NULL },
+        [EVENT_STAND] = { U'▲', STYLE_STANDING, 4, NULL },
+        [EVENT_SIGN] = { U'✓', STYLE_GOOD, 3, NULL },
+        [EVENT_RELEASE] = { U'○', STYLE_FOLLOWER, 3, "free" },
+        [EVENT_SKIP] = { U'»', STYLE_WARN, 2, NULL },
+    };
+    const bool across = event->kind == EVENT_COMMAND || event->kind == EVENT_VIOLATION ||
+                        (event->kind == EVENT_EXPECT && !event->met);
+    const uint8_t node = !across && event->node < state->elect.nodes ? event->node : NODE_NONE;
+    struct diagram_sign sign = of_kind[event->kind];
+    if (!across && sign.weight == 0) return;
+    if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
+        sign.weight = 1; /* a renewal */
+    if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) sign = of_kind[EVENT_LEASE];
+    if (event->kind == EVENT_ROLE && event->role == ROLE_ELECTED)
+        sign = (struct diagram_sign){ U'◆', STYLE_ELECTED, 6, NULL };
     if (self->mark_count == DIAGRAM_ITEMS_MAX) self->crowded = true;
-    else
-        self->mark[self->mark_count++] =
-            (struct diagram_mark){ number, event->t_us, node, event->kind, event->role, renews };
+    else self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, sign };
 }
 
 /* Rows from `row` on that end by t_us show this state.  Returns the first that does not. */
@@ -100,12 +82,13 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     state = *history_view(history, cache, at)->state;
     self->arrow_count = self->mark_count = 0;
     self->crowded = false;
-    for (int i = 0; i < state.flight_count; i++)
-        add_arrow(self, (struct arrow){ .sent = state.flight[i] });
+    for (int i = 0; i < state.flight_count; i++) add_arrow(self, state.flight[i]);
     int row = 0;
     for (; at < end && history_get(history, at, &event)->t_us < bottom_us; at++) {
         row = fill_rows(self, &state, row, event.t_us);
-        add_event(self, &state, &event, at);
+        if (event.kind == EVENT_SEND) add_arrow(self, flight_of(&event, at));
+        end_arrow(self->arrow, self->arrow_count, &event);
+        add_mark(self, &state, &event, at);
         state_event(&state, &event);
     }
     fill_rows(self, &state, row, bottom_us);
@@ -120,8 +103,6 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
         arrow->end_us = time_max(arrow->sent.sent_us + state.elect.timers.hop_us, self->now_us + 1);
     }
 }
-
-/* ---- picking --------------------------------------------------------------------------------- */
 
 /* A message is picked where it is sent, and again where it is dropped. */
 static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
@@ -175,7 +156,7 @@ bool diagram_message(const struct history *history, size_t end, size_t number, s
         if (number == history->first || looked == SCAN_MAX) return false;
         history_get(history, --number, &event);
     }
-    *out = arrow_of(&event, number);
+    *out = (struct arrow){ .sent = flight_of(&event, number) };
 
     /* It may be discarded as it arrives, or arrive after its sender has given up. */
     for (size_t at = number + 1; at < end && at < number + SCAN_MAX; at++) {

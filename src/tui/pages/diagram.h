@@ -1,14 +1,12 @@
 /* tui/pages/diagram.h - what the space-time diagram shows, collected from the history.
  *
- * Events in; lanes, messages and marks out.  It knows nothing of cells.  In all functions, `end`
- * is the number of events that may be looked at: those up to the playhead.
- */
+ * `end` is always the number of events that may be looked at: those up to the playhead. */
 #ifndef TUI_PAGES_DIAGRAM_H
 #define TUI_PAGES_DIAGRAM_H
 
-#include "run.h"
+#include "tui/draw/draw.h"
 
-enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = 110 };
+enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX, DIAGRAM_WEIGHT_MAX = 9 };
 
 enum fate {
     FATE_UNDER_WAY, /* end_us is a guess */
@@ -29,9 +27,12 @@ struct diagram_mark {
     size_t number; /* in the history */
     int64_t t_us;
     uint8_t node; /* NODE_NONE: it concerns the whole ring */
-    enum event_kind kind;
-    enum role role; /* ROLE */
-    bool renews;    /* LEASE: not the first of a leadership */
+    struct diagram_sign {
+        uint32_t rune;
+        enum style style;
+        int weight;       /* from 1; the heaviest is on top */
+        const char *word; /* may be NULL */
+    } sign;
 };
 
 /* A window of time. */

@@ -1,5 +1,5 @@
 /* Main page: the panel of each node, for the built-in election and for programs alike. */
-#include "tui/pages/scene.h"
+#include "tui/systems/system_parts.h"
 
 enum {
     BAR_COLS_MIN = 4,
@@ -21,7 +21,7 @@ struct panel {
 };
 
 static struct panel panel_of(const struct scene *scene, uint8_t node) {
-    const enum node_status status = state_status(scene->state, node, scene->now_us);
+    const enum node_status status = scene->status[node];
     return (struct panel){
         .scene = scene,
         .node = node,
@@ -31,8 +31,6 @@ static struct panel panel_of(const struct scene *scene, uint8_t node) {
         .report = &scene->view->reported[node],
     };
 }
-
-/* ---- kinds of lines ---- */
 
 static void put_text(const struct panel *panel, enum style style, const char *text) {
     draw_text_cut(panel->scene->cells, panel->line, 0, 0, panel->line.cols, style, text);
@@ -101,37 +99,28 @@ static void put_term(const struct panel *panel) {
 
 /* Its lease, its promise, or the votes that it has. */
 static void put_vote(const struct panel *panel) {
+    static const char *const otherwise[STATUS_COUNT] = {
+        [STATUS_FOLLOWER] = "free to vote", [STATUS_ELECTED] = "tells the others",
+        [STATUS_LAPSED] = "lease over",     [STATUS_STANDING] = "no votes yet",
+        [STATUS_STALLED] = "does nothing",  [STATUS_DOWN] = "keeps its vote"
+    };
     const struct scene *scene = panel->scene;
     const struct timers *timers = &scene->view->header.elect.timers;
     const uint8_t voted = panel->state->voted;
     const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
     const int64_t promise_us = time_minus(panel->state->promise_us, scene->now_us);
-    switch (panel->status) {
-    case STATUS_LEADER:
+    if (panel->status == STATUS_LEADER) {
         put_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
-        break;
-    case STATUS_FOLLOWER:
-        if (promise_us <= 0) put_text(panel, STYLE_PLAIN, "free to vote");
-        else
-            put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
-                      STYLE_BAR, promise_us, timers->promise_us);
-        break;
-    case STATUS_ELECTED: {
+    } else if (panel->status == STATUS_FOLLOWER && promise_us > 0) {
+        put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
+                  STYLE_BAR, promise_us, timers->promise_us);
+    } else if (panel->status == STATUS_ELECTED && scene->need > 0) {
         const struct node_set signers = state_signers(scene->state, panel->node);
-        if (scene->need == 0) put_text(panel, STYLE_PLAIN, "tells the others");
-        else
-            put_pair(panel, figure_votes(scene->state, signers).at, STYLE_PLAIN,
-                     figure_dots(state_votes(scene->state, signers), scene->need).at);
-        break;
-    }
-    case STATUS_LAPSED: put_text(panel, STYLE_PLAIN, "lease over"); break;
-    case STATUS_STANDING: put_text(panel, STYLE_PLAIN, "no votes yet"); break;
-    case STATUS_STALLED: put_text(panel, STYLE_PLAIN, "does nothing"); break;
-    case STATUS_DOWN:
-        put_text(panel, STYLE_PLAIN, voted == NODE_NONE ? "" : "keeps its vote");
-        break;
-    case STATUS_COUNT: break;
+        put_pair(panel, figure_votes(scene->state, signers).at, STYLE_PLAIN,
+                 figure_dots(state_votes(scene->state, signers), scene->need).at);
+    } else if (panel->status != STATUS_DOWN || voted != NODE_NONE) {
+        put_text(panel, STYLE_PLAIN, otherwise[panel->status]);
     }
 }
 
@@ -139,26 +128,19 @@ static void put_vote(const struct panel *panel) {
 static void put_quote(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
-    const char *quote = "I know no leader.";
-    char named[32];
+    const bool votes =
+        scene->need > 0 && leader != NODE_NONE && scene->status[leader] == STATUS_ELECTED;
+    const char *quote =
+        text_temp(votes ? "I vote for %s." : "Node %s is the leader.", node_name(leader));
     if (!panel->runs) return;
-    if (leader == panel->node) {
-        quote = "I am the leader!";
-    } else if (leader != NODE_NONE) {
-        const bool votes =
-            scene->need > 0 && state_status(scene->state, leader, scene->now_us) == STATUS_ELECTED;
-        quote = text_format(named, sizeof named,
-                            votes ? "I vote for %s." : "Node %s is the leader.", node_name(leader));
-    } else if (panel->status == STATUS_ELECTED) {
+    if (leader == panel->node) quote = "I am the leader!";
+    else if (leader == NODE_NONE && panel->status == STATUS_ELECTED)
         quote = scene->need > 0 ? "I ask for your votes." : "Follow me.";
-    } else if (panel->status == STATUS_STANDING) {
-        quote = "May I lead?";
-    }
-    struct rect rect = panel->line;
-    rect.col--; /* the panel has margins already */
-    rect.cols += 2;
-    draw_lines(scene->cells, rect, 0, leader == panel->node ? STYLE_LEADER : STYLE_PLAIN,
-               text_temp("\"%s\"", quote));
+    else if (leader == NODE_NONE)
+        quote = panel->status == STATUS_STANDING ? "May I lead?" : "I know no leader.";
+    const struct rect line = panel->line; /* it has margins already */
+    draw_lines(scene->cells, (struct rect){ line.row, line.col - 1, line.rows, line.cols + 2 }, 0,
+               leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, text_temp("\"%s\"", quote));
 }
 
 /* The same for a program that gives no reason of its own, in one row. */
@@ -190,24 +172,21 @@ static const char *gist_of(const char *error) {
 /* What is wrong with a program, or else what it says. */
 static void put_report(const struct panel *panel) {
     const struct view_report *report = panel->report;
-    if (report->error[0] != '\0') {
-        const char *gist = gist_of(report->error);
-        put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
-    } else if (set_has(panel->scene->state->hung_disks, panel->node)) {
+    const bool down = panel->status == STATUS_DOWN;
+    const char *gist = gist_of(report->error);
+    if (report->error[0] != '\0') put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
+    else if (set_has(panel->scene->state->hung_disks, panel->node))
         put_text(panel, STYLE_WARN, "its disk hangs");
-    } else if (panel->status == STATUS_STALLED) {
-        put_text(panel, STYLE_PLAIN, "does nothing");
-    } else if (panel->status == STATUS_DOWN) {
-        if (report->stored[0] != '\0')
-            put_text(panel, STYLE_PLAIN, text_temp("keeps %s", report->stored));
-        else if (report->role[0] != '\0')
-            put_text(panel, STYLE_PLAIN, text_temp("was %s", report->role));
-    } else if (report->why[0] != '\0') {
-        put_text(panel, STYLE_PLAIN, report->why);
-    } else {
+    else if (panel->status == STATUS_STALLED) put_text(panel, STYLE_PLAIN, "does nothing");
+    else if (down && report->stored[0] != '\0')
+        put_text(panel, STYLE_PLAIN, text_temp("keeps %s", report->stored));
+    else if (down)
+        put_text(panel, STYLE_PLAIN,
+                 report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
+    else if (report->why[0] != '\0') put_text(panel, STYLE_PLAIN, report->why);
+    else
         put_text(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
                  quote_of_program(panel, (char[32]){ 0 }));
-    }
 }
 
 /* A program's last line on stderr, or else what it has stored. */
@@ -264,7 +243,7 @@ static void put_line(const struct panel *panel, int line) {
 static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
-    const enum style style = status_style(panel->status);
+    const enum style style = status_looks[panel->status].style;
     const bool selected = scene->d->selected == scene->in_first[panel->node];
     const char *role = status_word(panel->status);
     if (panel->status == STATUS_LAPSED) role = "no lease";
@@ -276,8 +255,8 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
     if (scene->view->header.programs.names[0] != '\0')
         header_add_name(&scene->view->header, panel->node, &name);
 
-    const char *const words[] = { node_name(panel->node), name.at, status_glyph(panel->status),
-                                  role };
+    const char *const words[] = { node_name(panel->node), name.at,
+                                  status_looks[panel->status].glyph, role };
     const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
     for (int i = 0, col = 2; i < 4; i++) {
@@ -299,7 +278,7 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
     const struct node_set members = members_of(self, side), voters = state_voters(self->state);
     const char *key = page_on_top(self->d) != &partition_page
                           ? ""
-                          : text_temp(" %u:", links_group(self->in_first[set_first(members)]) + 1u);
+                          : text_temp(" %u:", links_group[self->in_first[set_first(members)]] + 1u);
     return short_format(brief ? "%s %s %u/%u " : "%s %s · %u of %u ", key,
                         figure_letters(members).at, set_count(set_and(members, voters)),
                         set_count(voters));
@@ -356,8 +335,6 @@ void scene_draw_panel(const struct scene *self, uint8_t node) {
     cells_end(self->cells);
 }
 
-/* ---- a panel in one row ---- */
-
 void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     enum { HEAD = 16, TERM = 16, VOTE = 24, QUOTE = 25, GAP = 2 }; /* columns */
     struct panel panel = panel_of(self, node);
@@ -369,12 +346,9 @@ void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
         put_line(&panel, 0);
         panel.line.col += TERM + GAP;
     }
-    if (self->view->header.elect.clients && set_has(self->state->hung_disks, node))
-        panel.line.col +=
-            cells_text(self->cells, rect, 0, panel.line.col - rect.col, STYLE_WARN, "disk hangs ");
     panel.line.cols = end - panel.line.col;
     if (!self->programs && panel.line.cols > VOTE) panel.line.cols = VOTE;
-    if (self->view->header.elect.clients) scene_draw_writes_bar(self, node, panel.line);
+    if (self->view->header.elect.clients) system_draw_row(self, node, panel.line);
     else put_line(&panel, 1);
     panel.line.col += VOTE + GAP;
     panel.line.cols = end - panel.line.col;

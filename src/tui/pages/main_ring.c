@@ -130,7 +130,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (out->routine) out->style = STYLE_DIM;
     else if (out->dead) out->style = STYLE_BAD;
     else if (!self->programs) out->style = scene_token_style(flight);
-    else out->style = status_style(state_status(self->state, flight->from, self->now_us));
+    else out->style = status_looks[self->status[flight->from]].style;
     if (!out->dead) {
         /* A token may arrive although both ways round are cut; it is hidden between the cuts. */
         return self->programs || stop < end || out->at < route->first_cut ||
@@ -301,15 +301,14 @@ static bool comes_first(const struct scene *self, const struct moving *later,
 void scene_draw_messages(const struct scene *self) {
     static struct moving pool[MESSAGES_MAX + 1];
     struct moving *shown[MESSAGES_MAX + 1]; /* sorted; shown[count] is a spare */
-    const int ended = view_end_count(self->view);
+    const struct view *view = self->view;
     int count = 0;
     for (int i = 0; i <= MESSAGES_MAX; i++) shown[i] = &pool[i];
-    for (int i = 0; i < ended + self->state->flight_count; i++) {
-        const struct view_end *end = i < ended ? view_end_at(self->view, ended - 1 - i) : NULL;
+    for (int i = 0, ended = view->end_count; i < ended + self->state->flight_count; i++) {
+        const struct state_flight *flight =
+            i < ended ? &view->end[i].flight : &self->state->flight[i - ended];
         struct moving *message = shown[count];
-        if (end != NULL
-                ? !place_message(self, &end->flight, end->reason, message)
-                : !place_message(self, &self->state->flight[i - ended], DROP_COUNT, message))
+        if (!place_message(self, flight, i < ended ? view->end[i].reason : DROP_COUNT, message))
             continue;
         int at = count;
         for (; at > 0 && comes_first(self, message, shown[at - 1]); at--) shown[at] = shown[at - 1];

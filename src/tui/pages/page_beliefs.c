@@ -9,10 +9,7 @@ enum {
     LINK_COLS_MAX = 6,
 };
 
-/* The cursor is on the link from the selected node to this one. */
-static uint8_t cursor_to;
-
-/* ---- the table ------------------------------------------------------------------------------- */
+uint8_t beliefs_cursor;
 
 /* Right of the links. */
 enum field { LEADER, HEARD, PROMISE, LEASE, VOTE, FIELDS };
@@ -53,26 +50,15 @@ static enum style add_leader(const struct dashboard *d, uint8_t node, struct tex
     const struct state_node *n = &d->view->state->node[node];
     const uint8_t leader = state_acknowledged(d->view->state, node, d->now_us);
     const bool programs = d->view->header.elect.programs;
-    const char *name = "–";
-    uint32_t term = TERM_NONE;
-    enum style style = STYLE_DIM;
-    if (leader == node) {
-        name = "me";
-        term = n->lease_term;
-        style = STYLE_LEADER;
-    } else if (!programs && n->live && n->role == ROLE_LEADER) {
-        name = "(me)";
-        term = n->term;
-        style = STYLE_WARN;
-    } else if (leader != NODE_NONE) {
-        name = node_name(leader);
-        term = n->follows_term;
-        style = STYLE_PLAIN;
-    }
-    if (programs) term = n->term;
-    text_add(out, name);
+    const bool lapsed = !programs && n->live && n->role == ROLE_LEADER && leader != node;
+    uint32_t term = leader == NODE_NONE ? TERM_NONE : n->follows_term;
+    if (leader == node) term = n->lease_term;
+    if (programs || lapsed) term = n->term;
+    if (leader == node || lapsed) text_add(out, lapsed ? "(me)" : "me");
+    else text_add(out, leader == NODE_NONE ? "–" : node_name(leader));
     if (term != TERM_NONE) text_addf(out, " t%s", short_term(term).at);
-    return style;
+    if (leader == node || lapsed) return lapsed ? STYLE_WARN : STYLE_LEADER;
+    return leader == NODE_NONE ? STYLE_DIM : STYLE_PLAIN;
 }
 
 /* Returns its style.  A field that stays empty is drawn as a dash. */
@@ -126,17 +112,17 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
                      struct cells *cells) {
     const struct rect rect = { t->rect.row + 1 + node, t->rect.col, 1, t->rect.cols };
     const enum node_status status = state_status(d->view->state, node, d->now_us);
+    const struct status_look look = status_looks[status];
     const bool here = node == d->selected;
     if (here) cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
-    cells_text(cells, rect, 0, 3, status_style(status), status_glyph(status));
-    if (t->has_words)
-        cells_text(cells, rect, 0, NAME_COLS, status_style(status), status_word(status));
+    cells_text(cells, rect, 0, 3, look.style, look.glyph);
+    if (t->has_words) cells_text(cells, rect, 0, NAME_COLS, look.style, status_word(status));
     for (uint8_t to = 0; to < d->view->nodes; to++) {
         const int col = t->link_col + to * t->link_cols;
-        if (to == node) cells_text(cells, rect, 0, col, status_style(status), status_glyph(status));
+        if (to == node) cells_text(cells, rect, 0, col, look.style, look.glyph);
         else draw_link(d, node, to, (struct rect){ rect.row, rect.col + col, 1, 2 }, cells);
-        if (here && to == cursor_to) cells_mark(cells, rect, 0, col, 2, true);
+        if (here && to == beliefs_cursor) cells_mark(cells, rect, 0, col, 2, true);
     }
     for (int field = 0; field < FIELDS; field++) {
         struct text text = text_local(32);
@@ -168,12 +154,12 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     if (airy && row < rect.rows - 2) row++;
 
     /* what is under the cursor, and the legend */
-    if (from != cursor_to) {
-        beliefs_link(state, from, cursor_to, &link);
+    if (from != beliefs_cursor) {
+        beliefs_link(state, from, beliefs_cursor, &link);
         if (!d->playhead.past && why_not_act(d) == NULL)
             text_addf(&link, "; Enter %s %s > %s",
-                      state_reaches(state, from, cursor_to) ? "cuts" : "restores", node_name(from),
-                      node_name(cursor_to));
+                      state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
+                      node_name(from), node_name(beliefs_cursor));
     } else if (row + 1 + nodes > rect.rows) { /* else the list below has this sentence */
         why_node(d->view, from, d->now_us, &why);
         text_add(&link, why.line[0].text);
@@ -188,9 +174,9 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     if (row + nodes < rect.rows) row++;
     const bool listed = row + nodes <= rect.rows;
     for (uint8_t i = 0; listed && i < nodes; i++, row++) {
-        const enum node_status status = state_status(state, i, d->now_us);
+        const struct status_look look = status_looks[state_status(state, i, d->now_us)];
         why_node(d->view, i, d->now_us, &why);
-        cells_text(cells, rect, row, 1, status_style(status), status_glyph(status));
+        cells_text(cells, rect, row, 1, look.style, look.glyph);
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,
                       why.line[0].text);
     }
@@ -215,7 +201,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
     for (uint8_t i = 0; i < d->view->nodes; i++) {
         cells_text(cells, rect, 0, t.link_col + i * t.link_cols,
-                   i == cursor_to ? STYLE_KEY : STYLE_TITLE, node_name(i));
+                   i == beliefs_cursor ? STYLE_KEY : STYLE_TITLE, node_name(i));
         draw_row(d, &t, i, cells);
     }
     rect.row += table_rows;
@@ -223,19 +209,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     draw_explanation(d, rect, cells);
 }
 
-/* ---- keys ------------------------------------------------------------------------------------ */
-
-uint8_t beliefs_cursor(void) {
-    return cursor_to;
-}
-
 static void move(struct dashboard *d, int code) {
-    key_to_node(d, code, code == CODE_UP || code == CODE_DOWN ? &d->selected : &cursor_to);
+    key_to_node(d, code, code == CODE_UP || code == CODE_DOWN ? &d->selected : &beliefs_cursor);
 }
 
 static void toggle_link(struct dashboard *d, int code) {
     (void)code;
-    if (d->selected != cursor_to) links_toggle(d, d->selected, cursor_to);
+    if (d->selected != beliefs_cursor) links_toggle(d, d->selected, beliefs_cursor);
     else answer_refuse(d, "a node always reaches itself: choose a link with the arrows");
 }
 
@@ -253,6 +233,6 @@ const struct page beliefs_page = {
     .key = { "b", key_page, "beliefs", "who believes what, and who reaches whom", .rank = 3 },
     .keys = keys,
     .draw = draw,
-    .state = &cursor_to,
-    .state_bytes = sizeof cursor_to,
+    .state = &beliefs_cursor,
+    .state_bytes = sizeof beliefs_cursor,
 };

@@ -2,7 +2,7 @@
  * The page below previews what they would do; see links_commands(). */
 #include "tui/pages/pages.h"
 
-static uint8_t group[NODES_MAX];
+uint8_t links_group[NODES_MAX];
 
 static struct {
     uint8_t other; /* the link's other end; the first is the selected node */
@@ -41,17 +41,14 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
     for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
         struct node_set *members = &out[0].group[out[0].group_count++];
         for (uint8_t node = 0; node < d->view->nodes; node++) {
-            if (group[node] == group[set_first(left)]) *members = set_with(*members, node);
+            if (links_group[node] == links_group[set_first(left)])
+                *members = set_with(*members, node);
         }
         left = set_minus(left, *members);
     }
     if (out[0].group_count > 1) return 1;
     out[0] = command_of(COMMAND_HEAL);
     return cuts_any(&state->cuts) ? 1 : 0;
-}
-
-uint8_t links_group(uint8_t node) {
-    return group[node];
 }
 
 static void apply(struct dashboard *d, int code) {
@@ -119,14 +116,14 @@ static bool open_partition(struct dashboard *d) {
         side[1] = set_minus(set_all(elect->nodes), side[0]);
     }
     for (uint8_t node = 0; node < elect->nodes; node++) {
-        for (group[node] = 0; !set_has(side[group[node]], node);) group[node]++;
+        for (links_group[node] = 0; !set_has(side[links_group[node]], node);) links_group[node]++;
     }
     return true;
 }
 
 static void to_group(struct dashboard *d, int code) {
     uint8_t number = 0;
-    if (key_to_node(d, code, &number)) group[d->selected] = number;
+    if (key_to_node(d, code, &number)) links_group[d->selected] = number;
     else answer_refuse(d, "there cannot be more groups than nodes");
 }
 
@@ -135,9 +132,9 @@ static void to_next_group(struct dashboard *d, int code) {
     uint8_t last = 1;
     if (code != ' ' && !key_to_node(d, code, &d->selected)) return;
     for (uint8_t node = 0; node < d->view->nodes; node++) {
-        if (group[node] > last) last = group[node];
+        if (links_group[node] > last) last = links_group[node];
     }
-    group[d->selected] = (uint8_t)((group[d->selected] + 1) % (last + 1));
+    links_group[d->selected] = (uint8_t)((links_group[d->selected] + 1) % (last + 1));
 }
 
 static const struct key partition_keys[] = {
@@ -163,8 +160,7 @@ const struct page partition_page = {
 
 static bool open_cut(struct dashboard *d) {
     cut.direction = BOTH_WAYS;
-    cut.other =
-        d->page == &beliefs_page ? beliefs_cursor() : d->view->header.elect.next[d->selected];
+    cut.other = d->page == &beliefs_page ? beliefs_cursor : d->view->header.elect.next[d->selected];
     if (cut.other == d->selected) cut.other = (uint8_t)((d->selected + 1) % d->view->nodes);
     return true;
 }

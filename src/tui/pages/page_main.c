@@ -1,10 +1,8 @@
 /* The main page: the ring, and in its middle a headline and the story of the last incident. */
 #include "tui/logs/logs_pages.h"
-#include "tui/pages/scene.h"
+#include "tui/systems/system_parts.h"
 
 struct story_cursor story_cursor;
-
-/* ---- figures ---- */
 
 struct short_text figure_time(int64_t us) {
     if (us >= US_PER_S) return words_duration(us);
@@ -19,10 +17,8 @@ struct short_text figure_letters(struct node_set set) {
 }
 
 struct short_text figure_dots(int votes, int need) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    for (int i = 0; i < need; i++) text_add(&text, i < votes ? "●" : "○");
-    return out;
+    votes = clamp(votes, 0, need);
+    return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
 }
 
 struct short_text figure_votes(const struct state *state, struct node_set voters) {
@@ -32,17 +28,6 @@ struct short_text figure_votes(const struct state *state, struct node_set voters
 
 /* ---- the headline ---- */
 
-struct headline {
-    int count;
-    char line[HEADLINE_LINES][64];
-};
-
-/* Lines that there is no room for are dropped. */
-static void add_line(struct headline *self, const char *line) {
-    if (self->count < HEADLINE_LINES)
-        text_copy(self->line[self->count++], sizeof self->line[0], line);
-}
-
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
     const bool programs = state->elect.programs;
     const struct node_set leaders =
@@ -51,140 +36,104 @@ struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *l
     return leaders;
 }
 
-/* Of the built-in election's candidates that can win, the one with most votes. */
-static uint8_t best_candidate(const struct scene *self) {
-    uint8_t best = NODE_NONE;
-    int most = -1;
+/* Programs: all who want to lead.  Returns the style; STYLE_WARN if there is none. */
+static enum style say_candidates(const struct scene *self, struct text *out) {
+    struct node_set all = SET_EMPTY;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
-        const enum node_status status = state_status(self->state, node, self->now_us);
-        if (status != STATUS_ELECTED && status != STATUS_STANDING) continue;
-        const int votes = status == STATUS_ELECTED
-                              ? state_votes(self->state, state_signers(self->state, node))
-                              : 0;
-        if (votes <= most || !state_reaches_quorum(self->state, node)) continue;
-        best = node;
-        most = votes;
+        if (self->status[node] == STATUS_ELECTED) all = set_with(all, node);
     }
-    return best;
-}
-
-/* Adds who wants to lead, and returns its style; STYLE_WARN if nobody does. */
-static enum style add_candidates(const struct scene *self, struct headline *out) {
-    const struct state *state = self->state;
-    if (self->programs) {
-        struct node_set all = SET_EMPTY;
-        for (uint8_t node = 0; node < self->view->nodes; node++) {
-            if (state_status(state, node, self->now_us) == STATUS_ELECTED)
-                all = set_with(all, node);
-        }
-        if (set_is_empty(all)) return STYLE_WARN;
-        const bool one = set_count(all) == 1;
-        const uint32_t term = state->node[set_first(all)].term;
-        add_line(out, text_temp(one ? "◆ %s is a candidate" : "◆ %s are candidates",
-                                figure_letters(all).at));
-        if (one && term != TERM_NONE) add_line(out, text_temp("in term %s", words_term(term).at));
-        return STYLE_ELECTED;
-    }
-    const uint8_t node = best_candidate(self);
-    if (node == NODE_NONE || !state_is_quorum(state, state_connected(state))) return STYLE_WARN;
-    if (state_status(state, node, self->now_us) == STATUS_STANDING) {
-        add_line(out, text_temp("◇ %s stands for election", node_name(node)));
-        add_line(out, "no votes yet");
-        return STYLE_STANDING;
-    }
-    const struct short_text votes = figure_votes(state, state_signers(state, node));
-    add_line(out, text_temp(self->need > 0 ? "◆ %s asks for votes" : "◆ %s tells the others",
-                            node_name(node)));
-    add_line(out, self->need > 0 ? text_temp("%s, %u needed", votes.at, self->need) : "");
+    if (set_is_empty(all)) return STYLE_WARN;
+    const bool one = set_count(all) == 1;
+    const uint32_t term = self->state->node[set_first(all)].term;
+    text_addf(out, "◆ %s %s\n", figure_letters(all).at, one ? "is a candidate" : "are candidates");
+    if (one && term != TERM_NONE) text_addf(out, "in term %s\n", words_term(term).at);
     return STYLE_ELECTED;
 }
 
-/* Why the built-in election has no candidate. */
-static void add_obstacle(const struct scene *self, struct headline *out) {
-    const struct node_set side = state_connected(self->state);
-    if (!state_is_quorum(self->state, side)) {
-        add_line(out, text_temp("no side has %u vote%s", self->need, plural(self->need)));
-        return;
+/* The same for the built-in election: of those that can win, the one with most votes. */
+static enum style say_best_candidate(const struct scene *self, struct text *out) {
+    const struct state *state = self->state;
+    uint8_t best = NODE_NONE;
+    int most = -1;
+    for (uint8_t node = 0; node < self->view->nodes; node++) {
+        const bool asks = self->status[node] == STATUS_ELECTED;
+        const int votes = asks ? state_votes(state, state_signers(state, node)) : 0;
+        if (!asks && self->status[node] != STATUS_STANDING) continue;
+        if (votes <= most || !state_reaches_quorum(state, node)) continue;
+        best = node;
+        most = votes;
     }
+    if (best == NODE_NONE || !state_is_quorum(state, state_connected(state))) return STYLE_WARN;
+    if (self->status[best] == STATUS_STANDING)
+        text_addf(out, "◇ %s stands for election\nno votes yet\n", node_name(best));
+    else if (self->need == 0) text_addf(out, "◆ %s tells the others\n\n", node_name(best));
+    else
+        text_addf(out, "◆ %s asks for votes\n%s, %u needed\n", node_name(best),
+                  figure_votes(state, state_signers(state, best)).at, self->need);
+    return status_looks[self->status[best]].style;
+}
+
+/* Why the built-in election has no candidate. */
+static void say_obstacle(const struct scene *self, struct text *out) {
+    const struct node_set side = state_connected(self->state);
     const struct state_node *first = NULL; /* whose promise ends first */
     for (uint8_t i = 0; i < self->view->nodes; i++) {
         const struct state_node *node = &self->state->node[i];
         if (set_has(side, i) && (first == NULL || node->promise_us < first->promise_us))
             first = node;
     }
-    if (first == NULL || first->promise_us <= self->now_us) {
-        add_line(out, "somebody will stand soon");
-        return;
+    if (!state_is_quorum(self->state, side)) {
+        text_addf(out, "no side has %u vote%s\n", self->need, plural(self->need));
+    } else if (first == NULL || first->promise_us <= self->now_us) {
+        text_add(out, "somebody will stand soon\n");
+    } else {
+        if (first->voted == NODE_NONE) text_add(out, "nobody may vote yet\n");
+        else text_addf(out, "votes are promised to %s\n", node_name(first->voted));
+        text_addf(out, "for another %s\n", figure_time(first->promise_us - self->now_us).at);
     }
-    if (first->voted == NODE_NONE) add_line(out, "nobody may vote yet");
-    else add_line(out, text_temp("votes are promised to %s", node_name(first->voted)));
-    add_line(out, text_temp("for another %s", figure_time(first->promise_us - self->now_us).at));
 }
 
-static enum style add_leaders(const struct scene *self, struct headline *out) {
+enum style scene_say_leaders(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     bool lingers;
     const struct node_set leaders = leaders_shown(state, self->now_us, &lingers);
     struct short_text since = figure_time(self->now_us - self->availability.since_us);
     if (set_is_empty(leaders)) {
-        const enum style style = add_candidates(self, out);
-        add_line(out, text_temp("no leader for %s", since.at));
-        if (set_is_empty(state_live(state))) add_line(out, "all nodes are down");
-        else if (style == STYLE_WARN && !self->programs) add_obstacle(self, out);
+        const enum style style = (self->programs ? say_candidates : say_best_candidate)(self, out);
+        text_addf(out, "no leader for %s\n", since.at);
+        if (set_is_empty(state_live(state))) text_add(out, "all nodes are down\n");
+        else if (style == STYLE_WARN && !self->programs) say_obstacle(self, out);
         return style;
     }
     const uint8_t leader = set_first(leaders);
     const struct state_node *node = &state->node[leader];
-    enum style style = STYLE_LEADER;
     if (lingers) {
-        struct text terms = text_local(64);
+        text_addf(out, "★ %s lead", words_names(leaders).at);
         for (uint8_t i = 0; i < self->view->nodes; i++) {
-            if (!set_has(leaders, i)) continue;
-            text_addf(&terms, "%s%s in term %s", i == leader ? "" : ", ", node_name(i),
-                      words_term(state->node[i].term).at);
+            if (set_has(leaders, i))
+                text_addf(out, i == leader ? "\n%s in term %s" : ", %s in term %s", node_name(i),
+                          words_term(state->node[i].term).at);
         }
-        add_line(out, text_temp("★ %s lead", words_names(leaders).at));
-        add_line(out, terms.at);
-        style = STYLE_WARN;
-    } else if (set_count(leaders) > 1) {
-        add_line(out, "SPLIT BRAIN");
-        add_line(out, text_temp(set_count(leaders) == 2 ? "%s both lead" : "%s all lead",
-                                words_names(leaders).at));
-        style = STYLE_BAD;
-    } else if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
-        add_line(out, text_temp("★ %s leads for %s more", node_name(leader),
-                                figure_time(node->lease_us - self->now_us).at));
-        add_line(out, text_temp("it reaches %s",
-                                figure_votes(state, state_component(state, leader)).at));
-        add_line(out, text_temp("and needs %u", self->need));
-        return STYLE_WARN;
-    } else {
-        const uint32_t term = self->programs ? node->term : node->lease_term;
-        add_line(out, text_temp("★ %s leads", node_name(leader)));
-        if (!self->programs || term != TERM_NONE)
-            add_line(out, text_temp("term %s", words_term(term).at));
-        if (self->programs) since = figure_time(self->now_us - node->changed_us);
-    }
-    add_line(out, text_temp("for %s", since.at));
-    return style;
-}
-
-/* Returns the style of the first line.  In a real system, writes matter more than who leads. */
-static enum style headline_of(const struct scene *self, struct headline *out) {
-    const struct writes *writes = &self->state->writes;
-    const bool system = self->view->header.elect.system;
-    const int64_t stopped_us = system ? writes_stopped_us(writes, self->now_us) : 0;
-    *out = (struct headline){ 0 };
-    if (system && !writes_ready(writes)) {
-        add_line(out, "starting");
-        add_line(out, text_temp("for %s", figure_time(self->now_us).at));
+        text_addf(out, "\nfor %s\n", since.at);
         return STYLE_WARN;
     }
-    if (stopped_us == 0 || set_count(self->availability.leaders) > 1) return add_leaders(self, out);
-    add_line(out, "NO WRITE CONFIRMED");
-    add_line(out, text_temp("for %ld s", (long)(stopped_us / US_PER_S)));
-    add_leaders(self, out);
-    return STYLE_BAD;
+    if (set_count(leaders) > 1) {
+        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).at,
+                  set_count(leaders) == 2 ? "both" : "all", since.at);
+        return STYLE_BAD;
+    }
+    if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
+        text_addf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n", node_name(leader),
+                  figure_time(node->lease_us - self->now_us).at,
+                  figure_votes(state, state_component(state, leader)).at, self->need);
+        return STYLE_WARN;
+    }
+    const uint32_t term = self->programs ? node->term : node->lease_term;
+    if (self->programs) since = figure_time(self->now_us - node->changed_us);
+    text_addf(out, "★ %s leads\n", node_name(leader));
+    if (!self->programs || term != TERM_NONE) text_addf(out, "term %s\n", words_term(term).at);
+    text_addf(out, "for %s\n", since.at);
+    return STYLE_LEADER;
 }
 
 /* ---- the story ---- */
@@ -215,27 +164,25 @@ int story_step_in_row(const struct story *story, int picked, int rows, int row) 
 }
 
 static enum style step_style(const struct story_step *step) {
-    switch ((int)step->kind) {
-    case STORY_CUT: return STYLE_CUT;
-    case STORY_KILL:
-    case STORY_LAPSE:
-    case STORY_STEP_DOWN:
-    case STORY_REFUSED: return STYLE_WARN;
-    case STORY_STALL: return STYLE_STALLED;
-    case STORY_STAND: return STYLE_TOKEN_ELECTION;
-    case STORY_ASK: return step->need == 0 ? STYLE_ELECTED : STYLE_TOKEN_LEADER;
-    case STORY_LEAD:
-    case STORY_STILL_LEAD: return STYLE_LEADER;
-    case STORY_HEARTBEAT:
-    case STORY_STUCK:
-    case STORY_GIVE_UP:
-    case STORY_TWO_LEADERS:
-    case STORY_LOST:
-    case STORY_ENDED:
-    case STORY_ERROR:
-    case STORY_VIOLATION: return STYLE_BAD;
-    default: return STYLE_FOLLOWER;
-    }
+    static const enum style styles[STORY_COUNT] = { [STORY_KILL] = STYLE_WARN,
+                                                    [STORY_LAPSE] = STYLE_WARN,
+                                                    [STORY_STEP_DOWN] = STYLE_WARN,
+                                                    [STORY_REFUSED] = STYLE_WARN,
+                                                    [STORY_HEARTBEAT] = STYLE_BAD,
+                                                    [STORY_STUCK] = STYLE_BAD,
+                                                    [STORY_GIVE_UP] = STYLE_BAD,
+                                                    [STORY_TWO_LEADERS] = STYLE_BAD,
+                                                    [STORY_LOST] = STYLE_BAD,
+                                                    [STORY_ENDED] = STYLE_BAD,
+                                                    [STORY_ERROR] = STYLE_BAD,
+                                                    [STORY_VIOLATION] = STYLE_BAD,
+                                                    [STORY_LEAD] = STYLE_LEADER,
+                                                    [STORY_STILL_LEAD] = STYLE_LEADER,
+                                                    [STORY_CUT] = STYLE_CUT,
+                                                    [STORY_STALL] = STYLE_STALLED,
+                                                    [STORY_STAND] = STYLE_TOKEN_ELECTION };
+    if (step->kind == STORY_ASK) return step->need == 0 ? STYLE_ELECTED : STYLE_TOKEN_LEADER;
+    return styles[step->kind] != STYLE_PLAIN ? styles[step->kind] : STYLE_FOLLOWER;
 }
 
 static void draw_story(const struct scene *self, struct rect rect) {
@@ -298,6 +245,8 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->programs = view->header.elect.programs;
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
+    for (uint8_t i = 0; i < view->nodes; i++)
+        out->status[i] = state_status(view->state, i, out->now_us);
 
     const int bars = view->header.elect.clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
     stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
@@ -319,11 +268,11 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
 }
 
 /* Without room for the stage: the headline in one row, a row for each node, then the story. */
-static void draw_list(const struct scene *self, const struct headline *headline, enum style style) {
+static void draw_list(const struct scene *self, char *headline, enum style style) {
     const struct rect rect = self->rect;
     const int spare = rect.rows - self->view->nodes;
-    for (int i = 0, col = 1; spare > 0 && i < headline->count; i++) {
-        const char *line = headline->line[i];
+    for (int i = 0, col = 1; spare > 0 && i < HEADLINE_LINES; i++) {
+        const char *line = strsep(&headline, "\n");
         if (line[0] == '\0' || (i > 0 && col + 3 + text_columns(line) > rect.cols)) break;
         if (i > 0) col += cells_text(self->cells, rect, 0, col, STYLE_DIM, " · ");
         col += cells_text(self->cells, rect, 0, col, i == 0 ? style : STYLE_PLAIN, line);
@@ -339,17 +288,19 @@ static void draw_list(const struct scene *self, const struct headline *headline,
 static void draw_scene(const struct scene *self, struct rect rect) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
-    struct headline headline;
-    const enum style style = headline_of(self, &headline);
+    struct text headline = text_local(400);
+    const bool system = self->view->header.elect.system;
+    const enum style style = (system ? system_say_headline : scene_say_leaders)(self, &headline);
     if (!stage->fits) {
-        draw_list(self, &headline, style);
+        draw_list(self, headline.at, style);
         return;
     }
     scene_draw_links(self);
-    for (int i = 0; i < headline.count; i++) {
-        const int cols = stage->headline.cols, left = (cols - text_columns(headline.line[i])) / 2;
-        draw_text_cut(self->cells, scene_rect(self, stage->headline), i, left > 0 ? left : 0, cols,
-                      i == 0 ? style : STYLE_PLAIN, headline.line[i]);
+    for (int i = 0; i < HEADLINE_LINES && headline.at != NULL; i++) {
+        const char *line = strsep(&headline.at, "\n");
+        const struct rect place =
+            draw_narrowed(scene_rect(self, stage->headline), text_columns(line));
+        draw_text_cut(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN, line);
     }
     const struct rect story = scene_rect(self, stage->story);
     if (!draw_first_steps(self, story)) draw_story(self, story);
@@ -358,7 +309,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     for (uint8_t node = 0; node < self->view->nodes; node++) scene_draw_panel(self, node);
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
-    scene_draw_writes(self, rect);
+    system_draw_writes(self, rect);
     if (!IN_BROWSER || !display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
 }
 
@@ -387,14 +338,9 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
 
 /* What a world's clients were told, and for how long nobody could act or two did harm. */
 static void draw_costs(const struct scene *self, struct rect rect) {
-    const struct writes *writes = &self->state->writes;
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
-    if (self->view->header.elect.clients) {
-        draw_text_cut(self->cells, rect, 0, 0, rect.cols,
-                      writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
-                      figure_writes(writes->confirmed, writes->gone));
-        if (rect.rows == 1) return;
-    }
+    if (self->view->header.elect.clients) system_draw_costs(self, rect);
+    if (self->view->header.elect.clients && rect.rows == 1) return;
     for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
     const struct short_text outage = figure_time(self->availability.unable_us);
@@ -433,10 +379,9 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         draw_scene(&scene, ring);
         draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
     }
-    if (stacked) { /* lessons speak of left and right */
+    if (stacked) /* lessons speak of left and right */
         draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "",
                    "↑ left world, ↓ right world");
-    }
     for (int row = 0; !stacked && row < rows; row++)
         cells_put(cells, (struct rect){ top, 0, rows, cols }, row, (cols - 1) / 2, U'│',
                   STYLE_FRAME);

@@ -1,7 +1,7 @@
 /* The end of what the selected node's program has written to stderr. */
 #include <stdio.h>
 
-#include "tui/pages/scene.h"
+#include "tui/systems/system_parts.h"
 
 enum {
     TAIL_BYTES = 32768,

@@ -2,8 +2,8 @@
  * The first lane is repeated on the right, so that tokens go left to right all round the ring. */
 #include <inttypes.h>
 
-#include "tui/pages/pages.h"
 #include "tui/pages/diagram.h"
+#include "tui/systems/system_parts.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */
@@ -67,18 +67,10 @@ static int64_t last_row_us(const struct canvas *c) {
     const bool is_snapshot = !d->live && !d->playhead.past;
     int64_t us = d->now_us;
     if (state.newest || is_snapshot || story->count == 0) return us;
-    if (ring->elect.system && leader != NODE_NONE) { /* of two leaders, the newer one */
-        us = 0;
-        for (uint8_t i = 0; i < ring->elect.nodes; i++) {
-            if (state_leads(ring, i, d->now_us)) us = time_max(us, ring->node[i].changed_us);
-        }
-        us += c->rect.rows / 4 * c->row_us;
-    } else if (story->over && leader != NODE_NONE) {
-        us = ring->node[leader].changed_us + c->row_us;
-    } else if (leader == NODE_NONE && !ring->elect.system &&
-               !view_any_travels(d->view, d->now_us)) {
+    if (ring->elect.system) us = system_election_us(d, c->rect.rows, c->row_us);
+    else if (story->over && leader != NODE_NONE) us = ring->node[leader].changed_us + c->row_us;
+    else if (leader == NODE_NONE && !view_any_travels(d->view, d->now_us))
         us = story->step[story->count - 1].last_us + c->rect.rows / 2 * c->row_us;
-    }
     return time_min(us, d->now_us);
 }
 
@@ -156,11 +148,6 @@ static void draw_times(const struct canvas *c) {
 }
 
 static void draw_lane(const struct canvas *c, int lane) {
-    static const uint32_t runes[STATUS_COUNT] = {
-        [STATUS_DOWN] = U'·',     [STATUS_STALLED] = U'‖', [STATUS_LEADER] = U'█',
-        [STATUS_LAPSED] = U'░',   [STATUS_ELECTED] = U'┃', [STATUS_STANDING] = U'│',
-        [STATUS_FOLLOWER] = U'│',
-    };
     const struct dashboard *d = c->d;
     const uint8_t node = d->view->header.ring[lane % d->view->nodes];
     const enum node_status status = state_status(d->view->state, node, d->now_us);
@@ -170,15 +157,15 @@ static void draw_lane(const struct canvas *c, int lane) {
         cells_text(c->cells, c->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
+        const char *word = c->spacing >= 11 ? status_word(status) : "";
         if (selected) cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
         cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE, node_name(node));
-        cells_text(
-            c->cells, c->head, 0, col + 1, status_style(status),
-            text_temp("%s%s", status_glyph(status), c->spacing >= 11 ? status_word(status) : ""));
+        cells_text(c->cells, c->head, 0, col + 1, status_looks[status].style,
+                   text_temp("%s%s", status_looks[status].glyph, word));
     }
     for (int row = 0; row < c->rect.rows && row <= row_at(c, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
-        put(c, row, col, runes[cell->status], status_style(cell->status));
+        put(c, row, col, status_looks[cell->status].lane, status_looks[cell->status].style);
         if (cell->promised) put(c, row, col + 1, U'┊', STYLE_BAR);
     }
 }
@@ -358,47 +345,15 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
 
 /* ---- marks ----------------------------------------------------------------------------------- */
 
-struct sign {
-    uint32_t rune;
-    enum style style;
-    int weight; /* 1..WEIGHT_MAX, the heaviest on top; 0: not drawn */
-    const char *word;
-};
-enum { WEIGHT_MAX = 9 };
-
-static struct sign sign_of(const struct diagram_mark *mark) {
-    static const struct sign of_kind[EVENT_COUNT] = {
-        [EVENT_STOP] = { U'✖', STYLE_BAD, 9, "killed" },
-        [EVENT_START] = { U'●', STYLE_GOOD, 9, "starts" },
-        [EVENT_LOST] = { U'✗', STYLE_BAD, 9, "writes gone" },
-        [EVENT_ERROR] = { U'✗', STYLE_BAD, 9, "error" },
-        [EVENT_STALL] = { U'‖', STYLE_STALLED, 8, "stalls" },
-        [EVENT_HANG] = { U'‖', STYLE_STALLED, 8, "disk" },
-        [EVENT_WAKE] = { U'●', STYLE_GOOD, 8, "wakes" },
-        [EVENT_LEASE] = { U'★', STYLE_LEADER, 7, NULL },
-        [EVENT_ROLE] = { U'●', STYLE_FOLLOWER, 5, NULL },
-        [EVENT_STAND] = { U'▲', STYLE_STANDING, 4, NULL },
-        [EVENT_SIGN] = { U'✓', STYLE_GOOD, 3, NULL },
-        [EVENT_RELEASE] = { U'○', STYLE_FOLLOWER, 3, "free" },
-        [EVENT_SKIP] = { U'»', STYLE_WARN, 2, NULL },
-    };
-    struct sign sign = of_kind[mark->kind];
-    if (mark->kind == EVENT_LEASE && mark->renews) sign.weight = 1;
-    if (mark->kind == EVENT_ROLE && mark->role == ROLE_LEADER) sign = of_kind[EVENT_LEASE];
-    if (mark->kind == EVENT_ROLE && mark->role == ROLE_ELECTED)
-        sign = (struct sign){ U'◆', STYLE_ELECTED, 6, NULL };
-    return sign;
-}
-
 /* Across all lanes: what was done to the ring, or what broke. */
 static void draw_across(const struct canvas *c, const struct diagram_mark *mark) {
     const int row = row_at(c, mark->t_us), end = lane_col(c, c->d->view->nodes);
-    const bool bad = mark->kind != EVENT_COMMAND;
+    const struct event event = event_at(c->d, mark->number);
+    const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
-    const struct event event = event_at(c->d, mark->number);
-    if (mark->kind == EVENT_COMMAND) command_print(&event.command, &text);
-    else if (mark->kind != EVENT_VIOLATION) text_addf(&text, "not met: %s", event.text);
+    if (!bad) command_print(&event.command, &text);
+    else if (event.kind != EVENT_VIOLATION) text_addf(&text, "not met: %s", event.text);
     else
         text_addf(&text, "%s: %s %s", property_info[event.property].breach,
                   property_name((enum property)event.property),
@@ -413,7 +368,7 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
 
 /* First the words beside the lanes, over them the lines across, then the signs by weight. */
 static void draw_marks(const struct canvas *c) {
-    for (int pass = -1; pass <= WEIGHT_MAX; pass++) {
+    for (int pass = -1; pass <= DIAGRAM_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
             const struct diagram_mark *mark = &diagram.mark[i];
             cells_begin(c->cells, CLICK_EVENT, (uint32_t)mark->number);
@@ -421,7 +376,7 @@ static void draw_marks(const struct canvas *c) {
                 if (pass == 0) draw_across(c, mark);
                 continue;
             }
-            const struct sign sign = sign_of(mark);
+            const struct diagram_sign sign = mark->sign;
             const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
             if (pass < 0 && sign.word != NULL && text_columns(sign.word) <= c->spacing - 2)
                 cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style, sign.word);
@@ -434,24 +389,19 @@ static void draw_marks(const struct canvas *c) {
 
 /* ---- the detail: a legend, or words about the picked event ----------------------------------- */
 
-static void write_paragraph(struct pen *w, enum style style, const char *text) {
-    const struct rect with_margins = { w->rect.row, w->rect.col - 1, w->rect.rows,
-                                       w->rect.cols + 2 };
-    pen_break(w);
-    w->row = draw_lines(w->cells, with_margins, w->row, style, text);
-}
-
-static void write_legend(const struct dashboard *d, struct pen *w) {
-    const bool routine = state.acks && d->view->header.elect.system;
-    const char *at = help_section(d, routine ? "space-time with routine packets" : "space-time");
+static void draw_legend(const struct canvas *c) {
+    const bool routine = state.acks && c->d->view->header.elect.system;
+    const char *at = help_section(c->d, routine ? "space-time with routine packets" : "space-time");
+    struct pen pen = { c->cells, draw_narrowed(c->detail, c->detail.cols - 2), 0, 0 };
     for (struct help_line line; help_next_line(&at, &line);)
-        pen_write(w, line.style, line.label, 2);
-    write_paragraph(w, STYLE_DIM,
-                    "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
+        pen_write(&pen, line.style, line.label, 2);
+    draw_lines(c->cells, c->detail, pen.row + 1, STYLE_DIM,
+               "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
 
 /* "heartbeat of A, term 1, A > B, votes of A B", "sent 1.234 s, arrived 1.274 s, after 40ms" */
-static void write_message(struct pen *w, const struct event *event, const struct arrow *arrow) {
+static void draw_message(const struct canvas *c, const struct event *event,
+                         const struct arrow *arrow) {
     const struct state_flight *m = &arrow->sent;
     const bool lost = arrow->fate == FATE_LOST, sent = event->kind == EVENT_SEND;
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
@@ -476,21 +426,21 @@ static void write_message(struct pen *w, const struct event *event, const struct
                   short_duration(arrow->end_us - m->sent_us).at);
     if (lost || arrow->fate == FATE_DISCARDED)
         text_addf(&when, ": %s", drop_table[arrow->reason].words);
-    write_paragraph(w, STYLE_TITLE, what.at);
-    write_paragraph(w, lost ? STYLE_BAD : STYLE_PLAIN, when.at);
+    const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.at);
+    draw_lines(c->cells, c->detail, row, lost ? STYLE_BAD : STYLE_PLAIN, when.at);
 }
 
-static void write_event(const struct dashboard *d, struct pen *w, const struct event *event) {
+static void draw_event(const struct canvas *c, const struct event *event) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    event_say_broken(event, d->view->header.elect.broken, &what);
+    event_say_broken(event, c->d->view->header.elect.broken, &what);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).at);
     if (event->version > 0) text_addf(&when, ", active list %u", event->version);
     if (event->kind == EVENT_SIGN)
         text_addf(&when, ", promised until %s", short_time(event->until_us).at);
     if (event->kind == EVENT_LEASE && event->until_us != TIME_NEVER)
         text_addf(&when, ", until %s", short_time(event->until_us).at);
-    write_paragraph(w, STYLE_TITLE, what.at);
-    write_paragraph(w, STYLE_PLAIN, when.at);
+    const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.at);
+    draw_lines(c->cells, c->detail, row, STYLE_PLAIN, when.at);
 }
 
 /* ---- the page -------------------------------------------------------------------------------- */
@@ -500,7 +450,6 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct history *history = &d->playhead.history;
     const bool system = d->view->header.elect.system;
     struct canvas c = lay_out(d);
-    struct pen pen = { cells, draw_narrowed(c.detail, c.detail.cols - 2), 0, 0 };
     struct text heading = text_local(TEXT_BYTES);
     c.cells = cells;
     diagram.top_us = c.top_us;
@@ -530,15 +479,15 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     draw_marks(&c);
     cells_end(cells);
     if (!state.picked) {
-        write_legend(d, &pen);
+        draw_legend(&c);
         return;
     }
     const struct event event = event_at(d, state.pick);
     const int row = row_at(&c, event.t_us);
     cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
     put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
-    if (is_message) write_message(&pen, &event, &message);
-    else write_event(d, &pen, &event);
+    if (is_message) draw_message(&c, &event, &message);
+    else draw_event(&c, &event);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */

@@ -293,8 +293,8 @@ struct story story_shown(const struct dashboard *d);
 /* Which step goes into a row.  The first, the newest and the `picked` one (or -1) always show. */
 int story_step_in_row(const struct story *story, int picked, int rows, int row);
 
-/* The node in whose column the cursor of the beliefs is. */
-uint8_t beliefs_cursor(void);
+/* On the page of beliefs, the cursor is on the link from the selected node to this one. */
+extern uint8_t beliefs_cursor;
 
 /* The newest events, one a line. */
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
@@ -337,8 +337,7 @@ struct menu_row *menu_add(struct menu *self, const char *name, const char *help)
 /* What the dialog on top would do to the links.  Returns the number of commands. */
 enum { LINK_COMMANDS_MAX = 2 };
 int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_MAX]);
-/* The node's group in the partition dialog, from 0. */
-uint8_t links_group(uint8_t node);
+extern uint8_t links_group[NODES_MAX]; /* of each node in the partition dialog, from 0 */
 /* Cuts the link from x to y, that way only, or restores it. */
 void links_toggle(struct dashboard *d, uint8_t x, uint8_t y);
 

@@ -16,6 +16,7 @@ struct scene {
     struct rect rect; /* of the stage on the screen */
     struct stage stage;
     struct availability availability;
+    enum node_status status[NODES_MAX];
     uint8_t need;                    /* votes that make a leader; 0: none */
     struct cuts cuts;                /* as they are, or as the open dialog would make them */
     struct node_set side[NODES_MAX]; /* the groups that these cuts leave */
@@ -46,31 +47,18 @@ void scene_draw_panel(const struct scene *self, uint8_t node);
 void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect);
 /* Which world this is and whether it is safe, in one row (status.c). */
 void scene_draw_status(const struct scene *self, struct rect rect);
+/* Adds the lines of the headline, each with a newline.  Returns the style of the first. */
+enum style scene_say_leaders(const struct scene *self, struct text *out);
 /* The colour of a token of the built-in election. */
 enum style scene_token_style(const struct state_flight *flight);
 
 /* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers);
 
-/* ---- figures ---- */
-
 struct short_text figure_time(int64_t us);             /* "0.2 s", "12 s": it changes calmly */
 struct short_text figure_letters(struct node_set set); /* "ABC" */
 struct short_text figure_dots(int votes, int need);    /* "●●○" */
 /* "2 of 5 votes" */
 struct short_text figure_votes(const struct state *state, struct node_set voters);
-
-/* ---- real systems (systems/system_parts.c) ---- */
-
-/* "695 confirmed, 194 gone"; valid until the next call. */
-const char *figure_writes(uint64_t confirmed, uint64_t gone);
-/* One node's writes as a bar; those of all nodes, under a legend if there is a row for it. */
-void scene_draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect);
-void scene_draw_writes(const struct scene *self, struct rect rect);
-/* Items for the title and the status line. */
-void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip);
-void system_add_writes(const struct dashboard *d, struct strip *strip);
-/* A line of its log without the time and other prefixes. */
-void system_log_message(const char *line, struct text *out);
 
 #endif

@@ -3,7 +3,7 @@
  * The number before each item's style is its weight: narrow screens leave out the lightest. */
 #include <inttypes.h>
 
-#include "tui/pages/scene.h"
+#include "tui/systems/system_parts.h"
 
 /* ---- the title ---- */
 
@@ -179,11 +179,10 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
         if (!expected) text_add(&text, words_clock(view->property[first].first_us).at);
         if (count > 1) text_addf(&text, " +%d", count - 1);
         strip_add(strip, 15, style, "UNSAFE ✗");
-    } else if (!view->header.elect.system) {
+    } else if (view->header.elect.system) {
+        system_add_verdict(view->state, now_us, strip);
+    } else {
         add_unbroken(monitor, now_us, strip);
-    } else if (writes_ready(&view->state->writes)) { /* never "safe": lost writes show up late */
-        const bool two = set_count(beliefs_leaders(view->state, now_us)) > 1;
-        strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
     }
 }
 
