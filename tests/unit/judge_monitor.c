@@ -1,101 +1,67 @@
-/* Goal: every violation stands right behind its cause, numbered and counted, and fails the run
- * when it should.  Method: a lease that nobody signed breaks two properties at once. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
+/* The monitor, which passes events and violations on, and how it judges nodes that are other
+ * people's programs.  judge_rig.h explains the notation. */
+#include "judge_rig.h"
 
-#include <cmocka.h>
-#include <string.h>
+static struct event passed[8];
+static int passed_count;
 
-#include "judge.h"
-
-static struct monitor monitor;
-static struct event told[16];
-static int told_count;
-
-static void hear(struct event_sink *sink, const struct event *event) {
-    (void)sink;
-    assert_true(told_count < 16);
-    told[told_count++] = *event;
+static void pass(struct event_sink *sink, const struct event *event) {
+    assert_true(passed_count < (int)COUNT_OF(passed));
+    passed[passed_count++] = *event;
 }
-static struct event_sink ear = { hear };
 
-static void begin(enum engine_kind engine) {
-    const struct timers defaults = { .drift_ppm = DRIFT_PPM_DEFAULT };
-    const uint8_t ring[3] = { 0, 1, 2 };
-    struct trace_header header;
-    memset(&header, 0, sizeof header);
-    header.engine = engine;
-    elect_ring(&header.elect, ring, 3);
-    header.elect.policy = QUORUM_MAJORITY;
-    header.elect.timers = timers_derive(3, QUORUM_MAJORITY, &defaults);
+static void monitor_of(enum engine_kind engine) {
+    static struct event_sink sink = { pass };
+    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){ 0 }), put_to_monitor);
+    trace.header.engine = engine;
     memset(&monitor, 0x55, sizeof monitor);
-    monitor_init(&monitor, &header, &ear);
-    told_count = 0;
+    monitor_init(&monitor, &trace.header, &sink);
 }
 
-static struct event event_of(enum event_kind kind, int64_t t_us) {
-    struct event event;
-    memset(&event, 0, sizeof event);
-    event.kind = kind;
-    event.t_us = t_us;
-    return event;
-}
-
-/* Breaks S4 and S5. */
-static void take_bare_lease(void) {
-    struct event lease = event_of(EVENT_LEASE, 1000);
-    lease.term = 1;
-    lease.until_us = 200000;
-    monitor.sink.put(&monitor.sink, &lease);
-}
-
-static void violations_follow_their_cause_and_name_it(void **state) {
-    begin(ENGINE_SIM);
-    const struct event start = event_of(EVENT_START, 0);
-    monitor_event(&monitor, &start);
-    take_bare_lease();
-    assert_int_equal(told_count, 4);
-    for (int i = 0; i < told_count; i++) assert_int_equal(told[i].seq, i + 1);
-    for (int i = 2; i < 4; i++) {
-        assert_int_equal(told[i].kind, EVENT_VIOLATION);
-        assert_int_equal(told[i].line, 2);
-        assert_int_equal(told[i].t_us, 1000);
-        assert_true(told[i].text[0] != '\0');
-        assert_false(told[i].expected);
+/* Shows all that the monitor passes on for a line, and the exit code if it is not 0. */
+static void watch(const char *line, struct text *out) {
+    passed_count = 0;
+    judge(line, out);
+    for (const struct event *event = passed; event < passed + passed_count; event++) {
+        assert_int_equal(event->t_us, trace.now_us);
+        text_addf(out, "%s%d ", event > passed ? ", " : "", (int)event->seq);
+        if (event->kind != EVENT_VIOLATION) text_add(out, event_name(event->kind));
+        else {
+            text_addf(out, "%s%s after %u", event->expected ? "expected " : "",
+                      property_name(event->property), event->line);
+        }
     }
+    if (monitor.verdict.exit != 0) text_addf(out, "; exit %d", monitor.verdict.exit);
+}
+
+TEST(violations_follow_their_cause_and_are_counted) {
+    monitor_of(ENGINE_SIM);
+    STORY(watch, "0 A starts => 1 start\n"
+                 "1 A leases term 1 by - => 2 lease, 3 S4 after 2, 4 S5 after 2; exit 1\n");
     assert_int_equal(monitor.verdict.events, 4);
     assert_int_equal(monitor.verdict.elections, 1);
     assert_int_equal(monitor.verdict.violations, 2);
-    assert_int_equal(monitor.verdict.exit, 1);
     assert_int_equal(monitor.state.broken[PROPERTY_S4], 1);
 }
 
-static void an_expected_violation_is_told_and_fails_nothing(void **state) {
-    begin(ENGINE_SIM);
-    monitor.expected = UINT32_C(1) << PROPERTY_S4 | UINT32_C(1) << PROPERTY_S5;
-    take_bare_lease();
-    assert_int_equal(told_count, 3);
-    assert_true(told[1].expected && told[2].expected);
+TEST(time_alone_can_cause_a_violation) {
+    monitor_of(ENGINE_SIM);
+    STORY(watch, "0 ABC start => 1 start, 2 start, 3 start\n"
+                 "60000 => 4 L1 after 3, 5 L2 after 3; exit 1\n");
+}
+
+TEST(an_expected_violation_fails_nothing_and_one_that_is_not_judged_is_not_shown) {
+    monitor_of(ENGINE_SIM);
+    monitor.expected = monitor.judged = 1u << PROPERTY_S5;
+    STORY(watch, "1 A leases term 1 by - => 1 lease, 2 expected S5 after 1\n");
     assert_int_equal(monitor.verdict.violations, 0);
-    assert_int_equal(monitor.verdict.exit, 0);
 }
 
-static void what_is_not_judged_is_not_told(void **state) {
-    begin(ENGINE_SIM);
-    monitor.judged = UINT32_C(1) << PROPERTY_S5;
-    take_bare_lease();
-    assert_int_equal(told_count, 2);
-    assert_int_equal(told[1].property, PROPERTY_S5);
-}
-
-static void liveness_fails_a_threaded_run_only_when_asked(void **state) {
-    struct event violation = event_of(EVENT_VIOLATION, 0);
-    violation.property = PROPERTY_L1;
-    begin(ENGINE_SIM);
+TEST(liveness_fails_a_run_on_threads_only_on_request) {
+    struct event violation = { .kind = EVENT_VIOLATION, .property = PROPERTY_L1 };
+    monitor_of(ENGINE_SIM);
     assert_true(monitor_fails(&monitor, &violation));
-    begin(ENGINE_THREADS);
+    monitor_of(ENGINE_THREADS);
     assert_false(monitor_fails(&monitor, &violation));
     monitor.strict_liveness = true;
     assert_true(monitor_fails(&monitor, &violation));
@@ -103,59 +69,262 @@ static void liveness_fails_a_threaded_run_only_when_asked(void **state) {
     assert_false(monitor_fails(&monitor, &violation));
 }
 
-static void time_alone_breaks_what_was_due(void **state) {
-    begin(ENGINE_SIM);
-    for (uint8_t node = 0; node < 3; node++) {
-        struct event start = event_of(EVENT_START, 0);
-        start.node = node;
-        start.leader = NODE_NONE;
-        monitor_event(&monitor, &start);
-    }
-    monitor_time(&monitor, 60 * US_PER_S);
-    assert_true(told_count > 3);
-    assert_int_equal(told[3].kind, EVENT_VIOLATION);
-    assert_int_equal(told[3].t_us, 60 * US_PER_S);
-    assert_int_equal(told[3].line, 3);
-}
-
-/* As a branch knows its parent's past: the same verdict, and nothing told or found twice. */
-static void what_is_recalled_counts_as_it_stands(void **state) {
-    struct event past[3];
-    begin(ENGINE_SIM);
-    take_bare_lease();
+/* So a branch learns the past of its parent. */
+TEST(replayed_events_are_counted_but_neither_judged_nor_passed_on) {
+    monitor_of(ENGINE_SIM);
+    STORY(watch, "1 A leases term 1 by - => 1 lease, 2 S4 after 1, 3 S5 after 1; exit 1");
     const struct trace_verdict verdict = monitor.verdict;
-    memcpy(past, told, sizeof past);
-    begin(ENGINE_SIM);
-    for (int i = 0; i < 3; i++) monitor_replay(&monitor, &past[i]);
-    assert_int_equal(told_count, 0);
+    monitor_of(ENGINE_SIM);
+    for (int i = 0; i < 3; i++) monitor_replay(&monitor, &passed[i]);
+    assert_int_equal(passed_count, 3);
     assert_memory_equal(&monitor.verdict, &verdict, sizeof verdict);
-    const struct event next = event_of(EVENT_DUTY, 2000);
-    monitor_event(&monitor, &next);
-    assert_int_equal(told[0].seq, 4);
+    STORY(watch, "2 A writes in term 1 => 4 duty; exit 1");
 }
 
-static void expectations_are_counted(void **state) {
-    begin(ENGINE_SIM);
-    struct event expect = event_of(EVENT_EXPECT, 0);
-    expect.met = true;
-    monitor_event(&monitor, &expect);
+TEST(a_failed_expectation_fails_the_run) {
+    monitor_of(ENGINE_SIM);
+    monitor.sink.put(&monitor.sink, &(struct event){ .kind = EVENT_EXPECT, .met = true });
     assert_int_equal(monitor.verdict.exit, 0);
-    expect.met = false;
-    monitor_event(&monitor, &expect);
+    monitor.sink.put(&monitor.sink, &(struct event){ .kind = EVENT_EXPECT, .met = false });
     assert_int_equal(monitor.verdict.expectations_met, 1);
     assert_int_equal(monitor.verdict.expectations_failed, 1);
     assert_int_equal(monitor.verdict.exit, 1);
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(violations_follow_their_cause_and_name_it),
-        cmocka_unit_test(an_expected_violation_is_told_and_fails_nothing),
-        cmocka_unit_test(what_is_not_judged_is_not_told),
-        cmocka_unit_test(liveness_fails_a_threaded_run_only_when_asked),
-        cmocka_unit_test(time_alone_breaks_what_was_due),
-        cmocka_unit_test(what_is_recalled_counts_as_it_stands),
-        cmocka_unit_test(expectations_are_counted),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+/* ---- programs: two without terms may lead for 25, and a follower may be 1000 early ---- */
+
+static void programs(int recover_ms) {
+    trace_begin(THREE_PROGRAMS, put_to_monitor);
+    trace.header.programs.recover_us = MS(recover_ms);
+    judge_from_start(UINT32_MAX);
+    JUDGE("0 ABC start");
+}
+
+TEST(s1_an_old_leader_may_linger_but_a_term_has_only_one) {
+    programs(0);
+    STORY(judge, "1 A leads term 1\n"
+                 "2 B leads term 2\n"
+                 "3 C leads term 2 => S1\n"
+                 "details => S1 election safety: C leads in term 2, in which B has led\n");
+}
+
+TEST(s3_the_term_of_a_program_never_falls_not_even_after_a_restart) {
+    programs(0);
+    STORY(judge, "1 A is candidate in term 1\n"
+                 "2 A stops\n"
+                 "3 A starts\n"
+                 "3 A is follower in term 0 => S3\n"
+                 "details => S3 vote and term: A fell from term 1 to 0: it was restarted and had "
+                 "stored nothing\n"
+                 "4 B is follower in term 7\n"
+                 "5 B is follower in term 6 => S3\n"
+                 "details => S3 vote and term: B fell from term 7 to 6\n");
+}
+
+TEST(s2_the_leases_of_programs_never_overlap) {
+    programs(0);
+    STORY(judge, "1 A leads term 1 until 101\n"
+                 "101 B leads term 2 until 201\n"
+                 "200 C leads term 3 until 300 => S2\n"
+                 "details => S2 lease exclusivity: C holds a lease while B's runs for another "
+                 "1.0 ms\n");
+}
+
+TEST(s2_without_terms_two_may_lead_only_for_a_moment) {
+    programs(0);
+    STORY(judge, "0 B leads\n"
+                 "100 A leads\n"
+                 "125 B is follower\n"
+                 "1000 C leads\n"
+                 "1025\n"
+                 "1025.001 => S2\n"
+                 "details => S2 lease exclusivity: A C lead at once for more than 25 ms\n"
+                 "2000\n");
+}
+
+TEST(s2_a_lease_or_a_term_of_only_one_leader_is_no_excuse_unless_that_lease_ends_in_time) {
+    programs(0);
+    STORY(judge, "0 A leads until 300\n"
+                 "0 B leads term 7\n"
+                 "100 A leads until 400 => S2\n"
+                 "200 A leads until 500\n");
+    programs(0);
+    STORY(judge, "0 A leads until 120\n"
+                 "100 B leads\n"
+                 "1000 A leads until 1020\n"
+                 "2000\n");
+}
+
+TEST(s2_a_stalled_leader_counts_again_when_it_wakes) {
+    programs(0);
+    STORY(judge, "0 A leads\n"
+                 "1 A stalls\n"
+                 "100 B leads\n"
+                 "900 A wakes\n"
+                 "925\n"
+                 "925.001 => S2\n");
+}
+
+TEST(s6_a_node_that_is_followed_must_soon_say_that_it_leads) {
+    programs(0);
+    STORY(judge, "1 A is candidate in term 1\n"
+                 "2 B follows A in term 1\n"
+                 "3 A leads term 1\n"
+                 "3000 C follows B in term 1\n"
+                 "3001 C follows A in term 1\n" /* It does not help to take that back. */
+                 "4000\n");
+    assert_int_equal(monitor_open_us(&monitor, MS(3001)), MS(4000));
+    STORY(judge, "4000.001 => S6\n"
+                 "details => S6 leader view: C follows B in term 1, which never had the role "
+                 "`leader`\n");
+    assert_int_equal(monitor_open_us(&monitor, MS(3001)), TIME_PAST);
+}
+
+TEST(s6_a_leader_that_a_third_node_has_chosen_has_time_until_it_hears_of_it) {
+    programs(0);
+    STORY(judge, "1 A sends #1 to B, term 7\n"
+                 "1 A sends #2 to C, term 7\n"
+                 "2 C gets #2 from A, term 7\n"
+                 "2 C follows B in term 7\n"
+                 "9000 B gets #1 from A, term 7\n"
+                 "9000 B leads term 7\n"
+                 "20000\n");
+}
+
+TEST(s6_waits_for_that_message_however_many_others_are_on_their_way) {
+    programs(0);
+    JUDGE("1 A sends #1 to B, term 7\n2 C follows B in term 7");
+    for (int i = 0; i < 2 * STATE_FLIGHTS_MAX; i++) JUDGE("3 A sends to C, term 7");
+    STORY(judge, "9000 B gets #1 from A, term 7\n"
+                 "10000\n"
+                 "10000.001 => S6\n");
+}
+
+TEST(s6_waits_for_a_stalled_node) {
+    programs(0);
+    STORY(judge, "2 C follows B in term 7\n"
+                 "3 B stalls\n"
+                 "5000 B wakes\n"
+                 "6000\n"
+                 "6000.001 => S6\n");
+}
+
+TEST(s6_is_excused_by_a_lost_message_to_the_leader_and_by_no_other) {
+    programs(0);
+    STORY(judge, "1 A sends to B, term 7\n"
+                 "2 C follows B in term 7\n"
+                 "3 B drops from A, term 7, reason loss\n"
+                 "4 A sends to C, term 8\n"
+                 "4 C gets from A, term 8\n"
+                 "5 A follows C in term 8\n"
+                 "5000 => S6\n"
+                 "details => S6 leader view: A follows C in term 8, which never had the role "
+                 "`leader`\n"
+                 /* The loss may also come first. */
+                 "6000 A sends to B, term 9\n"
+                 "6001 B drops from A, term 9, reason loss\n"
+                 "6002 C follows B in term 9\n"
+                 "9000\n");
+}
+
+TEST(s6_is_excused_if_the_leader_is_in_a_later_term_when_it_hears_of_it) {
+    programs(0);
+    STORY(judge, "2 B sends to A, term 1\n"
+                 "2 B follows A in term 1\n"
+                 "3 A is candidate in term 2\n"
+                 "7 A gets from B, term 1\n"
+                 "9000 B follows A in term 1\n" /* No message is on its way now. */
+                 "19000 => S6\n");
+}
+
+TEST(s6_is_excused_if_the_leader_died_before_it_could_say_so) {
+    programs(0);
+    STORY(judge, "1 A is candidate in term 1\n"
+                 "2 A sends to B, term 1\n"
+                 "2 A stops\n"
+                 "3 A starts\n"
+                 "7 B gets from A, term 1\n"
+                 "7 B follows A in term 1\n"
+                 "6000 B follows A in term 2\n" /* It has sent nothing in this term. */
+                 "9000 => S6\n"
+                 "details => S6 leader view: B follows A in term 2, which never had the role "
+                 "`leader`\n");
+}
+
+TEST(l1_with_recover_some_program_must_lead_in_time) {
+    programs(500);
+    STORY(judge, "500\n"
+                 "500.001 => L1\n"
+                 "details => L1 recovery: nobody leads 500 ms after the last fault\n"
+                 "1000 A leads term 1\n"
+                 "3000 A stops\n"
+                 "3500\n"
+                 "3500.001 => L1\n");
+}
+
+TEST(l1_a_leader_counts_while_most_nodes_reach_or_follow_it) {
+    programs(500);
+    STORY(judge, "0 A leads term 1\n"
+                 "0 B follows A in term 1\n"
+                 "1 cut A > B\n"
+                 "900 cut A C\n"
+                 "900.001 B is candidate in term 2\n");
+    assert_int_equal(monitor_open_us(&monitor, 900001), MS(1400));
+    STORY(judge, "1400.002 => L1\n"
+                 "details => L1 recovery: nobody leads but A, which most nodes neither reach nor "
+                 "follow, 500 ms after the last fault\n");
+}
+
+TEST(n1_a_program_that_fails_fails_the_run) {
+    programs(0);
+    STORY(judge, "1 A fails saying A ended by itself with status 1 => N1\n"
+                 "details => N1 program: A ended by itself with status 1\n");
+    assert_int_equal(monitor.verdict.exit, 1);
+}
+
+TEST(what_cannot_be_judged_is_named_with_the_reason) {
+    struct text text = text_local(500);
+    programs(0);
+    JUDGE("1 A leads term 1");
+    const struct unjudged unjudged = monitor_unjudged(&monitor, MS(1));
+    unjudged_say(&unjudged, &text);
+    EXPECT_TEXT(text.at, "S2 (no node [...] a lease), S6 (no node [...] whom it follows), "
+                         "L1 (give --recover)");
+}
+
+TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
+    struct text line = text_local(TRACE_LINE_BYTES);
+    programs(0);
+    for (int i = 0; i < 30; i++) JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
+    write_verdict_line(&monitor.verdict, &trace.header, &line);
+    EXPECT_TEXT(line.at, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
+}
+
+/* ---- log files ---- */
+
+/* The violations if this is known of each of two members, in term 7. */
+static uint64_t violations(struct logged what, bool majority) {
+    struct trace_header header = { .logs = { .name = { "one", "two" } } };
+    header_of_logs(&header, 2);
+    header.logs.majority = majority;
+    monitor_init(&monitor, &header, NULL);
+    struct event event = { .kind = EVENT_LOG, .from = NODE_NONE, .term = 7, .logged = what };
+    event.logged.stands = MEMBER_LEADER;
+    for (event.node = A; event.node <= B; event.node++) {
+        event.leader = event.node == A ? B : A;
+        monitor_event(&monitor, &event);
+    }
+    return monitor.verdict.violations;
+}
+
+TEST(of_log_files_only_what_was_logged_is_a_violation_and_nothing_that_is_inferred) {
+    const struct logged won = { .what = LOGGED_LEADS, .own_term = true };
+    const struct logged hearsay = { .what = LOGGED_HEARSAY, .own_term = true, .inferred = true };
+    assert_int_equal(violations(won, true), 1);
+    assert_int_equal(violations(won, false), 0);
+    assert_int_equal(violations(hearsay, true), 0);
+    assert_int_equal(violations((struct logged){ .what = LOGGED_LEADS }, true), 0);
+    assert_int_equal(violations((struct logged){ .what = LOGGED_TWO_ACT }, false), 2);
+    assert_int_equal(violations((struct logged){ .what = LOGGED_TWO_MAY, .inferred = true }, false),
+                     0);
 }

@@ -1,202 +1,298 @@
-/* Goal: random faults violate nothing, find broken rules, and see what a good
- * search must see; a failure can be shortened.
- * Method: seeds from 1 on, a hundred under sanitizers and two thousand without (most
- * of them short); for every rule that random faults can find, how many it takes. */
-#include "unit/sim_scene.h"
-
-#include <stdlib.h>
-
+/* Random faults: a plan stays within what its policy promises, violates nothing, brings about the
+ * situations that matter, and finds broken rules; a plan that fails can be shortened. */
+#include "notation.h"
 #include "sim.h"
 
 static struct trial trial;
-static struct fault_plan plan, scratch;
+static struct fault_plan plan, other;
 
-static struct plan_options wish_for(enum quorum_policy policy) {
+static struct plan_options options_for(enum quorum_policy policy) {
     return (struct plan_options){ .nodes_min = NODES_MIN,
                                   .nodes_max = NODES_MAX,
                                   .policy = policy,
                                   .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
 }
 
-/* The whole sweep takes too long with every access checked. */
-static uint64_t seeds(void) {
-    const char *sanitizer = getenv("SAN");
-    return sanitizer != NULL && sanitizer[0] != '\0' ? 100 : 2000;
+static void draw(enum quorum_policy policy, uint64_t seed) {
+    const struct plan_options options = options_for(policy);
+    plan_draw(&plan, &options, seed);
 }
 
-static uint64_t seen;
+/* ---- plans ---- */
 
-static void sweep_is_clean(enum quorum_policy policy) {
-    struct plan_options wish = wish_for(policy);
-    seen = 0;
-    for (uint64_t seed = 1; seed <= seeds(); seed++) {
-        if (seed > 200) wish.faults_us = 2 * US_PER_S;
-        plan_draw(&plan, &wish, seed);
-        if (!trial_run(&trial, &plan, NULL)) {
-            fail_msg("seed %d with quorum %s: %s", (int)seed, quorum_table[policy].name,
-                     trial.violation.detail);
+enum { PLANS = 1000 };
+
+TEST(the_same_seed_draws_the_same_plan) {
+    for (uint64_t seed = 0; seed < 50; seed++) {
+        memset(&plan, 0x11, sizeof plan);
+        draw(QUORUM_ACTIVE, seed);
+        memcpy(&other, &plan, sizeof plan);
+        memset(&plan, 0x22, sizeof plan);
+        draw(QUORUM_ACTIVE, seed);
+        assert_memory_equal(&plan, &other, sizeof plan);
+    }
+}
+
+/* It can be read back for the plan's ring, so its nodes exist. */
+static void check_command(const struct command *command) {
+    const int32_t rho = (int32_t)plan.config.timers.drift_ppm;
+    struct text written = text_local(256), again = text_local(256);
+    struct command read;
+    command_print(command, &written);
+    if (!command_parse(written.at, plan.config.nodes, &read)) fail_msg("%s", written.at);
+    command_print(&read, &again);
+    assert_string_equal(written.at, again.at);
+    assert_in_range(command->drift_ppm + rho, 0, 2 * rho);
+}
+
+/* It stays when all else is healed. */
+static bool is_lasting_cut(const struct fault *fault) {
+    return fault->at_us == plan.calm_us && fault->command.kind == COMMAND_CUT;
+}
+
+TEST(faults_are_valid_commands_in_the_order_of_time_and_end_with_their_cure) {
+    for (uint64_t seed = 0; seed < QUORUM_COUNT * PLANS; seed++) {
+        draw(seed % QUORUM_COUNT, seed / QUORUM_COUNT);
+        assert_true(plan.count <= FAULTS_MAX);
+        for (const struct fault *fault = plan.fault; fault < plan.fault + plan.count; fault++) {
+            assert_in_range(fault->at_us, fault > plan.fault ? fault[-1].at_us : 0, plan.calm_us);
+            assert_int_equal(fault->cure || is_lasting_cut(fault), fault->at_us == plan.calm_us);
+            check_command(&fault->command);
         }
+        assert_true(plan.end_us > plan.calm_us + plan_recovery_us(&plan));
+    }
+}
+
+TEST(quorum_none_gets_no_fault_that_hides_a_live_node) {
+    for (uint64_t seed = 0; seed < PLANS; seed++) {
+        draw(QUORUM_NONE, seed);
+        const struct timers *t = &plan.config.timers;
+        for (int i = 0; i < plan.count; i++) {
+            const struct command *command = &plan.fault[i].command;
+            assert_non_null(
+                strstr("kill delay duplicate drift resign", command_word(command->kind)));
+            assert_true(2 * (command->delay_us + t->hop_us) < t->hop_timeout_us);
+        }
+    }
+}
+
+TEST(links_often_stay_cut_but_leave_a_connected_quorum) {
+    for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
+        int half_connected = 0;
+        for (uint64_t seed = 0; seed < PLANS; seed++) {
+            struct cuts cuts;
+            draw(policy, seed);
+            cuts_init(&cuts, plan.config.nodes);
+            for (const struct fault *fault = plan.fault; fault < plan.fault + plan.count; fault++) {
+                if (!is_lasting_cut(fault)) continue;
+                assert_true(fault->command.one_way && cuts_command(&cuts, &fault->command));
+            }
+            const struct node_set all = set_all(cuts.nodes);
+            assert_true(quorum_is_connected(policy, cuts.nodes, all, all, cuts.blocked));
+            half_connected += !cuts_are_clean(&cuts);
+        }
+        assert_in_range(half_connected, PLANS / 4, PLANS / 2);
+    }
+}
+
+TEST(every_kind_of_fault_is_drawn_alone_and_with_many_others) {
+    uint32_t alone = 0;
+    int with_many = 0, shuffled = 0;
+    for (uint64_t seed = 0; seed < PLANS; seed++) {
+        draw(QUORUM_MAJORITY, seed);
+        if (__builtin_popcount(plan.kinds) == 1) alone |= plan.kinds;
+        with_many += __builtin_popcount(plan.kinds) >= 6;
+        shuffled += plan.shuffle;
+    }
+    assert_int_equal(alone, (1u << FAULT_KIND_COUNT) - 1);
+    assert_in_range(with_many, PLANS / 5, PLANS * 4 / 5);
+    assert_in_range(shuffled, PLANS / 3, PLANS * 2 / 3);
+}
+
+TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
+    for (uint64_t seed = 0; seed < 300; seed++) {
+        draw(QUORUM_ACTIVE, seed);
+        const struct elect_config before = plan.config;
+        assert_int_equal(plan_without_node(&plan, seed % before.nodes), before.nodes > NODES_MIN);
+        if (before.nodes == NODES_MIN) continue;
+        assert_int_equal(plan.config.nodes, before.nodes - 1);
+        assert_int_equal(plan.config.timers.promise_us, before.timers.promise_us);
+        for (int i = 0; i < plan.count; i++) check_command(&plan.fault[i].command);
+        struct node_set met = SET_EMPTY;
+        uint8_t node = A;
+        for (; !set_has(met, node); node = plan.config.next[node]) met = set_with(met, node);
+        assert_true(node == A && set_equal(met, set_all(plan.config.nodes)));
+    }
+}
+
+static void without_b(const char *line, struct text *out) {
+    plan_draw(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
+    plan.count = 1;
+    assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_without_node(&plan, B));
+    if (plan.count > 0) command_print(&plan.fault[0].command, out);
+}
+
+TEST(the_nodes_after_one_that_goes_move_up_a_name) {
+    STORY(without_b, "kill A C D          => kill A B C\n"
+                     "kill B\n"
+                     "partition A B | C D => partition A | B C\n"
+                     "partition A C | B   => partition A B\n"
+                     "cut A > D           => cut A > C\n"
+                     "cut B D\n"
+                     "delay 5ms           => delay 5ms\n"
+                     "loss 10 D > C       => loss 10 C > B\n"
+                     "drift D 100         => drift C 100\n");
+}
+
+/* ---- runs ---- */
+
+static bool is_set(const char *variable) {
+    return getenv(variable) != NULL && getenv(variable)[0] != '\0';
+}
+
+/* A sanitizer gets too few seeds to see everything. */
+static void survives(enum quorum_policy policy) {
+    const uint64_t seeds = is_set("SAN") ? 100 : is_set("ALL") ? 2000 : 500;
+    struct plan_options options = options_for(policy);
+    uint64_t seen = 0;
+    for (uint64_t seed = 1; seed <= seeds; seed++) {
+        if (seed > seeds / 10) options.faults_us = 2 * US_PER_S;
+        plan_draw(&plan, &options, seed);
+        if (!trial_run(&trial, &plan, NULL))
+            fail_msg("seed %d: %s", (int)seed, trial.violation.detail);
         assert_int_equal(trial.monitor.verdict.violations, 0);
         seen |= trial.sometimes.seen;
     }
-}
-
-static void everything_was_seen_that(enum quorum_policy policy) {
-    if (seeds() < 1000) return;
-    for (unsigned i = 0; i < SOMETIMES_COUNT; i++) {
-        const enum sometimes_kind kind = (enum sometimes_kind)i;
-        const bool was_seen = (seen >> i & 1) != 0;
-        if (sometimes_applies(kind, policy) && !was_seen) {
-            fail_msg("never with quorum %s: %s", quorum_table[policy].name,
-                     sometimes_table[kind].help);
-        }
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_set("SAN"); kind++) {
+        if ((seen >> kind & 1) != 0 || !sometimes_applies(kind, policy)) continue;
+        fail_msg("never: %s", sometimes_table[kind].help);
     }
 }
 
-static void majority_survives_every_fault(void **state) {
-    sweep_is_clean(QUORUM_MAJORITY);
-    everything_was_seen_that(QUORUM_MAJORITY);
+TEST(quorum_majority_survives_every_fault) {
+    survives(QUORUM_MAJORITY);
 }
 
-static void active_survives_every_fault(void **state) {
-    sweep_is_clean(QUORUM_ACTIVE);
-    everything_was_seen_that(QUORUM_ACTIVE);
+TEST(quorum_active_survives_every_fault) {
+    survives(QUORUM_ACTIVE);
 }
 
-static void none_survives_crashes_and_small_delays(void **state) {
-    sweep_is_clean(QUORUM_NONE);
-    everything_was_seen_that(QUORUM_NONE);
+TEST(quorum_none_survives_crashes_and_small_delays) {
+    survives(QUORUM_NONE);
 }
 
-/* Rule, policy, seeds within which it is found, properties that may find it, nodes
- * (0: 2 to 10). */
-static const struct {
-    enum rule rule;
-    enum quorum_policy policy;
-    uint64_t within;
+/* Within how many seeds, and as what, each broken rule is found.  Those without a number are found
+ * only by `check`: terms that race do no lasting harm, and candidates that do not give way hardly
+ * ever return together. */
+static const struct finding {
+    int within;
     const char *as;
-    uint8_t nodes;
-} findable[] = {
-    { RULE_VOTE_ONCE, QUORUM_MAJORITY, 20, "S1 S3", 0 },
-    { RULE_STABLE_STORAGE, QUORUM_MAJORITY, 20, "S1 S3", 0 },
-    { RULE_PROMISE, QUORUM_MAJORITY, 5, "S2 S5", 0 },
-    { RULE_SELF_PROMISE, QUORUM_MAJORITY, 20, "S2 S5", 0 },
-    { RULE_ABSTAIN, QUORUM_MAJORITY, 100, "S2 S5", 0 },
-    { RULE_LEASE_FROM_SEND, QUORUM_MAJORITY, 20, "S2 S5", 0 },
-    { RULE_LEASE_WITHIN_PROMISE, QUORUM_MAJORITY, 5, "S2 S5", 0 },
-    { RULE_TERM_ORDER, QUORUM_MAJORITY, 20, "S3", 0 },
-    { RULE_HOME_TERM, QUORUM_MAJORITY, 50, "S1 S4", 3 },
-    { RULE_HOME_QUORUM, QUORUM_MAJORITY, 20, "S2 S4", 0 },
-    { RULE_HOLD_OFF, QUORUM_ACTIVE, 200, "S1 S2 L3", 4 },
-    { RULE_FREE_TO_PASS, QUORUM_MAJORITY, 50, "L1 L3", 0 },
-    { RULE_GRANTED_TERM, QUORUM_ACTIVE, 50, "S3", 0 },
-    { RULE_ELECTED_TIMEOUT, QUORUM_MAJORITY, 50, "L1", 0 },
-    { RULE_NEED, QUORUM_MAJORITY, 50, "L1", 0 },
-    { RULE_ELECTION_QUORUM, QUORUM_MAJORITY, 50, "L1", 3 },
-    { RULE_HOP_SKIP, QUORUM_ACTIVE, 100, "L1 L3", 3 },
-    { RULE_DIRECTLY, QUORUM_MAJORITY, 50, "L1", 0 },
-    { RULE_RELEASE_TERM, QUORUM_MAJORITY, 200, "S5", 0 },
-    { RULE_STAND_LAST, QUORUM_MAJORITY, 200, "L1", 0 },
+    enum quorum_policy policy;
+    uint8_t nodes; /* 0: any */
+} findings[RULE_COUNT] = {
+    [RULE_VOTE_ONCE] = { 20, "S1 S3", QUORUM_MAJORITY, 0 },
+    [RULE_STABLE_STORAGE] = { 20, "S1 S3", QUORUM_MAJORITY, 0 },
+    [RULE_PROMISE] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_SELF_PROMISE] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_ABSTAIN] = { 100, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_LEASE_FROM_SEND] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_LEASE_WITHIN_PROMISE] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_TERM_ORDER] = { 20, "S3", QUORUM_MAJORITY, 0 },
+    [RULE_HOME_TERM] = { 50, "S1 S4", QUORUM_MAJORITY, 3 },
+    [RULE_HOME_QUORUM] = { 20, "S2 S4", QUORUM_MAJORITY, 0 },
+    [RULE_HOLD_OFF] = { 200, "S1 S2 L3", QUORUM_ACTIVE, 4 },
+    [RULE_FREE_TO_PASS] = { 50, "L1 L3", QUORUM_MAJORITY, 0 },
+    [RULE_GRANTED_TERM] = { 50, "S3", QUORUM_ACTIVE, 0 },
+    [RULE_ELECTED_TIMEOUT] = { 50, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_NEED] = { 50, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_ELECTION_QUORUM] = { 50, "L1", QUORUM_MAJORITY, 3 },
+    [RULE_HOP_SKIP] = { 100, "L1 L3", QUORUM_ACTIVE, 3 },
+    [RULE_DIRECTLY] = { 50, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_RELEASE_TERM] = { 200, "S5", QUORUM_MAJORITY, 0 },
+    [RULE_STAND_LAST] = { 200, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_NEED_WHEN_FREE] = { .as = "" },
+    [RULE_EXTINCTION] = { .as = "" },
+    [RULE_GIVE_WAY] = { .as = "" },
+    [RULE_RELEASE] = { .as = "" },
+    [RULE_TERM_AT_ONCE] = { .as = "" },
 };
 
-static uint64_t find(enum rule rule, uint64_t within, struct plan_options *wish) {
-    for (size_t i = 0; i < sizeof findable / sizeof findable[0]; i++) {
-        if (findable[i].rule != rule) continue;
-        *wish = wish_for(findable[i].policy);
-        if (findable[i].nodes != 0) wish->nodes_min = wish->nodes_max = findable[i].nodes;
+/* Leaves the first plan that fails in `plan`. */
+static void find(enum rule rule) {
+    const struct finding *row = &findings[rule];
+    struct plan_options options = options_for(row->policy);
+    if (row->nodes != 0) options.nodes_min = options.nodes_max = row->nodes;
+    options.broken = rule_break(options.broken, rule);
+    for (int seed = 1; seed <= row->within; seed++) {
+        plan_draw(&plan, &options, (uint64_t)seed);
+        if (!trial_run(&trial, &plan, NULL)) return;
     }
-    wish->broken = rule_break(wish->broken, rule);
-    for (uint64_t seed = 1; seed <= within; seed++) {
-        plan_draw(&plan, wish, seed);
-        if (!trial_run(&trial, &plan, NULL)) return seed;
-    }
-    return 0;
+    fail_msg("--break %s is not found in %d seeds", rule_table[rule].name, row->within);
 }
 
-static void broken_rules_are_found(void **state) {
-    for (size_t i = 0; i < sizeof findable / sizeof findable[0]; i++) {
-        struct plan_options wish;
-        if (findable[i].within > 50 && seeds() < 1000) continue;
-        const uint64_t seed = find(findable[i].rule, findable[i].within, &wish);
-        if (seed == 0) {
-            fail_msg("--break %s is not found in %d seeds", rule_table[findable[i].rule].name,
-                     (int)findable[i].within);
-        }
-        const char *property = property_name(trial.violation.property);
-        printf("# %-20s %-8s seed %4d  %s\n", rule_table[findable[i].rule].name,
-               quorum_table[findable[i].policy].name, (int)seed, property);
-        assert_non_null(strstr(findable[i].as, property));
+TEST(broken_rules_are_found) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        const struct finding *row = &findings[rule];
+        assert_non_null(row->as);
+        if (row->within == 0 || (row->within > 50 && is_set("SAN"))) continue;
+        find(rule);
+        const char *found = property_name(trial.violation.property);
+        if (strstr(row->as, found) == NULL) fail_msg("%s: %s", rule_table[rule].name, found);
     }
 }
 
-/* What only check finds: terms that race harm nobody for long, and candidates that do not make way
- * for each other hardly ever come home together. */
-static void the_rules_that_are_not_found_are_known(void **state) {
-    static const enum rule hidden[] = { RULE_NEED_WHEN_FREE, RULE_EXTINCTION, RULE_GIVE_WAY,
-                                        RULE_RELEASE, RULE_TERM_AT_ONCE };
-    int found = 0;
-    for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
-        for (size_t i = 0; i < sizeof findable / sizeof findable[0]; i++) {
-            found += findable[i].rule == (enum rule)rule;
-        }
-    }
-    assert_int_equal(found + (int)(sizeof hidden / sizeof hidden[0]), RULE_COUNT);
+static int cures(void) {
+    int count = 0;
+    for (int i = 0; i < plan.count; i++) count += plan.fault[i].cure;
+    return count;
 }
 
-static void a_failure_is_shortened_and_still_fails_the_same_way(void **state) {
-    static const enum rule rules[] = { RULE_STABLE_STORAGE, RULE_HOME_QUORUM, RULE_NEED };
-    for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
-        struct plan_options wish;
-        assert_true(find(rules[i], 50, &wish) > 0);
+/* Without the cure no leader would be due. */
+TEST(a_shortened_plan_fails_in_the_same_way_and_keeps_the_cure_that_it_needs) {
+    FOR_EACH (rule, "stable-storage", "home-quorum", "need") {
+        find(rule_by_name(rule));
         const enum property property = trial.violation.property;
-        const uint16_t faults = plan.count;
-        const int runs = trial_shrink(&trial, &plan, &scratch, 150);
-        assert_in_range(runs, 1, 150);
+        const int faults = plan.count, cures_before = cures();
+        assert_in_range(trial_shrink(&trial, &plan, &other, 150), 1, 150);
         assert_true(plan.count < faults / 2);
         assert_false(trial_run(&trial, &plan, NULL));
         assert_int_equal(trial.violation.property, property);
+        if (property != PROPERTY_L1) continue;
+        assert_int_equal(cures(), trial.violation.t_us > plan.calm_us ? cures_before : 0);
     }
 }
 
-/* ---- broken off ------------------------------------------------------------------------ */
-
-static int asked, asked_max;
+static int asked_left;
 
 static bool is_interrupted(void) {
-    return ++asked > asked_max;
+    return asked_left-- <= 0;
 }
 
-static void interrupt_after(int times) {
-    trial.interrupted = is_interrupted;
-    asked = 0;
-    asked_max = times;
-}
-
-static void a_long_run_is_broken_off_at_once(void **state) {
-    struct plan_options wish = wish_for(QUORUM_MAJORITY);
-    wish.faults_us = INT64_C(1000000000000); /* a week and a half */
-    plan_draw(&plan, &wish, 1);
-    interrupt_after(5);
-    assert_true(trial_run(&trial, &plan, NULL));
-    assert_true(trial.broken_off);
-    assert_int_equal(asked, asked_max + 1);
-    assert_true(trial.monitor.verdict.events < 100000);
+AFTER_EACH_TEST {
     trial.interrupted = NULL;
 }
 
-static void a_failure_stays_one_when_shortening_is_broken_off(void **state) {
-    struct plan_options wish;
-    assert_true(find(RULE_STABLE_STORAGE, 50, &wish) > 0);
+TEST(a_long_run_is_broken_off_at_once) {
+    struct plan_options options = options_for(QUORUM_MAJORITY);
+    options.faults_us = 1000000 * US_PER_S;
+    plan_draw(&plan, &options, 1);
+    trial.interrupted = is_interrupted;
+    asked_left = 5;
+    assert_true(trial_run(&trial, &plan, NULL) && trial.broken_off);
+    assert_int_equal(asked_left, -1);
+    assert_true(trial.monitor.verdict.events < 100000);
+}
+
+TEST(a_failure_stays_as_it_was_if_its_shortening_is_broken_off) {
+    find(RULE_STABLE_STORAGE);
     const struct violation violation = trial.violation;
     const struct fault_plan before = plan;
-    interrupt_after(0);
-    (void)trial_shrink(&trial, &plan, &scratch, 150);
-    trial.interrupted = NULL;
+    trial.interrupted = is_interrupted;
+    asked_left = 0;
+    (void)trial_shrink(&trial, &plan, &other, 150);
     assert_memory_equal(&trial.violation, &violation, sizeof violation);
     assert_memory_equal(&plan, &before, sizeof before);
 }
-
-/* ---- what a run hands out -------------------------------------------------------------- */
 
 struct counter {
     struct event_sink sink;
@@ -212,11 +308,10 @@ static void count(struct event_sink *sink, const struct event *event) {
                  UINT64_C(1099511628211);
 }
 
-static void a_run_twice_tells_the_same(void **state) {
-    const struct plan_options wish = wish_for(QUORUM_ACTIVE);
+TEST(a_plan_gives_the_same_events_each_time) {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct counter first = { .sink = { count } }, second = { .sink = { count } };
-        plan_draw(&plan, &wish, seed);
+        draw(QUORUM_ACTIVE, seed);
         assert_true(trial_run(&trial, &plan, &first.sink));
         memset(&trial, 0x77, sizeof trial);
         trial.interrupted = NULL;
@@ -227,41 +322,10 @@ static void a_run_twice_tells_the_same(void **state) {
     }
 }
 
-static void the_first_violation_ends_the_run_and_is_told(void **state) {
-    struct plan_options wish;
-    struct counter told = { .sink = { count } };
-    assert_true(find(RULE_STABLE_STORAGE, 50, &wish) > 0);
-    assert_false(trial_run(&trial, &plan, &told.sink));
-    assert_true(told.violations >= 1);
-    assert_int_equal(told.events, trial.monitor.verdict.events);
+TEST(the_first_violation_ends_the_run_and_is_passed_on) {
+    struct counter counter = { .sink = { count } };
+    find(RULE_STABLE_STORAGE);
+    assert_false(trial_run(&trial, &plan, &counter.sink));
+    assert_true(counter.violations >= 1 && counter.events == trial.monitor.verdict.events);
     assert_int_equal(trial.monitor.verdict.exit, 1);
-}
-
-/* Without the cure nobody may expect a leader: it is never shortened away. */
-static void shortening_keeps_the_cure(void **state) {
-    struct plan_options wish;
-    assert_true(find(RULE_NEED, 50, &wish) > 0);
-    int cure = 0, kept = 0;
-    for (int i = 0; i < plan.count; i++) cure += plan.fault[i].cure;
-    (void)trial_shrink(&trial, &plan, &scratch, 150);
-    for (int i = 0; i < plan.count; i++) kept += plan.fault[i].cure;
-    if (trial.violation.t_us > plan.calm_us) assert_int_equal(kept, cure);
-    else assert_int_equal(kept, 0);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(majority_survives_every_fault),
-        cmocka_unit_test(active_survives_every_fault),
-        cmocka_unit_test(none_survives_crashes_and_small_delays),
-        cmocka_unit_test(broken_rules_are_found),
-        cmocka_unit_test(the_rules_that_are_not_found_are_known),
-        cmocka_unit_test(a_failure_is_shortened_and_still_fails_the_same_way),
-        cmocka_unit_test(a_long_run_is_broken_off_at_once),
-        cmocka_unit_test(a_failure_stays_one_when_shortening_is_broken_off),
-        cmocka_unit_test(a_run_twice_tells_the_same),
-        cmocka_unit_test(the_first_violation_ends_the_run_and_is_told),
-        cmocka_unit_test(shortening_keeps_the_cure),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,267 +1,220 @@
-/* Hand-made runs for the tests of the judges: one short call an event, nodes as
- * letters, sets as strings of letters, times in milliseconds.  Each call answers
- * with the properties that very event broke. */
-#ifndef TESTS_TRACE_RIG_H
-#define TESTS_TRACE_RIG_H
+/* A trace written by hand.  Each line has a time, and then nothing, a command such as `cut A B`,
+ * `list 2 AB [joining X] [leaving X]`, or what one or several nodes do:
+ *
+ *     A starts [in term 1, voted B, until T]   stops, stalls, wakes, campaigns, resigns
+ *     A is elected in term 1                   follower, leader, or any role of a program
+ *     B votes for A in term 1 until T          follows A; releases A
+ *     A leases term 1 by AB until T [list N]   leads: is leader, and leases
+ *     A wins term 1 by AB until T [promised T] votes, heartbeat, followers, role and lease at once
+ *     A writes in term 1                       passes, bounces: its write, at the fence
+ *     A sends [C's candidacy] [#1] to B        direct, reordered, copy N, term N, type WORD
+ *     B gets [#1] from A                       drops [#1] from A, reason WORD
+ *     A fails saying TEXT                      stores saying TEXT
+ *
+ * A promise lasts P by default, and a lease L; that of a program has no end.  A message is by
+ * default its sender's heartbeat of term 1, and what arrives is the last that was sent. */
+#ifndef UNIT_TRACE_RIG_H
+#define UNIT_TRACE_RIG_H
 
-#include <stdio.h>
-#include <string.h>
+#include "notation.h"
+#include "trace.h"
 
-#include "judge.h"
-
-#define BROKE(name) (UINT32_C(1) << PROPERTY_##name)
-#define NOTHING UINT32_C(0)
-#define LIVENESS (BROKE(L1) | BROKE(L2) | BROKE(L3))
-/* What a test is about; hand-made runs seldom end well. */
-#ifndef WATCHED
-#define WATCHED UINT32_MAX
-#endif
-
-struct rig {
+static struct {
     struct trace_header header;
-    struct monitor judge;
-    struct event event; /* the last one */
-    uint64_t seq, id;
+    void (*put)(const struct event *event);
+    int64_t now_us;
+    uint64_t last_id;
+    uint32_t version; /* of the active list */
+} trace;
 
-    struct violation violation[VIOLATIONS_MAX];
-    int violations; /* of the last event */
-};
-static struct rig rig; /* one is enough, and it is large */
-
-static inline uint8_t node_of(char letter) {
-    return letter == '-' ? NODE_NONE : (uint8_t)(letter - 'A');
+static inline void trace_begin(struct elect_config config, void (*put)(const struct event *)) {
+    memset(&trace, 0, sizeof trace);
+    trace.header = (struct trace_header){ .engine = ENGINE_SIM, .elect = config };
+    for (uint8_t i = 0; i < config.nodes; i++) trace.header.ring[i] = i;
+    trace.put = put;
+    trace.version = 1;
 }
 
-static inline struct node_set set_from(const char *letters) {
-    struct node_set set = SET_EMPTY;
-    for (; *letters != '\0'; letters++) set = set_with(set, node_of(*letters));
-    return set;
+/* Three nodes that are other people's programs. */
+#define THREE_PROGRAMS                                                                             \
+    ((struct elect_config){                                                                        \
+        .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers.hop_us = MS(5) })
+
+static inline struct event blank_event(enum event_kind kind, uint8_t node) {
+    struct event event;
+    memset(&event, 0, sizeof event);
+    event.t_us = trace.now_us;
+    event.kind = kind;
+    event.node = node;
+    event.leader = event.from = event.to = event.origin = NODE_NONE;
+    event.term = trace.header.elect.programs ? TERM_NONE : 0;
+    return event;
 }
 
-static inline void rig_collect(struct event_sink *sink, const struct event *event) {
-    (void)sink;
-    if (event->kind != EVENT_VIOLATION) return;
-    struct violation *found = &rig.violation[rig.violations++];
-    *found = (struct violation){ (enum property)event->property, event->t_us, "" };
-    memcpy(found->detail, event->text, sizeof found->detail);
-}
-
-/* From the beginning, by the header as it is. */
-static inline void rig_judge(void) {
-    static struct event_sink collector = { rig_collect };
-    monitor_init(&rig.judge, &rig.header, &collector);
-    rig.judge.judged = WATCHED;
-}
-
-static inline void rig_begin_broken(enum quorum_policy policy, uint8_t nodes,
-                                    struct rule_set broken) {
-    const struct timers defaults = { .drift_ppm = DRIFT_PPM_DEFAULT };
-    memset(&rig, 0, sizeof rig);
-    for (uint8_t i = 0; i < nodes; i++) rig.header.ring[i] = i;
-    elect_ring(&rig.header.elect, rig.header.ring, nodes);
-    rig.header.elect.policy = policy;
-    rig.header.elect.broken = broken;
-    rig.header.elect.timers = timers_derive(nodes, policy, &defaults);
-    snprintf(rig.header.program, sizeof rig.header.program, "ringleader test");
-    rig.header.engine = ENGINE_SIM;
-    rig_judge();
-}
-
-static inline void rig_begin(enum quorum_policy policy, uint8_t nodes) {
-    rig_begin_broken(policy, nodes, (struct rule_set){ 0 });
-}
-
-static inline uint32_t rig_broken(void) {
-    uint32_t bits = 0;
-    for (int i = 0; i < rig.violations; i++) bits |= UINT32_C(1) << rig.violation[i].property;
-    return bits;
-}
-
-static inline uint32_t rig_put(void) {
-    rig.violations = 0;
-    monitor_event(&rig.judge, &rig.event);
-    return rig_broken();
-}
-
-static inline uint32_t rig_time(int64_t t_ms) {
-    rig.violations = 0;
-    monitor_time(&rig.judge, t_ms * US_PER_MS);
-    return rig_broken();
-}
-
-static inline struct event *rig_event(enum event_kind kind, int64_t t_ms, char node) {
-    memset(&rig.event, 0, sizeof rig.event);
-    rig.event.kind = kind;
-    rig.event.t_us = t_ms * US_PER_MS;
-    rig.event.node = node_of(node);
-    return &rig.event;
-}
-
-static inline uint32_t rig_plain(enum event_kind kind, int64_t t_ms, char node) {
-    (void)rig_event(kind, t_ms, node);
-    return rig_put();
-}
-
-static inline uint32_t rig_start(int64_t t_ms, char node, uint32_t term, char voted,
-                                 int64_t promise_ms) {
-    struct event *e = rig_event(EVENT_START, t_ms, node);
-    e->term = term;
-    e->leader = node_of(voted);
-    e->until_us = promise_ms * US_PER_MS;
-    e->revived = t_ms > 0;
-    return rig_put();
-}
-
-static inline uint32_t rig_start_all(uint8_t nodes) {
-    uint32_t broken = 0;
-    for (uint8_t i = 0; i < nodes; i++) broken |= rig_start(0, node_letter(i), 0, '-', 0);
-    return broken;
-}
-
-static inline uint32_t rig_sign(int64_t t_ms, char node, char leader, uint32_t term,
-                                int64_t promise_ms) {
-    struct event *e = rig_event(EVENT_SIGN, t_ms, node);
-    e->leader = node_of(leader);
-    e->term = term;
-    e->until_us = promise_ms * US_PER_MS;
-    return rig_put();
-}
-
-static inline uint32_t rig_role(int64_t t_ms, char node, enum role role, uint32_t term) {
-    struct event *e = rig_event(EVENT_ROLE, t_ms, node);
-    e->role = role;
-    e->term = term;
-    e->version = rig.judge.safety.version;
-    return rig_put();
-}
-
-/* Counted by the list as it is, unless rig_lease_by says otherwise. */
-static inline uint32_t rig_lease_by(int64_t t_ms, char node, uint32_t term, int64_t until_ms,
-                                    const char *signatures, uint32_t version) {
-    struct event *e = rig_event(EVENT_LEASE, t_ms, node);
-    e->term = term;
-    e->until_us = until_ms * US_PER_MS;
-    e->signatures = set_from(signatures);
-    e->version = version;
-    return rig_put();
-}
-
-static inline uint32_t rig_lease(int64_t t_ms, char node, uint32_t term, int64_t until_ms,
-                                 const char *signatures) {
-    return rig_lease_by(t_ms, node, term, until_ms, signatures, rig.judge.safety.version);
-}
-
-static inline uint32_t rig_follow(int64_t t_ms, char node, char leader, uint32_t term) {
-    struct event *e = rig_event(EVENT_FOLLOW, t_ms, node);
-    e->leader = node_of(leader);
-    e->term = term;
-    return rig_put();
-}
-
-static inline uint32_t rig_release(int64_t t_ms, char node, char leader, uint32_t term) {
-    struct event *e = rig_event(EVENT_RELEASE, t_ms, node);
-    e->leader = node_of(leader);
-    e->term = term;
-    return rig_put();
-}
-
-/* The leader hands over: it is a follower now. */
-static inline uint32_t rig_resign(int64_t t_ms, char node, uint32_t term) {
-    struct event *e = rig_event(EVENT_ROLE, t_ms, node);
-    e->role = ROLE_FOLLOWER;
-    e->term = term;
-    e->why = WHY_RESIGNED;
-    return rig_put();
-}
-
-static inline uint32_t rig_duty(int64_t t_ms, char node, uint32_t term) {
-    rig_event(EVENT_DUTY, t_ms, node)->term = term;
-    return rig_put();
-}
-
-static inline uint32_t rig_write(int64_t t_ms, char node, uint32_t term, bool accepted) {
-    struct event *e = rig_event(EVENT_WRITE, t_ms, node);
-    e->term = term;
-    e->accepted = accepted;
-    return rig_put();
-}
-
-static inline uint32_t rig_list(int64_t t_ms, uint32_t version, const char *members,
-                                const char *joining, const char *leaving) {
-    struct event *e = rig_event(EVENT_LIST, t_ms, '-');
-    e->version = version;
-    e->members = set_from(members);
-    e->joining = set_from(joining);
-    e->leaving = set_from(leaving);
-    return rig_put();
-}
-
-static inline uint32_t rig_command(int64_t t_ms, const char *text) {
-    struct event *e = rig_event(EVENT_COMMAND, t_ms, '-');
-    if (!command_parse(text, rig.header.elect.nodes, &e->command)) return UINT32_MAX;
-    return rig_put();
-}
-
-/* A message from `from` to `to`; its id is rig.id. */
-static inline uint32_t rig_send_id(uint64_t id, int64_t t_ms, char from, char to) {
-    struct event *e = rig_event(EVENT_SEND, t_ms, from);
-    e->id = rig.id = id;
-    e->from = node_of(from);
-    e->to = node_of(to);
-    e->message = MESSAGE_LEADER;
-    e->origin = node_of(from);
-    e->term = 1;
-    return rig_put();
-}
-
-static inline uint32_t rig_send(int64_t t_ms, char from, char to) {
-    return rig_send_id(rig.id + 1, t_ms, from, to);
-}
-
-/* A LEADER token of `origin`, passed on by `from`. */
-static inline uint32_t rig_send_leader(int64_t t_ms, char from, char to, char origin,
-                                       uint32_t term) {
-    struct event *e = rig_event(EVENT_SEND, t_ms, from);
-    e->id = ++rig.id;
-    e->from = node_of(from);
-    e->to = node_of(to);
-    e->message = MESSAGE_LEADER;
-    e->origin = node_of(origin);
-    e->term = term;
-    return rig_put();
-}
-
-static inline uint32_t rig_deliver(uint64_t id, int64_t t_ms, char from, char to) {
-    struct event *e = rig_event(EVENT_DELIVER, t_ms, to);
-    e->id = id;
-    e->from = node_of(from);
-    e->to = node_of(to);
-    return rig_put();
-}
-
-static inline uint32_t rig_drop(uint64_t id, int64_t t_ms, char from, char to,
-                                enum drop_reason reason) {
-    struct event *e = rig_event(EVENT_DROP, t_ms, to);
-    e->id = id;
-    e->from = node_of(from);
-    e->to = node_of(to);
-    e->reason = reason;
-    return rig_put();
-}
-
-/* The leader and its followers sign, and it is granted a lease; promises last
- * `promise_ms`, the lease until_ms.  Everything legal. */
-static inline uint32_t rig_lead(int64_t t_ms, char leader, uint32_t term, const char *signers,
-                                int64_t promise_ms, int64_t until_ms) {
-    uint32_t broken = rig_sign(t_ms, leader, leader, term, promise_ms);
-    broken |= rig_send_leader(t_ms, leader, leader == 'A' ? 'B' : 'A', leader, term);
-    for (const char *signer = signers; *signer != '\0'; signer++) {
-        if (*signer == leader) continue;
-        broken |= rig_sign(t_ms, *signer, leader, term, promise_ms);
-        broken |= rig_follow(t_ms, *signer, leader, term);
+/* What follows the verb.  A node without a keyword before it becomes `leader`. */
+static inline void read_details(char *line, struct event *event, int64_t *promised_us) {
+    for (const char *word; *(word = next_word(&line)) != '\0';) {
+        if (strstr(" in for to from ", text_temp(" %s ", word)) != NULL) continue;
+        if (word[0] == '#') event->id = strtoull(word + 1, NULL, 10);
+        else if (text_equal(word + 1, "'s")) event->origin = node_of(word);
+        else if (message_by_word(word) != MESSAGE_COUNT) event->message = message_by_word(word);
+        else if (node_of(word) != NODE_NONE || text_equal(word, "-")) event->leader = node_of(word);
+        else if (text_equal(word, "voted")) event->leader = node_of(next_word(&line));
+        else if (text_equal(word, "term")) event->term = next_number(&line);
+        else if (text_equal(word, "until")) event->until_us = next_time(&line);
+        else if (text_equal(word, "promised")) *promised_us = next_time(&line);
+        else if (text_equal(word, "by")) event->signatures = nodes_of(next_word(&line));
+        else if (text_equal(word, "list")) event->version = next_number(&line);
+        else if (text_equal(word, "joining")) event->joining = nodes_of(next_word(&line));
+        else if (text_equal(word, "leaving")) event->leaving = nodes_of(next_word(&line));
+        else if (text_equal(word, "direct")) event->direct = true;
+        else if (text_equal(word, "reordered")) event->reordered = true;
+        else if (text_equal(word, "copy")) event->copy_of = next_number(&line);
+        else if (text_equal(word, "type"))
+            text_copy(event->word, EVENT_WORD_BYTES, next_word(&line));
+        else if (text_equal(word, "reason")) {
+            word = next_word(&line);
+            while (!text_equal(word, drop_table[event->reason].name)) event->reason++;
+        } else if (text_equal(word, "saying")) {
+            text_copy(event->text, sizeof event->text, line);
+            return;
+        } else fail_msg("what is `%s`?", word);
     }
-    broken |= rig_role(t_ms, leader, ROLE_LEADER, term);
-    return broken | rig_lease(t_ms, leader, term, until_ms, signers);
+}
+
+static inline void put_role(struct event event, const char *role) {
+    static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_TOKEN_HOME, WHY_QUORUM_SIGNED };
+    event.kind = EVENT_ROLE;
+    event.role = text_equal(role, "elected") ? ROLE_ELECTED : role_by_name(role);
+    if (trace.header.elect.programs) text_copy(event.word, sizeof event.word, role);
+    else if (event.why != WHY_RESIGNED) event.why = usual[event.role];
+    trace.put(&event);
+}
+
+static inline void put_as(struct event event, enum event_kind kind, uint8_t node) {
+    event.kind = kind;
+    event.node = node;
+    trace.put(&event);
+}
+
+static inline void put_votes(const struct event *lease, int64_t promised_us) {
+    struct event vote = blank_event(EVENT_SIGN, lease->node);
+    vote.leader = lease->node;
+    vote.term = lease->term;
+    vote.until_us = promised_us;
+    trace.put(&vote);
+
+    struct event heartbeat = blank_event(EVENT_SEND, lease->node);
+    heartbeat.id = ++trace.last_id;
+    heartbeat.message = MESSAGE_LEADER;
+    heartbeat.from = heartbeat.origin = lease->node;
+    heartbeat.to = trace.header.elect.next[lease->node];
+    heartbeat.term = lease->term;
+    heartbeat.sent_us = trace.now_us;
+    trace.put(&heartbeat);
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (node == lease->node || !set_has(lease->signatures, node)) continue;
+        put_as(vote, EVENT_SIGN, node);
+        put_as(vote, EVENT_FOLLOW, node);
+    }
+}
+
+static inline bool is_verb(const char *word, const char *verb) {
+    return text_equal(word, verb) || text_equal(text_temp("%ss", word), verb);
+}
+
+/* What one node does, with the defaults filled in.  Of `wins` and `leads` it is the lease. */
+static inline struct event event_of(uint8_t node, const char *verb, const char *details,
+                                    int64_t *promised_us) {
+    static const struct {
+        const char *verb;
+        enum event_kind kind;
+    } verbs[] = {
+        { "starts", EVENT_START },     { "stops", EVENT_STOP },      { "stalls", EVENT_STALL },
+        { "wakes", EVENT_WAKE },       { "campaigns", EVENT_STAND }, { "is", EVENT_ROLE },
+        { "resigns", EVENT_ROLE },     { "votes", EVENT_SIGN },      { "follows", EVENT_FOLLOW },
+        { "releases", EVENT_RELEASE }, { "leases", EVENT_LEASE },    { "leads", EVENT_LEASE },
+        { "wins", EVENT_LEASE },       { "writes", EVENT_DUTY },     { "passes", EVENT_WRITE },
+        { "bounces", EVENT_WRITE },    { "sends", EVENT_SEND },      { "gets", EVENT_DELIVER },
+        { "drops", EVENT_DROP },       { "fails", EVENT_ERROR },     { "stores", EVENT_STORE },
+    };
+    const struct elect_config *config = &trace.header.elect;
+    size_t row = 0;
+    while (!is_verb(verb, verbs[row].verb)) {
+        if (++row == COUNT_OF(verbs)) fail_msg("what is `%s`?", verb);
+    }
+    struct event event = blank_event(verbs[row].kind, node);
+    const bool sends = event.kind == EVENT_SEND;
+    const bool is_message = sends || event.kind == EVENT_DELIVER || event.kind == EVENT_DROP;
+    if (is_message) {
+        event.id = trace.last_id + sends;
+        event.message = MESSAGE_LEADER;
+        if (!config->programs) event.term = 1;
+    } else if (event.kind == EVENT_LEASE) {
+        event.until_us = config->programs ? TIME_NEVER : trace.now_us + config->timers.lease_us;
+        if (!config->programs) event.signatures = set_of(node);
+    } else if (event.kind == EVENT_SIGN || event.kind == EVENT_START) {
+        event.until_us = trace.now_us + (event.kind == EVENT_SIGN ? config->timers.promise_us : 0);
+    }
+    event.version = trace.version;
+    event.revived = event.kind == EVENT_START && trace.now_us > 0;
+    event.accepted = is_verb(verb, "passes");
+    event.ended = event.kind == EVENT_ERROR;
+    if (is_verb(verb, "resigns")) event.why = WHY_RESIGNED;
+
+    *promised_us = TIME_PAST;
+    read_details(text_temp("%s", details), &event, promised_us);
+    if (*promised_us == TIME_PAST) {
+        *promised_us =
+            time_plus(event.until_us, config->timers.promise_us - config->timers.lease_us);
+    }
+    if (is_message) {
+        event.from = sends ? node : event.leader;
+        event.to = sends ? event.leader : node;
+        event.leader = NODE_NONE;
+        if (event.origin == NODE_NONE) event.origin = event.from;
+        if (sends && event.id > trace.last_id) trace.last_id = event.id;
+    }
+    return event;
+}
+
+/* Takes the time from the beginning of a line, if it has one. */
+static inline const char *take_time(const char *line) {
+    char *end;
+    const double ms = strtod(line, &end);
+    if (end != line) trace.now_us = (int64_t)(ms * 1000 + 0.5);
+    return end + strspn(end, " ");
+}
+
+/* Passes the events of a line, without its time, to trace.put(). */
+static inline void put_line(const char *text) {
+    struct event event = blank_event(EVENT_COMMAND, NODE_NONE);
+    int64_t promised_us;
+    if (command_parse(text, trace.header.elect.nodes, &event.command)) {
+        trace.put(&event);
+        return;
+    }
+    char *line = text_temp("%s", text);
+    const char *who = next_word(&line);
+    if (text_equal(who, "list")) {
+        event = blank_event(EVENT_LIST, NODE_NONE);
+        event.version = trace.version = next_number(&line);
+        event.members = nodes_of(next_word(&line));
+        read_details(line, &event, &promised_us);
+        trace.put(&event);
+        return;
+    }
+    if (*who != '\0' && node_of(who) == NODE_NONE) fail_msg("what is `%s`?", text);
+    const char *verb = next_word(&line);
+    const char *role = text_equal(verb, "is") ? next_word(&line) : "follower";
+    for (; *who != '\0'; who++) {
+        event = event_of((uint8_t)(*who - 'A'), verb, line, &promised_us);
+        if (is_verb(verb, "wins")) put_votes(&event, promised_us);
+        if (is_verb(verb, "wins") || is_verb(verb, "leads")) put_role(event, "leader");
+        if (event.kind == EVENT_ROLE) put_role(event, role);
+        else trace.put(&event);
+    }
 }
 
 #endif

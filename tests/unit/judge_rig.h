@@ -1,0 +1,50 @@
+/* Traces written by hand (trace_rig.h), each line with the violations that it causes:
+ *
+ *     0 A wins term 1 until 100
+ *     99 B wins term 2 => S2
+ *
+ * A violation is shown by its name.  The line `details` gives the words of the last ones. */
+#ifndef UNIT_JUDGE_RIG_H
+#define UNIT_JUDGE_RIG_H
+
+#include "judge.h"
+#include "trace_rig.h"
+
+#define LIVENESS (1u << PROPERTY_L1 | 1u << PROPERTY_L2 | 1u << PROPERTY_L3)
+
+static struct monitor monitor;
+static struct text *found;
+static char details[VIOLATIONS_MAX * EVENT_TEXT_BYTES];
+
+static inline void note_violation(struct event_sink *sink, const struct event *event) {
+    static struct text words;
+    if (event->kind != EVENT_VIOLATION) return;
+    assert_int_equal(event->t_us, trace.now_us);
+    if (found->length == 0) words = text_in(details, sizeof details);
+    text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->text);
+    text_addf(found, "%s%s", found->length > 0 ? " " : "", property_name(event->property));
+}
+
+static inline void put_to_monitor(const struct event *event) {
+    monitor_event(&monitor, event);
+}
+
+/* Judges these properties from the beginning, by trace.header as it is now. */
+static inline void judge_from_start(uint32_t properties) {
+    static struct event_sink sink = { note_violation };
+    monitor_init(&monitor, &trace.header, &sink);
+    monitor.judged = properties;
+}
+
+static inline void judge(const char *line, struct text *out) {
+    found = out;
+    line = take_time(line);
+    if (*line == '\0') monitor_time(&monitor, trace.now_us);
+    else if (text_equal(line, "details")) text_add(out, details);
+    else put_line(line);
+}
+
+/* One line, made as by printf(). */
+#define JUDGE(...) STORY(judge, text_temp(__VA_ARGS__))
+
+#endif
