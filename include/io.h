@@ -148,9 +148,8 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
 /* The next line, its newline included if it has one; *bytes is 0 at the end of the file.  It is
  * valid until the next call.  Errors: ERR_TRACE when it is too long, ERR_READ, ERR_NO_MEMORY. */
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info);
-/* Before the first line is taken: buffer[0..end) is the beginning of the file, with at least its
- * first line that is not empty, unless that is too long or the file has none. */
-enum err lines_peek(struct lines *self, struct err_info *info);
+/* Appends more of the file to the unread part of the buffer.  ERR_READ, ERR_NO_MEMORY. */
+enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info);
 /* Would lines_next() block on a slow pipe?  Waits a few milliseconds to find out. */
 bool lines_wait(struct lines *self);
 void lines_close(struct lines *self);

@@ -297,7 +297,7 @@ static int compare_main(const struct options *line) {
     bool all_hold = true;
     if (runs == NULL) code = setup_fail(ERR_NO_MEMORY, NULL);
     signals_install();
-    for (int i = 0; i < total && code == EXIT_HOLDS; i++) {
+    for (int i = 0; runs != NULL && i < total && code == EXIT_HOLDS; i++) {
         struct variant *world = &self.world[i / self.run_count];
         const int nth = i % self.run_count;
         world->runs = &runs[i - nth];

@@ -1,5 +1,5 @@
 /* `replay`: a trace or logs, in the dashboard or as text. */
-#include "commands/report.h"
+#include "commands/logs/log_text.h"
 #include "tui.h"
 
 static const struct option_row options[] = {
@@ -25,12 +25,7 @@ static int print_events(const struct options *line) {
 }
 
 static int replay_main(const struct options *line) {
-    if (options_has(line, "follow") && options_has(line, "headless"))
-        return setup_refuse(
-            "--follow needs the dashboard: later lines may change what earlier ones "
-            "meant, and --headless cannot take back what it has printed");
-    if (options_has(line, "follow") && options_has(line, "at"))
-        return setup_refuse("--follow begins in the present, not --at another time");
+    if (options_has(line, "follow") && logs_check_follow(line) != EXIT_HOLDS) return EXIT_USAGE;
     programs_instead(line->settings.programs.command);
     return options_has(line, "headless") ? print_events(line) : tui_main(line);
 }

@@ -45,8 +45,7 @@ void lines_close(struct lines *self) {
     self->buffer = NULL;
 }
 
-/* Appends more of the file to the unread bytes. */
-static enum err read_more(struct lines *self, bool *ended, struct err_info *info) {
+enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
     memmove(self->buffer, self->buffer + self->begin, self->end - self->begin);
     self->end -= self->begin;
@@ -77,7 +76,7 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
             return lines_refuse(
                 self, 1, text_temp("the line is longer than %zu MiB", self->bytes_max >> 20), info);
         }
-        const enum err err = read_more(self, &ended, info);
+        const enum err err = lines_read_more(self, &ended, info);
         if (err != ERR_NONE) return err;
     }
     *line = self->buffer + self->begin;
@@ -86,21 +85,6 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     self->taken_bytes += (int64_t)*bytes;
     if (*bytes > 0) self->line_no++;
     return ERR_NONE;
-}
-
-enum err lines_peek(struct lines *self, struct err_info *info) {
-    enum err err = ERR_NONE;
-    bool ended = false, begun = false;
-    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
-        if (at == self->end) {
-            err = read_more(self, &ended, info);
-            continue;
-        }
-        const char c = self->buffer[at++];
-        if (begun && c == '\n') break;
-        begun |= c != '\n' && c != '\r';
-    }
-    return err;
 }
 
 bool lines_wait(struct lines *self) {
@@ -112,6 +96,7 @@ bool lines_wait(struct lines *self) {
         const bool has_line = memchr(self->buffer + self->begin, '\n', bytes) != NULL;
         if (has_line || ended || bytes > self->bytes_max) return false;
         if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
-        if (read_more(self, &ended, &info) != ERR_NONE) return false; /* lines_next() reports it */
+        if (lines_read_more(self, &ended, &info) != ERR_NONE)
+            return false; /* lines_next() reports it */
     }
 }

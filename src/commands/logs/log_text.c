@@ -14,11 +14,11 @@ const struct option_row log_options[] = {
 /* ---- command lines that make no sense ---- */
 
 enum err logs_refuse_mixed(const struct options *line, struct err_info *info) {
-    const char *trace = NULL;
-    for (int i = 0; line->operand_count > 1 && i < line->operand_count && trace == NULL; i++) {
-        if (recording_is_trace(line->operands[i])) trace = line->operands[i];
-    }
-    for (int i = 0; trace != NULL && i < line->operand_count; i++) {
+    const int count = line->operand_count;
+    int trace = 0;
+    if (count == 1) return ERR_NONE;
+    while (trace < count && !recording_is_trace(line->operands[trace])) trace++;
+    for (int i = 0; trace < count && i < count; i++) {
         const char *path = line->operands[i];
         struct log_reader *reader;
         struct stat about;
@@ -31,8 +31,8 @@ enum err logs_refuse_mixed(const struct options *line, struct err_info *info) {
         if (err == ERR_NO_MEMORY) return err;
         if (err != ERR_NONE) continue;
         return err_say(info, ERR_USAGE,
-                       "%.150s is a trace and %.150s is not: name either a trace or logs", trace,
-                       path);
+                       "%.150s is a trace and %.150s is not: name either a trace or logs",
+                       line->operands[trace], path);
     }
     return ERR_NONE;
 }
@@ -48,6 +48,16 @@ int logs_refuse_as_scenario(const struct options *line) {
     return setup_refuse("logs need a command: `ringleader outage %.100s%s` tells what happened, "
                         "`ringleader replay %.100s%s` shows it",
                         word, more, word, more);
+}
+
+int logs_check_follow(const struct options *line) {
+    if (options_has(line, "headless"))
+        return setup_refuse(
+            "--follow needs the dashboard: later lines may change what earlier ones "
+            "meant, and --headless cannot take back what it has printed");
+    if (options_has(line, "at"))
+        return setup_refuse("--follow begins in the present, not --at another time");
+    return EXIT_HOLDS;
 }
 
 enum err logs_refuse_member(const struct trace_header *header, const char *word,

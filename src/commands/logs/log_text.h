@@ -10,6 +10,8 @@
 enum err logs_refuse_mixed(const struct options *line, struct err_info *info);
 /* If the operands of the dashboard look like logs, says how to open them.  Returns an exit code. */
 int logs_refuse_as_scenario(const struct options *line);
+/* Refuses what does not go with `replay --follow`.  Returns an exit code. */
+int logs_check_follow(const struct options *line);
 /* ERR_USAGE: `why --node` names no member. */
 enum err logs_refuse_member(const struct trace_header *header, const char *word,
                             struct err_info *info);

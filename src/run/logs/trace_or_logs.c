@@ -22,10 +22,27 @@ static bool is_record(const char *line, size_t bytes) {
     return signs > 1;
 }
 
+/* Before the first line is taken: buffer[0..end) becomes the beginning of the file, with at least
+ * its first line that is not empty, unless that is too long or the file has none. */
+static enum err read_first_line(struct lines *self, struct err_info *info) {
+    enum err err = ERR_NONE;
+    bool ended = false, begun = false;
+    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
+        if (at == self->end) {
+            err = lines_read_more(self, &ended, info);
+            continue;
+        }
+        const char c = self->buffer[at++];
+        if (begun && c == '\n') break;
+        begun |= c != '\n' && c != '\r';
+    }
+    return err;
+}
+
 enum err operands_peek(struct lines *file, const char *path, enum content *out,
                        struct err_info *info) {
     enum err err = lines_open(file, path, LINE_MAX_BYTES, info);
-    if (err == ERR_NONE) err = lines_peek(file, info);
+    if (err == ERR_NONE) err = read_first_line(file, info);
     *out = CONTENT_NOTHING;
     if (err != ERR_NONE) return err;
 
