@@ -1,21 +1,10 @@
-/* Goal: what becomes of one message: due time, order, loss, doubles, cuts.
- * Method: one link, times chosen so that each rule decides alone. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
+/* What the ring does to a message on a link, and to the clock of a node. */
+#include "notation.h"
 #include "ring.h"
 
-enum { A, B, C, HOP = 1000 };
-
 static struct ring ring;
-static struct chooser chance;
-static struct node_kind mute;
-static struct frame sent[2];
-static int copies;
+static struct frame sent[2], kept[10];
+static int copies, kept_count;
 
 static bool carry(struct ring *self, const struct frame *frame) {
     sent[copies++] = *frame;
@@ -24,103 +13,176 @@ static bool carry(struct ring *self, const struct frame *frame) {
 
 static void ignore(struct ring *self, uint8_t node, const struct frame *frame) {}
 
-static int set_up(void **state) {
-    ring_init(&ring, &(struct elect_config){ .nodes = 3, .timers.hop_us = HOP });
+/* A hop takes 1. */
+static void silent_ring(void) {
+    static struct chooser chance;
+    static struct node_kind silent = { .take = ignore };
+    ring_init(&ring, &(struct elect_config){ .nodes = 3, .timers.hop_us = MS(1) });
     chooser_init(&chance, 7);
-    mute.take = ignore;
-    ring.kind = &mute;
+    ring.kind = &silent;
     ring.chooser = &chance;
     ring.transport = carry;
     ring.node[A].alive = ring.node[B].alive = true;
-    return 0;
+    kept_count = 0;
 }
 
-static void act(const char *text) {
-    struct command command;
-    assert_true(command_parse(text, 3, &command));
-    ring_command(&ring, &command);
-}
-
-/* Returns the first copy. */
-static struct frame send(uint8_t from, uint8_t to, int64_t now_us) {
+static int send(uint8_t from, uint8_t to) {
     copies = 0;
-    ring.now_us = now_us;
     (void)ring_send(&ring, to, &(struct message){ .from = from }, NULL);
-    return sent[0];
+    return copies;
 }
 
-static void a_message_is_due_a_hop_later_plus_the_delay_of_its_link(void **state) {
-    assert_int_equal(send(A, B, 0).due_us, HOP);
-    act("delay 5ms A > B");
-    assert_int_equal(send(A, B, 0).due_us, HOP + 5000);
-    assert_int_equal(send(B, A, 0).due_us, HOP);
-    assert_int_equal(send(A, C, 0).due_us, HOP);
-    act("delay 1ms");
-    assert_int_equal(send(B, C, 0).due_us, HOP + 1000);
+/* A command, `send X Y`, or `deliver N` for the N-th that was sent. */
+static void step(const char *line, struct text *out) {
+    struct command command;
+    if (take(&line, "send")) {
+        assert_int_equal(send(node_of(line), node_of(line + 2)), 1);
+        kept[kept_count++] = sent[0];
+        text_addf(out, "due at %s", ms_of(sent[0].due_us).at);
+    } else if (take(&line, "deliver")) {
+        text_add(out, ring_receive(&ring, &kept[take_number(&line) - 1]) ? "arrives" : "is lost");
+    } else {
+        assert_true(command_parse(line, 3, &command));
+        ring_command(&ring, &command);
+    }
 }
 
-static void
-a_message_does_not_overtake_when_the_delay_falls_unless_a_cut_came_between(void **state) {
-    act("delay 5ms");
-    assert_int_equal(send(A, B, 0).due_us, 6000);
-    act("delay 0");
-    assert_int_equal(send(A, B, 100).due_us, 6000);
-    act("cut A > B");
-    act("heal");
-    assert_int_equal(send(A, B, 100).due_us, 1100);
+TEST(a_message_is_due_after_a_hop_and_the_delay_of_its_link) {
+    silent_ring();
+    STORY(step, "send A B => due at 1\n"
+                "delay 5ms A > B\n"
+                "send A B => due at 6\n"
+                "send B A => due at 1\n"
+                "send A C => due at 1\n"
+                "delay 1ms\n"
+                "send B C => due at 2\n");
 }
 
-static void a_reordered_message_waits_longer_but_holds_nobody_back(void **state) {
-    act("reorder 100");
+TEST(a_message_does_not_overtake_when_the_delay_falls_unless_a_cut_came_between) {
+    silent_ring();
+    STORY(step, "delay 5ms\n"
+                "send A B => due at 6\n"
+                "delay 0\n"
+                "send A B => due at 6\n"
+                "cut A > B\n"
+                "heal\n"
+                "send A B => due at 1\n");
+}
+
+TEST(a_cut_loses_what_was_sent_before_it_even_once_it_is_healed) {
+    silent_ring();
+    STORY(step, "send A B => due at 1\n"
+                "send B A => due at 1\n"
+                "cut A > B\n"
+                "send A B => due at 1\n"
+                "deliver 3 => is lost\n"
+                "deliver 2 => arrives\n"
+                "heal A B\n"
+                "deliver 1 => is lost\n"
+                "deliver 3 => arrives\n");
+}
+
+TEST(a_reordered_message_waits_longer_but_holds_no_other_back) {
+    silent_ring();
+    STORY(step, "reorder 100");
     for (int i = 0; i < 50; i++) {
-        const struct frame frame = send(A, B, 0);
-        assert_true(frame.reordered);
-        assert_in_range(frame.due_us, HOP + 1, 5 * HOP);
+        assert_true(send(A, B) == 1 && sent[0].reordered);
+        assert_in_range(sent[0].due_us, MS(1) + 1, MS(5));
     }
-    act("reorder 0");
-    assert_int_equal(send(A, B, 0).due_us, HOP);
+    STORY(step, "reorder 0\nsend A B => due at 1");
 }
 
-static int copies_of_a_thousand(void) {
+static int copies_of_a_thousand(const char *fault) {
     int sum = 0;
-    for (int i = 0; i < 1000; i++) {
-        (void)send(A, B, 0);
-        sum += copies;
-    }
+    silent_ring();
+    STORY(step, fault);
+    for (int i = 0; i < 1000; i++) sum += send(A, B);
     return sum;
 }
 
-static void loss_and_duplication_follow_their_percentage(void **state) {
-    act("loss 100");
-    assert_int_equal(copies_of_a_thousand(), 0);
-    act("loss 30");
-    const int some = copies_of_a_thousand();
-    assert_in_range(some, 650, 750);
-    act("loss 0");
-    act("duplicate 10 A > B");
-    const int more = copies_of_a_thousand();
-    assert_in_range(more, 1060, 1140);
+TEST(loss_and_duplication_follow_their_percentage) {
+    assert_int_equal(copies_of_a_thousand("loss 100"), 0);
+    assert_in_range(copies_of_a_thousand("loss 30"), 650, 750);
+    assert_in_range(copies_of_a_thousand("duplicate 10 A > B"), 1060, 1140);
 }
 
-static void a_cut_loses_what_was_sent_before_it_even_when_healed(void **state) {
-    const struct frame before = send(A, B, 0), back = send(B, A, 0);
-    act("cut A > B");
-    const struct frame across = send(A, B, 0);
-    assert_false(ring_receive(&ring, &across));
-    assert_true(ring_receive(&ring, &back));
-    act("heal A B");
-    assert_false(ring_receive(&ring, &before));
-    assert_true(ring_receive(&ring, &across));
+/* ---- clocks ---- */
+
+TEST(an_exact_clock_adds_its_start) {
+    struct node_clock clock = { .local_us = 700 };
+    assert_int_equal(node_clock_local(&clock, 0), 700);
+    assert_int_equal(node_clock_local(&clock, 123456789), 123457489);
+    assert_int_equal(node_clock_cluster(&clock, 123457489), 123456789);
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-#define TEST(name) cmocka_unit_test_setup(name, set_up)
-        TEST(a_message_is_due_a_hop_later_plus_the_delay_of_its_link),
-        TEST(a_message_does_not_overtake_when_the_delay_falls_unless_a_cut_came_between),
-        TEST(a_reordered_message_waits_longer_but_holds_nobody_back),
-        TEST(loss_and_duplication_follow_their_percentage),
-        TEST(a_cut_loses_what_was_sent_before_it_even_when_healed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+TEST(a_fast_clock_gains_ten_milliseconds_a_second) {
+    struct node_clock clock = { .local_us = 0 };
+    node_clock_set_rate(&clock, 1000, 10000);
+    assert_int_equal(node_clock_local(&clock, 1000), 1000);
+    assert_int_equal(node_clock_local(&clock, 1001000), 1011000);
+    assert_int_equal(node_clock_local(&clock, 1099), 1099); /* 99.99, rounded down */
+    assert_int_equal(node_clock_local(&clock, 1100), 1101);
+}
+
+TEST(never_and_past_are_the_same_on_every_clock) {
+    struct node_clock clock = { .local_us = 5 };
+    assert_int_equal(node_clock_local(&clock, TIME_NEVER), TIME_NEVER);
+    assert_int_equal(node_clock_local(&clock, TIME_PAST), TIME_PAST);
+    assert_int_equal(node_clock_cluster(&clock, TIME_NEVER), TIME_NEVER);
+    assert_int_equal(node_clock_cluster(&clock, TIME_PAST), TIME_PAST);
+}
+
+TEST(cluster_is_the_earliest_time_at_which_local_is_reached) {
+    struct chooser chance;
+    chooser_init(&chance, 1);
+    for (int i = 0; i < 20000; i++) {
+        struct node_clock clock = { .local_us = choose(&chance, 10000000) };
+        const int32_t ppm = (int32_t)choose(&chance, 1800001) - 900000;
+        node_clock_set_rate(&clock, choose(&chance, 5000000), ppm);
+        node_clock_set_rate(&clock, 5000000, i % 3 == 0 ? 0 : ppm / 2);
+        const int64_t t_us = choose(&chance, 2000000000);
+        const int64_t local_us = node_clock_local(&clock, t_us);
+        assert_true(node_clock_cluster(&clock, local_us) <= t_us);
+        const int64_t wanted_us = choose(&chance, 2000000000);
+        const int64_t at_us = node_clock_cluster(&clock, wanted_us);
+        assert_true(node_clock_local(&clock, at_us) >= wanted_us);
+        assert_true(node_clock_local(&clock, at_us - 1) < wanted_us);
+    }
+}
+
+TEST(a_change_of_rate_neither_jumps_nor_turns_back) {
+    struct chooser chance;
+    struct node_clock clock = { .local_us = 0 };
+    int64_t now_us = 0, last_us = 0;
+    chooser_init(&chance, 2);
+    for (int i = 0; i < 5000; i++) {
+        now_us += choose(&chance, 100000);
+        const int64_t before_us = node_clock_local(&clock, now_us);
+        node_clock_set_rate(&clock, now_us, (int32_t)choose(&chance, 1800001) - 900000);
+        assert_int_equal(node_clock_local(&clock, now_us), before_us);
+        assert_true(before_us >= last_us);
+        last_us = before_us;
+    }
+}
+
+/* A day with a rate that changes after 1, 2, 3 … microseconds: the reading is the sum of
+ * what ran at each rate, rounded once. */
+TEST(however_often_the_rate_changes_nothing_is_lost_to_rounding) {
+    struct node_clock clock = { .local_us = 0 };
+    int64_t now_us = 0, exact = 0; /* in millionths of a microsecond */
+    for (int64_t span_us = 1; now_us < 86400 * US_PER_S; span_us++) {
+        const int32_t ppm = (int32_t)(span_us % 20001) - 10000;
+        node_clock_set_rate(&clock, now_us, ppm);
+        now_us += span_us;
+        exact += span_us * (PPM_PER_ONE + ppm);
+        assert_int_equal(node_clock_local(&clock, now_us), exact / PPM_PER_ONE);
+    }
+}
+
+TEST(three_centuries_do_not_overflow) {
+    struct node_clock clock = { .local_us = 0 };
+    const int64_t late_us = INT64_MAX / 4;
+    node_clock_set_rate(&clock, 0, 900000);
+    assert_true(node_clock_local(&clock, late_us) > late_us);
+    assert_true(node_clock_cluster(&clock, node_clock_local(&clock, late_us)) <= late_us);
 }

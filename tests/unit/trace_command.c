@@ -1,72 +1,42 @@
-/* Goal: a command is read as it is printed, and what is none is refused. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <string.h>
-
-#include <cmocka.h>
-
+/* A command is read as it is printed, and cuts the links that it names. */
+#include "notation.h"
 #include "trace.h"
 
-static void canonical_texts_are_read_and_printed_the_same(void **state) {
-    char texts[] =
-        "kill A;kill A B J;"
-        "revive C;"
-        "stall A;stall A B mid-duty;"
-        "wake B;"
-        "partition A B | C D E;partition A;partition J | I | H | G | F | E | D | C | B | A;"
-        "isolate A C;"
-        "heal;heal A B;heal B A;"
-        "cut A B;cut B A;cut A > B;"
-        "delay 0s;delay 5ms;delay 1500us A > B;delay 2s;"
-        "loss 0;loss 100;loss 12.5;loss 0.01 J > A;"
-        "duplicate 0.15;"
-        "reorder 7.0025 A > C;"
-        "drift A 0;drift A -900000;drift B 900000;"
-        "disk A C slow 250ms;disk A fails;"
-        "free disk B;"
-        "hang disk A C;"
-        "tell A C {\"type\": \"it\\\"s # me\"};"
-        "note it begins;note a  b | > \"c\" \\ \xc3\xa4;";
-    for (char *line = texts, *end; (end = strchr(line, ';')) != NULL; line = end + 1) {
-        *end = '\0';
-        char buffer[256];
-        struct command command;
-        struct text text = text_in(buffer, sizeof buffer);
-        if (!command_parse(line, NODES_MAX, &command)) fail_msg("not read: %s", line);
-        command_print(&command, &text);
-        assert_string_equal(buffer, line);
+static void reprint(const char *line, struct text *out) {
+    struct command command;
+    if (command_parse(line, NODES_MAX, &command)) command_print(&command, out);
+}
+
+TEST(canonical_texts_are_read_and_printed_the_same) {
+    FOR_EACH (line, "kill A", "kill A B J", "revive C", "stall A", "stall A B mid-duty", "wake B",
+              "partition A B | C D E", "partition A",
+              "partition J | I | H | G | F | E | D | C | B | A", "isolate A C", "heal", "heal A B",
+              "heal B A", "cut A B", "cut B A", "cut A > B", "delay 0s", "delay 5ms",
+              "delay 1500us A > B", "delay 2s", "loss 0", "loss 100", "loss 12.5",
+              "loss 0.01 J > A", "duplicate 0.15", "reorder 7.0025 A > C", "drift A 0",
+              "drift A -900000", "drift B 900000", "disk A C slow 250ms", "disk A fails",
+              "free disk B", "hang disk A C", "tell A C {\"type\": \"it\\\"s # me\"}",
+              "note it begins", "note a  b | > \"c\" \\ ä") {
+        STORY(reprint, text_temp("%s => %s", line, line));
     }
 }
 
-static void other_spellings_become_canonical(void **state) {
-    static const char *const pairs[][2] = {
-        { "kill C A", "kill A C" },
-        { "  kill   A  ", "kill A" },
-        { "partition B A | D C", "partition A B | C D" },
-        { "delay 1000ms", "delay 1s" },
-        { "delay 0", "delay 0s" },
-        { "delay 0.5s A > B", "delay 500ms A > B" },
-        { "loss 5%", "loss 5" },
-        { "loss 5.50%", "loss 5.5" },
-        { "drift A +500", "drift A 500" },
-        { "disk A slow 0", "free disk A" },
-        { "disk A works", "free disk A" },
-        { "disk A hangs", "hang disk A" },
-        { "cut A  >  B", "cut A > B" },
-    };
-    for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
-        char buffer[256];
-        struct command command;
-        struct text text = text_in(buffer, sizeof buffer);
-        if (!command_parse(pairs[i][0], NODES_MAX, &command)) fail_msg("not read: %s", pairs[i][0]);
-        command_print(&command, &text);
-        assert_string_equal(buffer, pairs[i][1]);
-    }
+TEST(other_spellings_become_canonical) {
+    STORY(reprint, "kill C A            => kill A C\n"
+                   "partition B A | D C => partition A B | C D\n"
+                   "delay 1000ms        => delay 1s\n"
+                   "delay 0             => delay 0s\n"
+                   "delay 0.5s A > B    => delay 500ms A > B\n"
+                   "loss 5%             => loss 5\n"
+                   "loss 5.50%          => loss 5.5\n"
+                   "drift A +500        => drift A 500\n"
+                   "disk A slow 0       => free disk A\n"
+                   "disk A works        => free disk A\n"
+                   "disk A hangs        => hang disk A\n"
+                   "cut A  >  B         => cut A > B\n");
 }
 
-static void what_is_no_command_is_refused(void **state) {
+TEST(what_is_no_command_is_refused) {
     char texts[] =
         "; ;kil A;killA;kill;kill D;kill a;kill AB;kill leader;kill A mid-duty;"
         "stall;stall mid-duty;stall A mid-duty B;"
@@ -90,7 +60,7 @@ static void what_is_no_command_is_refused(void **state) {
     }
 }
 
-static void a_note_is_kept_up_to_its_limit_and_refused_beyond(void **state) {
+TEST(a_note_is_kept_up_to_its_limit_and_refused_beyond) {
     struct command command;
     char text[NOTE_BYTES + 16] = "note ";
     memset(text + 5, 'x', NOTE_BYTES - 1);
@@ -100,103 +70,43 @@ static void a_note_is_kept_up_to_its_limit_and_refused_beyond(void **state) {
     assert_false(command_parse(text, 3, &command));
 }
 
-static void equal_commands_are_equal_bytes(void **state) {
+TEST(equal_commands_are_equal_bytes) {
     struct command a, b;
     memset(&a, 0x55, sizeof a);
     memset(&b, 0xaa, sizeof b);
     assert_true(command_parse("partition A | B", 3, &a));
-    assert_true(command_parse("partition  A |  B", 3, &b));
+    assert_true(command_parse("  partition  A |  B  ", 3, &b));
     assert_memory_equal(&a, &b, sizeof a);
 }
 
-/* ---- cuts ------------------------------------------------------------------------- */
+static struct cuts cuts;
 
-/* Rows "ABC": the nodes each of A, B, C reaches, itself left out. */
-static void assert_reach(const struct cuts *cuts, const char *const reach[3]) {
-    for (uint8_t from = 0; from < 3; from++) {
-        char buffer[8];
-        struct text text = text_in(buffer, sizeof buffer);
-        for (uint8_t to = 0; to < 3; to++) {
-            if (to != from && cuts_reach(cuts, from, to)) text_add_char(&text, node_letter(to));
-        }
-        assert_string_equal(buffer, reach[from]);
-        assert_true(cuts_reach(cuts, from, from));
+/* Shows whom each node reaches, and the generations of the link between A and B. */
+static void cut(const char *line, struct text *out) {
+    struct command command;
+    assert_true(command_parse(line, 3, &command) && cuts_command(&cuts, &command));
+    for (uint8_t from = A; from <= C; from++) {
+        const struct node_set reached = set_minus(set_all(3), cuts.blocked[from]);
+        assert_true(cuts_reach(&cuts, from, from));
+        text_addf(out, "%s>%s ", node_name(from), letters(set_without(reached, from)).at);
     }
+    text_addf(out, "(%u, %u)", cuts.generation[A][B], cuts.generation[B][A]);
+    if (cuts_any(&cuts)) text_add(out, cuts_are_clean(&cuts) ? " in groups" : " half-connected");
 }
 
-static void cuts_follow_the_commands(void **state) {
-    static const struct {
-        const char *command;
-        const char *reach[3];
-    } steps[] = {
-        { "cut A > B", { "C", "AC", "AB" } },      { "cut B C", { "C", "A", "A" } },
-        { "heal A B", { "BC", "A", "A" } },        { "isolate A", { "", "", "" } },
-        { "partition A B | C", { "B", "A", "" } }, /* replaces every earlier cut */
-        { "partition B", { "C", "", "A" } },       /* unnamed nodes are one more group */
-        { "isolate C", { "", "", "" } },           /* adds to them */
-        { "heal", { "BC", "AC", "AB" } },
-    };
-    struct cuts cuts;
-    struct command command;
+/* A partition replaces all earlier cuts; the other commands add to them. */
+TEST(commands_cut_links_and_each_new_cut_begins_a_generation) {
     cuts_init(&cuts, 3);
-    assert_false(cuts_any(&cuts));
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        assert_true(command_parse(steps[i].command, 3, &command));
-        assert_true(cuts_command(&cuts, &command));
-        assert_reach(&cuts, steps[i].reach);
-        assert_int_equal(cuts_any(&cuts), i + 1 < sizeof steps / sizeof steps[0]);
-    }
-}
-
-static void a_generation_passes_with_each_new_cut_of_a_link_only(void **state) {
-    static const struct {
-        const char *command;
-        uint32_t a_to_b, b_to_a;
-    } steps[] = {
-        { "cut A > B", 1, 0 },         { "cut A B", 1, 1 }, { "isolate A", 1, 1 },
-        { "partition A | B C", 1, 1 }, { "heal", 1, 1 },    { "partition A B | C", 1, 1 },
-        { "cut B > A", 1, 2 },
-    };
-    struct cuts cuts;
-    struct command command;
-    cuts_init(&cuts, 3);
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        assert_true(command_parse(steps[i].command, 3, &command));
-        assert_true(cuts_command(&cuts, &command));
-        assert_int_equal(cuts.generation[0][1], steps[i].a_to_b);
-        assert_int_equal(cuts.generation[1][0], steps[i].b_to_a);
-    }
-}
-
-static void cuts_are_clean_when_they_part_the_ring_into_groups(void **state) {
-    static const struct {
-        const char *command;
-        bool clean;
-    } steps[] = {
-        { "isolate A", true },           { "cut B > C", false }, { "cut C > B", false },
-        { "partition A B | C D", true }, { "heal A C", false },  { "heal", true },
-    };
-    struct cuts cuts;
-    struct command command;
-    cuts_init(&cuts, 4);
-    assert_true(cuts_are_clean(&cuts));
-    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
-        assert_true(command_parse(steps[i].command, 4, &command));
-        assert_true(cuts_command(&cuts, &command));
-        if (cuts_are_clean(&cuts) != steps[i].clean) fail_msg("%s", steps[i].command);
-    }
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(canonical_texts_are_read_and_printed_the_same),
-        cmocka_unit_test(other_spellings_become_canonical),
-        cmocka_unit_test(what_is_no_command_is_refused),
-        cmocka_unit_test(a_note_is_kept_up_to_its_limit_and_refused_beyond),
-        cmocka_unit_test(equal_commands_are_equal_bytes),
-        cmocka_unit_test(cuts_follow_the_commands),
-        cmocka_unit_test(a_generation_passes_with_each_new_cut_of_a_link_only),
-        cmocka_unit_test(cuts_are_clean_when_they_part_the_ring_into_groups),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    assert_true(!cuts_any(&cuts) && cuts_are_clean(&cuts));
+    STORY(cut, "cut A > B => A>C B>AC C>AB (1, 0) half-connected\n"
+               "cut A B => A>C B>C C>AB (1, 1) half-connected\n"
+               "cut B C => A>C B>- C>A (1, 1) in groups\n"
+               "heal A B => A>BC B>A C>A (1, 1) half-connected\n"
+               "isolate A => A>- B>- C>- (2, 2) in groups\n"
+               "partition A | B C => A>- B>C C>B (2, 2) in groups\n"
+               "partition A B | C => A>B B>A C>- (2, 2) in groups\n"
+               "cut B > A => A>B B>- C>- (2, 3) half-connected\n"
+               "partition B => A>C B>- C>A (3, 3) in groups\n"
+               "isolate C => A>- B>- C>- (3, 3) in groups\n"
+               "heal => A>BC B>AC C>AB (3, 3)\n");
 }

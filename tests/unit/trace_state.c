@@ -1,256 +1,332 @@
-/* Goal: how the ring stands is folded once, and right where two folds once disagreed.
- * Method: events as a run tells them, and questions at a time. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
-#include "trace.h"
-
-enum { A, B, C, D, E, NODES };
-enum { STAND_US = 50000 };
+/* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
+ * explains the notation.  A candidacy lasts 110, a lease 275 and a promise 280.556. */
+#include "trace_rig.h"
 
 static struct state ring;
-static int64_t t_us;
-static uint64_t last_id;
 
-static void tell(struct event event) {
-    event.t_us = t_us;
-    state_event(&ring, &event);
+static void fold(const struct event *event) {
+    state_event(&ring, event);
 }
 
-static void a_ring(enum quorum_policy policy) {
-    const struct elect_config elect = {
-        .nodes = NODES,
-        .policy = policy,
-        .timers = { .stand_us = STAND_US, .lease_us = 100000, .promise_us = 100000 }
-    };
-    t_us = 0;
-    last_id = 0;
-    state_init(&ring, &elect);
-    for (uint8_t i = 0; i < NODES; i++) {
-        tell((struct event){ .kind = EVENT_START, .node = i, .leader = NODE_NONE });
+/* A line of a trace, or a time and a question. */
+static void step(const char *line, struct text *out) {
+    static const char *const statuses[STATUS_COUNT] = { "down",    "stalled",   "leader",  "lapsed",
+                                                        "elected", "candidate", "follower" };
+    line = take_time(line);
+    const int64_t now_us = trace.now_us;
+    const struct availability times = state_availability(&ring, now_us);
+    if (take(&line, "status of")) {
+        text_add(out, statuses[state_status(&ring, node_of(line), now_us)]);
+    } else if (take(&line, "leader of")) {
+        text_add(out, node_name(state_acknowledged(&ring, node_of(line), now_us)));
+    } else if (take(&line, "agreed by")) {
+        text_add(out, node_name(state_agreed(&ring, nodes_of(line), now_us)));
+    } else if (take(&line, "leaders")) {
+        text_addf(out, "%s, first %s", letters(state_leaders(&ring, now_us)).at,
+                  node_name(state_leader(&ring, now_us)));
+    } else if (take(&line, "side of")) {
+        text_add(out, letters(state_component(&ring, node_of(line))).at);
+    } else if (take(&line, "largest side")) {
+        text_add(out, letters(state_connected(&ring)).at);
+    } else if (take(&line, "longest outage")) {
+        text_add(out, ms_of(times.longest.length_us).at);
+        outage_say(&times.longest, out);
+    } else if (take(&line, "in all")) {
+        text_addf(out, "%s without a leader, %s with two", ms_of(times.leaderless_us).at,
+                  ms_of(times.split_us).at);
+    } else {
+        put_line(line);
     }
-    t_us = 10000;
 }
 
-static void stand(uint8_t node) {
-    tell((struct event){ .kind = EVENT_STAND, .node = node });
+static void five(enum quorum_policy policy) {
+    trace_begin(config_of(5, policy, (struct timers){ .stand_us = MS(110) }), fold);
+    state_init(&ring, &trace.header.elect);
+    put_line("ABCDE start");
 }
 
-static struct event election(enum event_kind kind, uint8_t from, uint8_t to, uint8_t origin) {
-    return (struct event){ .kind = kind,
-                           .node = kind == EVENT_SEND ? from : to,
-                           .message = MESSAGE_ELECTION,
-                           .from = from,
-                           .to = to,
-                           .origin = origin,
-                           .id = last_id };
+TEST(a_candidacy_ends_when_it_fails_or_its_time_is_over_but_not_when_a_hop_is_lost) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 D campaigns\n"
+                "10 D sends candidacy to E\n"
+                "11 E sends D's candidacy to D\n"
+                "11 status of D => candidate\n"
+                "12 D drops D's candidacy from E, reason no-quorum\n"
+                "12 status of D => follower\n"
+                "20 B campaigns\n"
+                "20 B sends candidacy to C\n"
+                "21 C drops candidacy from B, reason partition\n"
+                "21 status of B => candidate\n"
+                "22 C drops candidacy from B, reason unanswered\n"
+                "22 status of B => follower\n"
+                "30 AB campaign\n"
+                "30 B sends candidacy to C\n"
+                "31 A votes for C in term 1\n"
+                "31 status of A => follower\n"
+                "139.999 status of B => candidate\n"
+                "140 status of B => follower\n");
 }
 
-static uint64_t send(uint8_t from, uint8_t to, uint8_t origin, bool direct) {
-    last_id++;
-    struct event event = election(EVENT_SEND, from, to, origin);
-    event.direct = direct;
-    tell(event);
-    return last_id;
+TEST(a_direct_candidacy_lasts_while_an_answer_may_come) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 C campaigns\n"
+                "10 C sends candidacy to D, direct\n"
+                "10 C sends candidacy to E, direct\n"
+                "11 D drops candidacy from C, direct, reason down\n"
+                "11 status of C => candidate\n"
+                "11 E sends C's candidacy to C, direct\n"
+                "12 C gets C's candidacy from E\n"
+                "12 status of C => follower\n");
 }
 
-static void drop(uint8_t from, uint8_t to, uint8_t origin, bool direct, enum drop_reason reason) {
-    struct event event = election(EVENT_DROP, from, to, origin);
-    event.direct = direct;
-    event.reason = reason;
-    tell(event);
+/* A replay can stop between two events of one step. */
+TEST(a_node_that_wins_is_at_no_moment_a_follower_or_a_lapsed_leader) {
+    five(QUORUM_NONE);
+    STORY(step, "10 D campaigns\n"
+                "10 D sends candidacy to E, direct\n"
+                "11 E sends D's candidacy to D, direct\n"
+                "12 D gets D's candidacy from E\n"
+                "12 status of D => candidate\n"
+                "12 D is elected in term 1\n"
+                "12 status of D => elected\n"
+                "12 D votes for D in term 1\n"
+                "14 D is leader in term 1\n"
+                "14 status of D => elected\n");
+    assert_true(set_is_empty(state_lapsed(&ring, trace.now_us)));
 }
 
-static bool is_candidate(uint8_t node) {
-    return state_status(&ring, node, t_us) == STATUS_STANDING;
+TEST(a_lease_and_a_promise_end_at_their_very_instant) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 4 by ABC until 100, promised 110\n"
+                "99.999 leaders => A, first A\n"
+                "99.999 leader of A => A\n"
+                "100 leaders => -, first nobody\n"
+                "100 status of A => lapsed\n"
+                "109.999 leader of B => A\n"
+                "110 leader of B => nobody\n");
 }
 
-static void a_token_that_came_home_in_vain_ends_its_candidacy(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    stand(D);
-    (void)send(D, E, D, false);
-    assert_true(is_candidate(D));
-    (void)send(E, D, D, false);
-    assert_true(is_candidate(D));
-    drop(E, D, D, false, DROP_NO_QUORUM);
-    assert_false(is_candidate(D));
-    assert_int_equal(state_status(&ring, D, t_us), STATUS_FOLLOWER);
+TEST(a_stall_keeps_a_lease_and_a_kill_only_term_and_vote) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 4 by ABC\n"
+                "20 A stalls\n"
+                "20 status of A => stalled\n"
+                "20 leaders => A, first A\n"
+                "30 A wakes\n"
+                "30 status of A => leader\n"
+                "40 A stops\n"
+                "40 status of A => down\n"
+                "40 leaders => -, first nobody\n");
+    assert_true(ring.node[A].term == 4 && ring.node[A].voted == A);
+    STORY(step, "50 A starts in term 4, voted A\n"
+                "50 status of A => follower\n");
 }
 
-static void a_hop_that_the_channel_lost_is_tried_again(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    stand(B);
-    (void)send(B, C, B, false);
-    drop(B, C, B, false, DROP_PARTITION);
-    assert_true(is_candidate(B));
-    drop(B, C, B, false, DROP_UNANSWERED);
-    assert_false(is_candidate(B));
+TEST(only_nodes_that_are_awake_are_asked_whom_they_follow) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 1 by ABCDE until 100, promised 100\n"
+                "10 agreed by ABCDE => A\n"
+                "20 B stops\n"
+                "20 C stalls\n"
+                "20 agreed by ABCDE => A\n"
+                "20 agreed by BC => nobody\n"
+                "20 agreed by D => A\n"
+                /* A vote for another ends it, even before the node follows that one. */
+                "30 E votes for B in term 2\n"
+                "30 leader of E => nobody\n"
+                "100 agreed by D => nobody\n");
 }
 
-static void who_asks_directly_is_a_candidate_while_an_answer_may_come(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    stand(C);
-    (void)send(C, D, C, true);
-    (void)send(C, E, C, true);
-    drop(C, D, C, true, DROP_DOWN);
-    assert_true(is_candidate(C));
-    const uint64_t answer = send(E, C, C, true);
-    struct event home = election(EVENT_DELIVER, E, C, C);
-    home.id = answer;
-    tell(home); /* too few, and nobody else will answer */
-    assert_false(is_candidate(C));
+TEST(a_resignation_takes_effect_with_the_role_and_for_each_follower_with_its_release) {
+    const struct command resign = { .kind = COMMAND_RESIGN, .who = set_of(A) };
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 4 by ABC");
+    assert_false(state_reflects(&ring, &resign));
+    STORY(step, "20 A resigns in term 4\n"
+                "20 leader of B => A\n"
+                "21 B releases A in term 4\n"
+                "21 leader of B => nobody\n");
+    assert_true(state_reflects(&ring, &resign));
 }
 
-static void the_last_answer_that_makes_a_quorum_leaves_no_moment_without_a_role(void **state) {
-    a_ring(QUORUM_NONE);
-    stand(D);
-    (void)send(D, E, D, true);
-    const uint64_t answer = send(E, D, D, true);
-    struct event home = election(EVENT_DELIVER, E, D, D);
-    home.id = answer;
-    tell(home);
-    assert_true(is_candidate(D));
-    tell((struct event){ .kind = EVENT_ROLE, .node = D, .role = ROLE_ELECTED, .term = 1 });
-    assert_int_equal(state_status(&ring, D, t_us), STATUS_ELECTED);
+TEST(a_renewal_is_no_election_but_a_return_is) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 4 by ABC\n20 A wins term 4 by ABC\n30 A wins term 5 by ABC");
+    assert_int_equal(ring.elections, 1);
+    STORY(step, "400 A is follower in term 5\n500 A wins term 6 by ABC");
+    assert_int_equal(ring.elections, 2);
 }
 
-static void after_its_time_a_candidacy_is_over_whatever_became_of_it(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    stand(B);
-    (void)send(B, C, B, false);
-    t_us += STAND_US - 1;
-    assert_true(is_candidate(B));
-    t_us++;
-    assert_false(is_candidate(B));
+TEST(a_promise_that_is_restated_for_a_new_clock_rate_is_no_heartbeat) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A wins term 4 by ABC\n50 drift B 5000\n50 B votes for A in term 4");
+    assert_int_equal(ring.node[B].beat_us, MS(10));
+    STORY(step, "100 B votes for A in term 4");
+    assert_int_equal(ring.node[B].beat_us, MS(100));
 }
 
-static void lead(uint8_t node, uint32_t term) {
-    tell((struct event){ .kind = EVENT_ROLE, .node = node, .role = ROLE_LEADER, .term = term });
-    tell((struct event){
-        .kind = EVENT_LEASE, .node = node, .term = term, .until_us = t_us + 100000 });
+TEST(of_two_leaders_that_of_the_higher_term_comes_first) {
+    five(QUORUM_NONE);
+    STORY(step, "10 A wins term 1 by AB\n"
+                "20 C wins term 2 by CDE\n"
+                "20 leaders => AC, first C\n");
 }
 
-static void follow(uint8_t node, uint8_t leader, uint32_t term) {
-    struct event event = {
-        .kind = EVENT_SIGN, .node = node, .leader = leader, .term = term, .until_us = t_us + 100000
-    };
-    tell(event);
-    event.kind = EVENT_FOLLOW;
-    tell(event);
+TEST(nodes_are_on_one_side_if_they_reach_each_other_both_ways_or_by_a_detour) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "partition A B | C D E\n"
+                "side of A => AB\n"
+                "cut C > D\n"
+                "largest side => CDE\n"
+                "cut C > E\n"
+                "side of C => C\n"
+                "D stops\n"
+                "largest side => AB\n");
 }
 
-static void the_dead_and_the_frozen_are_not_asked_whom_they_follow(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    lead(A, 1);
-    for (uint8_t i = B; i < NODES; i++) follow(i, A, 1);
-    assert_int_equal(state_agreed(&ring, set_all(NODES), t_us), A);
-    tell((struct event){ .kind = EVENT_STOP, .node = B });
-    assert_int_equal(state_agreed(&ring, set_all(NODES), t_us), A);
-    assert_int_equal(state_agreed(&ring, set_of(B), t_us), NODE_NONE); /* nobody is left to ask */
-    tell((struct event){ .kind = EVENT_STALL, .node = C });
-    assert_int_equal(state_agreed(&ring, set_of(C), t_us), NODE_NONE);
-    assert_int_equal(state_agreed(&ring, set_of(D), t_us), A); /* though A is not among them */
-    t_us += 100000;
-    assert_int_equal(state_agreed(&ring, set_of(D), t_us), NODE_NONE);
+TEST(a_stalled_leader_cannot_act_whatever_its_lease) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A leads term 1 until 9000\n"
+                "10 longest outage => 10 from 0.000 s on: the run began\n"
+                "1000 A stalls\n"
+                "6000 longest outage => 5000 from 1.000 s on: A was stalled\n"
+                "6000 B leads term 1 until 9000\n"
+                "7000 in all => 5010 without a leader, 0 with two\n"
+                "7000 A wakes\n"
+                "7500 longest outage => 5000 from 1.000 s on: A was stalled\n"
+                "7500 in all => 5010 without a leader, 500 with two\n");
 }
 
-/* A signature for another ends what a node acknowledged before, even until it says so. */
-static void who_has_signed_for_another_no_longer_acknowledges_the_old_leader(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    lead(A, 1);
-    follow(D, A, 1);
-    assert_int_equal(state_acknowledged(&ring, D, t_us), A);
-    tell((struct event){
-        .kind = EVENT_SIGN, .node = D, .leader = B, .term = 2, .until_us = t_us + 100000 });
-    assert_int_equal(state_acknowledged(&ring, D, t_us), NODE_NONE);
+TEST(nor_can_one_whose_lease_is_over_or_that_is_down) {
+    five(QUORUM_MAJORITY);
+    STORY(step, "10 A leads term 1 until 100\n"
+                "400 longest outage => 300 from 0.100 s on: A's lease ran out\n"
+                "400 B leads term 1 until 500\n"
+                "400 C leads term 1 until 600\n"
+                "700 in all => 410 without a leader, 100 with two\n");
+    assert_int_equal(state_availability(&ring, MS(700)).last.from_us, MS(600));
+    STORY(step, "700 B leads term 1 until 9000\n"
+                "700 B stops\n"
+                "1700 C leads term 1 until 9000\n"
+                "1700 longest outage => 1000 from 0.700 s on: B went down\n");
 }
 
-static void events_of_nobody_do_no_harm(void **state) {
-    a_ring(QUORUM_ACTIVE);
-    for (unsigned kind = 0; kind < EVENT_COUNT; kind++) {
-        tell((struct event){ .kind = (enum event_kind)kind,
-                             .node = NODE_NONE,
-                             .from = NODE_NONE,
-                             .to = NODE_NONE,
-                             .origin = NODE_NONE,
-                             .leader = NODE_NONE,
-                             .id = 1,
-                             .property = 0xff,
-                             .until_us = INT64_MAX,
-                             .command = { .kind = COMMAND_CUT, .x = NODE_NONE, .y = 12 } });
+TEST(of_too_many_messages_the_oldest_are_forgotten) {
+    five(QUORUM_MAJORITY);
+    for (int i = 0; i < STATE_FLIGHTS_MAX + 10; i++) put_line("A sends to B");
+    const int count = ring.flight_count;
+    assert_in_range(count, STATE_FLIGHTS_MAX * 3 / 4, STATE_FLIGHTS_MAX);
+    put_line("B gets #1 from A");
+    assert_int_equal(ring.flight_count, count);
+}
+
+TEST(events_that_name_no_node_do_no_harm) {
+    five(QUORUM_ACTIVE);
+    for (enum event_kind kind = 0; kind < EVENT_COUNT; kind++) {
+        struct event event = blank_event(kind, NODE_NONE);
+        event.id = 1;
+        event.property = 0xff;
+        event.until_us = INT64_MAX;
+        event.command = (struct command){ .kind = COMMAND_CUT, .x = NODE_NONE, .y = 12 };
+        fold(&event);
     }
-    assert_int_equal(ring.events, NODES + EVENT_COUNT);
-    assert_true(set_equal(state_live(&ring), set_all(NODES)));
+    assert_int_equal(ring.events, 5 + EVENT_COUNT);
+    EXPECT_TEXT(letters(state_live(&ring)).at, "ABCDE");
 }
 
-/* ---- who can act ------------------------------------------------------------------------ */
+/* ---- traces made from log files ---- */
 
-static void lead_until(uint8_t node, int64_t until_us) {
-    tell((struct event){ .kind = EVENT_ROLE, .node = node, .role = ROLE_LEADER, .term = 1 });
-    tell((struct event){ .kind = EVENT_LEASE, .node = node, .term = 1, .until_us = until_us });
+static struct trace_header header;
+
+#define NAMED(...) named((const char *const[]){ __VA_ARGS__, NULL })
+static void named(const char *const *names) {
+    uint8_t count = 0;
+    memset(&header, 0, sizeof header);
+    for (; names[count] != NULL; count++)
+        text_copy(header.logs.name[count], NAME_BYTES, names[count]);
+    header_of_logs(&header, count);
 }
 
-static void expect_outage(int64_t from_us, int64_t length_us, const char *says) {
-    char buffer[80];
+static const char *fitted(int cols) {
+    static char buffer[NODES_MAX * (NAME_BYTES + 5)];
     struct text text = text_in(buffer, sizeof buffer);
-    const struct outage longest = state_availability(&ring, t_us).longest;
-    assert_int_equal(longest.from_us, from_us);
-    assert_int_equal(longest.length_us, length_us);
-    outage_say(&longest, &text);
-    assert_string_equal(buffer, says);
+    struct names names;
+    names_fit(&names, &header, cols);
+    names_add(&text, &names, set_all(header.elect.nodes));
+    return buffer;
 }
 
-static void a_frozen_leader_does_not_act_whatever_its_lease(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    lead_until(A, 9000000);
-    expect_outage(0, 10000, " from 0.000 s on: the run began");
-    t_us = 1000000;
-    tell((struct event){ .kind = EVENT_STALL, .node = A });
-    t_us = 6000000;
-    expect_outage(1000000, 5000000, " from 1.000 s on: A was stalled"); /* and still is */
-    lead_until(B, 9000000);
-    t_us = 7000000;
-    assert_int_equal(state_availability(&ring, t_us).split_us, 0);
-    tell((struct event){ .kind = EVENT_WAKE, .node = A });
-    t_us = 7500000;
-    expect_outage(1000000, 5000000, " from 1.000 s on: A was stalled");
-    assert_int_equal(state_availability(&ring, t_us).split_us, 500000);
+TEST(names_are_shortened_by_what_they_have_in_common) {
+    NAMED("rabbit@node-1.example", "rabbit@node-2.example");
+    assert_string_equal(fitted(30), "rabbit@node-1.example and rabbit@node-2.example");
+    assert_string_equal(fitted(13), "rabbit@node-1 and rabbit@node-2");
+    assert_string_equal(fitted(8), "…node-1 and …node-2");
+    NAMED("10.4.1.10:6380", "10.4.1.10:6381", "10.4.1.11:6380");
+    assert_string_equal(fitted(8), "…10:6380, …10:6381 and …11:6380");
+    NAMED("8e9e05c52164694d", "91bc3c398fb3c146");
+    assert_string_equal(fitted(8), "8e9e05c… and 91bc3c3…");
+    NAMED("scheduler-6d4b75cb6d-x7k2p", "scheduler-6d4b75cb6d-x7k9q", "other");
+    assert_string_equal(fitted(8), "…d-x7k2p, …d-x7k9q and other");
 }
 
-static void nor_does_one_whose_lease_is_over_or_who_is_down(void **state) {
-    a_ring(QUORUM_MAJORITY);
-    lead_until(A, 100000);
-    t_us = 400000; /* nothing is told of its end */
-    expect_outage(100000, 300000, " from 0.100 s on: A's lease ran out");
-    lead_until(B, 500000);
-    lead_until(C, 600000);
-    t_us = 700000;
-    assert_int_equal(state_availability(&ring, t_us).split_us, 100000);
-    assert_int_equal(state_availability(&ring, t_us).last.from_us, 600000);
-    assert_int_equal(state_availability(&ring, t_us).leaderless_us, 10000 + 300000 + 100000);
-    lead_until(B, TIME_NEVER);
-    tell((struct event){ .kind = EVENT_STOP, .node = B });
-    t_us = 1700000;
-    lead_until(C, TIME_NEVER);
-    expect_outage(700000, 1000000, " from 0.700 s on: B went down");
+static void assert_apart_at_any_width(void) {
+    for (int cols = NAME_COLS_MIN; cols <= NAME_BYTES; cols++) {
+        struct names names;
+        names_fit(&names, &header, cols);
+        assert_in_range(names_cols(&names), 1, cols);
+        for (int one = 0; one < header.elect.nodes; one++) {
+            assert_null(strchr(names.of[one], '\033'));
+            for (int other = 0; other < one; other++) {
+                assert_string_not_equal(names.of[one], names.of[other]);
+            }
+        }
+    }
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_token_that_came_home_in_vain_ends_its_candidacy),
-        cmocka_unit_test(a_hop_that_the_channel_lost_is_tried_again),
-        cmocka_unit_test(who_asks_directly_is_a_candidate_while_an_answer_may_come),
-        cmocka_unit_test(the_last_answer_that_makes_a_quorum_leaves_no_moment_without_a_role),
-        cmocka_unit_test(after_its_time_a_candidacy_is_over_whatever_became_of_it),
-        cmocka_unit_test(the_dead_and_the_frozen_are_not_asked_whom_they_follow),
-        cmocka_unit_test(who_has_signed_for_another_no_longer_acknowledges_the_old_leader),
-        cmocka_unit_test(events_of_nobody_do_no_harm),
-        cmocka_unit_test(a_frozen_leader_does_not_act_whatever_its_lease),
-        cmocka_unit_test(nor_does_one_whose_lease_is_over_or_who_is_down),
+TEST(names_stay_distinct_and_safe_to_print) {
+    NAMED("same", "same", "", "?", "\033[2Jx", "\377\376", "ééééééééééééééééééééééééééééééé");
+    assert_apart_at_any_width();
+    NAMED("aaaaaaaaaaaaaaa1aaaaaaaaaaaaaaa", "aaaaaaaaaaaaaaa2aaaaaaaaaaaaaaa", "b");
+    assert_apart_at_any_width();
+    NAMED("n-1", "n-1.x", "n-10", "n-11", "n-2", "n-3", "n-4", "n-5", "n-6", "n-7");
+    assert_apart_at_any_width();
+    NAMED("only-one-with-a-long-name");
+    assert_apart_at_any_width();
+}
+
+static const char *length(int64_t least_ms, int64_t most_us) {
+    static char buffer[64];
+    struct text text = text_in(buffer, sizeof buffer);
+    duration_range_say((struct duration_range){ least_ms * US_PER_MS, most_us, false }, &text);
+    return buffer;
+}
+
+TEST(a_duration_is_never_said_more_exactly_than_it_is_known) {
+    assert_string_equal(length(1090, 1910000), "1.0 to 2.0 s");
+    assert_string_equal(length(0, 3000000), "up to 3.0 s");
+    assert_string_equal(length(29298, 29304000), "29.3 s");
+    assert_string_equal(length(218900, TIME_NEVER), "at least 3 min 38 s");
+    assert_string_equal(length(0, TIME_NEVER), "an unknown time");
+}
+
+static int64_t seconds_at(const char *string) {
+    int64_t us;
+    return logs_parse_time(&header.logs, string, &us) ? us / US_PER_S : INT32_MIN;
+}
+
+TEST(a_time_of_day_is_the_first_in_the_logs_or_the_nearest) {
+    header.logs = (struct logs_header){
+        .zone_us = 3600 * US_PER_S,
+        .began_us = calendar_days((struct date){ 2026, 12, 23 }) * US_PER_DAY + 79200 * US_PER_S,
+        .last_us = 7200 * US_PER_S, /* from 23:00 to 01:00 */
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    assert_int_equal(seconds_at("23:00:07.5"), 7);
+    assert_int_equal(seconds_at("0:30"), 5400);
+    assert_int_equal(seconds_at("22:50"), -600);
+    assert_int_equal(seconds_at("02:00"), 10800);
+    assert_int_equal(seconds_at("2026-12-25T23:00:01"), 2 * 86400 + 1);
+    FOR_EACH (bad, "", "23", "24:00", "23:60", "23:00:", "23:00:00.", "5s", "2026-13-01T00:00",
+              "2026-12-25") {
+        assert_int_equal(seconds_at(bad), INT32_MIN);
+    }
 }

@@ -1,206 +1,319 @@
-/* The sentence of the status line and its remedy, and the three cases that are easy to confuse. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-
-#include "trace_scene.h"
+/* How the ring is doing, in one sentence and at length.  Of nodes that are other people's programs
+ * it repeats what they say, and no rule of the built-in election.  trace_rig.h explains the
+ * notation. */
+#include "trace_rig.h"
 #include "why/why_lines.h"
 
-enum { A, B, C, D, E };
-
-static struct scene s;
+static struct state ring;
+static struct view view;
 static struct beliefs beliefs;
 
-static struct node_set nodes_of(const char *names) {
-    struct node_set set = SET_EMPTY;
-    for (; *names != '\0'; names++) set = set_with(set, (uint8_t)(*names - 'A'));
-    return set;
+static void fold(const struct event *event) {
+    struct event numbered = *event;
+    numbered.seq = ring.events + 1;
+    view_event(&view, &numbered);
+    state_event(&ring, &numbered);
 }
 
-static void a_ring(uint8_t nodes, enum quorum_policy policy) {
-    scene_init(&s, nodes, policy);
-    scene_start_all(&s);
+static void unstarted(struct elect_config config) {
+    trace_begin(config, fold);
+    state_init(&ring, &config);
+    view_init(&view, &trace.header, &ring);
 }
 
-/* ---- in one sentence ------------------------------------------------------------------------ */
-
-static void says(const char *sentence, enum remedy way) {
-    struct summary summary;
-    beliefs_summary(&s.state, s.t_us, &summary);
-    assert_string_equal(summary.says, sentence);
-    assert_int_equal(summary.remedy, way);
+/* A hop takes 40.  With quorum majority and five nodes L is 2000, with three 1100. */
+static void ring_of(uint8_t nodes, enum quorum_policy policy) {
+    unstarted(config_of(nodes, policy, (struct timers){ .hop_us = MS(40) }));
+    put_line(text_temp("%s start", letters(set_all(nodes)).at));
 }
 
-static void without_a_quorum_it_says_how_many_and_what_helps(void **state) {
-    scene_init(&s, 5, QUORUM_MAJORITY);
-    says("the nodes wait for their common start", REMEDY_NONE);
-    scene_start_all(&s);
-    scene_command(&s, "partition A B | C D | E");
-    says("2 of 5 votes in reach, 3 needed, so that two never lead", REMEDY_HEAL);
-    scene_command(&s, "heal");
-    for (uint8_t i = 0; i < 3; i++) scene_tell(&s, scene_event(EVENT_STALL, i));
-    says("2 of 5 votes in reach, 3 needed, so that two never lead", REMEDY_WAKE);
-    for (uint8_t i = 0; i < 3; i++) scene_kill(&s, i);
-    says("2 of 5 votes in reach, 3 needed, so that two never lead", REMEDY_REVIVE);
+static void show_story(struct text *out) {
+    struct story story = view.story;
+    story_time(&story, &ring, trace.now_us);
+    for (int i = 0; i < story.count; i++) {
+        if (i > 0) text_add(out, "; ");
+        story_step_say_short(&story.step[i], out);
+    }
 }
 
-static void a_leader_in_the_minority_is_foretold(void **state) {
-    a_ring(5, QUORUM_MAJORITY);
-    scene_elect(&s, A, 1, set_all(5));
-    says("all 5 nodes agree, and each ♥ brings votes that renew A's lease", REMEDY_NONE);
-    scene_command(&s, "partition A B | C D E");
-    says("others can be elected only after A's lease, so two never lead", REMEDY_NONE);
-    s.state.drift_ppm[C] = 2 * DRIFT_PPM_DEFAULT; /* then nobody can promise that */
-    says("A cannot renew its lease: it reaches 2 of 5 votes, 3 needed", REMEDY_HEAL);
-    s.state.drift_ppm[C] = 0;
-    scene_command(&s, "partition A B C | D E");
-    says("D and E are cut off, and 2 of 5 votes elect nobody", REMEDY_HEAL);
-    scene_command(&s, "partition A B | C D E");
-    scene_pass(&s, s.header.elect.timers.promise_us);
-    scene_elect(&s, C, 2, nodes_of("CDE"));
-    says("A still calls itself leader of term 1, but its lease is over: it cannot act",
-         REMEDY_NONE);
-}
-
-static void an_election_is_told_step_by_step(void **state) {
-    a_ring(3, QUORUM_MAJORITY);
-    says("A stands for election in a moment", REMEDY_NONE);
-    (void)scene_stand(&s, A);
-    says("◇ asks: is there a better candidate than A?", REMEDY_NONE);
-    scene_role(&s, A, ROLE_ELECTED, 1, WHY_TOKEN_HOME);
-    says("◉ goes round: A needs 2 of 3 votes", REMEDY_NONE);
-    scene_sign(&s, A, A, 1);
-    scene_sign(&s, B, A, 1);
-    says("A has enough votes, and leads when ◉ is home", REMEDY_NONE);
-    scene_role(&s, A, ROLE_LEADER, 1, WHY_QUORUM_SIGNED);
-    says("A is leader, and its lease comes with this very step", REMEDY_NONE);
-    scene_beat(&s, A, 1, set_all(3));
-    scene_kill(&s, A);
-    says("a vote outlasts the lease that it gives, so two never lead", REMEDY_NONE);
-    scene_pass(&s, s.header.elect.timers.promise_us);
-    says("B stands for election in a moment", REMEDY_NONE);
-    (void)scene_stand(&s, B);
-    (void)scene_stand(&s, C);
-    scene_pass(&s, s.header.elect.timers.stand_us);
-    says("B stands for election in 100 ms", REMEDY_NONE);
-}
-
-static void who_cannot_lead_is_not_waited_for(void **state) {
-    a_ring(5, QUORUM_MAJORITY);
-    scene_elect(&s, A, 1, set_all(5));
-    scene_command(&s, "partition A B | C D E");
-    scene_pass(&s, s.header.elect.timers.promise_us);
-    scene_role(&s, A, ROLE_FOLLOWER, 1, WHY_LEASE_ENDED);
-    (void)scene_stand(&s, B);
-    says("C stands for election in a moment", REMEDY_NONE);
-}
-
-static void a_release_is_told_while_it_goes_round(void **state) {
-    a_ring(3, QUORUM_MAJORITY);
-    s.state.flight[s.state.flight_count++] =
-        (struct state_flight){ .message = MESSAGE_RELEASE, .due_us = s.t_us + 1 };
-    says("○ sets the others free to vote: nobody has to wait", REMEDY_NONE);
-    s.t_us += 2;
-    says("A stands for election in a moment", REMEDY_NONE);
-}
-
-static void without_a_quorum_each_side_helps_itself(void **state) {
-    a_ring(3, QUORUM_NONE);
-    scene_elect(&s, A, 1, set_all(3));
-    says("all 3 nodes agree, and each ♥ says that A leads", REMEDY_NONE);
-    scene_command(&s, "partition A | B C");
-    says("B and C are cut off, and will choose their own leader", REMEDY_HEAL);
-}
-
-static void a_split_brain_is_told_with_its_terms(void **state) {
-    a_ring(5, QUORUM_NONE);
-    scene_elect(&s, A, 1, nodes_of("AB"));
-    scene_elect(&s, C, 2, nodes_of("CDE"));
-    says("a leader needs no majority here, so two can lead", REMEDY_ASK_WHY);
-    a_ring(5, QUORUM_MAJORITY); /* with a broken rule, say */
-    scene_elect(&s, A, 1, nodes_of("AB"));
-    scene_elect(&s, C, 2, nodes_of("CDE"));
-    says("A (term 1) and C (term 2) hold valid leases at once", REMEDY_ASK_WHY);
-    a_ring(5, QUORUM_MAJORITY);
-    scene_elect(&s, A, 1, nodes_of("AB"));
-    scene_elect(&s, C, 1, nodes_of("CDE"));
-    says("A and C hold valid leases at once, both in term 1", REMEDY_ASK_WHY);
-    scene_elect(&s, D, 1, nodes_of("DE"));
-    says("A, C and D hold valid leases at once, all in term 1", REMEDY_ASK_WHY);
-}
-
-/* ---- at length ------------------------------------------------------------------------------- */
-
-static void believe(enum beliefs_case is, const char *text) {
-    beliefs_explain(&s.state, s.t_us, &beliefs);
-    assert_string_equal(beliefs.says, text);
-    assert_int_equal(beliefs.is, is);
-}
-
-static void the_three_cases_are_told_apart(void **state) {
-    a_ring(5, QUORUM_MAJORITY);
-    scene_elect(&s, A, 1, set_all(5));
-    believe(BELIEFS_AGREED, "A leads term 1, and all who run acknowledge it");
-    scene_command(&s, "partition A B | C D E");
-    s.t_us = s.state.node[E].promise_us;
-    believe(BELIEFS_OLD_LEADER,
-            "A still calls itself leader of term 1, but its lease is over: it cannot act");
-    scene_elect(&s, C, 2, nodes_of("CDE"));
-    believe(BELIEFS_OLD_LEADER,
-            "A still calls itself leader of term 1, but its lease is over: it cannot act");
-    assert_string_equal(
-        beliefs.means,
-        "legal: C leads term 2 with the only valid lease; A steps down in its next step");
-    assert_string_equal(beliefs.groups, "C D E: 3 of 5, a quorum; A B: 2 of 5, no quorum");
-    s.state.node[A].term = 2;
-    believe(BELIEFS_ONE_TERM,
-            "TWO LEADERS IN ONE TERM: A and C both call themselves leader of term 2 (S1)");
-    s.state.node[A].lease_us = s.state.node[C].lease_us;
-    believe(BELIEFS_TWO_LEASES, "SPLIT BRAIN: A (term 1) and C (term 2) hold valid leases at once, "
-                                "in different terms (S2)");
-    s.state.node[A].lease_term = 2;
-    believe(BELIEFS_TWO_LEASES, "SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, both "
-                                "in term 2 (S1, S2)");
-    assert_non_null(strstr(beliefs.means, "not even the fence"));
-}
-
-static void nobody_leads_and_the_nearest_says_why(void **state) {
-    a_ring(3, QUORUM_MAJORITY);
-    believe(BELIEFS_NOBODY, "nobody leads");
-    assert_string_equal(beliefs.means,
-                        "A does not lead yet: it is free to vote, and stands in a moment (rule 1)");
-    for (uint8_t i = 0; i < 3; i++) scene_kill(&s, i);
-    believe(BELIEFS_NOBODY, "nobody leads: no node runs");
-    assert_string_equal(beliefs.groups, "down: A B C");
-}
-
-static void a_link_is_told_both_ways(void **state) {
-    char words[120];
-    a_ring(3, QUORUM_MAJORITY);
-    scene_command(&s, "cut A > B");
-    scene_command(&s, "delay 15ms B > A");
-    struct text text = text_in(words, sizeof words);
-    beliefs_link(&s.state, A, B, &text);
-    assert_string_equal(
-        words,
-        "A > B cut, B > A open, slower by 15 ms: one way only, so no message is acknowledged");
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(without_a_quorum_it_says_how_many_and_what_helps),
-        cmocka_unit_test(a_leader_in_the_minority_is_foretold),
-        cmocka_unit_test(an_election_is_told_step_by_step),
-        cmocka_unit_test(who_cannot_lead_is_not_waited_for),
-        cmocka_unit_test(a_release_is_told_while_it_goes_round),
-        cmocka_unit_test(without_a_quorum_each_side_helps_itself),
-        cmocka_unit_test(a_split_brain_is_told_with_its_terms),
-        cmocka_unit_test(the_three_cases_are_told_apart),
-        cmocka_unit_test(nobody_leads_and_the_nearest_says_why),
-        cmocka_unit_test(a_link_is_told_both_ways),
+/* A line of a trace, or a time and a question. */
+static void step(const char *line, struct text *out) {
+    static const char *const remedies[] = {
+        [REMEDY_NONE] = "",        [REMEDY_HEAL] = " (heal)",     [REMEDY_FREE] = " (free)",
+        [REMEDY_WAKE] = " (wake)", [REMEDY_REVIVE] = " (revive)", [REMEDY_ASK_WHY] = " (why)",
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    static const char *const cases[BELIEFS_CASES] = { "two leases", "one term", "old leader",
+                                                      "agreed",     "divided",  "no leader" };
+    line = take_time(line);
+    if (take(&line, "summary")) {
+        struct summary summary;
+        beliefs_summary(&ring, trace.now_us, &summary);
+        text_addf(out, "%s%s", summary.says, remedies[summary.remedy]);
+    } else if (take(&line, "beliefs")) {
+        beliefs_explain(&ring, trace.now_us, &beliefs);
+        text_addf(out, "(%s) %s", cases[beliefs.is], beliefs.says);
+    } else if (take(&line, "meaning")) text_add(out, beliefs.means);
+    else if (take(&line, "groups")) text_add(out, beliefs.groups);
+    else if (take(&line, "link")) beliefs_link(&ring, node_of(line), node_of(line + 2), out);
+    else if (take(&line, "story")) show_story(out);
+    else put_line(line);
+}
+
+TEST(without_a_quorum_the_summary_counts_the_votes_and_names_a_remedy) {
+    unstarted(config_of(5, QUORUM_MAJORITY, (struct timers){ 0 }));
+    STORY(step, "summary => the nodes wait for their common start\n"
+                "ABCDE start\n"
+                "partition A B | C D | E\n"
+                "summary => 2 of 5 votes in reach, 3 needed, so that two never lead (heal)\n"
+                "heal\n"
+                "ABC stall\n"
+                "summary => 2 of 5 votes in reach, 3 needed, so that two never lead (wake)\n"
+                "ABC stop\n"
+                "summary => 2 of 5 votes in reach, 3 needed, so that two never lead (revive)\n");
+}
+
+TEST(the_summary_foretells_the_end_of_a_leader_in_the_minority) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "400 A wins term 1 by ABCDE\n"
+                "700 summary => all 5 nodes agree, and each ♥ brings votes that renew A's lease\n"
+                "700 partition A B C | D E\n"
+                "700 summary => D and E are cut off, and 2 of 5 votes elect nobody (heal)\n"
+                "700 partition A B | C D E\n"
+                "700 summary => others can be elected only after A's lease, so two never lead\n"
+                "700 drift C 20000\n" /* Beyond rho nothing is certain. */
+                "700 summary "
+                "=> A cannot renew its lease: it reaches 2 of 5 votes, 3 needed (heal)\n"
+                "700 drift C 0\n"
+                "3000 C wins term 2 by CDE\n"
+                "3000 summary "
+                "=> A still calls itself leader of term 1, but its lease is over: it cannot act\n");
+}
+
+TEST(the_summary_follows_an_election_step_by_step) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "0 summary => A stands for election in a moment\n"
+                "0 A campaigns\n"
+                "0 A sends candidacy to B\n"
+                "0 summary => ◇ asks: is there a better candidate than A?\n"
+                "120 A is elected in term 1\n"
+                "120 summary => ◉ goes round: A needs 2 of 3 votes\n"
+                "160 AB vote for A in term 1\n"
+                "160 summary => A has enough votes, and leads when ◉ is home\n"
+                "240 A is leader in term 1\n"
+                "240 summary => A is leader, and its lease comes with this very step\n"
+                "240 A wins term 1 by ABC\n"
+                "300 kill A\n"
+                "300 A stops\n"
+                "300 summary => a vote outlasts the lease that it gives, so two never lead\n"
+                "1400 summary => B stands for election in a moment\n"
+                "1400 BC campaign\n"
+                "1840 summary => B stands for election in 100 ms\n");
+}
+
+TEST(the_summary_does_not_wait_for_a_candidate_that_cannot_win) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "400 A wins term 1 by ABCDE\n"
+                "400 partition A B | C D E\n"
+                "2500 A is follower in term 1\n"
+                "2500 B campaigns\n"
+                "2500 B sends candidacy to C\n"
+                "2500 summary => C stands for election in a moment\n");
+}
+
+TEST(the_summary_shows_a_resignation_while_it_is_on_its_way) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "0 A sends resignation to B\n"
+                "39 summary => ○ sets the others free to vote: nobody has to wait\n"
+                "41 summary => A stands for election in a moment\n");
+}
+
+TEST(with_quorum_none_each_side_helps_itself) {
+    ring_of(3, QUORUM_NONE);
+    STORY(step, "200 A wins term 1 by ABC\n"
+                "300 summary => all 3 nodes agree, and each ♥ says that A leads\n"
+                "300 partition A | B C\n"
+                "300 summary => B and C are cut off, and will choose their own leader (heal)\n"
+                "900 B wins term 2 by BC\n"
+                "900 summary => a leader needs no majority here, so two can lead (why)\n");
+}
+
+TEST(the_summary_of_a_split_brain_has_its_terms) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "100 A wins term 1 by AB\n"
+                "200 C wins term 2 by CDE\n"
+                "200 summary => A (term 1) and C (term 2) hold valid leases at once (why)\n"
+                "300 A wins term 2 by AB\n"
+                "300 summary => A and C hold valid leases at once, both in term 2 (why)\n"
+                "400 D wins term 2 by DE\n"
+                "400 summary => A, C and D hold valid leases at once, all in term 2 (why)\n");
+}
+
+TEST(an_old_leader_two_leaders_of_a_term_and_two_leases_are_told_apart) {
+    ring_of(5, QUORUM_MAJORITY);
+    STORY(step, "400 A wins term 1 by ABCDE\n"
+                "400 beliefs => (agreed) A leads term 1, and all who run acknowledge it\n"
+                "400 partition A B | C D E\n"
+                "2500 beliefs "
+                "=> (old leader) A still calls itself leader of term 1, but its lease is over: "
+                "it cannot act\n"
+                "3000 C wins term 2 by CDE\n"
+                "3000 beliefs "
+                "=> (old leader) A still calls itself leader of term 1, but its lease is over: "
+                "it cannot act\n"
+                "3000 meaning => legal: C leads term 2 with the only valid lease; "
+                "A steps down in its next step\n"
+                "3000 groups => C D E: 3 of 5, a quorum; A B: 2 of 5, no quorum\n"
+                "3000 A is leader in term 2\n"
+                "3000 beliefs "
+                "=> (one term) TWO LEADERS IN ONE TERM: A and C both call themselves leader of "
+                "term 2 (S1)\n"
+                "3000 A leases term 1\n"
+                "3000 beliefs "
+                "=> (two leases) SPLIT BRAIN: A (term 1) and C (term 2) hold valid leases at "
+                "once, in different terms (S2)\n"
+                "3000 A leases term 2\n"
+                "3000 beliefs "
+                "=> (two leases) SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, "
+                "both in term 2 (S1, S2)\n"
+                "3000 meaning => [...]not even the fence[...]\n");
+}
+
+TEST(if_no_node_leads_the_nearest_says_why) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "beliefs => (no leader) nobody leads\n"
+                "meaning => A does not lead yet: it is free to vote, and stands in a moment "
+                "(rule 1)\n"
+                "ABC stop\n"
+                "beliefs => (no leader) nobody leads: no node runs\n"
+                "groups => down: A B C\n");
+}
+
+TEST(a_link_is_described_in_both_directions) {
+    ring_of(3, QUORUM_MAJORITY);
+    STORY(step, "cut A > B\n"
+                "delay 15ms B > A\n"
+                "link A B => A > B cut, B > A open, slower by 15 ms: one way only, so no message "
+                "is acknowledged\n");
+}
+
+/* ---- programs ---- */
+
+static void send_to_both(uint8_t from, const char *type) {
+    for (uint8_t to = A; to <= C; to++) {
+        if (to == from) continue;
+        put_line(text_temp("%s sends to %s, type %s", node_name(from), node_name(to), type));
+        put_line(text_temp("%s gets from %s, type %s", node_name(to), node_name(from), type));
+    }
+}
+
+/* It is 1210, and A has led term 1 for a second. */
+static void programs(void) {
+    unstarted(THREE_PROGRAMS);
+    STORY(step, "0 ABC start\n0 ABC is follower in term 0\n200");
+    send_to_both(A, "ask");
+    STORY(step, "200 A is candidate in term 1\n210 A leads term 1\n210 BC follow A");
+    for (int i = 0; i < 20; i++) {
+        trace.now_us += MS(50);
+        send_to_both(A, "beat");
+    }
+}
+
+TEST(an_election_of_programs_is_told_by_their_roles_alone) {
+    programs();
+    STORY(step, "1210 story => all start; A is a candidate; A leads term 1; BC follow A\n"
+                "1210 summary => all 3 nodes agree that A leads\n"
+                "1210 A stops\n"
+                "1210 summary => B and C still follow A, which is down\n"
+                "1410 B is candidate in term 2\n"
+                "1410 B follows -\n"
+                "1410 summary => B wants to lead term 2\n"
+                "1420 B leads term 2\n"
+                "1420 C follows B\n"
+                "1420 story => A is killed; B is a candidate; B leads term 2; C follows B\n"
+                "1420 summary => the 2 nodes that run agree that B leads\n");
+}
+
+static bool old_leader_lingers(void) {
+    return beliefs_old_leaders_linger(&ring, beliefs_leaders(&ring, trace.now_us));
+}
+
+TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
+    programs();
+    STORY(step, "1210 partition A | B C\n"
+                "1410 B is candidate in term 2\n"
+                "1410 B leads term 2\n"
+                "1410 summary => A does no harm: 1 of 3 nodes back it, too few to commit (heal)\n"
+                "1410 story => cut: A | BC; B is a candidate; B leads term 2; two leaders\n");
+    assert_true(set_count(beliefs_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
+    put_line("C leads term 2");
+    assert_false(old_leader_lingers());
+}
+
+TEST(an_old_leader_can_do_harm_until_a_majority_knows_the_new_term) {
+    programs();
+    STORY(step, "1210 B leads term 2\n"
+                "1210 summary => A can do harm: a majority still backs the old term (why)\n"
+                "1211 C is follower in term 2\n"
+                "1211 summary => A does no harm: 1 of 3 nodes back it, too few to commit (why)\n");
+    assert_int_equal(state_availability(&ring, MS(1216)).harm_us, MS(1));
+    assert_int_equal(state_availability(&ring, MS(1216)).split_us, MS(6));
+}
+
+TEST(where_a_minority_has_elected_a_leader_needs_no_majority_to_do_harm) {
+    programs();
+    STORY(step, "1210 partition A B | C\n"
+                "1211 C is candidate in term 2\n"
+                "1211 C leads term 2\n"
+                "1211 summary => A can do harm: here a leader needs no majority (heal)\n");
+    assert_int_equal(state_availability(&ring, MS(1216)).harm_us, MS(5));
+}
+
+TEST(a_stalled_program_is_shown_as_the_leader_only_while_there_is_no_other) {
+    programs();
+    STORY(step, "A stalls\n"
+                "summary => A is stalled, and led when it froze (wake)\n"
+                "B leads term 2\n");
+    EXPECT_TEXT(letters(beliefs_leaders(&ring, trace.now_us)).at, "B");
+}
+
+TEST(the_end_of_a_program_is_one_step_of_the_story) {
+    programs();
+    STORY(step, "B fails saying B ended by itself with status 1\n"
+                "B stops\n"
+                "story => B has ended; A still leads\n");
+    EXPECT_TEXT(view.reported[B].error, "B ended by itself with status 1");
+}
+
+TEST(only_what_a_steady_node_repeats_is_routine) {
+    programs();
+    assert_true(view_is_routine(&view, A, "beat", MS(1210)));
+    assert_false(view_is_routine(&view, A, "ask", MS(1210)));
+    STORY(step, "1211 B leads term 2"); /* Its first beat is news. */
+    assert_false(view_is_routine(&view, B, "beat", MS(1211)));
+    assert_true(view_is_routine(&view, B, "beat", MS(1211) + 1));
+}
+
+TEST(a_repeated_message_to_all_is_one_line_of_the_log) {
+    programs();
+    const int before = view_log_count(&view);
+    for (int i = 0; i < 3; i++) {
+        trace.now_us += MS(1);
+        send_to_both(C, "ask");
+    }
+    assert_int_equal(view_log_count(&view), before + 1);
+    assert_int_equal(view_log_at(&view, 0)->times, 3);
+    EXPECT_TEXT(letters(view_log_at(&view, 0)->to).at, "AB");
+}
+
+TEST(a_program_answers_why_in_its_own_words) {
+    struct why why;
+    programs();
+    put_line("C stores saying [1,\"A\"]");
+    put_line("C is looking, saying too quiet here");
+    why_node(&view, C, MS(1222), &why);
+    EXPECT_TEXT(why.line[0].text, "C follows A");
+    EXPECT_TEXT(why.line[1].label, "role");
+    EXPECT_TEXT(why.line[1].text, "looking since 0.000 s");
+    EXPECT_TEXT(why.line[2].text, "too quiet here");
+    EXPECT_TEXT(why.line[why.count - 1].text, "[1,\"A\"], 12 ms ago");
 }

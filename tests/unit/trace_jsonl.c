@@ -1,0 +1,408 @@
+/* The lines of a trace: each is written as it was read, and can be said in words.  A bad one is
+ * refused with the field, what it holds and what was expected.  Lines here use ' for ". */
+#include "notation.h"
+#include "trace.h"
+
+#define HEADER                                                                                     \
+    "{'type':'header','v':1,'program':'ringleader 0.1.0','engine':'sim',"                          \
+    "'scenario':'a \\'quoted\\' name','nodes':['A','B','C','D','E'],'ring':['A','C','B','E','D']," \
+    "'quorum':'active','seed':'18446744073709551615','timers_us':{'hop':2000,'hop_timeout':25000," \
+    "'heartbeat':220000,'lease':550000,'promise':555528,'stand':220000},'drift_ppm':5000,"         \
+    "'broken':['promise','need']}"
+#define MESSAGE "'node':'B','id':17,'from':'B','to':'C','message':'LEADER','term':3,'origin':'A'"
+#define WRITES "'node':'B','by_leader':true,'count':1616,'from_us':15960000,'until_us':51240000"
+
+static struct trace_header header;
+static struct trace_line record;
+static struct err_info info;
+static int column;
+
+static bool read_bytes(const char *line, size_t length) {
+    info.text[0] = '\0';
+    const enum err err = read_trace_line(line, length, &header.elect, &record, &column, &info);
+    assert_true(err == ERR_NONE || (err == ERR_TRACE && info.text[0] != '\0'));
+    return err == ERR_NONE;
+}
+
+static const char *json(const char *quoted) {
+    static char line[TRACE_LINE_BYTES];
+    text_copy(line, sizeof line, quoted);
+    for (char *at = line; (at = strchr(at, '\'')) != NULL;) *at = '"';
+    return line;
+}
+
+static void read_line(const char *line) {
+    if (!read_bytes(line, strlen(line))) fail_msg("%s: %s", line, info.text);
+}
+
+static const char *written(void) {
+    static char line[TRACE_LINE_BYTES];
+    struct text text = text_in(line, sizeof line);
+    if (record.kind == LINE_HEADER) write_header_line(&record.header, &text);
+    if (record.kind == LINE_EVENT) write_event_line(&record.event, &header, &text);
+    if (record.kind == LINE_VERDICT) write_verdict_line(&record.verdict, &header, &text);
+    assert_false(text.cut);
+    return line;
+}
+
+static void round_trip(const char *quoted) {
+    read_line(json(quoted));
+    EXPECT_TEXT(written(), json(quoted));
+}
+
+static void begin(void) {
+    round_trip(HEADER);
+    header = record.header;
+}
+
+static void event(const char *fields) {
+    round_trip(text_temp("{'type':'event','t_us':1500000,'seq':42,'event':%s}", fields));
+}
+
+static const char *words(struct rule_set broken) {
+    static char buffer[512];
+    struct text text = text_in(buffer, sizeof buffer);
+    event_say_broken(&record.event, broken, &text);
+    return buffer;
+}
+
+static void check(const char *fields, const char *expected) {
+    event(fields);
+    EXPECT_TEXT(words((struct rule_set){ 0 }), expected);
+}
+
+TEST(events_of_the_election_are_read_written_and_said) {
+    begin();
+    check("'start','node':'B','term':3,'voted':'C','promise_until_us':1770000,'revived':true",
+          "B is revived, term 3, had voted for C; votes for nobody else for 270 ms");
+    check("'start','node':'B','term':3,'voted':'C','promise_until_us':1500000,'revived':true",
+          "B is revived, term 3, had voted for C; does not wait");
+    check("'start','node':'B','term':0,'voted':null,'promise_until_us':0,'revived':false",
+          "B starts, term 0");
+    check("'stop','node':'B'", "B is dead");
+    check("'stall','node':'B'", "B is stalled");
+    check("'wake','node':'B'", "B wakes up");
+    check("'stand','node':'B','term':3", "B stands for election");
+    check("'sign','node':'B','term':1,'leader':'B','promise_until_us':1770000",
+          "B votes for itself in term 1 (promised for 270 ms)");
+    check("'sign','node':'B','term':1,'leader':'A','promise_until_us':1490000",
+          "B votes for A in term 1 without a promise");
+    check("'lease','node':'B','term':4,'until_us':1700000,'signatures':['B','D','E'],'list':2",
+          "B holds the lease of term 4 for 200 ms, by the votes of BDE");
+    check("'follow','node':'B','term':4,'leader':'A'", "B follows A in term 4");
+    check("'release','node':'B','term':4,'leader':'D'", "B is free: D has resigned");
+    check("'duty','node':'B','term':4,'count':9", "B sends write 9 of term 4");
+    check("'write','node':'B','term':4,'count':9,'accepted':false,'highest':5",
+          "resource REFUSES B's write 9, fencing token 4 (it has seen 5)");
+    check("'send'," MESSAGE ",'direct':true,'signatures':['A','B'],'need':5,'sent_us':1400000,"
+          "'hop':1048577,'copy_of':16,'reordered':true,'why':'not signed: bound by a promise'",
+          "copy B > C direct heartbeat of A, term 3, votes of AB, needs term 5");
+    check("'deliver'," MESSAGE, "B > C heartbeat of A, term 3 arrives");
+    check("'drop'," MESSAGE ",'reason':'partition'",
+          "B > C heartbeat of A, term 3 dropped: the link is cut");
+    check("'skip','node':'B','skipped':'D','message':'ELECTION','origin':'E'",
+          "B skips D: no answer");
+    check("'list','version':3,'members':['A','B','D'],'pending':['+C','-B']",
+          "active list 3: A B D; to join: C; to leave: B");
+    check("'command','text':'partition A B | C D E'", "partition A B | C D E");
+    check("'expect','text':'expect leader A','line':12,'met':true", "expect leader A: met");
+    check("'violation','property':'S2','detail':'two \\'leases\\'\\u000a\\\\','expected':true,"
+          "'cause_seq':41",
+          "expected violation: two \"leases\"\\u000a\\");
+    check("'clock','left_out_us':3600000000",
+          "the process did not run for 3600.00 s; that time is left out");
+}
+
+TEST(so_are_the_events_of_programs_and_systems) {
+    begin();
+    header.elect.programs = true;
+    check("'send','node':'A','id':7,'from':'A','to':'C','message':'ask','term':null,'body':'{}'",
+          "A > C ask");
+    check("'role','node':'B','role':'looking','term':[3,'B'],'why':'no beat'",
+          "B is looking, term 3/B: no beat");
+    check("'lease','node':'B','term':[3,null],'until_us':null", "B leads until it says otherwise");
+    check("'follow','node':'B','term':null,'leader':null", "B follows nobody");
+    check("'alarm','node':'B'", "B is woken, as it had asked");
+    check("'hang','node':'B'", "B waits for its disk");
+    check("'store','node':'B','value':'[1]'", "B stores [1]");
+    check("'error','node':'B','detail':'B ended','ended':true", "B ended");
+    check("'ready'", "the cluster has started");
+    check("'confirm'," WRITES, "1,616 confirmed writes to B from 16.0 s to 51.2 s");
+    check("'lost'," WRITES, "1,616 confirmed writes are GONE, written to B from 16.0 s to 51.2 s");
+    check("'read','readers':['A','B'],'until_us':2000000",
+          "the writes up to 2.0 s are read back, through A B");
+    check("'log','node':'B','what':'leads','inferred':false,'earliest_us':1000000,'latest_us':"
+          "1999999,"
+          "'other':null,'term':4,'own_term':true,'from':null,'stands':'leader','follows':null,"
+          "'in_term':4,'file':'n2.log','line':17,'text':'n2 leads'",
+          "a log says: n2 leads");
+}
+
+TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
+    begin();
+    const struct rule_set none = { 0 };
+    check("'role','node':'B','role':'elected','term':4,'list':2,"
+          "'why':'its ELECTION token came home with a quorum while it was free'",
+          "B asks for votes, term 4: a quorum is free to vote for it");
+    EXPECT_TEXT(words(rule_break(none, RULE_ELECTION_QUORUM)),
+                "B asks for votes, term 4: its candidacy came back while it was free to "
+                "vote; whoever passed it on (--break election-quorum)");
+    record.event.role = ROLE_LEADER;
+    record.event.why = WHY_QUORUM_SIGNED;
+    EXPECT_TEXT(words(rule_break(none, RULE_HOME_QUORUM)),
+                "B leads, term 4: its heartbeat came back in time, in its term; nobody "
+                "counts its votes (--break home-quorum)");
+    EXPECT_TEXT(words(rule_break(none, RULE_LEASE_FROM_SEND)),
+                "B leads, term 4: its heartbeat came back, with the votes of a quorum in "
+                "its term; the lease counts from its arrival (--break lease-from-send)");
+}
+
+TEST(the_list_version_is_written_only_with_active) {
+    begin();
+    header.elect.policy = QUORUM_MAJORITY;
+    event("'lease','node':'B','term':4,'until_us':1700000,'signatures':['B']");
+}
+
+TEST(every_reason_is_read_back_as_itself) {
+    begin();
+    for (enum reason why = 0; why < WHY_COUNT; why++) {
+        record = (struct trace_line){ LINE_EVENT, .event = { .kind = EVENT_ROLE, .why = why } };
+        read_line(written());
+        assert_int_equal(record.event.why, why);
+    }
+}
+
+TEST(a_verdict_is_read_and_written) {
+    begin();
+#define VERDICT                                                                                    \
+    "{'type':'verdict','exit':1,'events':900,'violations':2,"                                      \
+    "'expectations':{'met':4,'failed':3},'elections':5,'messages':"
+    round_trip(VERDICT "{'ELECTION':10,'LEADER':20,'HOPACK':30}}");
+    header.elect.programs = true;
+    round_trip(VERDICT "{'ask':3,'beat':1}}");
+}
+
+TEST(text_that_is_not_utf8_is_mended) {
+    begin();
+    static const char *const pairs[][2] = {
+        { "\xc3\xa4 \xe2\x82\xac \xf0\x9f\x92\xa1", "\xc3\xa4 \xe2\x82\xac \xf0\x9f\x92\xa1" },
+        { "cut \xe2\x82", "cut ??" },
+        { "\x80 \xff \xfe \xc3(", "? ? ? ?(" },
+        { "\xc0\xaf \xe0\x80\xaf", "?? ???" },           /* overlong */
+        { "\xed\xa0\x80 \xf4\x90\x80\x80", "??? ????" }, /* surrogate; above U+10FFFF */
+    };
+    event("'expect','text':'','line':12,'met':true");
+    for (size_t i = 0; i < COUNT_OF(pairs); i++) {
+        strcpy(record.event.text, pairs[i][0]);
+        read_line(written());
+        EXPECT_TEXT(record.event.text, pairs[i][1]);
+    }
+}
+
+TEST(the_longest_lines_can_be_read_back) {
+    begin();
+    event("'expect','text':'','line':12,'met':true");
+    memset(record.event.text, 1, EVENT_TEXT_BYTES - 1);
+    read_line(written());
+    event("'command','text':'note x'");
+    memset(record.event.command.note, 0xff, NOTE_BYTES - 1);
+    read_line(written());
+}
+
+/* ---- bad lines ---- */
+
+/* Shows the error, if there is one. */
+static void parse(const char *quoted, struct text *out) {
+    const char *line = json(quoted);
+    header.elect = (struct elect_config){ .nodes = 3 };
+    if (!read_bytes(line, strlen(line))) text_add(out, info.text);
+}
+
+/* The same for an event, from the value of `event` on.  The error must begin with that. */
+static void parse_event(const char *fields, struct text *out) {
+    struct text error = text_local(400);
+    parse(text_temp("{'type':'event','t_us':5,'seq':1,'event':%s}", fields), &error);
+    const char *prefix = text_temp("event `%.*s`: ", (int)strcspn(fields + 1, "'"), fields + 1);
+    if (error.length == 0) return;
+    assert_true(text_starts(error.at, prefix));
+    text_add(out, error.at + strlen(prefix));
+}
+
+TEST(a_line_that_is_not_one_json_object_is_refused_with_the_column) {
+    FOR_EACH (line, "[1,2]", "null ", "17 ", "{'type' 'event'}", "{'type':'event'} {}",
+              "{'type':'ev\xff'}", "{'type':!}") {
+        struct text error = text_local(400);
+        parse(line, &error);
+        EXPECT_TEXT(error.at, "expected one JSON object per line");
+    }
+    assert_int_equal(column, 9);
+    assert_false(read_bytes("{'type':'event'}", 16)); /* with real apostrophes */
+    EXPECT_TEXT(info.text, "expected one JSON object per line");
+}
+
+TEST(a_line_that_is_cut_anywhere_is_refused) {
+    const char *line = json(HEADER);
+    for (size_t length = 0; length < strlen(line); length++) assert_false(read_bytes(line, length));
+    EXPECT_TEXT(info.text, "the record ends in the middle; expected one JSON object per line");
+}
+
+TEST(an_unknown_type_or_event_is_refused_with_the_nearest) {
+    STORY(parse, "{'type':'evnt'} => `type` is `evnt`; expected header, event or verdict\n"
+                 "{'typ':'event'} => line: field `type` is missing; expected a string\n"
+                 "{'type':'event','t_us':5,'seq':1,'event':'sgin'} "
+                 "=> unknown event `sgin`; did you mean `sign`?\n"
+                 "{'type':'event','t_us':5,'seq':1,'event':'delver'} "
+                 "=> unknown event `delver`; did you mean `deliver`?\n"
+                 "{'type':'event','t_us':5,'seq':1,'event':'zzzzzz'} => unknown event `zzzzzz`\n"
+                 "{'type':'event','t_us':5,'seq':1,'event':7} "
+                 "=> event: field `event` is 7; expected a string\n");
+    assert_int_equal(column, 1);
+}
+
+TEST(a_field_that_is_missing_or_wrong_is_named) {
+    STORY(parse_event, "'stop' => field `node` is missing; expected a node's name\n"
+                       "'stop','node':1 => field `node` is 1; expected a node's name\n"
+                       "'stop','node':'D' => field `node` names `D`; expected a node, A to C\n"
+                       "'stop','node':'AB' => field `node` names `AB`; expected a node, A to C\n"
+                       "'stop','node':'' => field `node` names ``; expected a node, A to C\n"
+                       "'stop','node':null => field `node` is null; expected a node's name\n"
+                       "'follow','node':'A','leader':'B' "
+                       "=> field `term` is missing; expected an integer\n"
+                       "'follow','node':'A','term':'1','leader':'B' "
+                       "=> field `term` is \"1\"; expected an integer\n"
+                       "'follow','node':'A','term':1.5,'leader':'B' "
+                       "=> field `term` is 1.5; expected an integer\n"
+                       "'follow','node':'A','term':-1,'leader':'B' "
+                       "=> field `term` is -1; expected 0 to 4294967295\n"
+                       "'follow','node':'A','term':4294967296,'leader':'B' "
+                       "=> field `term` is 4294967296; expected 0 to 4294967295\n"
+                       "'sign','node':'A','term':1,'leader':null,'promise_until_us':5 "
+                       "=> field `leader` is null; expected a node's name\n"
+                       "'lease','node':'A','term':1,'until_us':9,'signatures':'A' "
+                       "=> field `signatures` is \"A\"; expected a list\n"
+                       "'lease','node':'A','term':1,'until_us':9,'signatures':[1] "
+                       "=> field `signatures` must be a list of strings\n"
+                       "'lease','node':'A','term':1,'until_us':9,'signatures':['D'] "
+                       "=> field `signatures` names `D`; expected a node, A to C\n"
+                       "'lease','node':'A','term':1,'until_us':9223372036854775807,"
+                       "'signatures':[] => field `until_us` is 9223372036854775807; "
+                       "expected -2305843009213693951 to 2305843009213693951\n"
+                       "'write','node':'A','term':1,'count':1,'accepted':1,'highest':1 "
+                       "=> field `accepted` is 1; expected true or false\n"
+                       "'role','node':'A','role':'king','term':1,'why':'' "
+                       "=> field `role` is `king`, which is unknown\n"
+                       "'role','node':'A','role':'leader','term':1,'why':'so' "
+                       "=> field `why` is `so`, which is unknown\n"
+                       "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
+                       "'origin':'A' => field `message` is `HELLO`, which is unknown\n"
+                       "'drop','id':1,'from':'A','to':'B','message':'LEADER','term':1,"
+                       "'origin':'A','reason':'dog' "
+                       "=> field `reason` is `dog`, which is unknown\n"
+                       "'list','version':2,'members':['A'],'pending':['B'] "
+                       "=> `pending` has `B`; expected +X or -X\n"
+                       "'list','version':2,'members':['A'],'pending':['+D'] "
+                       "=> field `pending` names `D`; expected a node, A to C\n"
+                       "'command','text':'explode A' "
+                       "=> field `text` is `explode A`, which is not a statement\n"
+                       "'command','text':'kill D' "
+                       "=> field `text` is `kill D`, which is not a statement\n"
+                       "'violation','property':'Z9','detail':'','expected':true "
+                       "=> field `property` is `Z9`, which is unknown\n"
+                       "'stop','node':'A','node':'B' => field `node` is there twice\n"
+                       "'clock','left_out_us':-1 "
+                       "=> field `left_out_us` is -1; expected 0 to 2305843009213693951\n");
+    STORY(parse, "{'type':'event','t_us':-5,'seq':1,'event':'stop','node':'A'} "
+                 "=> event `stop`: field `t_us` is -5; expected 0 to 2305843009213693951\n"
+                 "{'type':'event','t_us':5,'seq':99999999999999999999,'event':'stop'} "
+                 "=> event `stop`: field `seq` is 99999999999999999999; "
+                 "expected 0 to 9223372036854775807\n"
+                 "{'type':'event','seq':1,'event':'stop','node':'A'} "
+                 "=> event `stop`: field `t_us` is missing; expected an integer\n");
+}
+
+TEST(text_that_is_too_long_is_refused) {
+    char text[EVENT_TEXT_BYTES + 1] = "";
+    memset(text, 'x', EVENT_TEXT_BYTES);
+    STORY(parse_event, text_temp("'expect','text':'%s','line':1,'met':true", text + 1));
+    STORY(parse_event,
+          text_temp(
+              "'expect','text':'%s','line':1,'met':true => field `text` is longer than 239 bytes",
+              text));
+}
+
+TEST(unknown_fields_are_ignored_and_those_that_are_not_promised_may_be_missing) {
+    STORY(parse_event, "'start','node':'A','term':0,'voted':null,'promise_until_us':0\n"
+                       "'stand','node':'A'\n"
+                       "'skip','node':'A','skipped':'B'\n"
+                       "'send','id':1,'from':'A','to':'B','message':'LEADER','term':1,"
+                       "'origin':'A', 'signatures':[],'need':0,'sent_us':0,'hop':1\n"
+                       "'deliver','id':1,'from':'A','to':'B','message':'LEADER','term':1,"
+                       "'origin':'A'\n"
+                       "'violation','property':'S1','detail':'','expected':false\n"
+                       "'lease','node':'A','term':1,'until_us':9,'signatures':['A']\n"
+                       "'stop','node':'B','mood':'bad','x':[{}]\n");
+    assert_true(record.event.kind == EVENT_STOP && record.event.node == B);
+}
+
+/* A header in which the given fields replace good ones.  They come first, for order is free. */
+static void parse_header(const char *fields, struct text *out) {
+    struct text line = text_local(1000);
+    text_addf(&line, "{%s", fields);
+    FOR_EACH (good, "'v':1", "'program':'p'", "'engine':'sim'", "'scenario':''",
+              "'quorum':'majority'", "'nodes':['A','B','C']", "'ring':['A','B','C']", "'seed':'42'",
+              "'drift_ppm':10000",
+              "'timers_us':{'hop':1000,'hop_timeout':25000,'heartbeat':100000,'lease':228000,"
+              "'promise':232607,'stand':56000}",
+              "'broken':[]", "'type':'header'") {
+        const char *name = text_temp("%.*s", (int)strcspn(good, ":"), good);
+        if (strstr(fields, name) == NULL) text_addf(&line, ",%s", good);
+    }
+    text_add(&line, "}");
+    parse(line.at, out);
+}
+
+TEST(a_header_is_read) {
+    STORY(parse_header, "'ring':['B','A','C']");
+    assert_true(record.kind == LINE_HEADER && record.header.seed == 42 &&
+                record.header.ring[0] == B);
+    assert_true(record.header.elect.nodes == 3 && record.header.elect.policy == QUORUM_MAJORITY);
+    assert_int_equal(record.header.elect.timers.ring_us, 28000);
+}
+
+TEST(a_bad_header_is_refused) {
+    STORY(parse_header, "'v':2 => header: schema version 2; this program reads version 1\n"
+                        "'quorum':'most' => header: field `quorum` is `most`, which is unknown\n"
+                        "'engine':'steam' "
+                        "=> header: field `engine` is `steam`, which is unknown\n"
+                        "'broken':['luck'] => header: `broken` names the unknown rule `luck`\n"
+                        "'nodes':['A'],'ring':['A'] "
+                        "=> header: `nodes` must name 2 to 10 nodes from A on\n"
+                        "'nodes':['A','C'],'ring':['A','C'] "
+                        "=> header: `nodes` must name 2 to 10 nodes from A on\n"
+                        "'ring':['A','B','A'] => header: `ring` must name each node once\n"
+                        "'ring':['A','B'] => header: `ring` must name each node once\n"
+                        "'nodes':['A','B'],'ring':['A','C'] "
+                        "=> header: field `ring` names `C`; expected a node, A to B\n"
+                        "'seed':42 => header: field `seed` is 42; expected a string\n"
+                        "'seed':'x' => header: field `seed` is `x`; expected a number in a "
+                        "string\n"
+                        "'drift_ppm':500001 "
+                        "=> header: field `drift_ppm` is 500001; expected 0 to 500000\n"
+                        "'timers_us':{'hop':1000} "
+                        "=> header: timers_us: field `hop_timeout` is missing; "
+                        "expected an integer\n"
+                        "'timers_us':{'hop':0} "
+                        "=> header: timers_us: field `hop` is 0; expected 1 to 1000000000000000\n");
+    STORY(parse, "{'type':'header'} => header: field `v` is missing; expected an integer\n");
+}
+
+TEST(a_bad_verdict_is_refused) {
+    STORY(parse, "{'type':'verdict','exit':256} "
+                 "=> verdict: field `exit` is 256; expected 0 to 255\n"
+                 "{'type':'verdict','exit':0,'events':1,'violations':0,'elections':1, "
+                 "'expectations':{'met':1}} => verdict: expectations: field `failed` is missing; "
+                 "expected an integer\n"
+                 "{'type':'verdict','exit':0,'events':1,'violations':0,'elections':1, "
+                 "'expectations':{'met':1,'failed':0},'messages':[]} "
+                 "=> verdict: field `messages` is []; expected an object\n");
+}
