@@ -1,17 +1,7 @@
-/* Ten thousand kills and revivals leave threads, descriptors and memory as they
- * were.  cycles [COUNT]; speaks TAP. */
-#include <inttypes.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
-#include <stdio.h>
-#include <stdlib.h>
+/* Ten thousand kills and revivals leave threads, descriptors and memory as they were. */
 #include <unistd.h>
 
-#include "unit/threads_rig.h"
+#include "unit/threads_watch.h"
 
 #if defined(__has_feature)
 #if __has_feature(thread_sanitizer) || __has_feature(address_sanitizer)
@@ -25,10 +15,7 @@
 #define SANITIZED 0
 #endif
 
-enum { NODES = 4, WARM_UP = 500, GROWTH_KB_MAX = 1024 };
-
-static struct rig rig;
-static int cycles = 10000;
+enum { NODES = 4, CYCLES = 10000, WARM_UP = 500, GROWTH_KB_MAX = 1024 };
 
 /* Resident memory in KB; -1: unknown, or a sanitizer's, which remembers on purpose. */
 static long resident_kb(void) {
@@ -40,37 +27,23 @@ static long resident_kb(void) {
     return got == 2 ? resident * (sysconf(_SC_PAGESIZE) / 1024) : -1;
 }
 
-static void lives_leave_threads_descriptors_and_memory_as_they_were(void **state) {
-    const int fds_before = rig_fds(), threads_before = rig_threads();
-    rig_open(&rig, NODES, QUORUM_ACTIVE);
-    cluster_speed(rig.cluster, PACER_PERMILLE_MAX, TIME_NEVER, 0);
-    const int fds = rig_fds(), threads = rig_threads();
+TEST(restarts_leak_no_thread_no_descriptor_and_no_memory) {
+    const struct resources before = resources_now();
+    start(NODES);
+    cluster_speed(cluster, PACER_PERMILLE_MAX, TIME_NEVER, 0);
+    const struct resources running = resources_now();
     long kb = -1;
-    for (int i = 0; i < cycles; i++) {
-        const char node[2] = { node_letter((uint8_t)(i % NODES)), 0 };
-        char text[16];
-        snprintf(text, sizeof text, "kill %s", node);
-        rig_do(&rig, text);
-        snprintf(text, sizeof text, "revive %s", node);
-        rig_do(&rig, text);
-        rig_run(&rig, 0);
+    for (int i = 0; i < CYCLES; i++) {
+        submit(text_temp("kill %s", node_name((uint8_t)(i % NODES))));
+        submit(text_temp("revive %s", node_name((uint8_t)(i % NODES))));
+        run_for(0);
         if (i == WARM_UP) kb = resident_kb();
     }
-    assert_int_equal(rig_fds(), fds);
-    assert_true(rig_threads_are(threads));
+    assert_no_leak(running);
     if (kb >= 0) assert_in_range(resident_kb(), 1, kb + GROWTH_KB_MAX);
-    assert_true(rig_until(&rig, rig_agrees, 600 * US_PER_S));
-    rig_close(&rig);
-    assert_int_equal(rig.count[EVENT_STOP], cycles);
-    assert_int_equal(rig.count[EVENT_START], NODES + cycles);
-    assert_int_equal(rig_fds(), fds_before);
-    assert_true(rig_threads_are(threads_before));
-}
-
-int main(int argc, char **argv) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(lives_leave_threads_descriptors_and_memory_as_they_were),
-    };
-    if (argc > 1) cycles = atoi(argv[1]);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    RUN_UNTIL(all_agree());
+    finish();
+    assert_int_equal(TOTAL(EVENT_STOP), CYCLES);
+    assert_int_equal(TOTAL(EVENT_START), NODES + CYCLES);
+    assert_no_leak(before);
 }

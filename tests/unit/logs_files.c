@@ -1,177 +1,363 @@
-/* Files and folders: their names, archives, and what is no log. */
+/* Whole logs: the order of their lines, repetitions, and the files, archives and folders that they
+ * come in. */
 #include <fcntl.h>
 #include <unistd.h>
 #include <zstd.h>
 
-#include "unit/logs_fed.h"
+#include "unit/logs_reading.h"
 
-static void stems_tell_members_apart(void **state) {
-    static const char *const cases[][2] = {
-        { "x/A.log x/A.sentinel.log x/B.log.1 x/B.log-20261223.zst", "A A B B" },
-        { "A.log A.sentinel.log A.log.2.gz", "A A A" },
-        { "A.redis.log A.sentinel.log B.redis.log", "A A B" },
-        { "syslog syslog.1 syslog.2.gz", "syslog syslog syslog" },
-        { "db1-2026-12-23T10-00-00.000.log db1.log db2.log.2026-12-23", "db1 db1 db2" },
-        { "a/etcd.log b/etcd.log b/etcd.log.1", "a b b" },
-        { "./s/a/var/log/redis.log s/a/var/log/sentinel.log s/b/var/log/redis.log", "a a b" },
-        { "east/etcd.log west/etcd.log", "east west" },
-        { "dc1/a/e.log dc1/b/e.log dc2/a/e.log", "dc1/a dc1/b dc2/a" },
-        { "redis/A.log redis/B.log sentinel/A.log sentinel/B.log", "A B A B" },
-        { "now/A.log old/A.log.1 now/B.log", "A A B" },
-        { "p/ns_e-0_1f/etcd/0.log p/ns_e-0_1f/etcd/1.log p/ns_e-1_2f/etcd/0.log", "e-0 e-0 e-1" },
-        { "e-0/etcd/0.log e-1/etcd/3.log", "e-0 e-1" },
-        { "1.log 2.log", "1 2" },
-        { "10.0.0.1.log 10.0.0.2.log.1 10.0.0.2.sentinel.log", "10.0.0.1 10.0.0.2 10.0.0.2" },
-        { "etcd.a.log etcd.b.log etcd.b.log.1", "a b b" },
-        { "etcd.a.log etcd.a.log.1", "etcd etcd" },
-        { "/x/.log", ".log" },
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        char all[200], *rest = all;
-        const char *paths[8];
-        struct piece stems[8];
-        size_t count = 0;
-        text_copy(all, sizeof all, cases[i][0]);
-        while (rest != NULL) paths[count++] = strsep(&rest, " ");
-        stems_find(paths, count, stems);
-        struct text out = text_local(200);
-        for (size_t k = 0; k < count; k++) {
-            text_add(&out, k > 0 ? " " : "");
-            text_add_n(&out, stems[k].at, stems[k].length);
+/* ---- order ---- */
+
+#define AT "2024-03-05 00:00:"
+
+static void log_at(int64_t ms, const char *message) {
+    feed(text_temp("%s %s\n", date_of(MARCH_5_US + ms * US_PER_MS), message));
+}
+
+static long ms_of(int64_t us) {
+    return (long)((us - MARCH_5_US) / US_PER_MS);
+}
+
+static void add_seconds(struct text *out, const char *before, int64_t us) {
+    text_add(out, before);
+    text_add_decimal(out, ms_of(us), 1000);
+}
+
+/* Each fact as SECOND, as EARLIEST..LATEST, or as FIRST-LASTxCOUNT; a / begins another log. */
+static const char *times(const struct facts *facts) {
+    static char bytes[600];
+    struct text out = text_in(bytes, sizeof bytes);
+    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
+        assert_int_equal(log->resumes, log > facts->logs);
+        if (log->resumes) text_add(&out, " /");
+        for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
+            add_seconds(&out, " ", fact->at.from_us);
+            if (ms_of(fact->at.to_us) > ms_of(fact->at.from_us))
+                add_seconds(&out, "..", fact->at.to_us);
+            if (fact->times == 1) continue;
+            add_seconds(&out, "-", fact->last_us);
+            text_addf(&out, "x%u", fact->times);
         }
-        assert_string_equal(out.at, cases[i][1]);
     }
+    return bytes + 1;
+}
+
+/* "MESSAGE: SECOND SECOND; MESSAGE: ...": a log with these lines. */
+static void facts_of(const char *plan, struct text *out) {
+    begin_log();
+    while (*plan != '\0') {
+        const char *message = text_temp("%.*s", (int)strcspn(plan, ":"), plan);
+        plan += strlen(message) + strlen(": ");
+        while (*plan >= '0' && *plan <= '9') log_at(take_number(&plan) * 1000, message);
+        plan += strspn(plan, "; ");
+    }
+    text_add(out, times(end_log()));
+}
+
+TEST(the_lines_around_it_narrow_a_stamp_of_whole_seconds_or_a_missing_one) {
+    begin_log();
+    FOR_EACH (line, AT "01.200 x", AT "01 begins", AT "01 begins", AT "01.700 x", AT "02 begins",
+              "begins", AT "05.500 x", "begins")
+        feed(text_temp("%s\n", line));
+    EXPECT_TEXT(times(end_log()), "1.2..1.7 1.2..1.7 2..2.999 2..5.5 5.5");
+    EXPECT_TEXT(times(read_log("begins\n" AT "01.700 x\n" AT "01 begins\n" AT "01.200 x\n")),
+                "1.7 1..1.999");
+}
+
+TEST(late_lines_are_sorted_in) {
+    STORY(facts_of, "begins: 1 2 20 5 6 21 22 19 => 1 2 5 6 19 20 21 22\n"
+                    "begins: 1 30 5 6 7 8 31     => 1 5 6 7 8 30 31\n");
+    begin_log();
+    for (int i = 0; i < 3000; i++)
+        log_at(i == 2500 ? 50 : 1000 + i * 100, i % 2500 ? "x" : "begins");
+    EXPECT_TEXT(times(end_log()), "0.05 1");
+}
+
+TEST(a_clock_that_jumps_back_begins_another_log) {
+    STORY(facts_of, "begins: 100 101 102 10 11 12    => 100 101 102 / 10 11 12\n"
+                    "begins: 90 100 71 81 91 101 111 => 90 100 / 71 81 91 101 111\n");
+    begin_log();
+    for (int i = 0; i < 3000; i++)
+        log_at(i * 100 - (i >= 960 ? 9000 : 0), i % 960 ? "x" : "begins");
+    EXPECT_TEXT(times(end_log()), "0 / 87 183 279");
+}
+
+/* Seconds 0 to 60, then 30 to `last` with the message `again`; every nth line is "begins". */
+static const char *overlap(int nth, const char *again, int last) {
+    static char bytes[100];
+    struct text out = text_in(bytes, sizeof bytes);
+    begin_log();
+    for (int s = 0; s <= 60; s++) log_at(s * 1000, s % nth == 0 ? "begins" : "I lead");
+    for (int s = 30; s <= last; s++) log_at(s * 1000, s % nth == 0 ? "begins" : again);
+    const struct facts *facts = end_log();
+    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
+        unsigned lines = 0;
+        for (size_t i = 0; i < log->fact_count; i++) lines += log->facts[i].times;
+        add_seconds(&out, log->resumes ? " / " : " ", log->spans[0].from_us);
+        add_seconds(&out, "-", log->spans[log->span_count - 1].to_us);
+        text_addf(&out, "x%u", lines);
+    }
+    return bytes + 1;
+}
+
+TEST(lines_that_come_twice_count_once_and_are_not_a_jump) {
+    STORY(facts_of, "begins: 1 2 3 2 9 => 1 2 3 9");
+    EXPECT_TEXT(overlap(7, "I lead", 90), "0-60x61 61-90x30");
+    EXPECT_TEXT(overlap(7, "I lead", 50), "0-60x61");
+    /* if nothing happens in the overlap, only its last line shows that it is not a jump */
+    EXPECT_TEXT(overlap(99, "I lead", 90), "0-60x61 61-90x30");
+    EXPECT_TEXT(overlap(99, "heard b", 90), "0-60x61 / 30-90x61");
+}
+
+TEST(shuffled_lines_are_sorted_into_few_logs) {
+    begin_log();
+    for (uint32_t i = 0, random = 1; i < 5000; i++) {
+        random = random * 1664525u + 1013904223u;
+        log_at(random >> 10, "begins");
+    }
+    const struct facts *facts = end_log();
+    assert_in_range(facts->log_count, 1, 3);
+    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
+        for (size_t i = 1; i < log->fact_count; i++)
+            assert_true(log->facts[i - 1].at.from_us <= log->facts[i].at.from_us);
+        for (size_t i = 1; i < log->span_count; i++)
+            assert_true(log->spans[i - 1].to_us + US_PER_S / 2 <= log->spans[i].from_us);
+    }
+}
+
+TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
+    begin_log();
+    FOR_EACH (line, "03.000 x", "02.500 x", "02 heard b", "02 missed b", "01.000 begins")
+        feed(text_temp(AT "%s\n", line));
+    const struct facts *facts = end_log();
+    EXPECT_TEXT(times(facts), "1 2..2.5 2..2.5");
+    assert_true(facts->logs->newest_first && facts->logs->facts[1].rule->means == MEANS(MISSED));
+    assert_int_equal(ms_of(facts->logs->spans[0].from_us), 1000);
+    begin_log();
+    for (int s = 3000; s > 0; s--) log_at(s * 1000, s == 1000 ? "begins" : "I lead");
+    EXPECT_TEXT(times(end_log()), "1-998x998 999 1000 1001-2999x1999 3000");
+}
+
+TEST(a_log_that_is_rotated_within_a_second_keeps_its_order) {
+    read_log(AT "01 became leader at term 1\n" AT "01.700 x\n");
+    input = log_reader_input(reader, "a.log.1", NULL);
+    feed(AT "01.200 x\n" AT "01 begins\n");
+    const struct log *logs = end_log()->logs;
+    EXPECT_TEXT(logs[0].path, "a.log.1");
+    assert_true(ms_of(logs[0].facts->at.to_us) == 1700 && ms_of(logs[1].facts->at.from_us) == 1200);
+}
+
+TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
+    struct text order = text_local(200);
+    assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
+    FOR_EACH (path, "a.log", "b.log", "a.log.10.gz", "b.log-20240305", "a.log.2",
+              "b.log-20240304.bz2", "a.log.1") {
+        input = log_reader_input(reader, path, NULL);
+        feed(text_equal(path, "a.log.1") ? AT "00 x\n" AT "01 x\n" : AT "01 x\n");
+    }
+    const struct facts *facts = end_log();
+    for (size_t i = 0; i < facts->log_count; i++) text_addf(&order, "%s ", facts->logs[i].path);
+    EXPECT_TEXT(order.at,
+                "a.log.1 a.log.10.gz a.log.2 a.log b.log-20240304.bz2 b.log-20240305 b.log ");
+}
+
+TEST(looking_at_a_log_while_it_grows_changes_nothing) {
+    char undisturbed[600];
+    for (int looking = 0; looking < 2; looking++) {
+        begin_log();
+        for (int i = 0; i < 2500; i++) {
+            log_at((i == 7 ? 5 : i) * 1000, i % 700 == 7 ? "begins" : "I lead");
+            if (looking && i % 97 == 0) assert_int_equal(log_reader_facts(reader)->lines, i + 1);
+        }
+        feed(AT "59.000 beg");
+        if (!looking) text_copy(undisturbed, sizeof undisturbed, times(log_reader_facts(reader)));
+    }
+    EXPECT_TEXT(times(log_reader_facts(reader)), undisturbed);
+    feed("ins\n");
+    EXPECT_TEXT(times(log_reader_facts(reader)), "[...] 59 [...]");
+}
+
+/* ---- repetitions ---- */
+
+TEST(a_line_that_repeats_steadily_is_folded_but_not_across_a_pause) {
+    STORY(facts_of, "I lead: 0 10 20 30 42 52    => 0 10-52x5\n"
+                    "I lead: 0 10 20 34 44 54 64 => 0 10-20x2 34 44-64x3\n"
+                    "I lead: 0 40 50 60          => 0 40 50-60x2\n"
+                    "I lead: 0 70 140 210        => 0 70 140 210\n"
+                    "begins: 0 1 2 3             => 0 1 2 3\n"
+                    "id=3: 0 1 200 207           => 0-207x4\n");
+}
+
+TEST(nothing_is_folded_across_a_line_that_contradicts_it) {
+    STORY(facts_of,
+          "I lead: 0 10 20; owner a; I am a: 25; I lead: 30 40 50 => 0 10-50x5 25\n"
+          "I lead: 0 10 20; missed b: 25; I lead: 30 40 50        => 0 10-50x5 25\n"
+          "I lead: 0 10 20; owner b; I am a: 25; I lead: 30 40 50 => 0 10-20x2 25 30 40-50x2\n"
+          "I lead: 0 10 20; begins: 25; I lead: 30 40 50          => 0 10-20x2 25 30 40-50x2\n"
+          "missed b: 0 10 20; heard c: 25; missed b: 30 40 50     => 0 10-50x5 25\n"
+          "missed b: 0 10 20; heard b: 25; missed b: 30 40 50     => 0 10-20x2 25 30 40-50x2\n"
+          "owner b; I am a: 0 10 20; owner c; I am a: 25; owner b; I am a: 30 40 50"
+          " => 0 10-20x2 25 30 40-50x2\n");
+}
+
+TEST(a_long_log_keeps_only_the_pauses_near_an_event_and_the_unusual_ones) {
+    enum { LINES = 20000, EVENT = 3000, STALL = 9000, EVERY_MS = 10000 };
+    begin_log();
+    for (int64_t i = 0; i < LINES; i++) {
+        const bool leads = i > EVENT && i < 2 * EVENT;
+        if (i > STALL && i < STALL + 30) continue;
+        log_at(i * EVERY_MS, leads ? "I lead" : i == EVENT ? "begins" : "x");
+        if (leads) log_at(i * EVERY_MS + 7, "owner a; I am a");
+    }
+    const struct log *log = end_log()->logs;
+    assert_int_equal(log->fact_count, 5);
+    assert_in_range(log->span_count, 10, 4096);
+    int near = 0, stalls = 0;
+    for (size_t i = 0; i < log->span_count; i++) {
+        near += labs(ms_of(log->spans[i].to_us) - EVENT * EVERY_MS) <= 3 * EVERY_MS;
+        stalls += ms_of(log->spans[i].to_us) == STALL * EVERY_MS;
+    }
+    assert_true(near == 6 && stalls == 1);
+}
+
+/* ---- files and folders ---- */
+
+static void members_of(const char *line, struct text *out) {
+    char *rest = text_temp("%s", line);
+    const char *paths[8];
+    struct piece stems[8];
+    size_t count = 0;
+    while (rest != NULL) paths[count++] = strsep(&rest, " ");
+    stems_find(paths, count, stems);
+    for (size_t i = 0; i < count; i++) {
+        text_add(out, i > 0 ? " " : "");
+        text_add_n(out, stems[i].at, stems[i].length);
+    }
+}
+
+TEST(the_names_of_files_and_folders_show_whose_logs_they_are) {
+    STORY(members_of,
+          "x/A.log x/A.sentinel.log x/B.log.1 x/B.log-20261223.zst => A A B B\n"
+          "A.log A.sentinel.log A.log.2.gz                       => A A A\n"
+          "A.redis.log A.sentinel.log B.redis.log                => A A B\n"
+          "syslog syslog.1 syslog.2.gz                           => syslog syslog syslog\n"
+          "db1-2026-12-23T10-00-00.000.log db1.log db2.log.2026-12-23 => db1 db1 db2\n"
+          "a/etcd.log b/etcd.log b/etcd.log.1                    => a b b\n"
+          "./s/a/var/log/redis.log s/a/var/log/sentinel.log s/b/var/log/redis.log => a a b\n"
+          "east/etcd.log west/etcd.log                           => east west\n"
+          "dc1/a/e.log dc1/b/e.log dc2/a/e.log                   => dc1/a dc1/b dc2/a\n"
+          "redis/A.log redis/B.log sentinel/A.log sentinel/B.log => A B A B\n"
+          "now/A.log old/A.log.1 now/B.log                       => A A B\n"
+          "p/ns_e-0_1f/etcd/0.log p/ns_e-0_1f/etcd/1.log p/ns_e-1_2f/etcd/0.log => e-0 e-0 e-1\n"
+          "e-0/etcd/0.log e-1/etcd/3.log                         => e-0 e-1\n"
+          "1.log 2.log                                           => 1 2\n"
+          "10.0.0.1.log 10.0.0.2.log.1 10.0.0.2.sentinel.log     => 10.0.0.1 10.0.0.2 10.0.0.2\n"
+          "etcd.a.log etcd.b.log etcd.b.log.1                    => a b b\n"
+          "etcd.a.log etcd.a.log.1                               => etcd etcd\n"
+          "/x/.log                                               => .log\n");
 }
 
 static char folder[] = "/tmp/logs_files.XXXXXX";
-enum { LINES = 6000 }; /* more than one piece that is read */
 
-static bool shell(const char *command) {
-    return system(command) == 0;
+static void remove_folder(void) {
+    (void)!system(text_temp("rm -r %s", folder));
 }
 
-static int enter(void **state) {
-    static char text[LINES * 40], packed[sizeof text];
-    size_t length = 0;
-    if (mkdtemp(folder) == NULL || chdir(folder) != 0) return 1;
-    for (int i = 0; i < LINES; i++) {
-        length += (size_t)snprintf(text + length, 40, "%s %u\n", when(MARCH_5_US + i * US_PER_S),
-                                   (unsigned)i * 2654435761u);
-    }
-    const size_t bytes = ZSTD_compress(packed, sizeof packed, text, length, 1);
+/* With A.log, which is too long to be read in one piece, and the same packed as `zstd`. */
+static void enter_folder(void) {
+    static char text[6000 * 40], packed[sizeof text];
+    if (*text != '\0') return;
+    assert_true(mkdtemp(folder) != NULL && chdir(folder) == 0 && atexit(remove_folder) == 0);
+    struct text log = text_in(text, sizeof text);
+    for (unsigned i = 0; i < 6000; i++)
+        text_addf(&log, "%s %u\n", date_of(MARCH_5_US + i * US_PER_S), i * 2654435761u);
     FILE *plain = fopen("A.log", "w"), *zstd = fopen("zstd", "w");
-    fwrite(text, 1, length, plain);
-    fwrite(packed, 1, bytes, zstd);
-    return fclose(plain) | fclose(zstd);
+    fwrite(text, 1, log.length, plain);
+    fwrite(packed, 1, ZSTD_compress(packed, sizeof packed, text, log.length, 1), zstd);
+    assert_int_equal(fclose(plain) | fclose(zstd), 0);
 }
 
-static int leave(void **state) {
-    char command[64];
-    snprintf(command, sizeof command, "rm -r %s", folder);
-    return close_reader(state) | !shell(command);
+/* "$ COMMAND" prepares something; anything else is a path to read. */
+static void open_path(const char *line, struct text *out) {
+    enter_folder();
+    if (take(&line, "$")) {
+        assert_int_equal(system(line), 0);
+        return;
+    }
+    assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
+    enum err err = log_reader_path(reader, line, &info);
+    if (err == ERR_NONE) err = log_reader_check(reader, &info);
+    if (err != ERR_NONE) {
+        text_addf(out, "%s: %s", err_text(err), info.text);
+        return;
+    }
+    const struct facts *facts = log_reader_facts(reader);
+    for (size_t i = 0; i < facts->log_count; i++)
+        text_addf(out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
+    for (size_t i = 0; i < facts->skipped_count; i++) text_addf(out, "-%s ", facts->skipped[i]);
+    text_add(out, totals(facts));
 }
 
-static enum err read_path(const char *path) {
-    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
-    const enum err err = log_reader_path(reader, path, &info);
-    return err != ERR_NONE ? err : log_reader_check(reader, &info);
-}
-
-static void archives_are_known_by_their_bytes_and_give_what_they_have(void **state) {
-    static const char *const programs[] = { "zstd", "gzip", "xz", "bzip2" };
-    for (int i = 0; i < 4; i++) {
-        char command[100];
-        snprintf(command, sizeof command, "%s -1 < A.log > %s 2> /dev/null", programs[i],
-                 programs[i]);
-        if (i > 0 && !shell(command)) {
-            assert_true(i > 1); /* only gzip is on every machine */
+TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
+    enter_folder();
+    FOR_EACH (packer, "zstd", "gzip", "xz", "bzip2") {
+        const char *pack = text_temp("%s -1 < A.log > %s 2> /dev/null", packer, packer);
+        if (!text_equal(packer, "zstd") && system(pack) != 0) {
+            assert_string_not_equal(packer, "gzip"); /* the others may not be installed */
             continue;
         }
-        assert_int_equal(read_path(programs[i]), ERR_NONE);
-        const struct facts *facts = log_reader_facts(reader);
-        assert_true(facts->lines == LINES && facts->damaged == 0 && facts->unstamped == 0);
-        snprintf(command, sizeof command, "head -c -2000 %s > cut", programs[i]);
-        assert_true(shell(command));
-        assert_int_equal(read_path("cut"), ERR_NONE);
-        assert_in_range(log_reader_facts(reader)->lines, LINES / 3, LINES - 1);
-        assert_int_equal(log_reader_facts(reader)->damaged, 1);
+        STORY(open_path, text_temp("%s => [...], 6000 lines, 0 damaged, 0 without a stamp\n"
+                                   "$ head -c -2000 %s > cut\n"
+                                   "cut => [...] lines, 1 damaged, [...]\n",
+                                   packer, packer));
+        assert_in_range(log_reader_facts(reader)->lines, 2000, 5999);
     }
 }
 
-static void bytes_that_were_read_already_count(void **state) {
+TEST(bytes_that_the_caller_has_read_already_count) {
     char head[3];
+    enter_folder();
     const int fd = open("zstd", O_RDONLY);
     assert_int_equal(read(fd, head, sizeof head), sizeof head);
-    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
-    assert_int_equal(log_reader_descriptor(reader, "stdin", fd, head, sizeof head, &info),
-                     ERR_NONE);
-    assert_int_equal(log_reader_facts(reader)->lines, LINES);
+    assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
+    assert_false(log_reader_descriptor(reader, "stdin", fd, head, sizeof head, &info));
+    assert_int_equal(log_reader_facts(reader)->lines, 6000);
     close(fd);
 }
 
-static void what_is_no_log_gets_a_sentence(void **state) {
-    static const char *const cases[][3] = {
-        { ": > e", "e", "e is empty" },
-        { "echo it begins > w", "w", "w has no line with a time stamp" },
-        { "tail -c 3000 zstd > b", "b", "b is no log: it is not text" },
-        { "head -c 20 zstd > z", "z", "z is a damaged archive" },
-        { "tar cf t A.log", "t", "t is a tar archive: unpack it, and name its folder" },
-        { "cp A.log n.csv", "n.csv", "n.csv is no log" },
-        { "mkdir none", "none", "none is a folder without logs" },
-        { "mkdir few; cp e w few", "few", "few/e is empty, and no other file is a log" },
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        assert_true(shell(cases[i][0]));
-        assert_int_equal(read_path(cases[i][1]), ERR_TRACE);
-        assert_string_equal(info.text, cases[i][2]);
-    }
-    assert_int_equal(read_path("nowhere"), ERR_USAGE);
-    assert_string_equal(info.text, "cannot open nowhere: No such file or directory");
+TEST(what_is_not_a_log_is_refused_with_the_reason) {
+    STORY(open_path, "$ : > e; echo it begins > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
+                     "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
+                     "e       => bad trace: e is empty\n"
+                     "w       => bad trace: w has no line with a time stamp\n"
+                     "b       => bad trace: b is no log: it is not text\n"
+                     "z       => bad trace: z is a damaged archive\n"
+                     "t       => bad trace: t is a tar archive: unpack it, and name its folder\n"
+                     "n.csv   => bad trace: n.csv is no log\n"
+                     "none    => bad trace: none is a folder without logs\n"
+                     "few     => bad trace: few/e is empty, and no other file is a log\n"
+                     "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
 }
 
-static void a_folder_is_read_to_its_depths_and_each_file_once(void **state) {
-    assert_true(shell(
-        "mkdir -p f/a f/b && cp A.log f/a/e.log && cp zstd f/b/e.log.1 && cd f && "
-        "cp ../A.log truth.csv && tail -n 9 ../A.log > b/e.log && tail -c 3000 ../zstd > db && "
-        "ln -s e.log a/link.log && ln -s .. b/up && mkfifo pipe"));
-    assert_int_equal(read_path("f/"), ERR_NONE);
-    const struct facts *facts = log_reader_facts(reader);
-    struct text out = text_local(200);
-    for (size_t i = 0; i < facts->log_count; i++)
-        text_addf(&out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
-    for (size_t i = 0; i < facts->skipped_count; i++) text_addf(&out, "-%s ", facts->skipped[i]);
-    assert_string_equal(
-        out.at, "f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv ");
+TEST(a_folder_is_read_recursively_and_each_file_once) {
+    STORY(open_path,
+          "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp zstd f/b/e.log.1; tail A.log > f/b/e.log\n"
+          "$ cp A.log f/truth.csv; tail -c 3000 zstd > f/db\n"
+          "$ ln -s e.log f/a/link.log; ln -s .. f/b/up; mkfifo f/pipe\n"
+          "f/ => f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv 3[...]");
 }
 
-static void a_copy_does_not_count_even_if_it_is_shorter(void **state) {
-    assert_true(shell("mkdir c && head -n 700 A.log > c/A.log && cp A.log c/A.txt && "
-                      "cp zstd c/A.zst && cp A.log c/B.log && sed '2,$s/$/ x/' A.log > c/B.x.log"));
-    assert_int_equal(read_path("c"), ERR_NONE);
-    const struct facts *facts = log_reader_facts(reader);
-    assert_true(facts->log_count == 3 && facts->lines == 3 * LINES && facts->skipped_count == 0);
-    assert_string_equal(facts->logs[0].path, "c/A.txt");
+TEST(a_copy_of_a_log_does_not_count_even_if_it_is_shorter) {
+    STORY(open_path, "$ mkdir c; head -n 700 A.log > c/A.log; cp A.log c/A.txt; cp zstd c/A.zst\n"
+                     "$ cp A.log c/B.log; sed '2,$s/$/ x/' A.log > c/B.x.log\n"
+                     "c => c/A.txt=A c/B.log=B c/B.x.log=B 3 logs, 18000 lines, [...]\n");
 }
 
-static void a_part_without_a_zone_has_that_of_the_part_before_it(void **state) {
-    assert_true(
-        shell("mkdir zones && cd zones && echo '2024-03-05 02:00:09 x' | tee A.log > B.log && "
-              "printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > A.log.1"));
-    assert_int_equal(read_path("zones"), ERR_NONE);
+TEST(a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it) {
+    STORY(open_path, "$ mkdir zones; echo '2024-03-05 02:00:09 x' | tee zones/A.log > zones/B.log\n"
+                     "$ printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > zones/A.log.1\n"
+                     "zones => zones/A.log.1=A zones/A.log=A zones/B.log=B [...]\n");
     const struct log *logs = log_reader_facts(reader)->logs;
     assert_true(logs[1].zoned && logs[1].zone_s == 7200 && !logs[2].zoned);
-    assert_int_equal(logs[1].spans[0].from_us, MARCH_5_US + 9 * US_PER_S);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(stems_tell_members_apart),
-        cmocka_unit_test(archives_are_known_by_their_bytes_and_give_what_they_have),
-        cmocka_unit_test(bytes_that_were_read_already_count),
-        cmocka_unit_test(what_is_no_log_gets_a_sentence),
-        cmocka_unit_test(a_folder_is_read_to_its_depths_and_each_file_once),
-        cmocka_unit_test(a_copy_does_not_count_even_if_it_is_shorter),
-        cmocka_unit_test(a_part_without_a_zone_has_that_of_the_part_before_it),
-    };
-    return cmocka_run_group_tests(tests, enter, leave);
+    assert_int_equal(ms_of(logs[1].spans[0].from_us), 9000);
 }

@@ -1,226 +1,237 @@
-/* Goal: each line that a program can write is understood, or refused in words that name what is
- * wrong and what would be right. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <string.h>
-
-#include <cmocka.h>
-
+/* Each line that a program can write is understood, or refused with what is wrong and what would be
+ * right.  In this file ' stands for a double quote. */
 #include "program/host.h"
+#include "unit/test.h"
 
 static struct trace_header header = { .elect = { .nodes = 3, .programs = true } };
 static struct parsed_line parsed;
-static char wrong[EVENT_TEXT_BYTES];
 
-static bool reads(const char *line) {
-    struct text text = text_in(wrong, sizeof wrong);
-    return program_parse(&header, line, strlen(line), &parsed, &text);
+static void swap_quotes(char *at) {
+    for (; (at = strpbrk(at, "'\"")) != NULL; at++) *at = *at == '"' ? '\'' : '"';
 }
 
-/* A `state` with these fields. */
-static bool state_reads(const char *fields) {
-    static char line[300]; /* which `parsed` points into */
-    struct text text = text_in(line, sizeof line);
-    text_add(&text, "{\"dest\":\"ringleader\",\"body\":{\"type\":\"state\"");
-    text_add(&text, fields);
-    text_add(&text, "}}");
-    const bool good = reads(line);
-    assert_int_equal(parsed.kind, PARSED_STATE);
-    return good;
+static void add_json(struct text *out, const char *name, const char *value) {
+    text_add(out, name);
+    json_quote(value, out);
 }
 
-static void a_message_has_a_type_and_maybe_a_term(void **state) {
-    assert_true(reads("{\"src\":\"A\",\"dest\":\"C\",\"body\":{\"type\":\"ask\",\"term\":7}}"));
-    assert_int_equal(parsed.kind, PARSED_MESSAGE);
-    assert_int_equal(parsed.to, 2);
-    assert_string_equal(parsed.type, "ask");
-    assert_int_equal(parsed.term, 7);
-    assert_int_equal(parsed.msg_id, -1);
-    assert_true(
-        reads(" { \"body\" : {\"msg_id\":3,\"term\":\"x\",\"type\":\"ask\"}, \"dest\":\"A\" } "));
-    assert_int_equal(parsed.to, 0);
-    assert_int_equal(parsed.msg_id, 3);
-    assert_int_equal(parsed.term, TERM_NONE);
+static void add_state(struct text *out) {
+    const unsigned has = parsed.fields;
+    text_add(out, "state");
+    if (has & STATE_HAS_ROLE) text_addf(out, " role=%s", parsed.role);
+    if (has & STATE_HAS_TERM) text_addf(out, " term=%u", parsed.term);
+    if (has & STATE_HAS_LEADER) text_addf(out, " leader=%s", node_name(parsed.leader));
+    if (has & STATE_HAS_WAKE) text_addf(out, " wake=%s", short_time(parsed.wake_us).at);
+    if (has & STATE_HAS_LEASE) text_addf(out, " lease=%s", short_time(parsed.lease_us).at);
+    if (has & STATE_HAS_WHY) add_json(out, " why=", parsed.why);
+    if (has & STATE_HAS_MEMORY) add_json(out, " memory=", parsed.memory);
 }
 
-static void names_may_be_spelled_as_in_other_languages(void **state) {
-    assert_true(reads("{\"Dest\":\"C\",\"Body\":{\"Type\":\"ask\",\"Term\":7,\"MsgID\":3}}"));
-    assert_int_equal(parsed.to, 2);
-    assert_string_equal(parsed.type, "ask");
-    assert_int_equal(parsed.term, 7);
-    assert_int_equal(parsed.msg_id, 3);
-    assert_true(state_reads(",\"Role\":\"leader\",\"wakeInMs\":20"));
-    assert_int_equal(parsed.fields, STATE_HAS_ROLE | STATE_HAS_WAKE);
-}
+/* What was understood, and after ! what was wrong. */
+static void line(const char *written, struct text *out) {
+    static char json[300]; /* `parsed` points into it */
+    struct text wrong = text_local(EVENT_TEXT_BYTES);
+    text_copy(json, sizeof json, written);
+    swap_quotes(json);
+    const bool good = program_parse(&header, json, strlen(json), &parsed, &wrong);
+    assert_int_equal(good, wrong.length == 0 || parsed.kind == PARSED_UNKNOWN);
 
-static void each_field_of_a_state_is_read(void **state) {
-    assert_true(state_reads(""));
-    assert_int_equal(parsed.fields, 0);
-    assert_true(state_reads(",\"role\":\"leader\",\"term\":4,\"leader\":\"B\",\"wake_in_ms\":20,"
-                            "\"lease_ms\":30,\"why\":\"more votes\",\"memory\":[1,{}]"));
-    assert_int_equal(parsed.fields, STATE_HAS_ROLE | STATE_HAS_TERM | STATE_HAS_LEADER |
-                                        STATE_HAS_WAKE | STATE_HAS_LEASE | STATE_HAS_WHY |
-                                        STATE_HAS_MEMORY);
-    assert_string_equal(parsed.role, "leader");
-    assert_int_equal(parsed.term, 4);
-    assert_int_equal(parsed.leader, 1);
-    assert_int_equal(parsed.wake_us, 20 * US_PER_MS);
-    assert_int_equal(parsed.lease_us, 30 * US_PER_MS);
-    assert_memory_equal(parsed.why, "\"more votes\"", 12);
-    assert_memory_equal(parsed.memory, "[1,{}]", 6);
-    assert_true(state_reads(",\"leader\":null,\"wake_in_ms\":null,\"msg_id\":1,\"in_reply_to\":2"));
-    assert_int_equal(parsed.fields, STATE_HAS_LEADER | STATE_HAS_WAKE);
-    assert_int_equal(parsed.leader, NODE_NONE);
-    assert_true(parsed.wake_us == TIME_NEVER);
-}
-
-static void a_wrong_value_is_left_out_and_named(void **state) {
-#define A_ROLE "\"follower\", \"candidate\" or \"leader\""
-    static const struct {
-        const char *field, *value, *expected;
-        unsigned bit;
-    } rows[] = {
-        { "role", "1", A_ROLE, STATE_HAS_ROLE },
-        { "role", "\"\"", A_ROLE, STATE_HAS_ROLE },
-        { "term", "-1", "an integer of 0 or more", STATE_HAS_TERM },
-        { "term", "1.5", "an integer of 0 or more", STATE_HAS_TERM },
-        { "term", "4294967295", "an integer of 0 or more", STATE_HAS_TERM },
-        { "term", "\"1\"", "an integer of 0 or more, without quotes", STATE_HAS_TERM },
-        { "leader", "\"D\"", "null or one of A, B, C", STATE_HAS_LEADER },
-        { "leader", "0", "null or one of A, B, C", STATE_HAS_LEADER },
-        { "wake_in_ms", "0", "an integer of 1 or more, or null", STATE_HAS_WAKE },
-        { "wake_in_ms", "12.5", "an integer of 1 or more, or null", STATE_HAS_WAKE },
-        { "wake_in_ms", "1000000001", "an integer of 1 or more, or null", STATE_HAS_WAKE },
-        { "lease_ms", "null", "an integer of 1 or more", STATE_HAS_LEASE },
-        { "why", "[]", "a string", STATE_HAS_WHY },
-    };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        char fields[100], says[300];
-        struct text text = text_in(fields, sizeof fields), expected = text_in(says, sizeof says);
-        text_addf(&text, ",\"%s\":%s,\"memory\":1", rows[i].field, rows[i].value);
-        text_addf(&expected, "\"%s\" of \"state\" is %s; expected %s", rows[i].field, rows[i].value,
-                  rows[i].expected);
-        assert_false(state_reads(fields));
-        assert_string_equal(wrong, says);
-        assert_int_equal(parsed.fields, STATE_HAS_MEMORY);
+    switch (parsed.kind) {
+    case PARSED_MESSAGE:
+        text_addf(out, "%s to %s", parsed.type, node_name(parsed.to));
+        if (parsed.term != TERM_NONE) text_addf(out, " term=%u", parsed.term);
+        if (parsed.msg_id != -1) text_addf(out, " id=%d", (int)parsed.msg_id);
+        break;
+    case PARSED_UNKNOWN: text_addf(out, "id=%d", (int)parsed.msg_id); break;
+    case PARSED_READY: text_add(out, "ready"); break;
+    case PARSED_STATE: add_state(out); break;
+    case PARSED_STORE: add_json(out, "store ", parsed.body); break;
+    case PARSED_IGNORED: text_add(out, parsed.body != NULL ? "ignored" : "no message"); break;
     }
+    if (wrong.length > 0) text_addf(out, " ! %s", wrong.at);
+    swap_quotes(out->at);
 }
 
-static void of_several_mistakes_the_first_is_named_and_none_counts(void **state) {
-    assert_false(state_reads(",\"wake_ms\":5,\"term\":\"x\",\"role\":\"leader\""));
-    assert_string_equal(wrong, "\"state\" has no field \"wake_ms\"; did you mean \"wake_in_ms\"?");
-    assert_int_equal(parsed.fields, STATE_HAS_ROLE);
-    assert_false(state_reads(",\"colour\":5"));
-    assert_string_equal(wrong, "\"state\" has no field \"colour\"; it may have role, term, leader, "
-                               "wake_in_ms, lease_ms, why, memory");
+static void to_ringleader(const char *body, struct text *out) {
+    line(text_temp("{'dest':'ringleader','body':%s}", body), out);
 }
 
-static void what_is_for_ringleader_has_a_type_that_it_knows(void **state) {
-    assert_true(reads("{\"dest\":\"ringleader\",\"body\":{\"type\":\"init_ok\"}}"));
-    assert_int_equal(parsed.kind, PARSED_READY);
-    assert_true(
-        reads("{\"dest\":\"ringleader\",\"body\":{\"type\":\"store\",\"value\":[2,\"B\"]}}"));
-    assert_int_equal(parsed.kind, PARSED_STORE);
-    assert_memory_equal(parsed.body, "[2,\"B\"]", 7);
-    assert_false(reads("{\"dest\":\"ringleader\",\"body\":{\"type\":\"store\",\"valu\":1}}"));
-    assert_string_equal(wrong, "\"store\" has no field \"value\"");
-    assert_false(reads("{\"dest\":\"ringleader\",\"body\":{\"type\":\"stat\"}}"));
-    assert_int_equal(parsed.kind, PARSED_IGNORED);
-    assert_string_equal(wrong,
-                        "\"stat\" is not a message that ringleader knows; did you mean \"state\"?");
-    assert_true(reads("{\"dest\":\"ringleader\",\"body\":{\"type\":\"error\",\"code\":10}}"));
-    assert_int_equal(parsed.kind, PARSED_IGNORED);
+static void state_with(const char *fields, struct text *out) {
+    to_ringleader(text_temp("{'type':'state'%s%s}", *fields != '\0' ? "," : "", fields), out);
 }
 
-static void an_unknown_receiver_is_named_with_the_nearest_there_is(void **state) {
-    static const char *const rows[][2] = {
-        { "D", "" },
-        { "b", "did you mean `B`? " },
-        { "AB", "" },
-        { "", "" },
-        { "ringleadr", "did you mean `ringleader`? " },
-        { "\\u001b[2J", "" },
-    };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        char line[200], says[200];
-        struct text text = text_in(line, sizeof line), expected = text_in(says, sizeof says);
-        text_addf(&text, "{\"dest\":\"%s\",\"body\":{\"type\":\"ask\",\"msg_id\":9}}", rows[i][0]);
-        text_addf(&expected,
-                  "sends to `%s`, which is not a node; %sthere are A, B, C and ringleader",
-                  rows[i][0], rows[i][1]);
-        assert_true(reads(line));
-        assert_int_equal(parsed.kind, PARSED_UNKNOWN);
-        assert_int_equal(parsed.msg_id, 9);
-        assert_string_equal(wrong, says);
-    }
+TEST(a_message_has_a_type_and_may_have_a_term_and_an_id) {
+    STORY(line, "{'src':'A','dest':'C','body':{'type':'ask','term':7}} => ask to C term=7\n"
+                " { 'body' : {'msg_id':3,'term':'x','type':'ask'}, 'dest':'A' } => ask to A id=3\n"
+                " => no message\n"
+                " \t\r => no message\n");
 }
 
-static void nodes_may_have_names_of_their_own(void **state) {
-    struct text name = text_local(EVENT_WORD_BYTES);
+TEST(names_of_fields_may_be_spelled_as_in_other_languages) {
+    STORY(line, "{'Dest':'C','Body':{'Type':'ask','Term':7,'MsgID':3}} => ask to C term=7 id=3");
+    STORY(state_with, "'Role':'leader','wakeInMs':20 => state role=leader wake=20 ms");
+}
+
+TEST(each_field_of_a_state_is_read) {
+    STORY(state_with,
+          "                                       => state\n"
+          "'role':'leader','term':4,'leader':'B'  => state role=leader term=4 leader=B\n"
+          "'wake_in_ms':20,'lease_ms':30          => state wake=20 ms lease=30 ms\n"
+          "'why':'more votes','memory':[1,{}]     => state why='more votes' memory=[1,{}]\n"
+          "'leader':null,'wake_in_ms':null        => state leader=nobody wake=-\n"
+          "'msg_id':1,'in_reply_to':2             => state\n");
+}
+
+TEST(a_wrong_field_is_left_out_and_the_first_one_is_reported) {
+    STORY(state_with,
+          "'role':1,'memory':1 => state memory=1 ! 'role' of 'state' is 1; expected 'follower', "
+          "'candidate' or 'leader'\n"
+          "'role':''         => state ! 'role' of 'state' is ''; expected 'follower', [...]\n"
+          "'term':-1         => state ! 'term' of 'state' is -1; expected an integer of 0 or more\n"
+          "'term':1.5        => state ! [...] is 1.5; expected an integer of 0 or more\n"
+          "'term':4294967295 => state ! [...] is 4294967295; expected an integer of 0 or more\n"
+          "'term':'1'        => state ! [...] an integer of 0 or more, without quotes\n"
+          "'leader':'D'      => state ! [...] is 'D'; expected null or one of A, B, C\n"
+          "'leader':0        => state ! [...] is 0; expected null or one of A, B, C\n"
+          "'wake_in_ms':0    => state ! [...] is 0; expected an integer of 1 or more, or null\n"
+          "'wake_in_ms':12.5 => state ! [...] is 12.5; expected an integer of 1 or more, or null\n"
+          "'wake_in_ms':1000000001 => state ! [...]; expected an integer of 1 or more, or null\n"
+          "'lease_ms':null   => state ! [...] is null; expected an integer of 1 or more\n"
+          "'why':[]          => state ! 'why' of 'state' is []; expected a string\n"
+          "'colour':5        => state ! 'state' has no field 'colour'; it may have role, term, "
+          "leader, wake_in_ms, lease_ms, why, memory\n"
+          "'wake_ms':5,'term':'x','role':'leader' => state role=leader ! 'state' has no field "
+          "'wake_ms'; did you mean 'wake_in_ms'?\n");
+}
+
+TEST(a_message_for_ringleader_has_a_type_that_it_knows) {
+    STORY(to_ringleader,
+          "{'type':'init_ok'}               => ready\n"
+          "{'type':'store','value':[2,'B']} => store [2,'B']\n"
+          "{'type':'store','valu':1}        => [...] ! 'store' has no field 'value'\n"
+          "{'type':'error','code':10}       => ignored\n"
+          "{'type':'stat'} => ignored ! 'stat' is not a message that ringleader knows; did you "
+          "mean 'state'?\n");
+}
+
+static void ask(const char *receiver, struct text *out) {
+    line(text_temp("{'dest':'%s','body':{'type':'ask','msg_id':9}}", receiver), out);
+}
+
+TEST(an_unknown_receiver_is_reported_with_the_most_similar_name) {
+    FOR_EACH (name, "D", "AB", "", "\\u001b[2J")
+        STORY(ask, text_temp("%s => id=9 ! sends to `%s`, which is not a node; there are A, B, C "
+                             "and ringleader",
+                             name, name));
+    STORY(ask, "b         => id=9 ! sends to `b`, which is not a node; did you mean `B`? [...]\n"
+               "ringleadr => id=9 ! [...]; did you mean `ringleader`? there are [...]\n");
     text_copy(header.programs.names, sizeof header.programs.names, "n0");
-    header_add_name(&header, 2, &name);
-    assert_string_equal(name.at, "n2");
-    assert_true(reads("{\"dest\":\"n2\",\"body\":{\"type\":\"ask\"}}"));
-    assert_int_equal(parsed.to, 2);
-    assert_true(reads("{\"dest\":\"N1\",\"body\":{\"type\":\"ask\"}}"));
-    assert_int_equal(parsed.kind, PARSED_UNKNOWN);
-    assert_string_equal(
-        wrong, "sends to `N1`, which is not a node; did you mean `n1`? there are n0, n1, n2 "
-               "and ringleader");
+    STORY(ask, "n2 => ask to C id=9\n"
+               "N1 => id=9 ! [...]; did you mean `n1`? there are n0, n1, n2 and ringleader\n");
     header.programs.names[0] = '\0';
 }
 
-/* These words go on from "line 3 on stdout". */
-static void what_is_no_message_is_shown_from_where_it_is_wrong(void **state) {
-    static const char *const rows[][2] = {
-        { "listening on stdin...", "is not a message: `listening on stdin...`; expected "
-                                   "{\"dest\":...,\"body\":{\"type\":...}}; "
-                                   "print debug output to stderr" },
-        { "{'dest': 'B'}", "is not JSON: `{'dest': 'B'}`; strings need double quotes (Python: "
-                           "print(json.dumps(...)))" },
-        { "{\"dest\": B}", "is not JSON from here on: `B}`" },
-        { "{\"dest\": \"B\"", "ends in the middle: `{\"dest\": \"B\"`" },
-        { "{\"dest\":\"\xff\"}", "is not UTF-8 here: `\\ufffd\"}`" },
-        { "{\"body\":{\"type\":\"ask\"}}",
-          "has no \"dest\", the name of a node or ringleader: `{\"body\":{\"type\":\"ask\"}}`" },
-        { "{\"dest\":1,\"body\":{}}",
-          "has no \"dest\", the name of a node or ringleader: `{\"dest\":1,\"body\":{}}`" },
-        { "{\"dest\":\"B\",\"body\":1}",
-          "has no \"body\", an object with a \"type\": `{\"dest\":\"B\",\"body\":1}`" },
-        { "\x1b[2J\x1b[2J\x1b[2J\x1b[2J\x1b[2J\x1b[2J\x1b[2J",
-          "is not a message: `\\u001b[2J\\u001b[2J\\u001b[2J\\u001b[2J\\u001b...`; expected "
-          "{\"dest\":...,\"body\":{\"type\":...}}; print debug output to stderr" },
-    };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        assert_false(reads(rows[i][0]));
-        assert_string_equal(wrong, rows[i][1]);
-        assert_int_equal(parsed.kind, PARSED_IGNORED);
-        assert_null(parsed.body);
+TEST(a_line_that_is_not_a_message_is_quoted_from_where_it_goes_wrong) {
+    STORY(line,
+          "listening on stdin... => no message ! is not a message: `listening on stdin...`; "
+          "expected {'dest':...,'body':{'type':...}}; print debug output to stderr\n"
+          "{\"dest\": \"B\"} => no message ! is not JSON: `{\"dest\": \"B\"}`; strings need double "
+          "quotes (Python: print(json.dumps(...)))\n"
+          "{'dest': B}             => no message ! is not JSON from here on: `B}`\n"
+          "{'dest': 'B'            => no message ! ends in the middle: `{'dest': 'B'`\n"
+          "{'dest':'\xff'}         => no message ! is not UTF-8 here: `\\ufffd'}`\n"
+          "{'body':{'type':'ask'}} => no message ! has no 'dest', the name of a node or [...]\n"
+          "{'dest':1,'body':{}}    => no message ! has no 'dest', [...]: `{'dest':1,'body':{}}`\n"
+          "{'dest':'B','body':1}   => no message ! has no 'body', an object with a 'type': [...]\n"
+          "{'dest':'B','body':{'typ':'ask'}} => ignored ! the body {'typ':'ask'} has no 'type'\n"
+          "\x1b[2J\x1b[2J\x1b[2J\x1b[2J\x1b[2J\x1b[2J\x1b[2J => no message ! is not a message: "
+          "`\\u001b[2J\\u001b[2J\\u001b[2J\\u001b[2J\\u001b...`; expected [...]\n");
+}
+
+/* ---- what a state claims ---- */
+
+static struct reported node;
+
+static void report(const char *fields, struct text *out) {
+    if (take(&fields, "start")) {
+        node = reported_none();
+        reported_restart(&node);
+        return;
     }
-    assert_false(reads("{\"dest\":\"B\",\"body\":{\"typ\":\"ask\"}}"));
-    assert_string_equal(wrong, "the body {\"typ\":\"ask\"} has no \"type\"");
-    assert_non_null(parsed.body);
+    struct text ignored = text_local(200);
+    state_with(fields, &ignored);
+    const unsigned news = reported_update(&node, 0, &parsed);
+    text_add(out, news & REPORTS_ROLE ? "role" : news ? "same role" : "nothing new");
+    if (news & REPORTS_LEADS) text_add(out, ", leads");
+    if (news & REPORTS_FOLLOW) text_addf(out, ", follows %s", node_name(node.leader));
 }
 
-static void an_empty_line_does_no_harm(void **state) {
-    assert_true(reads(""));
-    assert_true(reads(" \t\r"));
-    assert_int_equal(parsed.kind, PARSED_IGNORED);
+TEST(a_field_that_is_left_out_keeps_its_value_but_is_not_claimed_in_a_new_term) {
+    STORY(report, "start\n"
+                  "'role':'follower','term':1,'leader':'B' => role, follows B\n"
+                  "                                        => nothing new\n");
+    assert_true(node.term == 1 && node.leader == 1);
+    STORY(report, "'term':2                 => role\n"
+                  "'term':3,'leader':'B'    => role, follows B\n"
+                  "'role':'leader'          => role, leads\n"
+                  "'term':4                 => role\n"
+                  "'term':5,'role':'leader' => role, leads\n");
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_message_has_a_type_and_maybe_a_term),
-        cmocka_unit_test(names_may_be_spelled_as_in_other_languages),
-        cmocka_unit_test(each_field_of_a_state_is_read),
-        cmocka_unit_test(a_wrong_value_is_left_out_and_named),
-        cmocka_unit_test(of_several_mistakes_the_first_is_named_and_none_counts),
-        cmocka_unit_test(what_is_for_ringleader_has_a_type_that_it_knows),
-        cmocka_unit_test(an_unknown_receiver_is_named_with_the_nearest_there_is),
-        cmocka_unit_test(nodes_may_have_names_of_their_own),
-        cmocka_unit_test(what_is_no_message_is_shown_from_where_it_is_wrong),
-        cmocka_unit_test(an_empty_line_does_no_harm),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+TEST(a_leader_renews_its_lease_only_by_naming_it) {
+    STORY(report, "start\n"
+                  "'role':'follower','lease_ms':100 => nothing new\n"
+                  "'role':'leader','lease_ms':100   => role, leads\n"
+                  "'role':'leader'                  => nothing new\n"
+                  "'lease_ms':100                   => same role, leads\n");
+}
+
+/* ---- why a program exited ---- */
+
+/* last: its last line, if that is not the reason. */
+static void stderr_says(const char *log, const char *reason, const char *last) {
+    struct text found = text_local(300), end = text_local(300);
+    stderr_exit_reason(log, strlen(log), &found);
+    EXPECT_TEXT(found.at, reason);
+    stderr_last_line(log, strlen(log), &end);
+    EXPECT_TEXT(end.at, last != NULL ? last : reason);
+}
+
+TEST(the_reason_is_the_last_line_that_is_not_empty) {
+    stderr_says("", "", NULL);
+    stderr_says("\n \n", "", NULL);
+    stderr_says("one", "one", NULL);
+    stderr_says("one\ntwo \r\n\n", "two", NULL);
+    stderr_says("  one\n", "  one", NULL);
+}
+
+TEST(a_traceback_of_python_adds_the_place_in_the_users_file) {
+    stderr_says("A is up\n"
+                "Traceback (most recent call last):\n"
+                "  File \"/home/me/raft.py\", line 17, in <module>\n"
+                "    message = json.loads(line)\n"
+                "  File \"/usr/lib/python3.11/json/__init__.py\", line 346, in loads\n"
+                "    return _default_decoder.decode(s)\n"
+                "json.decoder.JSONDecodeError: Extra data\n",
+                "json.decoder.JSONDecodeError: Extra data (raft.py, line 17)", "[...]Extra data");
+    stderr_says("  File \"raft.py\", line 3\n    x = = 1\n        ^\nSyntaxError: invalid syntax\n",
+                "SyntaxError: invalid syntax (raft.py, line 3)", "SyntaxError: invalid syntax");
+    char log[400];
+    snprintf(log, sizeof log, "  File \"raft.py\", line 3\n%0300d", 0);
+    stderr_says(log, text_temp("%.119s... (raft.py, line 3)", strchr(log, '0')), "000[...]");
+}
+
+TEST(node_java_go_and_rust_write_more_after_the_reason) {
+    stderr_says("/home/me/raft.js:4\nthrow new Error('lost')\n\nError: lost\n"
+                "    at step (raft.js:4:7)\n\nNode.js v20.1.0\n",
+                "Error: lost", "Node.js v20.1.0");
+    stderr_says("Exception in thread \"main\" java.lang.RuntimeException: lost\n"
+                "\tat Raft.main(Raft.java:4)\n",
+                "Exception in thread \"main\" java.lang.RuntimeException: lost", "\tat [...]");
+    stderr_says("panic: lost\n\ngoroutine 1 [running]:\nmain.main()\n"
+                "\t/home/me/raft.go:4 +0x2c\nexit status 2\n",
+                "panic: lost", "exit status 2");
+    stderr_says(
+        "thread 'main' panicked at src/main.rs:2:5:\nlost\nnote: run with `RUST_BACKTRACE=1`\n",
+        "lost", "note: [...]");
 }

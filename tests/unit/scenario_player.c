@@ -1,506 +1,588 @@
-/* Goal: each line is played at its time, and judged at the right instant. */
-#include "scenario_play.h"
+/* The player runs each line at its time and judges it at the right instant; with a reader it shows
+ * pages and waits for keys.
+ *
+ * A step is a time and what happens then, and on the right all that the player does next.  There
+ * are three nodes, with L = P = 100 ms, E = 50 ms and R = 10 ms. */
+#include "scenario/language.h"
+#include "unit/test.h"
 
-/* ---- the clock ------------------------------------------------------------------- */
+static struct scenario scenario;
+static struct state ring;
+static struct player player;
+static struct command submitted;
+static int64_t now_us;
 
-static void without_lines_there_is_nothing_to_do(void **state) {
-    start("");
-    expect_done(0);
-    lead(0, 1, 1, MS(100));
-    expect_done(MS(1));
+static void emit(struct event event) {
+    event.t_us = now_us;
+    event.seq = ring.events + 1;
+    player_time(&player, now_us);
+    state_event(&ring, &event);
+    player_event(&player, &event);
 }
 
-static void lines_run_at_their_times_and_late_ones_at_once(void **state) {
-    start("10ms note one\n+5ms note two\n12ms note late\n100ms end\n");
-    expect_wait(0, MS(10));
-    expect_submit(MS(10), "note one");
-    expect_wait(MS(10), TIME_NEVER);
-    carried_out(MS(11));
-    expect_wait(MS(11), MS(16));
-    expect_submit(MS(20), "note two");
-    carried_out(MS(20));
-    expect_submit(MS(20), "note late");
-    carried_out(MS(20));
-    expect_wait(MS(20), MS(100));
-    expect_done(MS(100));
-    expect_done(MS(200));
+static void load(const char *text) {
+    const struct elect_config elect = {
+        .nodes = 3,
+        .next = { 1, 2, 0 },
+        .timers = { .lease_us = 100000, .promise_us = 100000, .stand_us = 50000, .ring_us = 10000 },
+    };
+    struct scenario_error error;
+    if (scenario_parse(text, strlen(text), "", &scenario, &error, 1)) fail_msg("%s", error.message);
+    now_us = 0;
+    state_init(&ring, &elect);
+    player_begin(&player, scenario.line, scenario.count, &ring, 0);
+    for (uint8_t node = 0; node < 3; node++)
+        emit((struct event){ .kind = EVENT_START, .node = node, .leader = NODE_NONE });
 }
 
-static void a_kill_is_done_when_the_node_has_stopped(void **state) {
-    start("0s kill A B\n+0s expect no leader within 1s\n");
-    lead(0, 0, 1, MS(100));
-    expect_submit(0, "kill A B");
-    carried_out(0);
-    expect_wait(0, TIME_NEVER);
-    simple(MS(1), EVENT_STOP, 1);
-    expect_wait(MS(1), TIME_NEVER);
-    simple(MS(2), EVENT_STOP, 0);
-    expect_told(MS(2), true, 2, "expect no leader within 1s");
-    expect_done(MS(2));
+static void emit_as(struct event event, enum event_kind kind) {
+    event.kind = kind;
+    emit(event);
 }
 
-static void what_is_so_already_is_not_waited_for(void **state) {
-    start("0s kill A\n+0s kill A\n+0s wake B\n+0s revive B\n+0s stall A\n+0s stall B mid-duty\n");
-    expect_submit(0, "kill A");
-    simple(0, EVENT_STOP, 0);
-    carried_out(0);
-    for (int i = 0; i < 5; i++) {
-        next(0);
-        assert_int_equal(action.kind, PLAYER_SUBMIT);
-        carried_out(0);
+/* "A leads term 2 until 100ms", "B follows A until 50ms", "C stop" */
+static void node_event(uint8_t node, const char *line) {
+    struct event event = { .node = node, .term = 1, .leader = NODE_NONE };
+    const char *verb = line;
+    line += strcspn(line, " ");
+    line += strspn(line, " ");
+    event.leader = take_node(&line);
+    if (take(&line, "term")) event.term = (uint32_t)take_number(&line);
+    if (take(&line, "until")) assert_true(take_duration(&line, &event.until_us));
+    event.accepted = take(&line, "accepted");
+
+    if (take(&verb, "leads")) {
+        event.role = ROLE_LEADER;
+        emit_as(event, EVENT_ROLE);
+        emit_as(event, EVENT_LEASE);
+    } else if (take(&verb, "follows")) {
+        emit_as(event, EVENT_SIGN);
+        emit_as(event, EVENT_FOLLOW);
+    } else if (take(&verb, "campaigns")) {
+        emit_as(event, EVENT_STAND);
+        event.from = event.origin = node;
+        event.to = ring.elect.next[node];
+        event.message = MESSAGE_ELECTION;
+        event.id = 1;
+        emit_as(event, EVENT_SEND);
+    } else if (text_starts(verb, "elected") || text_starts(verb, "follower")) {
+        event.role = take(&verb, "elected") ? ROLE_ELECTED : ROLE_FOLLOWER;
+        emit_as(event, EVENT_ROLE);
+    } else {
+        while (!take(&verb, event_name(event.kind))) assert_true(++event.kind < EVENT_COUNT);
+        emit(event);
     }
-    expect_done(0);
 }
 
-static void revive_stall_and_wake_are_done_when_the_node_says_so(void **state) {
-    start("0s kill A\n+0s revive all\n+0s stall B\n+0s wake all\n");
-    expect_submit(0, "kill A");
-    simple(0, EVENT_STOP, 0);
-    carried_out(0);
-    expect_submit(0, "revive A B C");
-    carried_out(0);
-    expect_wait(0, TIME_NEVER);
-    simple(0, EVENT_START, 0);
-    expect_submit(0, "stall B");
-    carried_out(0);
-    expect_wait(0, TIME_NEVER);
-    simple(0, EVENT_STALL, 1);
-    expect_submit(0, "wake A B C");
-    carried_out(0);
-    expect_wait(0, TIME_NEVER);
-    simple(0, EVENT_WAKE, 1);
-    expect_done(0);
+/* "ack" is the event of the last command; "user COMMAND" is the reader's. */
+static void happen(const char *line, struct text *out) {
+    const uint8_t node = take_node(&line);
+    if (node != NODE_NONE) {
+        node_event(node, line);
+    } else if (take(&line, "key")) {
+        if (!player_key(&player, line)) text_add(out, "ignored, ");
+    } else if (take(&line, "violation")) {
+        const uint8_t property = (uint8_t)property_by_name(line);
+        emit((struct event){ .kind = EVENT_VIOLATION, .node = NODE_NONE, .property = property });
+    } else {
+        assert_true(take(&line, "user") ? command_parse(line, 3, &submitted) : take(&line, "ack"));
+        emit((struct event){ .kind = EVENT_COMMAND, .node = NODE_NONE, .command = submitted });
+    }
 }
 
-static void a_stalled_node_that_is_killed_meanwhile_is_not_waited_for(void **state) {
-    start("0s stall B\n");
-    expect_submit(0, "stall B");
-    carried_out(0);
-    expect_wait(0, TIME_NEVER);
-    simple(0, EVENT_STOP, 1);
-    expect_done(0);
+static void pass_time(const char *line, struct text *out) {
+    assert_true(take_duration(&line, &now_us));
+    while (*line != '\0') {
+        const int length = (int)strcspn(line, ",");
+        happen(text_temp("%.*s", length, line), out);
+        line += length + (int)strspn(line + length, ", ");
+    }
 }
 
-/* ---- who leads ------------------------------------------------------------------------ */
-
-static void leader_is_the_unexpired_lease_of_the_highest_term_then_the_lowest_name(void **state) {
-    start("");
-    assert_int_equal(state_leader(&ring, 0), NODE_NONE);
-    lead(0, 2, 1, MS(100));
-    lead(0, 1, 1, MS(100));
-    assert_int_equal(state_leader(&ring, 0), 1);
-    lead(0, 2, 2, MS(50));
-    assert_int_equal(state_leader(&ring, 0), 2);
-    assert_int_equal(state_leader(&ring, MS(50) - 1), 2);
-    assert_int_equal(state_leader(&ring, MS(50)), 1);
-    role(MS(60), 1, ROLE_FOLLOWER, 2);
-    assert_int_equal(state_leader(&ring, MS(60)), NODE_NONE);
+static void add_page(struct text *out) {
+    static const char *const wants[] = {
+        [PAGE_NOTHING] = "", [PAGE_KEY] = "press ", [PAGE_COMMAND] = "do ", [PAGE_EVENT] = "watch "
+    };
+    struct player_page page;
+    if (!player_page(&player, now_us, &page)) return;
+    text_addf(out, "%d/%d '", page.step, page.steps);
+    for (int i = 0; i < page.line_count; i++) text_addf(out, "%s%s", i ? "|" : "", page.line[i]);
+    text_addf(out, "'%s%s%s, ", *page.text ? " " : "", wants[page.wants], page.text);
 }
 
-static void leader_as_who_waits_for_one(void **state) {
-    start("5ms kill leader C\n");
-    expect_wait(0, MS(5));
-    expect_wait(MS(5), MS(5) + LEADER_WAIT_US + 1);
-    lead(MS(5) + LEADER_WAIT_US, 1, 4, MS(1000));
-    expect_submit(MS(5) + LEADER_WAIT_US, "kill B C");
+static void run(const char *line, struct text *out) {
+    static struct player_action next;
+    pass_time(line, out);
+    do {
+        player_next(&player, now_us, &next);
+        for (const char *said; !player.reader && (said = player_next_text(&player)) != NULL;)
+            text_addf(out, "'%s', ", said);
+        for (int i = 0; next.kind == PLAYER_SUBMIT && i < next.command_count; i++) {
+            submitted = next.command[i];
+            command_print(&submitted, out);
+            text_add(out, ", ");
+        }
+        if (next.kind == PLAYER_EXPECT && next.met) text_addf(out, "%u holds, ", next.line);
+        if (next.kind == PLAYER_EXPECT && !next.met)
+            text_addf(out, "%u fails: %s, ", next.line, next.text);
+        assert_false(out->cut);
+    } while (next.kind != PLAYER_WAIT && next.kind != PLAYER_DONE);
+
+    if (player.reader) add_page(out);
+    if (next.kind == PLAYER_DONE) text_add(out, "done");
+    else if (next.until_us != TIME_NEVER && (!player.reader || next.until_us < US_PER_S))
+        text_addf(out, "until %s", short_duration(next.until_us).at);
+    else if (out->length > 0) out->at[out->length -= 2] = '\0';
 }
 
-static void leader_as_who_fails_with_the_line_when_nobody_comes(void **state) {
-    start("nodes 3\n0s kill leader\n+0s note on\n");
-    expect_wait(0, LEADER_WAIT_US + 1);
-    expect_told(LEADER_WAIT_US + 1, false, 2, "kill leader (nobody leads)");
-    expect_submit(LEADER_WAIT_US + 1, "note on");
+/* ---- time and commands ---- */
+
+TEST(an_empty_scenario_is_done_at_once) {
+    load("");
+    STORY(run, "0                       => done\n"
+               "1ms B leads until 100ms => done\n");
 }
 
-static void leading_ends_with_role_stop_and_time(void **state) {
-    start("");
-    lead(0, 0, 1, MS(100));
-    simple(MS(1), EVENT_STALL, 0);
-    assert_int_equal(state_leader(&ring, MS(1)), 0); /* its clock and its lease run on */
-    simple(MS(2), EVENT_STOP, 0);
-    assert_int_equal(state_leader(&ring, MS(2)), NODE_NONE);
-    simple(MS(3), EVENT_START, 0);
-    assert_int_equal(state_leader(&ring, MS(3)), NODE_NONE);
-    assert_int_equal(state_status(&ring, 0, MS(3)), STATUS_FOLLOWER);
+TEST(lines_run_at_their_times_and_late_ones_at_once) {
+    load("10ms note one\n+5ms note two\n12ms note late\n100ms end\n");
+    STORY(run, "0        => until 10ms\n"
+               "10ms     => note one\n"
+               "11ms ack => until 16ms\n"
+               "20ms     => note two\n"
+               "20ms ack => note late\n"
+               "20ms ack => until 100ms\n"
+               "100ms    => done\n"
+               "200ms    => done\n");
 }
 
-/* ---- within ------------------------------------------------------------------------------ */
-
-static void what_holds_at_the_very_deadline_is_in_time(void **state) {
-    start("0s expect leader within 10ms\n");
-    expect_wait(0, MS(10) + 1);
-    lead(MS(10), 0, 1, MS(100));
-    expect_told(MS(10), true, 1, "expect leader within 10ms");
+TEST(times_may_be_counted_in_timers) {
+    load("0.5P note x\n+2E note y\n+0s expect leader within 0.1P\n");
+    STORY(run, "0         => until 50ms\n"
+               "50ms      => note x\n"
+               "50ms ack  => until 150ms\n"
+               "150ms     => note y\n"
+               "150ms ack => until 160001us\n");
 }
 
-static void what_holds_an_instant_after_the_deadline_is_late(void **state) {
-    start("0s expect leader within 10ms\n");
-    expect_wait(0, MS(10) + 1);
-    lead(MS(10) + 1, 0, 1, MS(100));
-    expect_told(MS(10) + 1, false, 1, "expect leader within 10ms (A leads in term 1)");
+TEST(a_kill_is_done_when_all_its_nodes_have_stopped) {
+    load("0s kill A B\n+0s expect no leader within 1s\n");
+    STORY(run, "0 A leads until 100ms => kill A B\n"
+               "0 ack\n"
+               "1ms B stop\n"
+               "2ms A stop            => 2 holds, done\n");
 }
 
-static void the_next_line_counts_from_the_instant_it_held(void **state) {
-    start("0s expect leader within 1s\n+10ms note x\n");
-    expect_wait(0, MS(1000) + 1);
-    lead(MS(7), 0, 1, MS(100));
-    expect_told(MS(7), true, 1, "expect leader within 1s");
-    expect_wait(MS(7), MS(17));
+TEST(a_command_that_changes_nothing_is_not_waited_for) {
+    load("0s kill A\n+0s kill A\n+0s wake B\n+0s revive B\n+0s stall A\n+0s stall B mid-duty\n");
+    STORY(run, "0             => kill A\n"
+               "0 A stop, ack => kill A\n"
+               "0 ack         => wake B\n"
+               "0 ack         => revive B\n"
+               "0 ack         => stall A\n"
+               "0 ack         => stall B mid-duty\n"
+               "0 ack         => done\n");
 }
 
-static void within_counts_from_the_instant_the_line_is_reached(void **state) {
-    start("5ms expect leader within 10ms\n");
-    expect_wait(0, MS(5));
-    expect_wait(MS(8), MS(18) + 1);
-    expect_told(MS(18) + 1, false, 1, "expect leader within 10ms (nobody leads)");
+TEST(revive_stall_and_wake_are_done_when_the_node_reports_it_or_dies) {
+    load("0s revive all\n+0s stall B\n+0s wake all\n+0s stall C\n");
+    STORY(run, "0 A stop  => revive A B C\n"
+               "0 ack\n"
+               "0 A start => stall B\n"
+               "0 ack\n"
+               "0 B stall => wake A B C\n"
+               "0 ack\n"
+               "0 B wake  => stall C\n"
+               "0 ack\n"
+               "0 C stop  => done\n");
 }
 
-static void within_nothing_asks_about_this_instant(void **state) {
-    start("0s expect no leader within 0s\n+0s expect leader within 0s\n");
-    expect_told(0, true, 1, "expect no leader within 0s");
-    expect_wait(0, 1);
-    expect_told(1, false, 2, "expect leader within 0s (nobody leads)");
+TEST(several_links_are_cut_in_one_instant_and_done_together) {
+    load("0s cut others > leader\n+0s note x\n");
+    STORY(run, "0 A leads until 100ms => cut B > A, cut C > A\n"
+               "0 ack\n"
+               "0 ack                 => note x\n");
 }
 
-static void a_lease_that_runs_out_is_seen_by_time_alone(void **state) {
-    start("0s expect no leader in A B within 1s\n");
-    lead(0, 0, 1, MS(100));
-    lead(0, 2, 1, MS(900));
-    expect_wait(0, MS(100));
-    expect_told(MS(100), true, 1, "expect no leader in A B within 1s");
+/* ---- who is meant ---- */
+
+static void ask_state(const char *line, struct text *out) {
+    pass_time(line, out);
+    text_addf(out, "%s leads, A is %s", node_name(state_leader(&ring, now_us)),
+              status_word(state_status(&ring, 0, now_us)));
 }
 
-static void an_instant_without_a_leader_counts_even_if_nobody_looked(void **state) {
-    start("0s expect no leader within 1s\n");
-    lead(0, 0, 1, MS(100));
-    next(0);
-    lead(MS(200), 1, 2, MS(300)); /* in between nobody led */
-    expect_told(MS(200), true, 1, "expect no leader within 1s");
+TEST(the_leader_has_an_unexpired_lease_of_the_highest_term_and_then_the_first_name) {
+    load("");
+    STORY(ask_state, "0                                     => nobody leads[...]\n"
+                     "0 C leads until 1s, B leads until 1s  => B leads[...]\n"
+                     "0 C leads term 2 until 50ms           => C leads[...]\n"
+                     "49999us                               => C leads[...]\n"
+                     "50ms                                  => B leads[...]\n"
+                     "60ms B follower term 2                => nobody leads[...]\n");
 }
 
-static void leader_asks_for_whom_and_among_whom(void **state) {
-    start("0s expect leader B within 1ms\n+0s expect leader in B C within 1ms\n"
-          "+0s expect leader A in A B within 1ms\n+0s expect leader A in B C within 0s\n");
-    lead(0, 0, 1, MS(100));
-    next(0);
-    expect_told(MS(1) + 1, false, 1, "expect leader B within 1ms (A leads in term 1)");
-    lead(MS(2), 2, 2, MS(100));
-    expect_told(MS(2), true, 2, "expect leader in B C within 1ms");
-    expect_told(MS(2), true, 3, "expect leader A in A B within 1ms");
-    next(MS(2));
-    expect_told(MS(3), false, 4,
-                "expect leader A in B C within 0s (A leads in term 1, C leads in term 2)");
+TEST(a_node_goes_through_every_status_and_leads_while_stalled_but_not_after_a_restart) {
+    load("");
+    STORY(ask_state, "0                         => nobody leads, A is follower\n"
+                     "1ms A campaigns           => nobody leads, A is standing\n"
+                     "50999us                   => nobody leads, A is standing\n"
+                     "51ms                      => nobody leads, A is follower\n"
+                     "52ms A elected            => nobody leads, A is elected\n"
+                     "53ms A leads until 100ms  => A leads, A is leader\n"
+                     "100ms                     => nobody leads, A is lapsed\n"
+                     "101ms A lease until 1s    => A leads, A is leader\n"
+                     "102ms A stall             => A leads, A is stalled\n"
+                     "103ms A stop              => nobody leads, A is down\n"
+                     "104ms A start             => nobody leads, A is follower\n");
 }
 
-/* ---- agreement ------------------------------------------------------------------------- */
-
-static void agreement_needs_every_live_unstalled_node(void **state) {
-    start("0s expect agreement within 1s\n+0s end");
-    lead(0, 0, 1, MS(100));
-    follow(0, 1, 0, MS(100));
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    simple(MS(1), EVENT_STALL, 2);
-    expect_told(MS(1), true, 1, "expect agreement within 1s");
-    start("0s expect agreement within 1s\n");
-    lead(0, 0, 1, MS(100));
-    follow(0, 1, 0, MS(100));
-    follow(0, 2, 0, MS(100));
-    expect_told(0, true, 1, "expect agreement within 1s");
+TEST(a_command_for_the_leader_waits_for_one_as_long_as_an_election_may_take) {
+    load("5ms kill leader C\n"); /* L + P + E + 4R = 290 ms */
+    STORY(run, "0                      => until 5ms\n"
+               "5ms                    => until 295001us\n"
+               "295ms B leads until 1s => kill B C\n");
+    load("nodes 3\n0s kill leader\n+0s note on\n");
+    STORY(run, "0        => until 290001us\n"
+               "290001us => 2 fails: kill leader (nobody leads), note on\n");
 }
 
-static void agreement_ends_with_the_promise_a_stand_or_another_leader(void **state) {
-    start("50ms expect agreement within 0s\n");
-    lead(0, 0, 1, MS(100));
-    follow(0, 1, 0, MS(50));
-    follow(0, 2, 0, MS(100));
-    next(MS(50));
-    expect_told(MS(51), false, 1,
-                "expect agreement within 0s (A leads in term 1; not acknowledged by B)");
-    start("0s expect agreement within 0s\n");
-    lead(0, 0, 1, MS(100));
-    follow(0, 1, 0, MS(100));
-    follow(0, 2, 0, MS(100));
-    stand(0, 2);
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    follow(0, 2, 1, MS(100));
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
+TEST(the_others_are_fixed_when_a_leader_is_first_needed) {
+    load("0s note x\n+0s kill leader\n+0s expect leader in others within 1s\n"
+         "+0s kill next leader\n");
+    STORY(run, "0                           => note x\n"
+               "0 ack                       => until 290001us\n"
+               "1ms C leads until 100ms     => kill C\n"
+               "1ms ack, C stop             => until 1001001us\n"
+               "2ms B leads term 2 until 1s => 3 holds, kill A B\n");
 }
 
-static void agreement_among_some_may_be_about_a_leader_elsewhere(void **state) {
-    start("0s expect agreement in B within 0s\n");
-    lead(0, 0, 1, MS(100));
-    follow(0, 1, 0, MS(100));
-    expect_told(0, true, 1, "expect agreement in B within 0s");
+TEST(a_condition_about_the_minority_does_not_hold_before_there_is_a_leader) {
+    load("0s expect no leader in minority within 50ms\n"
+         "+0s expect no leader in minority within 1s\n");
+    STORY(run, "0    => until 50001us\n"
+               "51ms => 1 fails: expect no leader in minority within 50ms (nobody leads), [...]\n"
+               "60ms B leads until 100ms => until 100ms\n"
+               "100ms                    => 2 holds, done\n");
 }
 
-static void the_dead_do_not_agree_with_each_other(void **state) {
-    start("0s expect agreement in B C within 0s\n");
-    lead(0, 0, 1, MS(100));
-    simple(0, EVENT_STOP, 1);
-    simple(0, EVENT_STOP, 2);
-    next(0);
-    expect_told(1, false, 1,
-                "expect agreement in B C within 0s (A leads in term 1; nobody who is asked runs)");
+/* ---- within ---- */
+
+TEST(the_deadline_itself_is_in_time_and_the_next_microsecond_is_late) {
+    load("0s expect leader within 10ms\n");
+    STORY(run, "0                     => until 10001us\n"
+               "10ms A leads until 1s => 1 holds, done\n");
+    load("0s expect leader within 10ms\n");
+    STORY(run, "0                        => until 10001us\n"
+               "10001us A leads until 1s => 1 fails: [...] (A leads in term 1), done\n");
 }
 
-/* ---- stable ------------------------------------------------------------------------------ */
-
-static void stable_holds_while_renewed_and_through_a_higher_term(void **state) {
-    start("0s expect stable for 200ms\n+10ms note x\n");
-    lead(0, 0, 1, MS(100));
-    expect_wait(0, MS(100));
-    lease(MS(90), 0, 1, MS(180));
-    expect_wait(MS(90), MS(180));
-    role(MS(170), 0, ROLE_LEADER, 2);
-    lease(MS(170), 0, 2, MS(200));
-    expect_wait(MS(170), MS(200));
-    expect_told(MS(200), true, 1, "expect stable for 200ms"); /* it lapses, but not before */
-    expect_wait(MS(200), MS(210));
+TEST(the_next_line_counts_from_when_the_expectation_held_or_failed) {
+    load("0s expect leader within 1s\n+10ms note x\n");
+    STORY(run, "0                    => until 1000001us\n"
+               "7ms A leads until 1s => 1 holds, until 17ms\n");
+    load("0s expect leader within 1ms\n+1ms kill A\n");
+    STORY(run, "0      => until 1001us\n"
+               "1001us => 1 fails: expect leader within 1ms (nobody leads), until 2ms\n"
+               "2ms    => kill A\n");
 }
 
-static void stable_fails_when_the_lease_lapses_even_if_it_is_renewed_at_once(void **state) {
-    start("0s expect stable for 200ms\n");
-    lead(0, 0, 1, MS(100));
-    next(0);
-    lease(MS(100), 0, 1, MS(300)); /* an instant too late */
-    expect_told(MS(100), false, 1, "expect stable for 200ms (A leads in term 1)");
+TEST(within_counts_from_when_the_line_is_reached) {
+    load("5ms expect leader within 10ms\n");
+    STORY(run, "0       => until 5ms\n"
+               "8ms     => until 18001us\n"
+               "18001us => 1 fails: expect leader within 10ms (nobody leads), done\n");
 }
 
-static void stable_fails_when_nobody_leads_or_another_takes_over(void **state) {
-    start("0s expect stable for 1s\n+0s expect stable for 1s\n");
-    expect_told(0, false, 1, "expect stable for 1s (nobody leads)");
-    lead(0, 0, 1, MS(5000));
-    next(0);
-    lead(MS(1), 1, 2, MS(5000));
-    role(MS(2), 0, ROLE_FOLLOWER, 2);
-    expect_told(MS(2), false, 2, "expect stable for 1s (B leads in term 2)");
+TEST(within_0s_asks_about_this_instant) {
+    load("0s expect no leader within 0s\n+0s expect leader within 0s\n");
+    STORY(run, "0   => 1 holds, until 1us\n"
+               "1us => 2 fails: expect leader within 0s (nobody leads), done\n");
 }
 
-/* ---- roles, terms, violations, writes ---------------------------------------------------- */
-
-static void every_role_is_told_apart(void **state) {
-    start("");
-    assert_int_equal(state_status(&ring, 0, 0), STATUS_FOLLOWER);
-    stand(MS(1), 0);
-    assert_int_equal(state_status(&ring, 0, MS(51) - 1), STATUS_STANDING);
-    assert_int_equal(state_status(&ring, 0, MS(51)), STATUS_FOLLOWER);
-    role(MS(2), 0, ROLE_ELECTED, 1);
-    assert_int_equal(state_status(&ring, 0, MS(2)), STATUS_ELECTED);
-    lead(MS(3), 0, 1, MS(100));
-    assert_int_equal(state_status(&ring, 0, MS(3)), STATUS_LEADER);
-    assert_int_equal(state_status(&ring, 0, MS(100)), STATUS_LAPSED);
-    simple(MS(4), EVENT_STALL, 0);
-    assert_int_equal(state_status(&ring, 0, MS(4)), STATUS_STALLED);
-    simple(MS(5), EVENT_STOP, 0);
-    assert_int_equal(state_status(&ring, 0, MS(5)), STATUS_DOWN);
+TEST(a_lease_or_a_candidacy_that_expires_is_noticed_without_an_event) {
+    load("0s expect no leader in A B within 1s\n");
+    STORY(run, "0 A leads until 100ms, C leads until 900ms => until 100ms\n"
+               "100ms                                      => 1 holds, done\n");
+    load("0s expect role A follower within 1s\n");
+    STORY(run, "0 A campaigns => until 50ms\n"
+               "50ms          => 1 holds, done\n");
 }
 
-static void role_asks_each_of_those_named(void **state) {
-    start("0s expect role B C down within 1s\n+0s expect role leader leader within 1s\n"
-          "+0s expect role all down within 1ms\n");
-    simple(0, EVENT_STOP, 1);
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    simple(0, EVENT_STOP, 2);
-    expect_told(0, true, 1, "expect role B C down within 1s");
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    lead(MS(1), 0, 1, MS(100));
-    expect_told(MS(1), true, 2, "expect role leader leader within 1s");
-    next(MS(1));
-    expect_told(MS(3), false, 3,
-                "expect role all down within 1ms (A leads in term 1; A is leader; B is down; "
-                "C is down)");
+TEST(a_gap_between_two_leaders_counts_even_if_the_player_was_not_called_in_it) {
+    load("0s expect no leader within 1s\n");
+    STORY(run, "0 A leads until 100ms            => until 100ms\n"
+               "200ms B leads term 2 until 300ms => 1 holds, done\n");
 }
 
-static void standing_that_ends_by_time_is_seen(void **state) {
-    start("0s expect role A follower within 1s\n");
-    stand(0, 0);
-    expect_wait(0, MS(50));
-    expect_told(MS(50), true, 1, "expect role A follower within 1s");
+/* ---- conditions ---- */
+
+TEST(leader_asks_who_leads_and_among_whom) {
+    load("0s expect leader B within 1ms\n+0s expect leader in B C within 1ms\n"
+         "+0s expect leader A in A B within 1ms\n+0s expect leader A in B C within 0s\n");
+    STORY(run, "0 A leads until 1s => until 1001us\n"
+               "1001us => 1 fails: expect leader B within 1ms (A leads in term 1), until 2002us\n"
+               "2ms C leads term 2 until 1s => 2 holds, 3 holds, until 2001us\n"
+               "3ms => 4 fails: [...] (A leads in term 1, C leads in term 2), done\n");
 }
 
-static void term_asks_for_at_least(void **state) {
-    start("0s expect term A >= 2 within 1s\n+0s expect term A >= 4 within 1ms\n");
-    role(0, 0, ROLE_ELECTED, 1);
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    role(MS(1), 0, ROLE_ELECTED, 3);
-    expect_told(MS(1), true, 1, "expect term A >= 2 within 1s");
-    next(MS(1));
-    expect_told(MS(3), false, 2, "expect term A >= 4 within 1ms (nobody leads; A is in term 3)");
+TEST(agreement_needs_every_node_that_is_awake) {
+    FOR_EACH (last, "C stall", "C follows A until 2s") {
+        load("0s expect agreement within 1s\n");
+        STORY(run, "0 A leads until 2s, B follows A until 2s => until 1000001us");
+        STORY(run, text_temp("1ms %s => 1 holds, done", last));
+    }
 }
 
-static void violations_are_expected_by_name_anywhere_in_the_file(void **state) {
-    start("0s note x\n5s expect violation S2 within 1s\n");
+TEST(agreement_ends_with_a_promise_a_candidacy_or_another_leader) {
+    load("50ms expect agreement within 0s\n");
+    STORY(run, "0 A leads until 1s, B follows A until 50ms, C follows A until 1s => until 50ms\n"
+               "50ms => until 50001us\n"
+               "51ms => 1 fails: [...] (A leads in term 1; not acknowledged by B), done\n");
+    load("0s expect agreement within 0s\n");
+    STORY(run, "0 A leads until 1s, B follows A until 1s, C follows A until 1s, C campaigns"
+               "                       => until 1us\n"
+               "0 C follows B until 1s => until 1us\n");
+}
+
+TEST(some_nodes_may_agree_on_a_leader_elsewhere_but_dead_ones_do_not_agree) {
+    load("0s expect agreement in B within 0s\n");
+    STORY(run, "0 A leads until 1s, B follows A until 1s => 1 holds, done");
+    load("0s expect agreement in B C within 0s\n");
+    STORY(run, "0 A leads until 1s, B stop, C stop => until 1us\n"
+               "1us => 1 fails: [...] (A leads in term 1; nobody who is asked runs), done\n");
+}
+
+TEST(a_leader_is_stable_while_it_renews_its_lease_even_in_a_higher_term) {
+    load("0s expect stable for 200ms\n+10ms note x\n");
+    STORY(run, "0 A leads until 100ms            => until 100ms\n"
+               "90ms A lease until 180ms         => until 180ms\n"
+               "170ms A leads term 2 until 200ms => until 200ms\n"
+               "200ms                            => 1 holds, until 210ms\n");
+}
+
+TEST(a_leader_is_not_stable_if_it_renews_an_instant_late_or_another_takes_over) {
+    load("0s expect stable for 200ms\n");
+    STORY(run, "0 A leads until 100ms     => until 100ms\n"
+               "100ms A lease until 300ms => 1 fails: [...] (A leads in term 1), done\n");
+    load("0s expect stable for 1s\n+1ms expect stable for 1s\n");
+    STORY(run, "0 => 1 fails: expect stable for 1s (nobody leads), until 1ms\n"
+               "1ms A leads until 5s => until 1001ms\n"
+               "2ms B leads term 2 until 5s, A follower term 2"
+               " => 2 fails: expect stable for 1s (B leads in term 2), done\n");
+}
+
+TEST(role_asks_each_node_that_it_names) {
+    load("0s expect role B C down within 1s\n+0s expect role leader leader within 1s\n"
+         "+0s expect role all down within 1ms\n");
+    STORY(run, "0 B stop             => until 1000001us\n"
+               "0 C stop             => 1 holds, until 1000001us\n"
+               "1ms A leads until 1s => 2 holds, until 2001us\n"
+               "3ms => 3 fails: [...] in term 1; A is leader; B is down; C is down), done\n");
+}
+
+TEST(term_asks_for_a_minimum) {
+    load("0s expect term A >= 2 within 1s\n+0s expect term A >= 4 within 1ms\n");
+    STORY(run, "0 A elected          => until 1000001us\n"
+               "1ms A elected term 3 => 1 holds, until 2001us\n"
+               "3ms                  => 2 fails: [...] (nobody leads; A is in term 3), done\n");
+}
+
+TEST(a_violation_is_expected_by_name_and_may_come_before_its_line) {
+    load("0s note x\n5s expect violation S2 within 1s\n");
     assert_int_equal(scenario_expected(&scenario), 1u << PROPERTY_S2);
-    expect_submit(0, "note x");
-    carried_out(0);
-    tell((struct event){
-        .t_us = MS(1), .kind = EVENT_VIOLATION, .node = NODE_NONE, .property = PROPERTY_S2 });
-    expect_told(MS(5000), true, 2, "expect violation S2 within 1s");
-    start("0s expect violation S2 within 1s\n");
-    next(0);
-    tell((struct event){
-        .t_us = MS(1), .kind = EVENT_VIOLATION, .node = NODE_NONE, .property = PROPERTY_S1 });
-    expect_told(MS(1001), false, 1, "expect violation S2 within 1s (nobody leads)");
+    STORY(run, "0                     => note x\n"
+               "1ms ack, violation S2 => until 5s\n"
+               "5s                    => 2 holds, done\n");
+    load("0s expect violation S2 within 1s\n");
+    STORY(run, "0                => until 1000001us\n"
+               "1ms violation S1 => until 1000001us\n"
+               "1001ms           => 1 fails: [...] (nobody leads), done\n");
 }
 
-static void a_program_may_end_that_is_to_be_down_and_is_not_killed(void **state) {
-    static const struct {
-        const char *text;
-        struct node_set who;
-    } rows[] = {
-        { "0s expect role A C down within 1s\n", { 5 } },
-        { "0s expect role all down within 1s\n", { (1 << NODES_MAX) - 1 } },
-        { "0s expect role A follower within 1s\n", { 0 } },
-        { "0s kill A\n+0s expect role A C down within 1s\n", { 4 } },
-        { "0s kill all\n+0s expect role all down within 1s\n", { 0 } },
-        { "0s kill leader\n+0s expect role A down within 1s\n", { 0 } },
-    };
-    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        start(rows[i].text);
-        assert_int_equal(scenario_may_end(&scenario).bits, rows[i].who.bits);
-    }
+static void who_may_exit(const char *lines, struct text *out) {
+    const int length = (int)strcspn(lines, ";");
+    char text[200];
+    snprintf(text, sizeof text, "0s %.*s\n0s%s within 1s", length, lines, lines + length + 1);
+    load(text);
+    text_add(out, short_set(scenario_may_end(&scenario)).at);
 }
 
-static void a_refused_write_counts_only_after_the_line_before(void **state) {
-    start("0s note x\n+0s expect write refused within 1s\n");
-    tell((struct event){ .kind = EVENT_WRITE, .node = 0, .accepted = false });
-    expect_submit(0, "note x");
-    carried_out(0);
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    tell((struct event){ .t_us = MS(1), .kind = EVENT_WRITE, .node = 0, .accepted = true });
-    next(MS(1));
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    tell((struct event){ .t_us = MS(2), .kind = EVENT_WRITE, .node = 0, .accepted = false });
-    expect_told(MS(2), true, 2, "expect write refused within 1s");
+TEST(a_program_may_exit_if_it_is_expected_to_be_down_and_is_not_killed) {
+    STORY(who_may_exit, "heal; expect role A C down      => A C\n"
+                        "heal; expect role all down      => A B C D E F G H I J\n"
+                        "heal; expect role A follower    => nobody\n"
+                        "kill A; expect role A C down    => C\n"
+                        "kill all; expect role all down  => nobody\n"
+                        "kill leader; expect role A down => nobody\n");
 }
 
-static void an_outage_is_judged_when_it_is_over_or_too_long(void **state) {
-    start("0s expect outage below 5ms\n+0s note x\n+8ms expect outage below 5ms\n"
-          "+0s expect outage below 2P\n");
-    expect_wait(0, MS(5)); /* nobody has led yet */
-    lead(MS(4), 2, 1, MS(6));
-    expect_told(MS(4), true, 1, "expect outage below 5ms");
-    expect_submit(MS(4), "note x");
-    carried_out(MS(4));
-    expect_wait(MS(4), MS(12));
-    expect_told(MS(12), false, 3,
-                "expect outage below 5ms (nobody leads; nobody could act for 6.0 ms from 0.006 s "
-                "on: C's lease ran out)");
-    expect_wait(MS(12),
-                MS(12) + 2 * ring.elect.timers.promise_us); /* what was told counts no more */
-    lead(MS(13), 1, 2, MS(60));
-    expect_told(MS(13), true, 4, "expect outage below 2P");
+TEST(a_refused_write_counts_only_after_the_previous_line) {
+    load("0s note x\n+0s expect write refused within 1s\n");
+    STORY(run, "0 A write refused    => note x\n"
+               "0 ack                => until 1000001us\n"
+               "1ms A write accepted => until 1000001us\n"
+               "2ms A write refused  => 2 holds, done\n");
 }
 
-static void a_failed_line_does_not_stop_the_scenario(void **state) {
-    start("0s expect leader within 1ms\n+1ms kill A\n");
-    next(0);
-    expect_told(MS(1) + 1, false, 1, "expect leader within 1ms (nobody leads)");
-    expect_wait(MS(1) + 1, MS(2));
-    expect_submit(MS(2), "kill A");
+TEST(an_outage_is_judged_once_when_it_is_over_or_too_long) {
+    load("0s expect outage below 5ms\n+0s note x\n+8ms expect outage below 5ms\n"
+         "+0s expect outage below 2P\n");
+    STORY(run, "0                     => until 5ms\n"
+               "4ms C leads until 6ms => 1 holds, note x\n"
+               "4ms ack               => until 12ms\n"
+               "12ms => 3 fails: expect outage below 5ms (nobody leads; nobody could act for "
+               "6.0 ms from 0.006 s on: C's lease ran out), until 212ms\n"
+               "13ms B leads term 2 until 60ms => 4 holds, done\n");
 }
 
-/* ---- whom the words mean --------------------------------------------------------------- */
+/* ---- lessons ---- */
 
-static void the_others_stay_who_they_were_when_a_leader_was_first_needed(void **state) {
-    start("0s note x\n+0s kill leader\n+0s expect leader in others within 1s\n+0s kill next "
-          "leader\n");
-    expect_submit(0, "note x"); /* needs none */
-    carried_out(0);
-    expect_wait(0, LEADER_WAIT_US + 1);
-    lead(MS(1), 2, 1, MS(100));
-    expect_submit(MS(1), "kill C");
-    carried_out(MS(1));
-    simple(MS(1), EVENT_STOP, 2);
-    next(MS(1));
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    lead(MS(2), 1, 2, MS(100));
-    expect_told(MS(2), true, 3, "expect leader in others within 1s");
-    expect_submit(MS(2), "kill A B"); /* after C comes A; B leads now */
+TEST(without_a_reader_the_player_does_what_is_asked_and_waiting_never_fails) {
+    load("say one\nsay two\nask kill C\nwait leader\nwait key b\nwait no leader in A B\n"
+         "wait leader B\n");
+    STORY(run, "0                       => 'one', 'two', kill C\n"
+               "0 ack, C stop           => until 2000001us\n"
+               "5ms A leads until 100ms => until 100ms\n"
+               "100ms                   => until 2100001us\n"
+               "2100001us               => done\n");
 }
 
-static void a_condition_that_needs_a_leader_is_not_met_before_there_is_one(void **state) {
-    start("0s expect no leader in minority within 50ms\n+0s expect no leader in minority within "
-          "1s\n");
-    next(0);
-    assert_int_equal(action.kind, PLAYER_WAIT);
-    expect_told(MS(51), false, 1, "expect no leader in minority within 50ms (nobody leads)");
-    next(MS(51));
-    lead(MS(60), 1, 1, MS(100));
-    next(MS(60));
-    expect_told(MS(100), true, 2, "expect no leader in minority within 1s");
+static void load_lesson(const char *text) {
+    load(text);
+    player.reader = true;
+    node_event(0, "leads until 100s");
 }
 
-static void several_links_are_cut_in_one_instant_and_done_together(void **state) {
-    start("0s cut others > leader\n+0s note x\n");
-    lead(0, 0, 1, MS(100));
-    next(0);
-    assert_int_equal(action.kind, PLAYER_SUBMIT);
-    assert_int_equal(action.command_count, 2);
-    carried_out(0);
-    expect_wait(0, TIME_NEVER);
-    carried_out(0);
-    expect_submit(0, "note x");
+TEST(enter_turns_a_page_and_time_counts_from_then) {
+    load_lesson("say one\nsay\nsay two\n\nsay three\n+10ms note x\n");
+    STORY(run, "0              => 1/2 'one||two' press Enter\n"
+               "0 key b        => ignored, 1/2 'one||two' press Enter\n"
+               "5ms key Enter  => 2/2 'three' press Enter\n"
+               "20ms key Enter => 2/2 'three', until 30ms\n"
+               "20ms key Enter => ignored, 2/2 'three', until 30ms\n"
+               "30ms           => note x, 2/2 'three'\n");
 }
 
-static void times_may_be_counted_in_timers(void **state) {
-    start("0.5P note x\n+2E note y\n+0s expect leader within 0.1P\n");
-    expect_wait(0, MS(50));
-    expect_submit(MS(50), "note x");
-    carried_out(MS(50));
-    expect_wait(MS(50), MS(150));
-    expect_submit(MS(150), "note y");
-    carried_out(MS(150));
-    expect_wait(MS(150), MS(160) + 1);
+TEST(the_last_page_must_be_turned_too) {
+    load_lesson("say the end\n");
+    STORY(run, "0           => 1/1 'the end' press Enter\n"
+               "0 key Enter => done\n"
+               "0 key Enter => ignored, done\n");
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(without_lines_there_is_nothing_to_do),
-        cmocka_unit_test(lines_run_at_their_times_and_late_ones_at_once),
-        cmocka_unit_test(a_kill_is_done_when_the_node_has_stopped),
-        cmocka_unit_test(what_is_so_already_is_not_waited_for),
-        cmocka_unit_test(revive_stall_and_wake_are_done_when_the_node_says_so),
-        cmocka_unit_test(a_stalled_node_that_is_killed_meanwhile_is_not_waited_for),
-        cmocka_unit_test(leader_is_the_unexpired_lease_of_the_highest_term_then_the_lowest_name),
-        cmocka_unit_test(leader_as_who_waits_for_one),
-        cmocka_unit_test(leader_as_who_fails_with_the_line_when_nobody_comes),
-        cmocka_unit_test(leading_ends_with_role_stop_and_time),
-        cmocka_unit_test(what_holds_at_the_very_deadline_is_in_time),
-        cmocka_unit_test(what_holds_an_instant_after_the_deadline_is_late),
-        cmocka_unit_test(the_next_line_counts_from_the_instant_it_held),
-        cmocka_unit_test(within_counts_from_the_instant_the_line_is_reached),
-        cmocka_unit_test(within_nothing_asks_about_this_instant),
-        cmocka_unit_test(a_lease_that_runs_out_is_seen_by_time_alone),
-        cmocka_unit_test(an_instant_without_a_leader_counts_even_if_nobody_looked),
-        cmocka_unit_test(leader_asks_for_whom_and_among_whom),
-        cmocka_unit_test(agreement_needs_every_live_unstalled_node),
-        cmocka_unit_test(agreement_ends_with_the_promise_a_stand_or_another_leader),
-        cmocka_unit_test(agreement_among_some_may_be_about_a_leader_elsewhere),
-        cmocka_unit_test(the_dead_do_not_agree_with_each_other),
-        cmocka_unit_test(stable_holds_while_renewed_and_through_a_higher_term),
-        cmocka_unit_test(stable_fails_when_the_lease_lapses_even_if_it_is_renewed_at_once),
-        cmocka_unit_test(stable_fails_when_nobody_leads_or_another_takes_over),
-        cmocka_unit_test(every_role_is_told_apart),
-        cmocka_unit_test(role_asks_each_of_those_named),
-        cmocka_unit_test(standing_that_ends_by_time_is_seen),
-        cmocka_unit_test(term_asks_for_at_least),
-        cmocka_unit_test(violations_are_expected_by_name_anywhere_in_the_file),
-        cmocka_unit_test(a_program_may_end_that_is_to_be_down_and_is_not_killed),
-        cmocka_unit_test(a_refused_write_counts_only_after_the_line_before),
-        cmocka_unit_test(an_outage_is_judged_when_it_is_over_or_too_long),
-        cmocka_unit_test(a_failed_line_does_not_stop_the_scenario),
-        cmocka_unit_test(the_others_stay_who_they_were_when_a_leader_was_first_needed),
-        cmocka_unit_test(a_condition_that_needs_a_leader_is_not_met_before_there_is_one),
-        cmocka_unit_test(several_links_are_cut_in_one_instant_and_done_together),
-        cmocka_unit_test(times_may_be_counted_in_timers),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+TEST(a_task_is_shown_below_its_page_until_it_has_taken_effect) {
+    load_lesson("say Kill it.\nask kill leader\nwait leader B\nsay Well done.\n");
+    STORY(run, "0                           => 1/2 'Kill it.' do kill leader\n"
+               "0 key K                     => ignored, 1/2 'Kill it.' do kill leader\n"
+               "1ms user kill C, C stop     => 1/2 'Kill it.' do kill leader\n"
+               "2ms user kill A             => 1/2 'Kill it.' do kill leader\n"
+               "3ms A stop                  => 1/2 'Kill it.' watch leader B (nobody leads)\n"
+               "9s B leads term 2 until 10s => 1/2 'Kill it.' press Enter\n"
+               "9s key Enter                => 2/2 'Well done.' press Enter\n");
+}
+
+TEST(no_page_is_turned_by_time) {
+    static const char only_a_key_turns_it[] = "6ms           => [...]1/2 'one' press Enter\n"
+                                              "6ms           => 1/2 'one' press Enter\n"
+                                              "6ms key Enter => 2/2 'two' press Enter\n";
+    load_lesson("say one\nwait leader B\n+0s expect leader B within 1s\nsay two\n");
+    STORY(run, "0 => 1/2 'one' watch leader B (A leads in term 1)\n"
+               "6ms B leads term 2 until 100s => 3 holds, [...]\n");
+    STORY(run, only_a_key_turns_it);
+    load_lesson("say one\n+0s expect stable for 5ms\nsay two\n");
+    STORY(run, "0 => 1/2 'one' watch stable for 5ms[...]");
+    STORY(run, only_a_key_turns_it);
+    load_lesson("say one\nask note x\nsay two\n");
+    STORY(run, "0               => 1/2 'one' do note x\n"
+               "5ms user note x => 1/2 'one' press Enter\n");
+    STORY(run, only_a_key_turns_it);
+    load_lesson("say one\n+5ms note x\nsay two\n");
+    STORY(run, "0           => 1/2 'one' press Enter\n"
+               "0 key Enter => 1/2 'one', until 5ms\n"
+               "5ms         => note x, 1/2 'one'\n"
+               "5ms ack     => 1/2 'one' press Enter\n");
+    STORY(run, only_a_key_turns_it);
+}
+
+TEST(while_a_page_is_read_the_ring_is_watched_but_left_alone) {
+    load_lesson("say Watch.\n+0s expect leader B within 1s\n+0s kill B\n");
+    STORY(run, "0                           => 1/1 'Watch.' watch leader B (A leads in term 1)\n"
+               "1ms B leads term 2 until 9s => 2 holds, 1/1 'Watch.' press Enter\n"
+               "2ms key Enter               => kill B, 1/1 'Watch.'\n");
+}
+
+TEST(a_page_stays_until_it_is_read_even_if_its_tasks_are_done) {
+    load_lesson("say A leads.\nwait leader\nask revive A\nsay next\n");
+    STORY(run, "0           => 1/2 'A leads.' press Enter\n"
+               "0 key Enter => 2/2 'next' press Enter\n");
+    load_lesson("say Wait for B.\nwait leader B\nsay next\n");
+    STORY(run, "0 => 1/2 'Wait for B.' watch [...]\n"
+               "1ms key Enter, B leads term 2 until 9s => 2/2 'next' press Enter\n");
+}
+
+TEST(a_kill_and_a_revival_count_however_quickly_they_follow_each_other) {
+    load_lesson("ask kill B\nask revive B\n");
+    STORY(run, "0                       => 1/2 '' do kill B\n"
+               "0 user kill B           => 1/2 '' do kill B\n"
+               "0 B stop, user revive B => 2/2 '' do revive B\n"
+               "0 B start               => done\n");
+    load_lesson("ask kill B\nask revive B\n");
+    STORY(run, "0                                             => 1/2 '' do kill B\n"
+               "0 user kill B, B stop, user revive B, B start => done\n");
+}
+
+static void task(const char *asked, const char *not_yet, const char *enough) {
+    load_lesson(text_temp("ask %s", asked));
+    STORY(run, "0 => 1/1 '' do [...]");
+    STORY(run, text_temp("0 user %s => 1/1 '' do [...]\n0 user %s => done", not_yet, enough));
+}
+
+TEST(a_task_is_done_by_any_commands_that_have_its_effect) {
+    task("isolate A", "cut A > B", "partition A | B C");
+    task("isolate leader", "isolate B", "isolate A");
+    task("partition A | B C", "isolate C", "partition B C | A");
+    task("partition A B | C", "partition A | B C", "partition C");
+    task("cut others > leader", "cut B > A", "cut C > A");
+    task("drift A -600000", "drift A -60000", "drift A B -600000");
+    task("delay 2P", "delay 100ms", "delay 200ms");
+    task("loss 20% A > B", "loss 20 B > A", "loss 20");
+    task("stall leader mid-duty", "stall C mid-duty", "stall A mid-duty");
+    task("note here", "note there", "note here");
+}
+
+TEST(what_is_already_in_effect_is_not_asked_for) {
+    load_lesson("+1ms note wait\nask heal\nask isolate C\nask drift B 5\nask heal\n");
+    STORY(run, "0 user isolate C, user drift B 5 => 1/5 '', until 1ms\n"
+               "1ms                              => note wait, [...]\n"
+               "1ms ack                          => 2/5 '' do heal\n"
+               "1ms user heal                    => 3/5 '' do isolate C\n"
+               "1ms user isolate C               => 5/5 '' do heal\n");
+}
+
+TEST(a_key_is_waited_for_by_its_name) {
+    load_lesson("say Look.\nwait key b\nwait key\nend\n");
+    STORY(run, "0           => 1/1 'Look.' press b\n"
+               "0 key B     => ignored, 1/1 'Look.' press b\n"
+               "0 key b     => 1/1 'Look.' press Enter\n"
+               "0 key Enter => done\n");
+}
+
+TEST(enter_skips_every_task_but_not_time) {
+    load_lesson("say one\n\nsay two\nask kill B\nwait leader C\nwait key b\n+5ms note x\n");
+    STORY(run, "0               => 1/2 'one' press Enter\n"
+               "0 key Enter     => 2/2 'two' do kill B\n"
+               "1ms key Enter   => kill B, [...]\n"
+               "2ms ack, B stop => 2/2 'two' watch leader C (A leads in term 1)\n"
+               "3ms key Enter   => 2/2 'two' press b\n"
+               "4ms key Enter   => 2/2 'two', until 9ms\n"
+               "4ms key Enter   => ignored, 2/2 'two', until 9ms\n"
+               "9ms             => note x, 2/2 'two'\n");
+}
+
+TEST(a_long_text_continues_on_the_next_page) {
+    struct text lesson = text_local(400);
+    for (int i = 0; i <= PAGE_LINES_MAX; i++) text_add(&lesson, "say x\n");
+    load_lesson(lesson.at);
+    STORY(run, "0           => 1/2 'x|x|x|x|x|x|x|x|x|x|x|x' press Enter\n"
+               "0 key Enter => 2/2 'x' press Enter\n");
 }

@@ -1,16 +1,7 @@
-/* Goal: a confirmed write is called gone exactly when it is, and pauses are measured as they were.
- */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <stdlib.h>
-#include <string.h>
-
-#include <cmocka.h>
-
+/* A confirmed write is reported as lost exactly when it is, and pauses are measured correctly. */
 #include "systems/system.h"
 #include "trace/parts.h"
+#include "unit/test.h"
 
 enum { A, B, NUMBERS = 20000 };
 
@@ -25,25 +16,26 @@ static void put(struct event_sink *sink, const struct event *event) {
     events++;
 }
 
-static int set_up(void **state) {
+static void start(uint8_t first_leader) {
     static struct event_sink sink = { put };
     free(clients.written);
     clients = (struct clients){ .sink = &sink };
-    leader = A;
+    leader = first_leader;
     memset(stored, 0, sizeof stored);
     writes = (struct writes){ .checked_us = TIME_PAST, .asked_us = TIME_NEVER };
     put(&sink, &(struct event){ .kind = EVENT_READY });
-    return 0;
 }
 
-/* For so many tenths of a second each of A and B: k confirms and keeps, l confirms and loses, n
- * refuses. */
-static void pass(int tenths, const char *what) {
-    while (tenths-- > 0) {
+/* For so long A and B each confirm ten writes a second and keep or lose them, or refuse them. */
+enum answer { KEEPS, LOSES, REFUSES };
+
+static void write_for(int ms, enum answer a, enum answer b) {
+    for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
         clients.now_us += WRITE_EVERY_US;
         for (uint8_t node = A; node <= B; node++) {
-            stored[clients_next_write(&clients, node)] = what[node] == 'k';
-            clients_wrote(&clients, node, what[node] != 'n', node);
+            const enum answer answer = node == A ? a : b;
+            stored[clients_next_write(&clients, node)] = answer == KEEPS;
+            clients_wrote(&clients, node, answer != REFUSES, node);
         }
         events = 0;
         clients_report(&clients);
@@ -51,135 +43,124 @@ static void pass(int tenths, const char *what) {
     }
 }
 
-/* Those who are asked read; B finds the numbers up to this one. */
-static void read_back(uint64_t last_of_b, bool whole) {
+/* The clients whose turn it is read back; B has only the writes before number `b_has`. */
+static void read_back(uint64_t b_has, bool succeeds) {
     const struct node_set asked = clients_next_reads(&clients, set_all(2), set_of(leader));
     for (uint8_t node = A; node <= B; node++) {
         if (!set_has(asked, node)) continue;
-        for (uint64_t n = 0; n < (node == B ? last_of_b : NUMBERS); n++) {
+        for (uint64_t n = 0; n < (node == B ? b_has : NUMBERS); n++) {
             if (stored[n]) clients_found(&clients, node, n);
         }
-        clients_read(&clients, node, whole);
+        clients_read(&clients, node, succeeds);
     }
 }
 
-static void settle(void) {
+static void ask_for_a_read(void) {
     clients_want_read(&clients);
-    pass(20, "nk");
+    write_for(2000, REFUSES, KEEPS);
 }
 
-static const char *said(void) {
-    static char buffer[200];
-    struct text text = text_in(buffer, sizeof buffer);
-    writes_say(&writes, &text);
-    return buffer;
+static const char *cost_since(int64_t from_s) {
+    static char bytes[200];
+    const struct write_cost cost = writes_cost(&writes, from_s * US_PER_S, clients.now_us);
+    return text_format(bytes, sizeof bytes, "longest pause %s, all %s, two leaders %s",
+                       short_seconds(cost.pause_us).at, short_seconds(cost.paused_us).at,
+                       short_seconds(cost.two_us).at);
 }
 
-static void an_old_master_loses_what_it_confirms_in_a_cut(void **state) {
-    pass(50, "kn");
-    pass(30, "ln");
-    pass(100, "lk");
-    assert_int_equal(writes_cost(&writes, 0, clients.now_us).pause_us, 0); /* so it seems */
+TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
+    struct text report = text_local(200);
+    start(A);
+    write_for(5000, KEEPS, REFUSES);
+    write_for(3000, LOSES, REFUSES);
+    write_for(10000, LOSES, KEEPS);
+    EXPECT_TEXT(cost_since(0), "longest pause 0.0 s, [...]"); /* as far as anybody knows */
     for (int twice = 0; twice < 2; twice++) {
-        settle();
+        ask_for_a_read();
         read_back(NUMBERS, true);
-        pass(1, "nk");
+        write_for(100, REFUSES, KEEPS);
     }
-    assert_string_equal(said(),
-                        "322 confirmed, 130 of them gone, written to A from 5.1 s to 18.0 s");
-    const struct write_cost cost = writes_cost(&writes, 0, clients.now_us);
-    assert_string_equal(short_seconds(cost.pause_us).at, "3.0 s");
-    assert_string_equal(short_seconds(cost.two_us).at, "9.9 s");
-    assert_int_equal(writes_cost(&writes, 9 * US_PER_S, clients.now_us).pause_us, 0);
+    writes_say(&writes, &report);
+    EXPECT_TEXT(report.at, "322 confirmed, 130 of them gone, written to A from 5.1 s to 18.0 s");
+    EXPECT_TEXT(cost_since(0), "longest pause 3.0 s, all 3.0 s, two leaders 9.9 s");
+    EXPECT_TEXT(cost_since(9), "longest pause 0.0 s, [...]");
     assert_int_equal(writes_fate(&writes, A, 0, 5 * US_PER_S), WRITES_KEPT);
     assert_int_equal(writes_fate(&writes, A, 0, 6 * US_PER_S), WRITES_GONE);
     assert_int_equal(writes_fate(&writes, B, 0, 6 * US_PER_S), WRITES_NONE);
 }
 
-static void a_replica_that_is_behind_accuses_nobody(void **state) {
-    pass(50, "nk");
-    settle();
+TEST(what_a_lagging_replica_lacks_is_not_lost) {
+    start(A);
+    write_for(5000, REFUSES, KEEPS);
+    ask_for_a_read();
     read_back(10, true);
-    pass(10, "nk");
+    write_for(1000, REFUSES, KEEPS);
     assert_int_equal(writes.checked_us, TIME_PAST);
-    pass(150, "nk");
+    write_for(15000, REFUSES, KEEPS);
     assert_int_equal(writes.checked_us, 6 * US_PER_S);
     assert_int_equal(writes.gone, 0);
 }
 
-static void a_leader_is_not_just_behind(void **state) {
-    leader = B;
-    pass(50, "nk");
-    settle();
+TEST(what_the_leader_lacks_is_lost) {
+    start(B);
+    write_for(5000, REFUSES, KEEPS);
+    ask_for_a_read();
     read_back(0, true);
-    pass(160, "nk");
+    write_for(16000, REFUSES, KEEPS);
     assert_int_equal(writes.gone, 60);
 }
 
-static void a_service_that_keeps_nothing_is_not_just_behind(void **state) {
-    pass(10, "ln");
+TEST(a_service_that_keeps_nothing_is_not_taken_to_lag) {
+    start(A);
+    write_for(1000, LOSES, REFUSES);
     clients_want_read(&clients);
     for (int i = 0; i < 200; i++) {
-        pass(1, "ln");
+        write_for(100, LOSES, REFUSES);
         read_back(NUMBERS, true);
     }
     assert_int_equal(writes.gone, 170);
 }
 
-static void reads_that_fail_or_are_disturbed_count_for_nothing(void **state) {
-    pass(10, "ln");
-    settle();
+TEST(a_read_that_fails_or_is_interrupted_proves_nothing) {
+    start(A);
+    write_for(1000, LOSES, REFUSES);
+    ask_for_a_read();
     for (int i = 0; i < 400; i++) {
         read_back(NUMBERS, false);
-        pass(1, "nk");
+        write_for(100, REFUSES, KEEPS);
     }
-    pass(10, "nk");
+    write_for(1000, REFUSES, KEEPS);
     read_back(NUMBERS, true);
-    settle();
+    ask_for_a_read();
     assert_int_equal(writes.gone, 0);
     read_back(NUMBERS, true);
-    pass(1, "nk");
+    write_for(100, REFUSES, KEEPS);
     assert_int_equal(writes.gone, 10);
 }
 
-static void more_losses_and_pauses_than_are_kept_are_all_counted(void **state) {
-    pass(1, "kn");
-    pass(69, "nn");
+TEST(more_losses_and_pauses_than_can_be_stored_are_all_counted) {
+    start(A);
+    write_for(100, KEEPS, REFUSES);
+    write_for(6900, REFUSES, REFUSES);
     for (int i = 0; i < 300; i++) {
-        pass(1, "kn");
-        pass(1, "ln");
-        pass(1, "kn");
-        pass(9, "nn");
+        for (int k = 0; k < 3; k++) write_for(100, k == 1 ? LOSES : KEEPS, REFUSES);
+        write_for(900, REFUSES, REFUSES);
     }
-    settle();
+    ask_for_a_read();
     read_back(NUMBERS, true);
-    pass(40, "nk");
-    const struct write_cost cost = writes_cost(&writes, 0, clients.now_us);
+    write_for(4000, REFUSES, KEEPS);
     assert_int_equal(writes.gone, 300);
-    assert_string_equal(short_seconds(cost.pause_us).at, "7.0 s");
-    assert_string_equal(short_seconds(cost.paused_us).at, "307.0 s");
-    assert_int_equal(writes_cost(&writes, 9 * US_PER_S, clients.now_us).pause_us, US_PER_S);
+    EXPECT_TEXT(cost_since(0), "longest pause 7.0 s, all 307.0 s, [...]");
+    EXPECT_TEXT(cost_since(9), "longest pause 1.0 s, [...]");
 }
 
-static void a_pause_shows_while_it_lasts(void **state) {
+TEST(a_pause_is_shown_while_it_lasts) {
+    start(A);
     for (int i = 0; i < 50; i++) {
-        pass(1, i % 4 == 0 ? "kn" : "nn");
+        write_for(100, i % 4 == 0 ? KEEPS : REFUSES, REFUSES);
         assert_int_equal(writes_stopped_us(&writes, clients.now_us), 0);
     }
-    pass(29, "nn");
+    write_for(2900, REFUSES, REFUSES);
     assert_int_equal(writes_stopped_us(&writes, clients.now_us), 3 * US_PER_S);
-    assert_int_equal(writes_cost(&writes, 0, clients.now_us).pause_us, 3 * US_PER_S);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(an_old_master_loses_what_it_confirms_in_a_cut, set_up),
-        cmocka_unit_test_setup(a_replica_that_is_behind_accuses_nobody, set_up),
-        cmocka_unit_test_setup(a_leader_is_not_just_behind, set_up),
-        cmocka_unit_test_setup(a_service_that_keeps_nothing_is_not_just_behind, set_up),
-        cmocka_unit_test_setup(reads_that_fail_or_are_disturbed_count_for_nothing, set_up),
-        cmocka_unit_test_setup(more_losses_and_pauses_than_are_kept_are_all_counted, set_up),
-        cmocka_unit_test_setup(a_pause_shows_while_it_lasts, set_up),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    EXPECT_TEXT(cost_since(0), "longest pause 3.0 s, [...]");
 }

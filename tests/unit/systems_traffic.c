@@ -1,14 +1,7 @@
-/* Goal: real packets get their names; an election is told whole, a cluster at rest by samples.
- * Binary payloads were captured from the systems themselves, of long ones the beginning. */
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <string.h>
-
-#include <cmocka.h>
-
+/* Real packets are named.  An election is traced in full, a cluster at rest by samples.  The binary
+ * payloads were captured from the systems themselves; long ones are cut. */
 #include "systems/system.h"
+#include "unit/test.h"
 
 #define BYTES(literal) literal, sizeof(literal) - 1
 #define PING BYTES("*1\r\n$4\r\nPING\r\n")
@@ -18,7 +11,7 @@
 enum { TO_SERVER, TO_CLIENT, HEADERS_BYTES = 54 };
 
 static struct traffic traffic;
-static struct packet_summary told;
+static struct packet_summary packet;
 static int64_t now_us;
 static uint32_t sequence[2];
 
@@ -27,7 +20,7 @@ static void begin(const char *protocol) {
     if (protocol != NULL) text_addf(&ports, "7000=%s", protocol);
     assert_true(traffic_init(&traffic, ports.at));
     now_us = 0;
-    sequence[TO_SERVER] = sequence[TO_CLIENT] = UINT32_MAX - 5; /* soon it wraps round */
+    sequence[TO_SERVER] = sequence[TO_CLIENT] = UINT32_MAX - 5; /* it soon wraps around */
 }
 
 static void put(uint8_t *at, size_t bytes, size_t number) {
@@ -36,7 +29,7 @@ static void put(uint8_t *at, size_t bytes, size_t number) {
 
 static bool frame_after(int ms, uint8_t from, const uint8_t *frame, size_t length) {
     now_us += ms * US_PER_MS;
-    return traffic_packet(&traffic, now_us, from, !from, frame, length, &told);
+    return traffic_packet(&traffic, now_us, from, !from, frame, length, &packet);
 }
 
 static bool tcp_after(int ms, uint8_t way, const char *data, size_t length) {
@@ -52,7 +45,7 @@ static bool tcp_after(int ms, uint8_t way, const char *data, size_t length) {
 
 static void is_called(const char *name, uint8_t way, const char *data, size_t length) {
     assert_true(tcp_after(10000, way, data, length));
-    assert_string_equal(told.name, name);
+    EXPECT_TEXT(packet.name, name);
 }
 
 static const struct {
@@ -133,11 +126,11 @@ static const struct {
     { "tls", TO_SERVER, "TLS handshake", TERM_NONE, BYTES("\26\3\1\5\335\1\0\5\331\3\3") },
 };
 
-static void captured_packets_are_named(void **state) {
-    for (size_t i = 0; i < sizeof captured / sizeof captured[0]; i++) {
+TEST(captured_packets_are_named) {
+    for (size_t i = 0; i < COUNT_OF(captured); i++) {
         begin(captured[i].protocol);
         is_called(captured[i].name, captured[i].way, captured[i].data, captured[i].length);
-        assert_int_equal(told.term, captured[i].term);
+        assert_int_equal(packet.term, captured[i].term);
     }
 }
 
@@ -148,19 +141,18 @@ static size_t append(char *out, const char *protocol, const char *name) {
     return captured[i].length;
 }
 
-static void a_vote_request_is_found_between_heartbeats(void **state) {
-    static const char *const protocols[] = { "redis", "etcd", "nats" };
-    for (size_t i = 0; i < 3; i++) {
+TEST(a_vote_request_is_found_between_heartbeats) {
+    FOR_EACH (protocol, "redis", "etcd", "nats") {
         char data[1000];
-        size_t length = append(data, protocols[i], "heartbeat");
-        length += append(data + length, protocols[i], "vote request");
-        length += append(data + length, protocols[i], "heartbeat");
-        begin(protocols[i]);
+        size_t length = append(data, protocol, "heartbeat");
+        length += append(data + length, protocol, "vote request");
+        length += append(data + length, protocol, "heartbeat");
+        begin(protocol);
         is_called("vote request", TO_SERVER, data, length);
     }
 }
 
-static void an_answer_of_mongodb_is_named_by_its_question(void **state) {
+TEST(an_answer_of_mongodb_is_named_by_its_question) {
     static const char answer[] =
         "\222\0\0\0\256\0\0\0\357\0\0\0\335\7\0\0\1\0\0\0\0y\0\0\0\22term\0\1\0\0\0\0\0"
         "\0\0\10voteGranted\0\1";
@@ -173,10 +165,10 @@ static void an_answer_of_mongodb_is_named_by_its_question(void **state) {
               BYTES("Q\1\0\0\357\0\0\0\0\0\0\0\335\7\0\0\1\0\0\0\0008\1\0\0\20replSetRequestVotes\0"
                     "\1\0\0\0\2setName\0\5\0\0\0ring\0\10dryRun\0\0\22term\0\1\0\0\0\0\0\0\0\22"));
     is_called("vote granted", TO_CLIENT, BYTES(answer));
-    assert_int_equal(told.term, 1);
+    assert_int_equal(packet.term, 1);
 }
 
-static void an_atom_is_known_while_it_is_in_the_cache(void **state) {
+TEST(an_atom_is_known_while_it_is_in_the_cache) {
     char spelled[] =
         "\0\0\0006\203D\5\1\34\5\270\5\4\11aten_sink\326:h\4a\6XR\0\0\0\0\264\0\0\0\0k-"
         "\312\307R\1R\2h\2R\3h\2R\4R\0";
@@ -197,10 +189,10 @@ static void an_atom_is_known_while_it_is_in_the_cache(void **state) {
                     "\0\5R\0k-\312\307\0\1\276\26\373\r\0\1\211\347\0137\0\1]\203\0\0\0\0h\10R\5a\1"
                     "a\7a\1Z\0\3R\0k-\312\307\0\1\276\16\373\14\0\1\211\347\0137h\2R\2R\0b\0\0\2\14"
                     "a\1"));
-    assert_int_equal(told.term, 1);
+    assert_int_equal(packet.term, 1);
 }
 
-static void keepalived_is_named_without_ports(void **state) {
+TEST(keepalived_is_named_without_ports) {
     uint8_t advert[] =
         "\1\0^\0\0\22\2\0\0\0\0\2\10\0E\300\0 \0\1\0\0\377p\320K\nM\0\2\340\0\0\0221\1"
         "\276\1\0002\32\246\nM\0\372";
@@ -209,36 +201,35 @@ static void keepalived_is_named_without_ports(void **state) {
         "\372\377\377\377\377\377\377\nM\0\372";
     begin(NULL);
     assert_true(frame_after(0, 0, BYTES(advert)));
-    assert_string_equal(told.name, "advert");
+    EXPECT_TEXT(packet.name, "advert");
     assert_true(frame_after(0, 0, BYTES(arp)));
-    assert_string_equal(told.name, "gratuitous ARP");
+    EXPECT_TEXT(packet.name, "gratuitous ARP");
     assert_false(frame_after(1, 0, BYTES(arp)));
     advert[36] = 0;
     assert_true(frame_after(0, 0, BYTES(advert)));
-    assert_string_equal(told.name, "advert, priority 0");
+    EXPECT_TEXT(packet.name, "advert, priority 0");
 }
 
-static void a_minute_at_rest_is_sampled_and_all_is_counted(void **state) {
+TEST(a_minute_at_rest_is_sampled_and_every_packet_is_counted) {
     unsigned heartbeats = 0, writes = 0, news = 0, packets = 0;
     begin("redis");
     for (unsigned i = 1; i <= 1200; i++) {
         assert_false(tcp_after(0, TO_SERVER, BYTES("")));
         if (!(i % 2 == 0 ? tcp_after(50, TO_SERVER, PING) : tcp_after(50, TO_SERVER, WRITE)))
             continue;
-        if (!told.routine) news++;
-        else if (text_equal(told.name, "heartbeat")) heartbeats++;
+        if (!packet.routine) news++;
+        else if (text_equal(packet.name, "heartbeat")) heartbeats++;
         else writes++;
-        packets += told.packets;
+        packets += packet.packets;
         assert_int_equal(packets, 2 * i);
     }
-    assert_int_equal(news, 2);
-    assert_int_equal(heartbeats, 60);
-    assert_int_equal(writes, 8);
+    EXPECT_TEXT(text_temp("%u new, %u heartbeats, %u writes", news, heartbeats, writes),
+                "2 new, 60 heartbeats, 8 writes");
     assert_true(tcp_after(100000, TO_SERVER, WRITE));
-    assert_false(told.routine);
+    assert_false(packet.routine);
 }
 
-static void an_election_is_told_once_and_up_to_a_rate(void **state) {
+TEST(an_election_is_traced_without_retransmissions_and_up_to_a_rate) {
     unsigned count = 0;
     begin("redis");
     const uint32_t first = sequence[TO_CLIENT];
@@ -246,57 +237,33 @@ static void an_election_is_told_once_and_up_to_a_rate(void **state) {
     sequence[TO_CLIENT] = first;
     assert_false(tcp_after(200, TO_CLIENT, DOWN));
     assert_true(tcp_after(20, TO_CLIENT, DOWN));
-    assert_int_equal(told.bytes, 2 * (HEADERS_BYTES + 19));
-    for (int i = 0; i < 18; i++) assert_true(tcp_after(20, TO_CLIENT, DOWN) && !told.routine);
+    assert_int_equal(packet.bytes, 2 * (HEADERS_BYTES + 19));
+    for (int i = 0; i < 18; i++) assert_true(tcp_after(20, TO_CLIENT, DOWN) && !packet.routine);
     for (int i = 0; i < 500; i++) count += tcp_after(20, TO_CLIENT, DOWN);
     assert_in_range(count, 19, 21);
 }
 
-static void the_unknown_is_named_by_port_and_size(void **state) {
+TEST(an_unknown_protocol_is_named_by_port_and_size) {
     static const char data[1024] = "\033[2J";
     unsigned regular = 0, irregular = 0, news = 0;
     begin("gossip");
     is_called("gossip: 42 B", TO_SERVER, data, 42);
     begin(NULL);
     is_called("7000: 42 B", TO_CLIENT, data, 42);
-    assert_string_equal(told.detail, "tcp 7000, 42 B");
+    EXPECT_TEXT(packet.detail, "tcp 7000, 42 B");
     for (int i = 0; i < 100; i++) regular += tcp_after(200, TO_CLIENT, data, 42);
     for (size_t i = 0; i < 100; i++) irregular += tcp_after(200, TO_CLIENT, data, 300 + i);
-    for (size_t i = 1; i <= 1024; i *= 2) news += tcp_after(1, TO_SERVER, data, i) && !told.routine;
+    for (size_t i = 1; i <= 1024; i *= 2)
+        news += tcp_after(1, TO_SERVER, data, i) && !packet.routine;
     assert_in_range(regular, 20, 21);
     assert_in_range(irregular, 3, 4);
     assert_int_equal(news, 4);
 }
 
-static void malformed_ports_are_refused(void **state) {
-    static const char *const wrong[] = {
-        "80",
-        "80=",
-        "=http",
-        "0=a",
-        "65536=a",
-        "80=a,81=b",
-        "80=\033",
-        "80=a-word-of-24-letters-xyz",
-        "1=a 2=a 3=a 4=a 5=a 6=a 7=a 8=a 9=a 10=a 11=a 12=a 13=a 14=a 15=a 16=a 17=a"
-    };
-    for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
-        assert_false(traffic_init(&traffic, wrong[i]));
-    }
+TEST(malformed_ports_are_refused) {
+    FOR_EACH (wrong, "80", "80=", "=http", "0=a", "65536=a", "80=a,81=b", "80=\033",
+              "80=a-word-of-24-letters-xyz",
+              "1=a 2=a 3=a 4=a 5=a 6=a 7=a 8=a 9=a 10=a 11=a 12=a 13=a 14=a 15=a 16=a 17=a")
+        assert_false(traffic_init(&traffic, wrong));
     assert_true(traffic_init(&traffic, " 6379=redis  65535=gossip "));
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(captured_packets_are_named),
-        cmocka_unit_test(a_vote_request_is_found_between_heartbeats),
-        cmocka_unit_test(an_answer_of_mongodb_is_named_by_its_question),
-        cmocka_unit_test(an_atom_is_known_while_it_is_in_the_cache),
-        cmocka_unit_test(keepalived_is_named_without_ports),
-        cmocka_unit_test(a_minute_at_rest_is_sampled_and_all_is_counted),
-        cmocka_unit_test(an_election_is_told_once_and_up_to_a_rate),
-        cmocka_unit_test(the_unknown_is_named_by_port_and_size),
-        cmocka_unit_test(malformed_ports_are_refused),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

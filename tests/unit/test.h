@@ -69,19 +69,21 @@ static inline bool text_matches(const char *actual, const char *expected) {
     return false;
 }
 
-static inline void compare_text(const char *input, const char *actual, const char *expected,
+static inline bool compare_text(const char *input, const char *actual, const char *expected,
                                 const char *file, int line) {
-    if (text_matches(actual, expected)) return;
+    if (text_matches(actual, expected)) return true;
     fprintf(stderr, "%s:%d: %s\n  expected: %s\n    actual: %s\n", file, line, input, expected,
             actual);
-    _fail(file, line);
+    return false;
 }
-#define EXPECT_TEXT(actual, expected) compare_text(#actual, actual, expected, __FILE__, __LINE__)
+#define EXPECT_TEXT(actual, expected)                                                              \
+    (compare_text(#actual, actual, expected, __FILE__, __LINE__) ? (void)0 : fail())
 
 /* Each line of a story is `INPUT => OUTPUT`, or only an input if it has no output.  step() gets the
  * input, without the blanks before the arrow, and must write just that output. */
 static inline void play_story(void (*step)(const char *input, struct text *out), const char *story,
                               const char *file, int line) {
+    bool good = true;
     for (int number = 1; *story != '\0'; number++) {
         struct text input = text_local(STORY_LINE_BYTES), actual = text_local(STORY_LINE_BYTES);
         text_add_n(&input, story, strcspn(story, "\n"));
@@ -94,8 +96,10 @@ static inline void play_story(void (*step)(const char *input, struct text *out),
         if (arrow != NULL) *arrow = '\0';
 
         step(input.at, &actual);
-        compare_text(text_temp("step %d: %s", number, input.at), actual.at, expected, file, line);
+        const char *where = text_temp("step %d: %s", number, input.at);
+        good = compare_text(where, actual.at, expected, file, line) && good;
     }
+    if (!good) _fail(file, line);
 }
 #define STORY(step, story) play_story(step, story, __FILE__, __LINE__)
 

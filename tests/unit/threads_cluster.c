@@ -1,162 +1,181 @@
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
+/* The built-in election on real threads: faults, the order of events, threads and descriptors. */
+#include <fcntl.h>
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
-#include "unit/threads_rig.h"
+#include "unit/threads_watch.h"
 
-/* Cluster time after which a claim is given up; only a failing test waits that long. */
-#define LONG_US (60 * US_PER_S)
+AFTER_EACH_TEST {
+    finish();
+}
 
-static struct rig rig;
+TEST(all_nodes_start_at_time_0_before_anything_else_happens) {
+    start(10);
+    for (uint8_t i = 0; i < 10; i++) EXPECT_TEXT(next_event(), text_temp("%s start", node_name(i)));
+    assert_int_equal(event.t_us, 0);
+}
 
-static void every_start_is_told_at_time_zero_before_anything_else(void **state) {
-    rig_open(&rig, 10, QUORUM_ACTIVE);
-    for (uint8_t i = 0; i < 10; i++) {
-        assert_true(rig_next(&rig, TIME_NEVER));
-        assert_int_equal(rig.last.kind, EVENT_START);
-        assert_int_equal(rig.last.node, i);
-        assert_int_equal(rig.last.t_us, 0);
-        assert_false(rig.last.revived);
+/* A write that is on its way, and a message that is lost, are not the node's doing. */
+static void assert_a_did_nothing(void) {
+    if (event.kind == EVENT_WRITE || event.kind == EVENT_DROP) return;
+    if (event.node == A) fail_msg("%s", last_event());
+}
+
+TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
+    start(3);
+    RUN_UNTIL(all_agree());
+    submit("kill A");
+    wait_for("kill A");
+    while (!text_equal(next_event(), "A stop")) {
+        assert_a_did_nothing();
+        if (event.node == A && event.kind == EVENT_DROP) assert_int_equal(event.reason, DROP_DOWN);
     }
-    rig_close(&rig);
+    EXPECT_TEXT(next_event(), "nobody list");
+    EXPECT_TEXT(text_temp("%u: %s", event.version, short_set(event.members).at), "2: B C");
 }
 
-static bool command_came(const struct rig *self) {
-    return self->last.kind == EVENT_COMMAND;
-}
-static bool stop_came(const struct rig *self) {
-    return self->last.kind == EVENT_STOP;
+TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
+    start(2);
+    FOR_EACH (command, "kill A", "kill A", "stall A", "wake A", "revive B") submit(command);
+    RUN_UNTIL(leader() == B && TOTAL(EVENT_COMMAND) == 5);
+    assert_int_equal(TOTAL(EVENT_STOP), 1);
+    assert_int_equal(TOTAL(EVENT_STALL) + TOTAL(EVENT_WAKE), 0);
+    assert_int_equal(TOTAL(EVENT_START), 2);
 }
 
-static void a_kill_is_told_as_command_then_stop_then_list_and_nothing_of_the_node(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    rig_do(&rig, "kill A");
-    assert_true(rig_until(&rig, command_came, LONG_US));
-    while (!stop_came(&rig)) {
-        assert_true(rig_next(&rig, TIME_NEVER));
-        if (rig.last.node != 0 || rig.last.kind == EVENT_STOP) continue;
-        if (rig.last.kind == EVENT_WRITE) continue; /* set out before */
-        assert_int_equal(rig.last.kind, EVENT_DROP);
-        assert_int_equal(rig.last.reason, DROP_DOWN);
+TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
+    start(3);
+    RUN_UNTIL(leader() == A);
+    submit("stall A");
+    wait_for("A stall");
+    const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.elect.timers);
+    while (next_before(until_us)) assert_a_did_nothing();
+    submit("wake A");
+    wait_for("A role");
+    assert_true(event.role == ROLE_FOLLOWER && event.why == WHY_LEASE_ENDED);
+    RUN_UNTIL(all_agree());
+}
+
+TEST(a_stalled_node_can_be_killed) {
+    start(2);
+    FOR_EACH (command, "stall A B", "kill A B", "revive A B") submit(command);
+    RUN_UNTIL(TOTAL(EVENT_START) == 4 && all_agree());
+    assert_int_equal(TOTAL(EVENT_STOP), 2);
+}
+
+TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
+    start(3);
+    RUN_UNTIL(leader() == A);
+    submit("stall A mid-duty");
+    struct event duty = event;
+    while (!text_equal(next_event(), "A stall")) duty = event;
+    assert_true(duty.kind == EVENT_DUTY && duty.node == A && duty.t_us == event.t_us);
+    wait_for("B write accepted");
+    assert_int_equal(ring.refused, 0);
+    submit("wake A");
+    wait_for("A write refused");
+    assert_true(event.term == duty.term && event.count == duty.count && event.highest > duty.term);
+}
+
+TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
+    start(3);
+    FOR_EACH (command, "loss 20", "duplicate 20", "reorder 20") submit(command);
+    RUN_UNTIL(drops[DROP_LOSS] >= 10);
+    submit("loss 0");
+    submit("kill A B C");
+    RUN_UNTIL(TOTAL(EVENT_STOP) == 3);
+    run_for(20 * ring.elect.timers.hop_us);
+    unsigned ended = TOTAL(EVENT_DELIVER);
+    for (int i = 0; i < DROP_COUNT; i++) ended += drop_table[i].arrived ? 0 : drops[i];
+    assert_int_equal(TOTAL(EVENT_SEND), ended);
+}
+
+/* A long stall in miniature: pipes of one page, and links that send everything twice. */
+TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
+    start_with(header_of(3, QUORUM_MAJORITY, (struct timers){ 0 }));
+    for (int fd = 3; fd < 64; fd++) (void)fcntl(fd, F_SETPIPE_SZ, 4096);
+    RUN_UNTIL(all_agree());
+    submit("stall C");
+    submit("duplicate 100");
+    RUN_UNTIL(drops[DROP_FULL] > 0);
+    for (int i = 0; i < 3; i++) wait_for("[...] duty");
+    submit("duplicate 0");
+    submit("wake C");
+    wait_for("C wake");
+    RUN_UNTIL(all_agree());
+}
+
+TEST(hundreds_of_restarts_leak_no_thread_and_no_descriptor) {
+    const struct resources before = resources_now();
+    start(3);
+    const struct resources running = resources_now();
+    for (int i = 0; i < 150; i++) {
+        FOR_EACH (command, "kill A", "revive A", "kill B C", "revive B C") submit(command);
+        run_for(0);
     }
-    assert_true(rig_next(&rig, TIME_NEVER));
-    assert_int_equal(rig.last.kind, EVENT_LIST);
-    assert_int_equal(rig.last.version, 2);
-    assert_false(set_has(rig.last.members, 0));
-    rig_close(&rig);
+    assert_no_leak(running);
+    RUN_UNTIL(all_agree());
+    finish();
+    assert_int_equal(TOTAL(EVENT_START), 3 + 150 * 3);
+    assert_no_leak(before);
 }
 
-static void killing_the_dead_is_told_and_does_nothing(void **state) {
-    rig_open(&rig, 2, QUORUM_ACTIVE);
-    rig_do(&rig, "kill A");
-    rig_do(&rig, "kill A");
-    rig_do(&rig, "stall A");
-    rig_do(&rig, "wake A");
-    rig_do(&rig, "revive B");
-    assert_true(rig_until(&rig, rig_leads_b, LONG_US)); /* the last survivor leads alone */
-    const int64_t until_us = rig.t_us + LONG_US; /* it may lead before it has heard them all */
-    while (rig.count[EVENT_COMMAND] < 5) assert_true(rig_next(&rig, until_us));
-    assert_int_equal(rig.count[EVENT_STOP], 1);
-    assert_int_equal(rig.count[EVENT_STALL] + rig.count[EVENT_WAKE], 0);
-    assert_int_equal(rig.count[EVENT_START], 2);
-    rig_close(&rig);
-}
-
-static bool a_stepped_down(const struct rig *self) {
-    return self->last.kind == EVENT_ROLE && self->last.node == 0 &&
-           self->last.role == ROLE_FOLLOWER;
-}
-
-static void a_stalled_leader_does_nothing_until_it_wakes_to_its_lease_gone(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    assert_true(rig_until(&rig, rig_leads_a, LONG_US));
-    rig_do(&rig, "stall A");
-    while (rig.last.kind != EVENT_STALL) assert_true(rig_next(&rig, TIME_NEVER));
-    const int64_t until_us = rig.t_us + 2 * timers_recovery_us(&rig.header.elect.timers);
-    while (rig_next(&rig, until_us)) {
-        assert_true(rig.last.node != 0 || rig.last.kind == EVENT_WRITE ||
-                    rig.last.kind == EVENT_DROP);
+/* A thread names itself once it runs, and is listed for a moment after its end. */
+static void wait_for_threads(const char *names) {
+    char found[100] = "";
+    for (int i = 0; i < 500 && !text_equal(found, names); i++) {
+        sleep_ms(10);
+        FILE *list =
+            popen("cat /proc/$PPID/task/*/comm | grep -e ^node- -e ^house | sort | xargs", "r");
+        if (fgets(found, sizeof found, list) != NULL) found[strcspn(found, "\n")] = '\0';
+        pclose(list);
     }
-    rig_do(&rig, "wake A");
-    assert_true(rig_until(&rig, a_stepped_down, LONG_US));
-    assert_int_equal(rig.last.why, WHY_LEASE_ENDED);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    rig_close(&rig);
+    EXPECT_TEXT(found, names);
 }
 
-static void a_stalled_node_can_be_killed(void **state) {
-    rig_open(&rig, 2, QUORUM_ACTIVE);
-    rig_do(&rig, "stall A B");
-    rig_do(&rig, "kill A B");
-    rig_do(&rig, "revive A B");
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    assert_int_equal(rig.count[EVENT_STOP], 2);
-    rig_close(&rig);
+TEST(each_node_has_a_named_thread_which_ends_with_it) {
+    if (entries_of("/proc/self/task") < 0) skip();
+    start(3);
+    wait_for_threads("housekeeper node-A node-B node-C");
+    submit("kill B");
+    wait_for_threads("housekeeper node-A node-C");
 }
 
-static bool a_is_stalled(const struct rig *self) {
-    return self->stalled[0];
-}
-static bool a_write_was_refused(const struct rig *self) {
-    return self->writes_refused > 0;
+static volatile sig_atomic_t handled;
+
+static void handle(int number) {
+    handled = number;
 }
 
-static void a_write_from_before_a_stall_is_refused_after_the_successors(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    assert_true(rig_until(&rig, rig_leads_a, LONG_US));
-    rig_do(&rig, "stall A mid-duty");
-    struct event before = { 0 };
-    while (!a_is_stalled(&rig)) {
-        before = rig.last;
-        assert_true(rig_next(&rig, TIME_NEVER));
+TEST(no_thread_of_the_cluster_handles_a_signal) {
+    sigset_t blocked, before;
+    sigaction(SIGWINCH, &(struct sigaction){ .sa_handler = handle }, NULL);
+    start(2);
+    sigemptyset(&blocked);
+    sigaddset(&blocked, SIGWINCH);
+    pthread_sigmask(SIG_BLOCK, &blocked, &before);
+    kill(getpid(), SIGWINCH); /* only another thread could take it */
+    run_for(20 * US_PER_MS);
+    assert_int_equal(handled, 0);
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    assert_int_equal(handled, SIGWINCH);
+}
+
+TEST(pipes_and_sockets_never_block_close_on_exec_and_never_replace_a_standard_stream) {
+    const pid_t child = fork(); /* closing 0 to 2 here would silence the test */
+    if (child == 0) {
+        int fds[4];
+        for (int fd = 0; fd <= 2; fd++) close(fd);
+        if (!sys_pipe(fds) || !sys_socket_pair(fds + 2)) _exit(1);
+        for (int i = 0; i < 4; i++) {
+            if (fds[i] <= 2 || fcntl(i % 3, F_GETFD) >= 0) _exit(2);
+            if (!(fcntl(fds[i], F_GETFD) & FD_CLOEXEC)) _exit(3);
+            if (!(fcntl(fds[i], F_GETFL) & O_NONBLOCK)) _exit(4);
+        }
+        _exit(0);
     }
-    assert_int_equal(before.kind, EVENT_DUTY); /* one instant: tested, told, frozen */
-    assert_int_equal(before.node, 0);
-    assert_int_equal(before.t_us, rig.t_us);
-    assert_true(rig_until(&rig, rig_leads_b, LONG_US));
-    const uint64_t writes = rig.count[EVENT_WRITE];
-    while (rig.count[EVENT_WRITE] == writes) assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    assert_true(rig.last.accepted);
-    assert_int_equal(rig.last.node, 1);
-    rig_do(&rig, "wake A");
-    assert_true(rig_until(&rig, a_write_was_refused, LONG_US));
-    assert_int_equal(rig.last.node, 0);
-    assert_int_equal(rig.last.term, before.term);
-    assert_int_equal(rig.last.count, before.count);
-    assert_true(rig.last.highest > before.term);
-    rig_close(&rig);
-}
-
-static void lossy_links_double_and_lose_and_every_message_is_accounted_for(void **state) {
-    rig_open(&rig, 3, QUORUM_ACTIVE);
-    rig_do(&rig, "loss 20");
-    rig_do(&rig, "duplicate 20");
-    rig_do(&rig, "reorder 20");
-    while (rig.dropped[DROP_LOSS] < 10) assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    rig_do(&rig, "loss 0");
-    rig_do(&rig, "kill A B C"); /* whatever is under way is dropped */
-    while (rig.count[EVENT_STOP] < 3) assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    rig_run(&rig, 20 * rig.header.elect.timers.hop_us);
-    uint64_t ended = rig.count[EVENT_DELIVER];
-    for (int i = 0; i < DROP_COUNT; i++) {
-        if (!drop_table[i].arrived) ended += rig.dropped[i];
-    }
-    assert_int_equal(rig.count[EVENT_SEND], ended);
-    rig_close(&rig);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_start_is_told_at_time_zero_before_anything_else),
-        cmocka_unit_test(a_kill_is_told_as_command_then_stop_then_list_and_nothing_of_the_node),
-        cmocka_unit_test(killing_the_dead_is_told_and_does_nothing),
-        cmocka_unit_test(a_stalled_leader_does_nothing_until_it_wakes_to_its_lease_gone),
-        cmocka_unit_test(a_stalled_node_can_be_killed),
-        cmocka_unit_test(a_write_from_before_a_stall_is_refused_after_the_successors),
-        cmocka_unit_test(lossy_links_double_and_lose_and_every_message_is_accounted_for),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    int status;
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_int_equal(status, 0);
 }

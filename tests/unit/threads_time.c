@@ -1,154 +1,211 @@
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <setjmp.h>
-#include <cmocka.h>
-
+/* Cluster time can pause, step and change its speed, and leaves out a suspension.  First the pacer
+ * alone, then a cluster on threads. */
 #include <time.h>
 
-#include "unit/threads_rig.h"
+#include "unit/threads_watch.h"
 
-#define LONG_US (60 * US_PER_S)
-#define HOUR_NS (INT64_C(3600) * 1000 * 1000 * 1000)
+#define HOUR_NS (3600 * NS_PER_S)
+#define ORIGIN_NS NS_PER_S
 
-static struct rig rig;
+static struct pacer pacer;
 
-/* Leases of seconds, so that a busy machine does not cause the elections that
- * these tests say do not happen. */
-static int open_patient(void **state) {
-    struct trace_header header;
-    const struct timers wanted = { .heartbeat_us = 300 * US_PER_MS,
-                                   .lease_us = 5 * US_PER_S,
-                                   .drift_ppm = DRIFT_PPM_DEFAULT };
-    rig_header(&header, 3, QUORUM_ACTIVE, 0);
-    header.elect.timers = timers_derive(3, QUORUM_ACTIVE, &wanted);
-    rig_open_with(&rig, &header);
-    assert_true(rig_until(&rig, rig_agrees, LONG_US));
-    return 0;
-}
-
-static void real_sleep(int64_t ms) {
-    (void)sys_poll(NULL, 0, ms * 1000000);
-}
-
-/* The same leader, nobody stood, and still beating. */
-static void assert_undisturbed(uint64_t changes, uint64_t stands) {
-    const uint64_t leases = rig.count[EVENT_LEASE];
-    while (rig.count[EVENT_LEASE] < leases + 2) assert_true(rig_next(&rig, rig.t_us + LONG_US));
-    assert_int_equal(rig.changes, changes);
-    assert_int_equal(rig.count[EVENT_STAND], stands);
-}
-
-static void an_hour_of_pause_does_not_exist_for_the_nodes(void **state) {
-    const uint64_t changes = rig.changes, stands = rig.count[EVENT_STAND];
-    cluster_pause(rig.cluster, true);
-    const int64_t paused_us = rig_now(&rig);
-    sys_leap(HOUR_NS);
-    real_sleep(50);
-    assert_int_equal(rig_now(&rig), paused_us);
-    cluster_pause(rig.cluster, false);
-    assert_undisturbed(changes, stands);
-    assert_int_equal(rig.count[EVENT_CLOCK], 0);
-    rig_close(&rig);
-}
-
-static bool clock_came(const struct rig *self) {
-    return self->last.kind == EVENT_CLOCK;
-}
-
-static void an_hour_of_suspension_is_left_out_told_and_causes_no_election(void **state) {
-    const uint64_t changes = rig.changes, stands = rig.count[EVENT_STAND];
-    const int64_t before_us = rig_now(&rig);
-    sys_leap(HOUR_NS);
-    assert_true(rig_until(&rig, clock_came, LONG_US));
-    assert_true(rig.last.until_us >= HOUR_NS / 1000);
-    assert_int_equal(rig.last.node, NODE_NONE);
-    assert_true(rig.t_us < before_us + LONG_US);
-    assert_undisturbed(changes, stands);
-    rig_close(&rig);
-}
-
-static void let_makes_exactly_so_much_time_pass(void **state) {
-    cluster_pause(rig.cluster, true);
-    const int64_t from_us = rig_now(&rig);
-    cluster_run_for(rig.cluster, 700 * US_PER_MS);
-    cluster_run_for(rig.cluster, 1);
-    while (rig_next(&rig, from_us + 700 * US_PER_MS + 1)) {
+/* A real time and what is done then; the output is cluster time, or the real time to wait. */
+static void pace(const char *line, struct text *out) {
+    int64_t real_us, us = TIME_NEVER;
+    assert_true(take_duration(&line, &real_us));
+    const int64_t real_ns = ORIGIN_NS + real_us * 1000;
+    if (take(&line, "wait for") && take_duration(&line, &us)) {
+        const int64_t wait_ns = pacer_wait_ns(&pacer, us, real_ns);
+        text_add(out, wait_ns == -1 ? "for ever" : short_duration(wait_ns / 1000).at);
+        return;
     }
-    real_sleep(20);
-    assert_int_equal(rig_now(&rig), from_us + 700 * US_PER_MS + 1);
-    cluster_pause(rig.cluster, false);
-    rig_close(&rig);
-}
-
-static void commands_work_while_time_stands(void **state) {
-    cluster_pause(rig.cluster, true);
-    rig_run(&rig, 0);
-    const int64_t now_us = rig_now(&rig);
-    rig_do(&rig, "partition A | B C");
-    rig_do(&rig, "stall B");
-    rig_do(&rig, "kill B");
-    rig_do(&rig, "revive B");
-    rig_do(&rig, "drift C 500");
-    const uint64_t starts = rig.count[EVENT_START];
-    while (rig.count[EVENT_START] == starts || rig.count[EVENT_COMMAND] < 5) {
-        assert_true(rig_next(&rig, TIME_NEVER));
+    if (take(&line, "init")) pacer_init(&pacer, real_ns);
+    if (take(&line, "pause")) pacer_pause(&pacer, true, real_ns);
+    if (take(&line, "run")) pacer_pause(&pacer, false, real_ns);
+    if (take(&line, "step") && take_duration(&line, &us)) pacer_run_for(&pacer, us, real_ns);
+    if (take(&line, "permille")) {
+        const uint32_t speed = (uint32_t)take_number(&line);
+        const bool changes = take(&line, "from") && take_duration(&line, &us);
+        pacer_speed(&pacer, speed, us, changes ? (uint32_t)take_number(&line) : 0, real_ns);
     }
-    assert_int_equal(rig.t_us, now_us);
-    assert_int_equal(rig.count[EVENT_STOP], 1);
-    cluster_pause(rig.cluster, false);
-    rig_close(&rig);
+    text_add_duration(out, pacer_read(&pacer, real_ns));
+    if (pacer.left_out_ns > 0)
+        text_addf(out, ", %s left out", short_duration(pacer.left_out_ns / 1000).at);
 }
 
-static void ten_times_the_speed_is_never_faster_than_that(void **state) {
+TEST(the_clock_starts_paused_and_paused_time_does_not_count) {
+    STORY(pace, "0 init                 => 0s\n"
+                "5ms run                => 0s\n"
+                "15ms pause             => 10ms\n"
+                "3600s                  => 10ms\n"
+                "3600s wait for 10001us => for ever\n"
+                "3600s run              => 10ms\n"
+                "3600001ms              => 11ms\n");
+}
+
+TEST(a_speed_counts_from_now_on_and_has_limits) {
+    STORY(pace, "0 init run               => 0s\n"
+                "10ms permille 10000      => 10ms\n"
+                "20ms permille 100        => 110ms\n"
+                "30ms permille 1          => 111ms\n"
+                "280ms permille 999999999 => 112ms\n"
+                "281ms                    => 122ms\n");
+}
+
+TEST(a_scheduled_change_of_speed_comes_on_time_however_late_the_clock_is_read) {
+    STORY(pace, "0 init run permille 1000 from 10ms 100 => 0s\n"
+                "0 wait for 10ms                        => 10ms\n"
+                "0 wait for 11ms                        => 20ms\n"
+                "200ms                                  => 29ms\n"
+                "200ms wait for 30ms                    => 10ms\n"
+                "200ms permille 1000 from 29ms 2000     => 29ms\n"
+                "201ms permille 1000 from 32ms 100      => 31ms\n"
+                "201ms permille 1000                    => 31ms\n"
+                "211ms                                  => 41ms\n");
+}
+
+TEST(steps_of_a_paused_clock_are_exact_and_add_up) {
+    STORY(pace, "0 init run          => 0s\n"
+                "1ms step 500us      => 1ms\n"
+                "3ms pause           => 3ms\n"
+                "4ms step 1500us     => 3ms\n"
+                "5ms                 => 4ms\n"
+                "5ms wait for 4500us => 500us\n"
+                "5ms wait for 4501us => for ever\n"
+                "5ms step 1ms        => 4ms\n"
+                "100ms               => 5500us\n"
+                "200ms               => 5500us\n");
+    assert_true(pacer.paused);
+}
+
+TEST(more_than_250_ms_without_a_reading_are_left_out) {
+    STORY(pace, "0 init run => 0s\n"
+                "250ms      => 250ms\n"
+                "3600250ms  => 250ms, 3600s left out\n"
+                "3600251ms  => 251ms, 3600s left out\n");
+}
+
+TEST(a_wait_is_never_too_short_and_no_longer_than_needed) {
+    struct chooser dice;
+    chooser_init(&dice, 3);
+    STORY(pace, "0 init run => 0s");
+    int64_t real_ns = ORIGIN_NS, last_us = 0;
+    for (int round = 0; round < 20000; round++, real_ns += choose(&dice, 20000000)) {
+        const int64_t now_us = pacer_read(&pacer, real_ns);
+        assert_true(now_us >= last_us);
+        last_us = now_us;
+        if (round % 10 == 0) {
+            pacer_speed(&pacer, 30 + choose(&dice, 9971), now_us + choose(&dice, 100000),
+                        30 + choose(&dice, 9971), real_ns);
+        }
+        const int64_t wanted_us = now_us + choose(&dice, 5000);
+        const int64_t wait_ns = pacer_wait_ns(&pacer, wanted_us, real_ns);
+        struct pacer early = pacer, on_time = pacer;
+        assert_true(wait_ns >= 0 && pacer_read(&on_time, real_ns + wait_ns) >= wanted_us);
+        assert_true(wait_ns <= 1 || pacer_read(&early, real_ns + wait_ns - 1) < wanted_us);
+    }
+}
+
+TEST(distant_times_and_long_runs_do_not_overflow) {
+    STORY(pace, "0 init run => 0s");
+    assert_int_equal(pacer_wait_ns(&pacer, TIME_NEVER, ORIGIN_NS), -1);
+    assert_int_equal(pacer_wait_ns(&pacer, TIME_PAST, ORIGIN_NS), 0);
+    assert_true(pacer_wait_ns(&pacer, TIME_NEVER - 1, ORIGIN_NS) >= HOUR_NS);
+    STORY(pace, "0 permille 10000 => 0s");
+    for (int i = 1; i < 100000; i++) (void)pacer_read(&pacer, ORIGIN_NS + i * 200 * NS_PER_MS);
+    STORY(pace, "20000s => 200000s");
+    assert_true(pacer_wait_ns(&pacer, TIME_NEVER - 1, pacer.read_ns) > 0);
+}
+
+/* ---- on threads ---- */
+
+AFTER_EACH_TEST {
+    finish();
+}
+
+/* The lease is long, so that a busy machine causes no election. */
+static void start_and_agree(void) {
+    const struct timers timers = { .heartbeat_us = 300 * US_PER_MS, .lease_us = 5 * US_PER_S };
+    start_with(header_of(3, QUORUM_ACTIVE, timers));
+    RUN_UNTIL(all_agree());
+    memset(counts, 0, sizeof counts);
+}
+
+static void assert_no_election(void) {
+    const uint8_t old = leader();
+    for (int i = 0; i < 2; i++) wait_for("[...] lease");
+    assert_int_equal(counts[EVENT_LEASE][old], TOTAL(EVENT_LEASE));
+    assert_int_equal(TOTAL(EVENT_STAND), 0);
+}
+
+TEST(the_nodes_do_not_notice_a_pause_of_an_hour) {
+    start_and_agree();
+    cluster_pause(cluster, true);
+    const int64_t paused_us = cluster_now_us(cluster);
+    sys_leap(HOUR_NS);
+    sleep_ms(50);
+    assert_int_equal(cluster_now_us(cluster), paused_us);
+    cluster_pause(cluster, false);
+    assert_no_election();
+    assert_int_equal(TOTAL(EVENT_CLOCK), 0);
+}
+
+TEST(a_suspension_of_an_hour_is_left_out_and_traced_and_causes_no_election) {
+    start_and_agree();
+    const int64_t before_us = cluster_now_us(cluster);
+    sys_leap(HOUR_NS);
+    wait_for("nobody clock");
+    assert_true(event.until_us >= HOUR_NS / 1000 && event.t_us < before_us + 60 * US_PER_S);
+    assert_no_election();
+}
+
+TEST(a_paused_cluster_steps_exactly) {
+    start_and_agree();
+    cluster_pause(cluster, true);
+    const int64_t until_us = cluster_now_us(cluster) + 700 * US_PER_MS + 1;
+    cluster_run_for(cluster, 700 * US_PER_MS);
+    cluster_run_for(cluster, 1);
+    run_to(until_us);
+    sleep_ms(20);
+    assert_int_equal(cluster_now_us(cluster), until_us);
+}
+
+TEST(commands_work_during_a_pause) {
+    start_and_agree();
+    cluster_pause(cluster, true);
+    const int64_t paused_us = cluster_now_us(cluster);
+    FOR_EACH (command, "partition A | B C", "stall B", "kill B", "revive B", "drift C 500")
+        submit(command);
+    FOR_EACH (expected, "partition A | B C", "B stop", "B start again", "drift C 500")
+        wait_for(expected);
+    assert_int_equal(event.t_us, paused_us);
+}
+
+TEST(ten_times_the_speed_is_never_faster_than_that) {
+    start_and_agree();
+    const int64_t from_ns = sys_now_ns(), from_us = cluster_now_us(cluster);
+    cluster_speed(cluster, 10000, TIME_NEVER, 0);
+    run_for(US_PER_S);
+    const int64_t cluster_us = cluster_now_us(cluster) - from_us;
+    assert_in_range(cluster_us, US_PER_S, (sys_now_ns() - from_ns) / 100 + 10);
+}
+
+/* A thread that spins uses a whole core; these use far less than half of one. */
+static void assert_no_thread_spins(void) {
     const int64_t from_ns = sys_now_ns();
-    const int64_t from_us = rig_now(&rig);
-    cluster_speed(rig.cluster, 10000, TIME_NEVER, 0);
-    rig_run(&rig, US_PER_S);
-    const int64_t cluster_us = rig_now(&rig) - from_us;
-    const int64_t real_us = (sys_now_ns() - from_ns) / 1000;
-    assert_true(cluster_us >= US_PER_S);
-    assert_true(cluster_us <= 10 * real_us + 10);
-    rig_close(&rig);
+    const clock_t cpu = clock();
+    sleep_ms(120);
+    assert_true((clock() - cpu) * (NS_PER_S / CLOCKS_PER_SEC) < (sys_now_ns() - from_ns) / 2);
 }
 
-static int64_t cpu_ns(void) {
-    struct timespec used;
-    assert_int_equal(clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used), 0);
-    return used.tv_sec * INT64_C(1000000000) + used.tv_nsec;
-}
-
-/* A thread that spins uses all of a core; what these use is far from half of one. */
-static void assert_nobody_spins(int64_t ms) {
-    const int64_t from_ns = sys_now_ns(), cpu_from_ns = cpu_ns();
-    real_sleep(ms);
-    assert_true(cpu_ns() - cpu_from_ns < (sys_now_ns() - from_ns) / 2);
-}
-
-static void nobody_spins_paused_stalled_dead_or_at_rest(void **state) {
-    assert_nobody_spins(150);
-    rig_do(&rig, "stall A");
-    assert_nobody_spins(100);
-    rig_do(&rig, "kill B");
-    assert_nobody_spins(150);
-    rig_do(&rig, "delay 10s");
-    assert_nobody_spins(150);
-    cluster_pause(rig.cluster, true);
-    assert_nobody_spins(100);
-    rig_do(&rig, "revive B");
-    assert_nobody_spins(100);
-    rig_close(&rig);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup(an_hour_of_pause_does_not_exist_for_the_nodes, open_patient),
-        cmocka_unit_test_setup(an_hour_of_suspension_is_left_out_told_and_causes_no_election,
-                               open_patient),
-        cmocka_unit_test_setup(let_makes_exactly_so_much_time_pass, open_patient),
-        cmocka_unit_test_setup(commands_work_while_time_stands, open_patient),
-        cmocka_unit_test_setup(ten_times_the_speed_is_never_faster_than_that, open_patient),
-        cmocka_unit_test_setup(nobody_spins_paused_stalled_dead_or_at_rest, open_patient),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+TEST(no_thread_spins_at_rest_stalled_dead_delayed_or_paused) {
+    start_and_agree();
+    FOR_EACH (command, "note at rest", "stall A", "kill B", "delay 10s") {
+        submit(command);
+        assert_no_thread_spins();
+    }
+    cluster_pause(cluster, true);
+    assert_no_thread_spins();
+    submit("revive B");
+    assert_no_thread_spins();
 }

@@ -1,19 +1,11 @@
-/* tests/unit/logs_fed.h - a reader with a few rules, and logs that are fed to it. */
-#ifndef UNIT_LOGS_FED_H
-#define UNIT_LOGS_FED_H
-
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-
-#include <cmocka.h>
+/* A reader of logs with a few rules, and a log to feed to it. */
+#ifndef UNIT_LOGS_READING_H
+#define UNIT_LOGS_READING_H
 
 #include "logs/parsing.h"
+#include "unit/test.h"
 
-#define LOG_RULES                                                                                  \
+#define FEW_RULES                                                                                  \
     "leader  became leader{ at term |}{term}\n"                                                    \
     "leads  I lead\n"                                                                              \
     "follows  owner {who}; I am {me}\n"                                                            \
@@ -27,21 +19,20 @@ static struct log_reader *reader;
 static struct log_input *input;
 static struct err_info info;
 
-static inline int close_reader(void **state) {
+AFTER_EACH_TEST {
     log_reader_close(reader);
     reader = NULL;
-    return 0;
 }
 
-static inline enum err begin_with(const char *rules) {
-    close_reader(NULL);
+static inline enum err load_rules(const char *rules) {
+    log_reader_close(reader);
     reader = log_reader_open();
     return log_reader_rules(reader, "rules/mine.logs", rules, strlen(rules), &info);
 }
 
-/* A file that was last written to on 6 March 2024. */
-static inline void begin_file(void) {
-    assert_int_equal(begin_with(LOG_RULES), ERR_NONE);
+/* Its file was last written on 6 March 2024. */
+static inline void begin_log(void) {
+    assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     input = log_reader_input(reader, "a.log", NULL);
     input->written_us = MARCH_5_US + US_PER_DAY;
 }
@@ -50,24 +41,31 @@ static inline void feed(const char *text) {
     assert_int_equal(log_input_feed(input, text, strlen(text), &info), ERR_NONE);
 }
 
-static inline const struct facts *end_file(void) {
+static inline const struct facts *end_log(void) {
     assert_int_equal(log_input_end(input, &info), ERR_NONE);
     return log_reader_facts(reader);
 }
 
-static inline const struct facts *read_text(const char *text) {
-    begin_file();
+static inline const struct facts *read_log(const char *text) {
+    begin_log();
     feed(text);
-    return end_file();
+    return end_log();
 }
 
-/* "2024-03-05 07:08:09.250", until the next call. */
-static inline const char *when(int64_t us) {
+/* These last until their next call. */
+static inline const char *totals(const struct facts *facts) {
+    static char bytes[100];
+    return text_format(bytes, sizeof bytes, "%d logs, %d lines, %d damaged, %d without a stamp",
+                       (int)facts->log_count, (int)facts->lines, (int)facts->damaged,
+                       (int)facts->unstamped);
+}
+
+static inline const char *date_of(int64_t us) {
     static char bytes[40];
-    struct text words = text_in(bytes, sizeof bytes);
-    calendar_add_date(&words, us, true);
-    text_add_char(&words, ' ');
-    calendar_add_time(&words, us, 3);
+    struct text out = text_in(bytes, sizeof bytes);
+    calendar_add_date(&out, us, true);
+    text_add_char(&out, ' ');
+    calendar_add_time(&out, us, 3);
     return bytes;
 }
 

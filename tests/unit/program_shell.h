@@ -1,0 +1,40 @@
+/* Nodes that are a few lines of shell, and what it takes to run them. */
+#ifndef UNIT_PROGRAM_SHELL_H
+#define UNIT_PROGRAM_SHELL_H
+
+#include <signal.h>
+
+#include "program/host.h"
+#include "unit/test.h"
+
+/* `send DEST TYPE [MORE]` writes a message; `has TEXT` looks into the last line that was read. */
+#define SHELL                                                                                      \
+    "send() { echo '{\"dest\":\"'$1'\",\"body\":{\"type\":\"'$2'\"'\"${3:+,$3}}}\"; }\n"           \
+    "has() { case $line in *\"$1\"*) ;; *) false ;; esac; }\n"
+
+static struct launcher launcher;
+static bool launcher_is_open;
+static struct err_info info;
+
+static inline struct launcher *the_launcher(void) {
+    if (!launcher_is_open) assert_int_equal(launcher_open(&launcher, "/tmp", &info), ERR_NONE);
+    launcher_is_open = true;
+    signal(SIGPIPE, SIG_IGN);
+    return &launcher;
+}
+
+static inline void close_launcher(void) {
+    if (launcher_is_open) launcher_close(&launcher);
+    launcher_is_open = false;
+}
+
+static inline struct trace_header header_of_programs(uint8_t nodes, int64_t hop_us, uint64_t seed) {
+    const struct timers wanted = { .hop_us = hop_us, .drift_ppm = DRIFT_PPM_DEFAULT };
+    struct trace_header header = { .seed = seed, .ring = { 0, 1, 2, 3 } };
+    elect_ring(&header.elect, header.ring, nodes);
+    header.elect.programs = true;
+    header.elect.timers = timers_derive(nodes, QUORUM_NONE, &wanted);
+    return header;
+}
+
+#endif

@@ -1,0 +1,649 @@
+/* Statements, conditions, settings and whole files: each is printed as it is read, or refused with
+ * its column and what was expected. */
+#include "unit/scenario_print.h"
+#include "unit/test.h"
+
+/* "4 nodes: ..." before a line; the default is 5. */
+static uint8_t take_nodes(const char **line) {
+    if (strlen(*line) < 2 || !text_starts(*line + 2, "nodes: ")) return 5;
+    const uint8_t nodes = (uint8_t)take_number(line);
+    assert_true(take(line, "nodes:"));
+    return nodes;
+}
+
+/* ---- statements ---- */
+
+static struct statement parsed(const char *text) {
+    struct statement statement;
+    struct statement_error error;
+    if (!statement_parse(text, strlen(text), NODES_MAX, &statement, &error))
+        fail_msg("%s: %u: %s", text, error.column, error.message);
+    return statement;
+}
+
+static void is_canonical(const char *text) {
+    const struct statement statement = parsed(text);
+    struct text printed = text_local(400);
+    statement_print(&statement, &printed);
+    EXPECT_TEXT(printed.at, text);
+}
+
+static void reprint(const char *line, struct text *out) {
+    const uint8_t nodes = take_nodes(&line);
+    struct statement statement;
+    struct statement_error error;
+    if (statement_parse(line, strlen(line), nodes, &statement, &error))
+        statement_print(&statement, out);
+    else text_addf(out, "%u: %s", error.column, error.message);
+}
+
+TEST(every_form_of_command_is_printed_as_it_was_read) {
+    FOR_EACH (
+        text, "kill A", "kill A C J", "kill leader", "kill B leader", "kill all",
+        "kill A leader all", "revive all", "stall A B", "stall leader mid-duty", "stall A mid-duty",
+        "wake all", "partition A B | C D E", "partition A | B | C | D | E | F | G | H | I | J",
+        "partition A B", "partition minority | majority", "partition A leader next | B others",
+        "cut others > leader", "cut A all", "heal next others", "delay 2TH leader > next",
+        "delay 0.125P", "loss 12.5 minority > majority", "isolate next majority", "isolate leader",
+        "isolate C D", "heal", "heal A B", "cut A B", "cut B > A", "delay 40ms",
+        "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A", "loss 100", "duplicate 0",
+        "reorder 12.5 A > J", "drift A 20000", "drift A B -900000", "drift leader 500",
+        "drift all 0", "disk leader slow 0.5P", "disk A others fails", "free disk all",
+        "hang disk leader", "tell A B {\"type\":\"stand\"}",
+        "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
+        "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing", "note é€")
+        is_canonical(text);
+}
+
+TEST(every_form_of_expectation_is_printed_as_it_was_read) {
+    FOR_EACH (text, "leader within 2s", "leader A within 2s", "leader in A B within 2s",
+              "leader A in A B within 2s", "no leader within 3s", "no leader in A B within 3s",
+              "never leader", "never leader in C others for 2P", "agreement within 5s",
+              "agreement in C D E within 5s", "stable for 2s", "role A follower within 1s",
+              "role B C standing within 1s", "role leader leader within 1s",
+              "role A leader within 1s", "role all down within 1500ms", "role A elected within 0s",
+              "role A stalled within 1s", "term A >= 3 within 1s",
+              "term leader >= 4294967295 within 1s", "violation S2 within 5s",
+              "violation L1 within 5s", "write refused within 2s", "outage below 1500ms",
+              "leader next in A majority within 20P", "agreement in minority within 1.5L",
+              "role others follower within 1s", "stable for 2P")
+        is_canonical(text_temp("expect %s", text));
+}
+
+TEST(every_form_of_line_in_a_lesson_is_printed_as_it_was_read) {
+    FOR_EACH (text, "say", "say Who leads now?", "ask kill leader", "ask partition A B | C D E",
+              "ask stall leader mid-duty", "wait leader", "wait leader B in others",
+              "wait no leader in minority", "wait agreement", "wait role A stalled",
+              "wait term leader >= 2", "wait violation S2", "wait write refused", "wait key Enter",
+              "wait key >", "end")
+        is_canonical(text);
+}
+
+TEST(blanks_comments_and_order_do_not_matter) {
+    STORY(reprint, "  kill\t C   A  # both             => kill A C\n"
+                   "kill all leader B                  => kill B leader all\n"
+                   "partition majority next A|minority => partition A next majority | minority\n"
+                   "partition E D|C B|A                => partition D E | B C | A\n"
+                   "cut others>leader                  => cut others > leader\n"
+                   "cut A>B                            => cut A > B\n"
+                   "loss 25% A > B                     => loss 25 A > B\n"
+                   "delay 2.50P                        => delay 2.5P\n"
+                   "delay 0.5s                         => delay 500ms\n"
+                   "delay 0                            => delay 0s\n"
+                   "drift A +20                        => drift A 20\n"
+                   "expect term A>=3 within 1000ms     => expect term A >= 3 within 1s\n"
+                   "wait key                           => wait key Enter\n"
+                   "note a\tb # why                    => note a b\n");
+}
+
+#define COMMAND_WORDS                                                                              \
+    "one of kill, revive, stall, wake, resign, tell, partition, isolate, heal, cut, delay, loss, " \
+    "duplicate, reorder, drift, disk, shutdown, read, note, hang"
+#define ALL_WORDS                                                                                  \
+    COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, pause, slow or end"
+#define NODE_WORDS "a node (A to E), leader, next, others, minority, majority"
+#define WHO "one of " NODE_WORDS " or all"
+#define CONDITIONS "leader, no leader, agreement, stable, role, term, lease, violation"
+#define ENDS "the line ends here, but expected "
+
+TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
+    STORY(reprint,
+          "pratition A | B => 1: unknown word `pratition`; did you mean `partition`? [...]\n"
+          "KILL A => 1: unknown word `KILL`; did you mean `kill`? expected " ALL_WORDS "\n"
+          "xyzzy => 1: expected " ALL_WORDS ", not `xyzzy`\n"
+          " => 1: " ENDS ALL_WORDS "\n"
+          "   # nothing => 1: " ENDS ALL_WORDS "\n"
+          "ask => 4: " ENDS COMMAND_WORDS " or free\n"
+          "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or free, not `expect`\n"
+          "until leader => 1: `until` stops the dashboard's clock; a scenario has `wait`\n"
+          "end now => 5: unexpected `now`: expected the end of the line\n"
+          "note => 5: " ENDS "a text\n");
+}
+
+TEST(a_wrong_node_or_link_is_reported_at_its_column) {
+    STORY(reprint,
+          "kill => 5: " ENDS WHO "\n"
+          "kill a => 6: node names are capital letters: `A`\n"
+          "kill F => 6: there is no node `F`: the nodes are A to E\n"
+          "kill AB => 6: separate the names: `A B`\n"
+          "kill A A => 8: `A` is named twice\n"
+          "kill laeder => 6: unknown word `laeder`; did you mean `leader`? expected " WHO "\n"
+          "kill A mid-duty => 8: [...], all, mid-answer or the end of the line, not `mid-duty`\n"
+          "stall A mid-duty B => 18: unexpected `B`: expected the end of the line\n"
+          "partition A B | => 16: " ENDS WHO "\n"
+          "partition A | | B => 15: expected " WHO ", not `|`\n"
+          "partition A | A => 15: `A` is named twice\n"
+          "partition A B C D E | => 22: " ENDS "one of leader, next, others, [...] or all\n"
+          "partition leader | B leader => 22: [...] E), next, [...], | or [...], not `leader`\n"
+          "heal A => 7: " ENDS WHO "\n"
+          "heal A > B => 8: expected " WHO ", not `>`\n"
+          "cut A => 6: " ENDS "one of >, " NODE_WORDS " or all\n"
+          "cut others > others => 14: [...], next, minority, majority or all, not `others`\n"
+          "cut A A => 7: `A` is named twice\n"
+          "cut A > B C => 11: unexpected `C`: expected the end of the line\n"
+          "cut A -> B => 7: unknown word `-`; did you mean `>`? expected one of >, [...]\n"
+          "delay 4ms A B => 13: expected `>`, not `B`\n");
+}
+
+TEST(a_wrong_amount_is_reported_with_its_range) {
+    STORY(reprint,
+          "delay          => 6: " ENDS "a duration such as 200ms, 1.5s or 2P\n"
+          "delay 40       => 7: `40` needs a unit: us, ms, s or m\n"
+          "delay -4       => 7: `-4` is not a duration: it cannot be negative\n"
+          "delay 4h       => 7: expected a duration such as 200ms, 1.5s or 2P, not `4h`\n"
+          "delay 4p       => 7: expected a duration such as 200ms, 1.5s or 2P, not `4p`\n"
+          "delay 1000.1P  => 7: too long: expected at most 1000 of a timer\n"
+          "delay 1000001s => 7: too long: expected at most 1000000s\n"
+          "loss 101       => 6: expected a percentage from 0 to 100, not `101`\n"
+          "loss ten       => 6: expected a percentage from 0 to 100, not `ten`\n"
+          "drift 5        => 7: expected " WHO ", not `5`\n"
+          "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock error [...]\n"
+          "drift A 900001 => 9: [...] a clock error from -900000 to 900000 ppm, not `900001`\n");
+}
+
+TEST(a_wrong_expectation_is_reported_at_its_column) {
+    STORY(reprint,
+          "expect => 7: " ENDS "one of " CONDITIONS
+          ", write refused, outage below, never leader or nothing lost\n"
+          "wait => 5: " ENDS "one of key, " CONDITIONS " or write refused\n"
+          "wait stable => 12: " ENDS "`for`\n"
+          "expect no => 10: " ENDS "`leader`\n"
+          "expect leader A => 16: " ENDS "one of in, within or for\n"
+          "expect leader A B within 1s => 17: expected one of in, within or for, not `B`\n"
+          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within or for\n"
+          "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
+          "expect agreement within => 24: " ENDS "a duration such as 200ms, 1.5s or 2P\n"
+          "expect stable within 1s => 15: expected `for`, not `within`\n"
+          "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
+          "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
+          "expect violation S9 within 1s => 18: expected one of S1, S2, S3, S4, S5, S6, S7, S8, "
+          "L1, L2, L3, N1, O1, W1, within or for, not `S9`\n");
+}
+
+TEST(bad_utf8_control_characters_and_bad_json_are_refused) {
+    STORY(reprint, "kill \xFF => 6: not UTF-8: byte 0xff\n"
+                   "note é\xC0\xAF => 7: not UTF-8: byte 0xc0\n"
+                   "note \xED\xA0\x80 => 6: not UTF-8: byte 0xed\n"
+                   "note \xE2\x82 => 6: not UTF-8: byte 0xe2\n"
+                   "note \x1B[2J => 6: a control character: \\u001b\n"
+                   "note \xC2\x9B => 6: a control character: \\u009b\n"
+                   "note a\rb => 7: a control character: \\u000d\n"
+                   "tell A {\"type\":\"x\",} => 20: this is not JSON: unexpected `}`\n"
+                   "tell A {\"type\":\"x\" => 19: this is not JSON: it ends too early\n"
+                   "tell A {\"type\":\"x\"} B => 21: this is not JSON: unexpected `B`\n"
+                   "tell A {\"kind\":\"x\"} => 8: the message needs a \"type\", such as [...]\n"
+                   "tell A {\"type\":3} => 8: the message needs a \"type\", such as [...]\n");
+}
+
+TEST(a_long_note_is_refused_and_a_long_word_is_quoted_in_part) {
+    static char x[5000];
+    struct text out = text_local(STATEMENT_MESSAGE_BYTES + 9);
+    memset(x, 'x', sizeof x - 1);
+    is_canonical(text_temp("note %.175s", x));
+    STORY(reprint, text_temp("note %.176s => 6: [...]: expected at most 175 bytes, not 176", x));
+    reprint(x, &out);
+    EXPECT_TEXT(out.at, text_temp("[...], not `%.40s...`", x));
+}
+
+/* As a file is checked: the size of the ring is known only after it was read. */
+static void check_size(const char *line, struct text *out) {
+    const uint8_t nodes = take_nodes(&line);
+    struct reader in;
+    struct statement statement;
+    struct statement_error error;
+    reader_init(&in, line, strlen(line), NODES_MAX);
+    assert_true(statement_read(&in, &statement));
+    if (statement_check(&statement, nodes, &error)) text_add(out, "ok");
+    else text_addf(out, "%u: %s", error.column, error.message);
+}
+
+TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
+    STORY(check_size,
+          "5 nodes: partition A B | E D => ok\n"
+          "4 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to D\n"
+          "3 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to C\n"
+          "3 nodes: partition minority | majority => ok\n"
+          "2 nodes: partition minority | majority => 11: `minority` is nobody in a ring of 2[...]\n"
+          "2 nodes: expect no leader in minority within 1s => 21: `minority` is nobody [...]\n"
+          "2 nodes: cut majority > minority => 16: `minority` is nobody [...]\n"
+          "2 nodes: kill A minority => ok\n"
+          "5 nodes: partition others | next => 20: nobody is left for this group: [...]\n"
+          "5 nodes: partition others | next A => ok\n"
+          "5 nodes: partition minority | leader => ok\n");
+    STORY(reprint, "2 nodes: kill minority => 6: `minority` is nobody in a ring of 2 nodes");
+}
+
+static void applies_to(const char *line, struct text *out) {
+    const struct statement statement = parsed(line);
+    const struct elect_config election = { 0 }, programs = { .programs = true };
+    struct statement_error error;
+    if (statement_suits(&statement, &election, &error)) text_add(out, "built-in");
+    if (statement_suits(&statement, &programs, &error))
+        text_add(out, out->length > 0 ? ", programs" : "programs");
+}
+
+TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_election) {
+    STORY(applies_to, "kill leader                       => built-in, programs\n"
+                      "expect role A candidate within 1s => built-in, programs\n"
+                      "expect violation S2 within 1s     => built-in, programs\n"
+                      "expect violation within 1s        => built-in, programs\n"
+                      "tell A {\"type\":\"x\"}           => programs\n"
+                      "ask tell A {\"type\":\"x\"}       => programs\n"
+                      "disk A fails                      => programs\n"
+                      "stall A mid-duty                  => built-in\n"
+                      "expect write refused within 1s    => built-in\n"
+                      "wait role A standing              => built-in\n"
+                      "expect violation S5 within 1s     => built-in\n");
+}
+
+/* ---- who is meant ---- */
+
+static struct elect_config ring = { .timers = { .promise_us = 3000 } };
+static struct who_context context = { .elect = &ring };
+
+/* "ring ACB", "leader B" and "first B" (who led at the first use) describe the ring. */
+static void resolve(const char *line, struct text *out) {
+    if (take(&line, "ring")) {
+        for (ring.nodes = 0; line[ring.nodes] != '\0'; ring.nodes++) {
+            const char *at = line + ring.nodes;
+            ring.next[*at - 'A'] = (uint8_t)((at[1] != '\0' ? at[1] : *line) - 'A');
+        }
+    } else if (take(&line, "leader")) {
+        context.leader = context.first = take_node(&line);
+        if (take(&line, "first")) context.first = take_node(&line);
+    } else {
+        static struct command commands[STATEMENT_COMMANDS_MAX];
+        const struct statement statement = parsed(line);
+        const int count = statement_commands(&statement, &context, commands);
+        for (int i = 0; i < count; i++) {
+            text_add_separator(out, i, count, ", ");
+            command_print(&commands[i], out);
+        }
+        if (count == 0) text_add(out, "nothing");
+    }
+}
+
+TEST(words_for_nodes_depend_on_the_leader_and_the_order_of_the_ring) {
+    STORY(resolve, "ring ABCDE\nleader D\n"
+                   "kill leader        => kill D\n"
+                   "kill next          => kill E\n"
+                   "kill others        => kill A B C E\n"
+                   "kill minority      => kill D E\n"
+                   "kill majority      => kill A B C\n"
+                   "kill all           => kill A B C D E\n"
+                   "kill next A leader => kill A D E\n"
+                   "ring EDCBA\n"
+                   "partition minority | majority => partition C D | A B E\n"
+                   "leader A\nkill next => kill E\n"
+                   "ring ABCD\nleader D\nkill minority => kill D\n"
+                   "ring AB\nleader B\nkill majority => kill A B\n"
+                   "leader\nrevive all => revive A B\n");
+}
+
+TEST(leader_is_who_leads_now_but_the_other_words_refer_to_the_first_leader) {
+    STORY(resolve, "ring ABCDE\nleader C first A\n"
+                   "kill leader   => kill C\n"
+                   "kill next     => kill B\n"
+                   "kill others   => kill B C D E\n"
+                   "leader first A\n"
+                   "kill minority => kill A B\n"
+                   "kill A leader => nothing\n"
+                   "leader A first\n"
+                   "partition next | majority => nothing\n");
+}
+
+TEST(each_link_becomes_a_command) {
+    STORY(resolve, "ring ABCD\nleader B\n"
+                   "cut others > leader => cut A > B, cut C > B, cut D > B\n"
+                   "cut leader others => cut B A, cut B C, cut B D\n"
+                   "heal next all => heal C A, heal C B, heal C D\n"
+                   "heal others all => heal A B, heal A C, heal A D, heal C B, heal C D, heal D B\n"
+                   "loss 5 majority > next => loss 5 A > C, loss 5 D > C\n"
+                   "delay 2P leader > next => delay 6ms B > C\n"
+                   "delay 0.5P => delay 1500us\n"
+                   "heal => heal\n"
+                   "cut B > leader => nothing\n");
+}
+
+TEST(a_node_is_in_the_group_that_names_it_first) {
+    STORY(resolve, "ring ABCDE\nleader A\n"
+                   "partition minority | majority    => partition A B | C D E\n"
+                   "partition next | others | leader => partition B | C D E | A\n"
+                   "partition majority | D           => partition C E | D\n"
+                   "partition A | leader             => nothing\n");
+}
+
+/* ---- completion: _ is the cursor ---- */
+
+static struct candidates offered;
+
+static void complete(const char *line, struct text *out) {
+    statement_complete(line, strlen(line), strcspn(line, "_"), 3, &offered);
+    for (int i = 0; i < offered.count; i++) text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
+}
+
+TEST(completion_offers_what_can_come_at_the_cursor) {
+    STORY(complete,
+          "_ => kill,revive,stall,wake,resign,tell,partition,isolate,heal,cut,delay,loss,duplicate,"
+          "reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,choice,answer,"
+          "riddle,pause,slow,end\n"
+          "d_                     => delay,duplicate,drift,disk\n"
+          "kill_                  => kill\n"
+          "kill _                 => A,B,C,leader,next,others,minority,majority,all\n"
+          "kill A _               => B,C,leader,next,others,minority,majority,all,mid-answer\n"
+          "kill A B C _           => leader,next,others,minority,majority,all,mid-answer\n"
+          "kill m_                => minority,majority\n"
+          "stall A mi_            => minority,mid-duty\n"
+          "partition minority _   => A,B,C,leader,next,others,majority,all,|\n"
+          "partition A |_         => B,C,leader,next,others,minority,majority,all\n"
+          "cut A _                => >,B,C,leader,next,others,minority,majority,all\n"
+          "cut others > l_        => leader\n"
+          "heal _                 => A,B,C,leader,next,others,minority,majority,all\n"
+          "loss 5 _               => A,B,C,leader,next,others,minority,majority,all\n"
+          "ask kill l_            => leader\n"
+          "wait _                 => key,leader,no leader,agreement,[...],violation,write refused\n"
+          "wait role A s_         => standing,stalled\n"
+          "expect _ => leader,no leader,agreement,stable,role,term,lease,violation,write refused,"
+          "outage below,never leader,nothing lost\n"
+          "expect n_              => no leader,never leader,nothing lost\n"
+          "expect no _            => leader\n"
+          "expect leader i_       => in\n"
+          "expect leader A in A _ => B,C,leader,next,others,minority,majority,all,within,for\n"
+          "expect violation L_    => L1,L2,L3\n"
+          "expect stable _        => for\n");
+    FOR_EACH (no_offer, "loss _", "kill A # _", "xyzzy _", "kill A A _", "kill \xFF _", "end _")
+        STORY(complete, no_offer);
+}
+
+TEST(completion_ignores_what_follows_the_cursor_and_describes_what_it_cannot_offer) {
+    STORY(complete, "kill le_ everything => leader");
+    assert_int_equal(offered.start, strlen("kill "));
+    EXPECT_TEXT(offered.hint, "one of a node (A to C), leader, next, others, [...] or all");
+    STORY(complete, "delay _");
+    EXPECT_TEXT(offered.hint, "a duration such as 200ms, 1.5s or 2P");
+}
+
+/* ---- conditions ---- */
+
+static uint32_t kinds_seen;
+
+static void condition_after(const char *word, const char *text, const char *end, struct text *out) {
+    const char *line = text_temp("%s%s%s", word, text, end);
+    struct statement statement;
+    struct statement_error error;
+    if (*word == '\0' ? condition_parse(line, 5, &statement.condition, &error)
+                      : statement_parse(line, strlen(line), 5, &statement, &error)) {
+        condition_print(&statement.condition, out);
+        kinds_seen |= 1u << statement.condition.kind;
+    } else {
+        text_addf(out, "%zu: %s", error.column - strlen(word), error.message);
+    }
+}
+
+/* A breakpoint, `wait` and `expect` must give the same answer. */
+static void condition(const char *text, struct text *out) {
+    struct text waited = text_local(400), expected = text_local(400);
+    condition_after("", text, "", out);
+    condition_after("wait ", text, "", &waited);
+    condition_after("expect ", text, strstr(text, " for ") ? "" : " within 1s", &expected);
+    EXPECT_TEXT(waited.at, out->at);
+    EXPECT_TEXT(expected.at, out->at);
+}
+
+TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
+    FOR_EACH (text, "leader", "leader B", "leader next in B majority", "no leader",
+              "no leader in minority", "agreement for 2P", "stable for 1500ms", "role A C stalled",
+              "role leader leader", "term 3", "term all >= 2", "lease < 0.5L for 0s", "violation",
+              "violation S2", "write refused")
+        STORY(condition, text_temp("%s => %s", text, text));
+    STORY(condition, "B leads              => leader B\n"
+                     "agreement in E C     => agreement in C E\n"
+                     "term A B>=4294967295 => term A B >= 4294967295\n"
+                     "lease < 0.2s         => lease < 200ms\n");
+    const uint32_t only_expect = 1u << CONDITION_NONE | 1u << CONDITION_OUTAGE |
+                                 1u << CONDITION_NEVER | 1u << CONDITION_KEPT;
+    assert_int_equal(kinds_seen | only_expect, (1u << CONDITION_COUNT) - 1);
+}
+
+TEST(expect_wait_and_breakpoints_give_the_same_errors) {
+    STORY(condition,
+          "no laeder   => 4: unknown word `laeder`; did you mean `leader`? expected `leader`\n"
+          "leader F    => 8: there is no node `F`: the nodes are A to E\n"
+          "F leads     => 1: there is no node `F`: the nodes are A to E\n"
+          "A leeds     => 3: unknown word `leeds`; did you mean `leads`? expected `leads`\n"
+          "leader in x => 11: expected " WHO ", not `x`\n"
+          "lease 200ms => 7: expected `<`, not `200ms`\n"
+          "lease < 200 => 9: `200` needs a unit: us, ms, s or m\n"
+          "term 0      => 6: [...], all or a term from 1 to 4294967295, not `0`\n"
+          "term A 3    => 8: expected a node (A to E) or `>=`, not `3`\n"
+          "role A boss => 8: expected one of a node (A to E), follower, standing, elected, leader, "
+          "down, stalled or candidate, not `boss`\n"
+          "stable x    => 8: expected `for`, not `x`\n"
+          "agreement for x => 15: expected a duration such as 200ms, 1.5s or 2P, not `x`\n");
+}
+
+static void breakpoint(const char *line, struct text *out) {
+    const uint8_t nodes = take_nodes(&line);
+    struct statement_error error;
+    assert_false(condition_parse(line, nodes, &(struct condition){ 0 }, &error));
+    text_addf(out, "%u: %s", error.column, error.message);
+}
+
+TEST(only_expect_has_a_time_limit) {
+    STORY(reprint, "wait term 3 within 2s => 13: only `expect` has a `within`: [...]");
+    STORY(breakpoint,
+          "leader within 2s => 8: only `expect` has a `within`: [...]\n"
+          "outage below 2s  => 1: [...]\n"
+          "agreemnt         => 1: unknown word `agreemnt`; did you mean `agreement`[...]\n"
+          "2 nodes: no leader in minority => 14: `minority` is nobody [...]\n");
+}
+
+/* ---- files: a semicolon is a newline ---- */
+
+enum { ERRORS_MAX = 8 };
+static struct scenario scenario;
+static struct scenario_error errors[ERRORS_MAX];
+
+static void add_errors(int count, struct text *out) {
+    for (int i = 0; i < count; i++)
+        text_addf(out, "%s%u:%u: %s", i ? " / " : "", errors[i].line, errors[i].column,
+                  errors[i].message);
+}
+
+/* The file printed again, or its errors. */
+static const char *reprinted(const char *bytes, size_t length, const char *name) {
+    static char printed[SCENARIO_LINES_MAX * 16];
+    struct text out = text_in(printed, sizeof printed);
+    add_errors(scenario_parse(bytes, length, name, &scenario, errors, ERRORS_MAX), &out);
+    if (out.length == 0) scenario_print(&scenario, &out);
+    return printed;
+}
+
+static void file(const char *lines, struct text *out) {
+    struct text text = text_local(400);
+    for (const char *at = lines; *at != '\0'; at++) text_add_char(&text, *at == ';' ? '\n' : *at);
+    for (const char *at = reprinted(text.at, text.length, ""); *at != '\0'; at++)
+        text_add_char(out, *at == '\n' ? ';' : *at);
+}
+
+TEST(a_file_is_printed_as_it_was_read) {
+    static const char text[] =
+        "nodes 3\nquorum none\nseed 18446744073709551615\nhop 2ms\nheartbeat 200ms\nlease 1s\n"
+        "promise 1200ms\nstand 300ms\nhop-timeout 30ms\ndrift 20000\nbreak vote-once hop-skip\n"
+        "engine sim\nring A C B\nname two-rings\nunsafe\nnames n0\nleader-sends append_entries\n"
+        "overlap 30ms\nrecover 2s\nmax-outage 3s\ntimeouts shipped\nfailover 40s\nmax-lost 100\n"
+        "0s expect leader A within 2s\n+200ms kill leader\n1500ms partition A | B C\n"
+        "+0s expect violation S2 within 1s\n+0.5P revive all\n"
+        "say A leader dies.\nsay\nsay Watch the others.\n"
+        "ask kill leader\nwait leader in others\n+2s wait key Space\nend\n";
+    EXPECT_TEXT(reprinted(text, strlen(text), "file"), text);
+    const struct settings *header = &scenario.header;
+    assert_true(header->timers.promise_us == 1200000 && header->timers.drift_ppm == 20000);
+    assert_true(rule_broken(header->broken, RULE_HOP_SKIP) && header->engine == ENGINE_SIM);
+    assert_int_equal(header->ring.node[1], 2);
+    const uint32_t commands = 1u << SETTING_PROGRAM | 1u << SETTING_STATE | 1u << SETTING_CLIENT;
+    assert_int_equal(header->given | commands, (1u << SETTING_COUNT) - 1);
+}
+
+TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {
+    STORY(file, "\xEF\xBB\xBF# in €\r;nodes 2\r;\r;   \t ;  0s   kill A   # why\r;end"
+                " => nodes 2;0s kill A;end;");
+    assert_int_equal(scenario.line[0].line, 5);
+    STORY(file, "nodes 3 => nodes 3;\n"
+                " =>\n");
+    assert_int_equal(scenario.header.nodes, 5);
+}
+
+TEST(a_bad_setting_is_reported_with_line_and_column) {
+    STORY(file,
+          "nodse 5 => 1:1: unknown word `nodse`; did you mean `nodes`? expected one of [...]\n"
+          ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
+          "lease, promise, stand, hop-timeout, drift, break, engine, ring, name, unsafe, program, "
+          "names, leader-sends, overlap, recover, max-outage, state, client, timeouts, failover or "
+          "max-lost, not `xyzzy`\n"
+          "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
+          "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"
+          "nodes 11       => 1:7: expected a number from 2 to 10, not `11`\n"
+          "nodes 5 6      => 1:9: unexpected `6`: expected the end of the line\n"
+          "quorum majorty => 1:8: [...] mean `majority`? expected one of active, majority or none\n"
+          "engine check   => 1:8: expected `threads` or `sim`, not `check`\n"
+          "seed x         => 1:6: expected a number, decimal or 0x..., not `x`\n"
+          "hop 0          => 1:5: a timer must be longer than 0\n"
+          "hop 5          => 1:5: `5` needs a unit: us, ms, s or m\n"
+          "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
+          "ring A         => 1:7: " ENDS "a node (A to J)\n"
+          "ring A B A     => 1:10: `A` is named twice\n"
+          "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
+          "name .x        => 1:6: a name cannot begin with a dot\n"
+          "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
+          "nodes 3;0s kill A;seed 7 => 3:1: header statements must come before the first [...]\n");
+}
+
+TEST(a_bad_timed_line_is_reported_with_line_and_column) {
+    STORY(file, "kill A           => 1:1: `kill` needs a time before it: `2s kill ...` [...]\n"
+                "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
+                "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
+                "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
+                "+ 5s kill A      => 1:1: expected a time such as 2s, +200ms or +2P, not `+`\n"
+                "-5s kill A       => 1:1: expected a time such as 2s, +200ms or +2P, not `-5s`\n"
+                "2000000s kill A  => 1:1: too long: expected at most 1000000s\n"
+                "1s end;2s kill A => 2:1: nothing can come after `end`\n"
+                "nodes 3 # é \x80 => 1:13: not UTF-8: byte 0x80\n"
+                "0s note \x07     => 1:9: a control character: \\u0007\n");
+    EXPECT_TEXT(reprinted("nodes 3\n0s kill A\0B", 19, ""), "2:10: a control character: \\u0000");
+}
+
+TEST(several_errors_are_reported_at_once_up_to_a_limit) {
+    STORY(file, "nodes 99;0s kill Q;0s kill A;0s loss => "
+                "1:7: expected a number from 2 to 10, not `99` / "
+                "2:9: there is no node `Q`: the nodes are A to J / "
+                "4:8: " ENDS "a percentage from 0 to 100\n");
+    assert_int_equal(scenario_parse("x\nx\nx\n", 6, "", &scenario, errors, 2), 2);
+}
+
+TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
+    struct text out = text_local(400);
+    STORY(file, "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
+    add_errors(scenario_check(&scenario, 4, errors, ERRORS_MAX), &out);
+    EXPECT_TEXT(out.at, "3:13: there is no node `E`: the nodes are A to D / "
+                        "4:24: there is no node `F`: the nodes are A to D");
+    assert_int_equal(scenario_check(&scenario, 6, errors, ERRORS_MAX), 0);
+}
+
+TEST(too_many_lines_are_refused_with_the_limit) {
+    struct text text = text_local(SCENARIO_LINES_MAX * 16);
+    for (int i = 0; i < SCENARIO_LINES_MAX; i++) text_add(&text, "+0s kill A\n");
+    EXPECT_TEXT(reprinted(text.at, text.length, ""), text.at);
+    text_add(&text, "+0s kill A\n+0s kill A\n");
+    EXPECT_TEXT(reprinted(text.at, text.length, ""),
+                "2049:1: too many timed lines: a scenario holds at most 2048");
+}
+
+TEST(a_name_taken_from_a_file_names_no_folder_and_is_cut_between_characters) {
+    reprinted("", 0, "a/b%c");
+    EXPECT_TEXT(scenario.header.name, "a_b_c");
+    reprinted("", 0, text_temp("%0*d€", NAME_BYTES - 2, 0));
+    assert_int_equal(strlen(scenario.header.name), NAME_BYTES - 2);
+}
+
+/* ---- settings on the command line ---- */
+
+/* "nodes=3 break=need" overrides the header of the last file; the output is what is given then. */
+static void override(const char *line, struct text *out) {
+    struct settings options;
+    struct statement_error error;
+    settings_init(&options);
+    for (; *line != '\0'; line += strspn(line, " ")) {
+        enum setting which = 0;
+        while (!text_starts(line, text_temp("%s=", setting_word(which)))) which++;
+        const char *value = strchr(line, '=') + 1;
+        line = value + strcspn(value, " ");
+        if (settings_set(&options, which, value, (size_t)(line - value), &error)) continue;
+        text_add(out, error.message);
+        return;
+    }
+    settings_override(&scenario.header, &options);
+    if (settings_check(&scenario.header, &error)) settings_print(&scenario.header, out);
+    else text_addf(out, "%u: %s", error.column, error.message);
+    for (char *end; (end = strchr(out->at, '\n')) != NULL;) *end = ';';
+}
+
+TEST(a_bad_value_of_an_option_is_refused) {
+    STORY(override, "nodes=11          => [...]2 to 10[...]\n"
+                    "nodes=            => [...]2 to 10\n"
+                    "nodes=3#x         => [...]`#`[...]\n"
+                    "quorum=           => [...]active[...]\n"
+                    "break=vote-onse   => [...]did you mean `vote-once`?[...]\n"
+                    "break=            => [...]expected a rule[...]\n"
+                    "engine=sym        => [...]did you mean `sim`?[...]\n"
+                    "seed=-1           => expected a number[...]\n"
+                    "seed=18446744073709551616 => expected a number[...]\n"
+                    "hop=-3ms          => [...]duration[...]\n"
+                    "lease=0s          => a timer must be longer than 0\n"
+                    "lease=1000001s    => too long[...]\n"
+                    "drift=1000001     => [...]ppm[...]\n"
+                    "ring=A+A          => `A` is named twice\n"
+                    "unsafe=yes        => [...]`yes`[...]\n");
+}
+
+TEST(options_override_only_what_they_give_and_commands_are_never_printed) {
+    STORY(file, "nodes 3;quorum majority => nodes 3;quorum majority;");
+    STORY(override, "quorum=none seed=0x10 unsafe= program=./raft state=./state client=./client"
+                    " => nodes 3;quorum none;seed 16;unsafe;");
+    assert_int_equal(scenario.header.line[SETTING_NODES], 1);
+    assert_int_equal(scenario.header.line[SETTING_QUORUM], 0);
+}
+
+TEST(broken_rules_add_up_until_none) {
+    STORY(file, "break abstain => break abstain;");
+    STORY(override, "break=vote-once break=need => break vote-once abstain need;\n"
+                    "break=none+promise         => break none promise;\n");
+    assert_int_equal(scenario.header.broken.bits, 1u << RULE_PROMISE);
+}
+
+TEST(a_ring_names_every_node_once) {
+    STORY(file, " =>");
+    STORY(override, "ring=C+B+A+D nodes=4 => nodes 4;ring C B A D;\n"
+                    "nodes=6              => 1: `ring` names 4 of 6 nodes; missing: E F\n"
+                    "nodes=3              => 7: there is no node `D`: the nodes are A to C\n");
+}

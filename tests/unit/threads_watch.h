@@ -1,0 +1,181 @@
+/* A cluster in real time.  A test gives commands and waits for events, which it names as text. */
+#ifndef UNIT_THREADS_WATCH_H
+#define UNIT_THREADS_WATCH_H
+
+#include <dirent.h>
+
+#include "threads.h"
+#include "unit/test.h"
+
+/* Real time.  Only a failing test waits so long; but megabytes under a sanitizer are slow. */
+#define TIMEOUT_NS (240 * NS_PER_S)
+#define SILENCE_NS (60 * NS_PER_S)
+enum { A, B, C };
+
+static struct cluster *cluster;
+static struct state ring;
+static struct event event;                          /* the last one */
+static unsigned counts[EVENT_COUNT][NODES_MAX + 1]; /* by node; [NODES_MAX] is the sum */
+static unsigned drops[DROP_COUNT];
+#define TOTAL(kind) counts[kind][NODES_MAX]
+
+static inline void watch(const struct trace_header *header) {
+    state_init(&ring, &header->elect);
+    event = (struct event){ 0 };
+    memset(counts, 0, sizeof counts);
+    memset(drops, 0, sizeof drops);
+}
+
+static inline struct trace_header header_of(uint8_t nodes, enum quorum_policy policy,
+                                            struct timers wanted) {
+    struct trace_header header = { .engine = ENGINE_THREADS, .seed = 42 };
+    for (uint8_t i = 0; i < nodes; i++) header.ring[i] = i;
+    elect_ring(&header.elect, header.ring, nodes);
+    header.elect.policy = policy;
+    wanted.drift_ppm = DRIFT_PPM_DEFAULT;
+    header.elect.timers = timers_derive(nodes, policy, &wanted);
+    return header;
+}
+
+static inline void start_with(struct trace_header header) {
+    struct err_info why;
+    watch(&header);
+    assert_int_equal(threads_open(&header, &cluster, &why), ERR_NONE);
+}
+
+static inline void start(uint8_t nodes) {
+    start_with(header_of(nodes, QUORUM_ACTIVE, (struct timers){ 0 }));
+}
+
+/* "A start", "B send ping", "A error TEXT", "kill B"; it lasts until the next call. */
+static inline const char *last_event(void) {
+    static char bytes[400];
+    struct text out = text_in(bytes, sizeof bytes);
+    const enum event_kind kind = event.kind;
+    if (kind == EVENT_COMMAND) {
+        command_print(&event.command, &out);
+        return bytes;
+    }
+    text_addf(&out, "%s %s", node_name(event.node), event_name(kind));
+    if (kind == EVENT_START && event.revived) text_add(&out, " again");
+    if (kind == EVENT_SEND || kind == EVENT_DELIVER) text_addf(&out, " %s", event.word);
+    if (kind == EVENT_ERROR || kind == EVENT_STORE) text_addf(&out, " %s", event.text);
+    if (kind == EVENT_WRITE) text_add(&out, event.accepted ? " accepted" : " refused");
+    return bytes;
+}
+
+/* Takes the next event before that time.  False: there is none, or the cluster has stopped. */
+static inline bool next_before(int64_t until_us) {
+    const int64_t deadline_ns = sys_real_ns() + SILENCE_NS;
+    enum cluster_answer answer;
+    struct event taken;
+    while ((answer = cluster_take(cluster, until_us, &taken)) == CLUSTER_NOTHING) {
+        if (sys_real_ns() > deadline_ns) fail_msg("nothing happens after %s", last_event());
+        (void)cluster_wait(cluster, until_us);
+    }
+    if (answer != CLUSTER_EVENT) return false;
+
+    assert_true(taken.t_us >= event.t_us);
+    event = taken;
+    state_event(&ring, &event);
+    TOTAL(event.kind)++;
+    if (event.node < NODES_MAX) counts[event.kind][event.node]++;
+    if (event.kind == EVENT_DROP) drops[event.reason]++;
+    return true;
+}
+
+static inline void run_to(int64_t until_us) {
+    while (next_before(until_us)) continue;
+}
+
+static inline void run_for(int64_t us) {
+    run_to(cluster_now_us(cluster) + us);
+}
+
+#define RUN_UNTIL(condition)                                                                       \
+    for (const int64_t deadline_ns = sys_real_ns() + TIMEOUT_NS; !(condition);)                    \
+        if (sys_real_ns() > deadline_ns || !next_before(TIME_NEVER))                               \
+    fail_msg("never: %s", #condition)
+
+static inline const char *next_event(void) {
+    assert_true(next_before(TIME_NEVER));
+    return last_event();
+}
+
+static inline void wait_for(const char *expected) {
+    const int64_t deadline_ns = sys_real_ns() + TIMEOUT_NS;
+    while (!text_matches(next_event(), expected)) {
+        if (sys_real_ns() > deadline_ns) fail_msg("never: %s", expected);
+    }
+}
+
+static inline void submit(const char *text) {
+    struct command command;
+    assert_true(command_parse(text, ring.elect.nodes, &command));
+    cluster_submit(cluster, &command, 1);
+}
+
+static inline uint8_t leader(void) {
+    return state_leader(&ring, event.t_us);
+}
+
+static inline bool all_agree(void) {
+    return state_agreed(&ring, set_all(ring.elect.nodes), event.t_us) != NODE_NONE;
+}
+
+static inline void sleep_ms(int64_t ms) {
+    (void)sys_poll(NULL, 0, ms * NS_PER_MS);
+}
+
+static inline void close_cluster(void) {
+    if (cluster != NULL) cluster_close(cluster);
+    cluster = NULL;
+}
+
+/* Ends the run, and checks that there was no error and that no event was lost. */
+static inline void finish(void) {
+    if (cluster == NULL) return;
+    cluster_stop(cluster);
+    run_to(TIME_NEVER);
+    const enum err err = cluster->ring->err;
+    const uint64_t events = cluster->ring->events + TOTAL(EVENT_CLOCK);
+    close_cluster();
+    assert_int_equal(err, ERR_NONE);
+    assert_int_equal(ring.events, events);
+}
+
+/* ---- leaks ---- */
+
+struct resources {
+    int fds, threads; /* -1 without /proc */
+};
+
+static inline int entries_of(const char *path) {
+    DIR *folder = opendir(path);
+    if (folder == NULL) return -1;
+    int entries = 0;
+    while (readdir(folder) != NULL) entries++;
+    closedir(folder);
+    return entries;
+}
+
+static inline void *do_nothing(void *argument) {
+    return argument;
+}
+
+static inline struct resources resources_now(void) {
+    pthread_t thread; /* a sanitizer starts a thread of its own with our first */
+    assert_int_equal(pthread_create(&thread, NULL, do_nothing, NULL), 0);
+    assert_int_equal(pthread_join(thread, NULL), 0);
+    sleep_ms(20);
+    return (struct resources){ entries_of("/proc/self/fd"), entries_of("/proc/self/task") };
+}
+
+static inline void assert_no_leak(struct resources before) {
+    assert_int_equal(entries_of("/proc/self/fd"), before.fds);
+    /* a joined thread may still be listed for a moment */
+    for (int i = 0; i < 500 && entries_of("/proc/self/task") != before.threads; i++) sleep_ms(10);
+    assert_int_equal(entries_of("/proc/self/task"), before.threads);
+}
+
+#endif
