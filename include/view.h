@@ -13,37 +13,37 @@
  * Copy a story with `=`.
  */
 
-/* symbol, sign, is it a cause?, short sentence, full sentence ("": the same).  In a sentence @ is
- * `who`, {a|b} the singular or plural to go with it, $ is `node` and * " term 3".  Sentences that
- * need more are put together in view/story.c. */
+/* symbol, sign, its style, is it a cause?, short sentence, full sentence ("": the same).  In a
+ * sentence @ is `who`, {a|b} the singular or plural to go with it, $ is `node` and * " term 3".
+ * Sentences that need more are put together in view/story.c. */
 #define STORY_KINDS(X)                                                                             \
-    X(START, "▸", true, "@ {starts|start}", "")                                                    \
-    X(KILL, "✖", true, "@ {is|are} killed", "")                                                    \
-    X(REVIVE, "●", true, "@ {is|are} back", "")                                                    \
-    X(STALL, "‖", true, "@ {is|are} stalled", "")                                                  \
-    X(WAKE, "▸", true, "@ {wakes|wake} up", "")                                                    \
-    X(RESIGN, "○", true, "@ {hands|hand} over", "")                                                \
-    X(CUT, "✂", true, "", "")                                                                      \
-    X(HEAL, "·", true, "links are healed", "")                                                     \
-    X(FAULT, "·", true, "", "") /* of messages, clocks or disks */                                 \
-    X(HEARTBEAT, "✗", false, "heartbeat lost", "$'s heartbeat")                                    \
-    X(LAPSE, "☆", false, "$'s lease is over", "$'s lease is over: it leads nobody")                \
-    X(FREE, "·", false, "promises over", "votes are no longer promised to $")                      \
-    X(STUCK, "✗", false, "no majority", "no ")                                                     \
-    X(STAND, "◇", false, "@ {stands|stand}", "")                                                   \
-    X(ASK, "◉", false, "", "") /* for votes */                                                     \
-    X(GIVE_UP, "✗", false, "$ gets no majority", "$ gives up: no majority in time")                \
-    X(LEAD, "★", false, "$ leads*", "")                                                            \
-    X(STILL_LEAD, "★", false, "$ still leads", "")                                                 \
-    X(FOLLOW, "●", false, "@ {follows|follow} $", "")                                              \
-    X(TWO_LEADERS, "!", false, "", "@ {leads|lead at the same time}")                              \
-    X(REFUSED, "✗", false, "resource refuses $", "the resource refuses $: old term")               \
-    X(STEP_DOWN, "☆", false, "$ steps down", "")                                                   \
-    X(ENDED, "✖", true, "@ {has|have} ended", "@ ended by {itself|themselves}")                    \
-    X(ERROR, "✗", true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol")      \
-    X(LOST, "✗", false, "", "") /* `amount` confirmed writes */                                    \
-    X(VIOLATION, "!", false, "", "")                                                               \
-    X(LOGGED, "·", false, "", "") /* use logged_say() on the event `first` */
+    X(START, "▸", FOLLOWER, true, "@ {starts|start}", "")                                          \
+    X(KILL, "✖", WARN, true, "@ {is|are} killed", "")                                              \
+    X(REVIVE, "●", FOLLOWER, true, "@ {is|are} back", "")                                          \
+    X(STALL, "‖", STALLED, true, "@ {is|are} stalled", "")                                         \
+    X(WAKE, "▸", FOLLOWER, true, "@ {wakes|wake} up", "")                                          \
+    X(RESIGN, "○", FOLLOWER, true, "@ {hands|hand} over", "")                                      \
+    X(CUT, "✂", CUT, true, "", "")                                                                 \
+    X(HEAL, "·", FOLLOWER, true, "links are healed", "")                                           \
+    X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
+    X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
+    X(LAPSE, "☆", WARN, false, "$'s lease is over", "$'s lease is over: it leads nobody")          \
+    X(FREE, "·", FOLLOWER, false, "promises over", "votes are no longer promised to $")            \
+    X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
+    X(STAND, "◇", TOKEN_ELECTION, false, "@ {stands|stand}", "")                                   \
+    X(ASK, "◉", TOKEN_LEADER, false, "", "") /* for votes */                                       \
+    X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \
+    X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
+    X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
+    X(FOLLOW, "●", FOLLOWER, false, "@ {follows|follow} $", "")                                    \
+    X(TWO_LEADERS, "!", BAD, false, "", "@ {leads|lead at the same time}")                         \
+    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $: old term")         \
+    X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
+    X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
+    X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
+    X(LOST, "✗", BAD, false, "", "") /* `amount` confirmed writes */                               \
+    X(VIOLATION, "!", BAD, false, "", "")                                                          \
+    X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_say() on the event `first` */
 
 enum story_kind {
 #define X(symbol, ...) STORY_##symbol,
@@ -77,7 +77,7 @@ struct story {
     int64_t began_us;
     bool over; /* the next disturbance begins a new incident */
     int count;
-    struct story_step omen; /* a heartbeat lost while all was well; times 0: none */
+    struct story_step early_loss; /* a heartbeat lost while all was well; times 0: none */
     struct story_step step[STORY_STEPS_MAX]; /* oldest first; the first is never dropped */
 };
 

@@ -1,7 +1,7 @@
 /* The story of the last incident: which steps it has, and their words. */
 #include "view.h"
 
-#define X(symbol, ...) { __VA_ARGS__ },
+#define X(symbol, sign, style, ...) { sign, __VA_ARGS__ },
 static const struct {
     const char *sign;
     bool is_cause;
@@ -71,11 +71,11 @@ static struct story_step *append(struct story *self, struct story_step step) {
 struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
                              int64_t t_us, uint8_t node) {
     if (self->over) {
-        const bool foretold = self->omen.times > 0 && !kinds[kind].is_cause;
+        const bool began_earlier = self->early_loss.times > 0 && !kinds[kind].is_cause;
         self->over = false;
         self->count = 0;
-        self->began_us = foretold ? self->omen.t_us : t_us;
-        if (foretold) append(self, self->omen);
+        self->began_us = began_earlier ? self->early_loss.t_us : t_us;
+        if (began_earlier) append(self, self->early_loss);
     }
     return append(self, new_step(state, kind, t_us, node));
 }
@@ -109,8 +109,8 @@ static void extend(struct story *self, const struct state *state, enum story_kin
 static int64_t last_cause_us(const struct story *self, bool harmful) {
     for (int i = self->count - 1; i >= 0; i--) {
         const enum story_kind kind = self->step[i].kind;
-        const bool mends = kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
-        if (kinds[kind].is_cause && !(harmful && mends)) return self->step[i].last_us;
+        const bool repairs = kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
+        if (kinds[kind].is_cause && !(harmful && repairs)) return self->step[i].last_us;
     }
     return TIME_PAST;
 }
@@ -194,8 +194,8 @@ static void on_drop(struct story *self, const struct state *before, const struct
         return;
 
     if (!self->over) add_or_repeat(self, before, STORY_HEARTBEAT, event->t_us, leader);
-    else if (self->omen.times > 0) story_repeat(&self->omen, before, event->t_us);
-    else self->omen = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
+    else if (self->early_loss.times > 0) story_repeat(&self->early_loss, before, event->t_us);
+    else self->early_loss = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
 }
 
 /* Simultaneous candidates are one step, and so is a node that stands again. */
@@ -256,7 +256,7 @@ static void on_program_role(struct story *self, const struct state *before,
 
 static void on_lease(struct story *self, const struct state *before, const struct event *event) {
     struct story_step *lead = find(self, STORY_LEAD, event->node, true);
-    self->omen.times = 0;
+    self->early_loss.times = 0;
     if (!before->node[event->node].led) {
         extend(self, before, STORY_ASK, event->node);
         lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
@@ -401,7 +401,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
         step->votes = state_votes(state, state->node[leader].signatures);
     }
     self->over = true;
-    self->omen.times = 0;
+    self->early_loss.times = 0;
 }
 
 void story_time(struct story *self, const struct state *state, int64_t now_us) {

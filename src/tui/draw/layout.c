@@ -19,8 +19,6 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     out->boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
 }
 
-/* ---- strips ---- */
-
 struct text strip_begin(struct strip *self, int weight, enum style style) {
     REQUIRE(self->count < STRIP_ITEMS_MAX);
     struct strip_item *item = &self->item[self->count++];

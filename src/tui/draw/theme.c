@@ -8,54 +8,19 @@ const char *const theme_names[] = {
     NULL
 };
 
-enum {
-    NONE = THEME_DEFAULT,
-    B = THEME_BOLD,
-    D = THEME_DIM,
-    R = THEME_REVERSE,
-    U = THEME_UNDERLINE
-};
+enum { NONE = THEME_DEFAULT };
+enum { B = THEME_BOLD, D = THEME_DIM, R = THEME_REVERSE, U = THEME_UNDERLINE };
 
-/* Themes differ in their colours, not in emphasis.  Leaders are gold and followers green; the hues
- * follow Okabe and Ito.  Every state also has a word and a glyph, and nothing blinks.  Contrast and
- * colour-blind safety are measured in tests/unit/tui_theme.c. */
+/* Themes differ in their colours, not in emphasis.  Every state also has a word and a glyph. */
 static const struct {
-    uint8_t mono;     /* attributes without colours */
-    uint8_t few;      /* with 8 colours */
-    int8_t colour[2]; /* of these, on a dark and on a light background */
-    uint8_t many;     /* with 256 colours */
-    int16_t fine[5];  /* of these: dark, light, contrast, colour-blind, colour-blind-light */
-} looks[STYLE_COUNT] = {
-    /* clang-format off */
-    [STYLE_PLAIN] = { 0, 0, { NONE, NONE }, 0, { NONE, NONE, 231, NONE, NONE } },
-    [STYLE_DIM] = { D, D, { NONE, NONE }, 0, { 245, 242, 250, 245, 242 } },
-    [STYLE_TITLE] = { B, B, { NONE, NONE }, B, { 252, 236, 231, 252, 236 } },
-    [STYLE_SELECTED] = { B, B, { NONE, NONE }, B, { 231, 16, 231, 231, 16 } },
-    [STYLE_FOLLOWER] = { 0, 0, { 2, 2 }, 0, { 43, 29, 48, 78, 29 } },
-    [STYLE_STANDING] = { U, 0, { 5, 5 }, 0, { 175, 132, 218, 218, 163 } },
-    [STYLE_ELECTED] = { U, 0, { 6, 6 }, 0, { 75, 25, 75, 69, 19 } },
-    [STYLE_LEADER] = { B, B, { 3, 4 }, B, { 220, 130, 226, 228, 94 } },
-    [STYLE_DOWN] = { D, D, { NONE, NONE }, 0, { 243, 246, 250, 243, 246 } },
-    [STYLE_STALLED] = { U, U, { 7, 0 }, 0, { 180, 94, 223, 180, 94 } },
-    [STYLE_GOOD] = { 0, 0, { 2, 2 }, 0, { 43, 29, 48, 78, 29 } },
-    [STYLE_WARN] = { B, 0, { 3, 5 }, 0, { 215, 130, 208, 208, 52 } },
-    [STYLE_BAD] = { B | R, B, { 1, 1 }, B, { 203, 160, 208, 208, 52 } },
-    [STYLE_TOKEN_ELECTION] = { U, B, { 5, 5 }, B, { 175, 132, 218, 218, 163 } },
-    [STYLE_TOKEN_LEADER] = { B, B, { 3, 4 }, B, { 220, 130, 226, 228, 94 } },
-    [STYLE_CUT] = { B, 0, { 1, 1 }, 0, { 209, 160, 208, 208, 52 } },
-    [STYLE_KEY] = { B, B, { 6, 4 }, B, { 75, 25, 75, 69, 19 } },
-    [STYLE_BAR] = { 0, 0, { 6, 6 }, 0, { 73, 67, 123, 73, 67 } },
-    [STYLE_BAR_EMPTY] = { D, D, { NONE, NONE }, 0, { 238, 251, 242, 238, 251 } },
-    [STYLE_FRAME] = { D, D, { NONE, NONE }, 0, { 239, 249, 246, 239, 249 } },
-    [STYLE_PROMPT] = { 0, 0, { NONE, NONE }, 0, { 252, 236, 231, 252, 236 } },
-    [STYLE_ERROR] = { B, B, { 1, 1 }, B, { 203, 160, 208, 208, 52 } },
-    [STYLE_STATUS] = { R, R, { NONE, NONE }, 0, { 252, 238, 231, 252, 238 } },
-    [STYLE_LINK] = { 0, 0, { NONE, NONE }, 0, { 243, 246, 250, 243, 246 } },
-    [STYLE_SIDE_1] = { 0, 0, { 3, 3 }, 0, { 137, 94, 222, 137, 94 } },
-    [STYLE_SIDE_2] = { 0, 0, { 4, 4 }, 0, { 68, 25, 117, 68, 25 } },
-    [STYLE_SIDE_3] = { 0, 0, { 5, 5 }, 0, { 97, 91, 183, 97, 91 } },
-    [STYLE_SIDE_4] = { 0, 0, { 2, 2 }, 0, { 65, 22, 114, 65, 22 } },
-    /* clang-format on */
+    uint8_t mono, few;        /* attributes without colours, and with 8 */
+    int8_t colour[2];         /* of these 8 */
+    uint8_t many;             /* attributes with 256 colours */
+    int16_t fine[THEME_MONO]; /* of these 256, by theme */
+} looks[] = {
+#define X(symbol, ...) { __VA_ARGS__ },
+    STYLES(X)
+#undef X
 };
 
 static bool is_light(enum theme theme) {

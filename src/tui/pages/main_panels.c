@@ -61,8 +61,6 @@ static void put_timer(const struct panel *panel, const char *label, enum style s
     draw_bar(panel->scene->cells, panel->line, 0, col, cols, style, left_us, whole_us);
 }
 
-/* ---- the lines ---- */
-
 /* "term 3   ♥ 0.2 s": when it last heard from its leader, or for how long it has been as it is. */
 static void put_term(const struct panel *panel) {
     const struct scene *scene = panel->scene;

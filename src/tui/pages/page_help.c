@@ -7,8 +7,6 @@ enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STA
 
 static int section; /* shown while nothing is searched for */
 
-/* ---- assets/dashboard-help.txt ---- */
-
 const char *help_section(const struct dashboard *d, const char *name) {
     const struct elect_config *elect = &d->view->header.elect;
     const char *run = elect->programs ? "programs" : "ring";
@@ -27,26 +25,13 @@ static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYT
 }
 
 bool help_next_line(const char **at, struct help_line *out) {
-    static const char *const styles[STYLE_COUNT] = { [STYLE_PLAIN] = "plain",
-                                                     [STYLE_DIM] = "dim",
-                                                     [STYLE_TITLE] = "title",
-                                                     [STYLE_KEY] = "key",
-                                                     [STYLE_GOOD] = "good",
-                                                     [STYLE_WARN] = "warn",
-                                                     [STYLE_BAD] = "bad",
-                                                     [STYLE_CUT] = "cut",
-                                                     [STYLE_FOLLOWER] = "follower",
-                                                     [STYLE_STANDING] = "standing",
-                                                     [STYLE_ELECTED] = "elected",
-                                                     [STYLE_LEADER] = "leader",
-                                                     [STYLE_BAR] = "bar",
-                                                     [STYLE_TOKEN_ELECTION] = "candidacy",
-                                                     [STYLE_TOKEN_LEADER] = "heartbeat" };
+#define X(symbol, ...) #symbol,
+    static const char *const styles[] = { STYLES(X) };
+#undef X
     if (strcspn(*at, "\n") == 0) return false;
-    out->style = STYLE_PLAIN;
-    while (styles[out->style] == NULL || !text_starts(*at, styles[out->style]))
+    take_until(at, " \n", out->label);
+    for (out->style = 0; !text_equal(styles[out->style], out->label);)
         ENSURE(++out->style < STYLE_COUNT);
-    *at += strlen(styles[out->style]);
     *at += strspn(*at, " ");
     take_until(at, "|\n", out->label);
     *at += strspn(*at, " ");

@@ -9,8 +9,6 @@ static struct {
     enum { BOTH_WAYS, TO_OTHER, FROM_OTHER, DIRECTIONS } direction;
 } cut;
 
-/* ---- the commands ---------------------------------------------------------------------------- */
-
 /* A link that is cut already is restored instead.  `heal` restores both ways, so the way back is
  * cut again if it was. */
 static int toggle_commands(const struct state *state, uint8_t x, uint8_t y, bool one_way,

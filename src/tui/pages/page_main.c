@@ -164,25 +164,10 @@ int story_step_in_row(const struct story *story, int picked, int rows, int row) 
 }
 
 static enum style step_style(const struct story_step *step) {
-    static const enum style styles[STORY_COUNT] = { [STORY_KILL] = STYLE_WARN,
-                                                    [STORY_LAPSE] = STYLE_WARN,
-                                                    [STORY_STEP_DOWN] = STYLE_WARN,
-                                                    [STORY_REFUSED] = STYLE_WARN,
-                                                    [STORY_HEARTBEAT] = STYLE_BAD,
-                                                    [STORY_STUCK] = STYLE_BAD,
-                                                    [STORY_GIVE_UP] = STYLE_BAD,
-                                                    [STORY_TWO_LEADERS] = STYLE_BAD,
-                                                    [STORY_LOST] = STYLE_BAD,
-                                                    [STORY_ENDED] = STYLE_BAD,
-                                                    [STORY_ERROR] = STYLE_BAD,
-                                                    [STORY_VIOLATION] = STYLE_BAD,
-                                                    [STORY_LEAD] = STYLE_LEADER,
-                                                    [STORY_STILL_LEAD] = STYLE_LEADER,
-                                                    [STORY_CUT] = STYLE_CUT,
-                                                    [STORY_STALL] = STYLE_STALLED,
-                                                    [STORY_STAND] = STYLE_TOKEN_ELECTION };
-    if (step->kind == STORY_ASK) return step->need == 0 ? STYLE_ELECTED : STYLE_TOKEN_LEADER;
-    return styles[step->kind] != STYLE_PLAIN ? styles[step->kind] : STYLE_FOLLOWER;
+#define X(symbol, sign, style, ...) STYLE_##style,
+    static const enum style styles[] = { STORY_KINDS(X) };
+#undef X
+    return step->kind == STORY_ASK && step->need == 0 ? STYLE_ELECTED : styles[step->kind];
 }
 
 static void draw_story(const struct scene *self, struct rect rect) {

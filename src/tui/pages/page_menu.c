@@ -44,8 +44,6 @@ struct menu_row *menu_add(struct menu *self, const char *name, const char *help)
     return row;
 }
 
-/* ---- drawing --------------------------------------------------------------------------------- */
-
 struct menu_layout {
     struct rect outer;
     int name_cols, help_cols;              /* help_cols 0: no room beside the names */
@@ -134,8 +132,6 @@ static void speak(const struct dashboard *d, struct text *out) {
     (void)d;
     if (menu->at < menu->count) text_addf(out, "%s: %s", row->name, row->help);
 }
-
-/* ---- keys ------------------------------------------------------------------------------------ */
 
 /* To the first choice that is far enough, or else to the last one in that direction. */
 static void move(struct dashboard *d, int code) {

@@ -1,8 +1,6 @@
 /* Editing a line of text, and the dialog that searches the sheet below it. */
 #include "tui/pages/pages.h"
 
-/* ---- a line ---------------------------------------------------------------------------------- */
-
 void line_set(struct line *self, const char *text) {
     text_copy(self->text, sizeof self->text, text);
     self->length = self->cursor = (int)strlen(self->text);

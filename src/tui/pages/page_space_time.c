@@ -38,8 +38,6 @@ struct canvas {
 
 static struct diagram diagram;
 
-/* ---- layout ---------------------------------------------------------------------------------- */
-
 static const int64_t scales_us[] = { 100,   200,   500,   1000,   2000,  5000,
                                      10000, 20000, 50000, 100000, 200000 };
 enum { SCALES = COUNT_OF(scales_us) };
@@ -342,8 +340,6 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
         }
     }
 }
-
-/* ---- marks ----------------------------------------------------------------------------------- */
 
 /* Across all lanes: what was done to the ring, or what broke. */
 static void draw_across(const struct canvas *c, const struct diagram_mark *mark) {

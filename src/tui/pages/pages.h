@@ -25,7 +25,7 @@
  *         .fill = fill,
  *     };
  *
- * - Free keys are f g l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui_keys` reports a clash.
+ * - Free keys are f g l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
  *   says that the node's role or term has changed; EVENTS in include/trace.h has the other kinds.
  * - d->now_us is the time on the screen, which may be in the past.  At that time, node i below
@@ -137,8 +137,7 @@ struct page {
     bool (*read_link)(struct dashboard *d, const char *word, struct reader *in);
     const char *const *link_words;
     size_t *event; /* an event number in its state; corrected when log files are reread */
-
-    void *state; /* private to its file; zeroed when a run begins */
+    void *state;   /* private to its file; zeroed when a run begins */
     size_t state_bytes;
 };
 
@@ -368,7 +367,9 @@ struct help_line {
     enum style style;
     char label[HELP_TEXT_BYTES], text[HELP_TEXT_BYTES], more[HELP_TEXT_BYTES];
 };
-/* Where the section of this name for d's kind of run begins.  False: *at is at its end. */
+/* Where the section of this name begins, for d's kind of run. */
 const char *help_section(const struct dashboard *d, const char *name);
+/* Reads the line at *at and moves on.  False: the section ends there. */
 bool help_next_line(const char **at, struct help_line *out);
+
 #endif

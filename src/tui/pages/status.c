@@ -5,8 +5,6 @@
 
 #include "tui/systems/system_parts.h"
 
-/* ---- the title ---- */
-
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
