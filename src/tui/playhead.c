@@ -34,8 +34,8 @@ static int64_t bin_from(const struct marks *self, int64_t t_us) {
 
 enum mark marks_find(const struct marks *self, int64_t from_us, int64_t to_us) {
     unsigned found = 1u << MARK_COUNT;
-    for (int64_t bin = bin_from(self, from_us); bin < bin_from(self, to_us); bin++)
-        found |= self->kinds[bin];
+    const int64_t end = bin_from(self, to_us);
+    for (int64_t bin = bin_from(self, from_us); bin < end; bin++) found |= self->kinds[bin];
     enum mark kind = 0;
     while ((found >> kind & 1u) == 0) kind++;
     return kind;
