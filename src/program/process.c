@@ -59,31 +59,35 @@ static int spawn_shell(pid_t *pid, char *const arguments[], char **environment, 
 
 /* ---- /proc -------------------------------------------------------------------------- */
 
-bool process_next(DIR *proc, struct process_seen *out) {
+static bool read_process(long pid, struct process_seen *out) {
     /* fields of /proc/PID/stat, counted after the name */
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
-    for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
-        char path[64], line[400];
-        const long pid = strtol(entry->d_name, NULL, 10);
-        snprintf(path, sizeof path, "/proc/%ld/stat", pid);
-        FILE *file = pid > 0 ? fopen(path, "re") : NULL;
-        if (file == NULL) continue;
-        const bool read = fgets(line, sizeof line, file) != NULL;
-        fclose(file);
-        const char *at = read ? strrchr(line, ')') : NULL; /* the name may have one, too */
-        if (at == NULL || at[1] != ' ') continue;
+    char path[64], line[400];
+    snprintf(path, sizeof path, "/proc/%ld/stat", pid);
+    const int fd = pid > 0 ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    if (fd < 0) return false;
+    const ssize_t length = read(fd, line, sizeof line - 1);
+    close(fd);
+    line[length > 0 ? length : 0] = '\0';
+    const char *at = strrchr(line, ')'); /* the name may have one, too */
+    if (at == NULL || at[1] != ' ') return false;
 
-        const char *name = line + strcspn(line, "(") + 1;
-        *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
-        snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
-        for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
-            const unsigned long value = strtoul(++at, NULL, 10);
-            if (i == PARENT) out->parent = (pid_t)value;
-            if (i == GROUP) out->group = (pid_t)value;
-            if (i >= FIRST_TIME && i <= LAST_TIME) out->used_ticks += value;
-            if (i == BEGIN) out->begun_ticks = value;
-        }
-        return true;
+    const char *name = line + strcspn(line, "(") + 1;
+    *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
+    snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
+    for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
+        const unsigned long value = strtoul(++at, NULL, 10);
+        if (i == PARENT) out->parent = (pid_t)value;
+        if (i == GROUP) out->group = (pid_t)value;
+        if (i >= FIRST_TIME && i <= LAST_TIME) out->used_ticks += value;
+        if (i == BEGIN) out->begun_ticks = value;
+    }
+    return true;
+}
+
+bool process_next(DIR *proc, struct process_seen *out) {
+    for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
+        if (read_process(strtol(entry->d_name, NULL, 10), out)) return true;
     }
     return false;
 }
@@ -150,11 +154,8 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
 
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
     struct process_seen seen;
-    DIR *proc = prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 ? opendir("/proc") : NULL;
-    while (proc != NULL && process_next(proc, &seen)) {
-        if (seen.pid == self->guard) self->begun_ticks = seen.begun_ticks;
-    }
-    if (proc != NULL) closedir(proc);
+    if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 && read_process(self->guard, &seen))
+        self->begun_ticks = seen.begun_ticks;
 #endif
     return ERR_NONE;
 }
@@ -169,7 +170,9 @@ void launcher_close(struct launcher *self) {
     /* The guard misses a process that has left its group and cleared its environment.  That is our
      * child by now; we did not start children that are older than the guard. */
     DIR *proc;
-    for (bool any = self->begun_ticks > 0; any && (proc = opendir("/proc")) != NULL;) {
+    siginfo_t child;
+    bool any = self->begun_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
+    while (any && (proc = opendir("/proc")) != NULL) {
         struct process_seen seen;
         any = false;
         while (process_next(proc, &seen)) {

@@ -190,9 +190,9 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     }
     const char *folder = programs_launcher.folder, *name = program->name;
     const char *arguments = wanted + strlen(name);
-    if (is_c(program)) { /* the first node compiles it; several may try at once */
+    if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
         snprintf(command, PROGRAM_COMMAND_BYTES,
-                 "cd '%s' && { test -x '%s' || { cc -std=c11 -O2 -o $$ '%s.c' && mv $$ '%s'; }; } "
+                 "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
                  "&& exec './%s'%s",
                  folder, name, name, name, name, arguments);
     } else {

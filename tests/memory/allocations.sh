@@ -37,6 +37,8 @@ while read -r line; do
     echo '{"dest":"ringleader","body":{"type":"state","role":"'$role'","memory":"'$role'","wake_in_ms":9}}'
 done
 NODE
+# for a sweep, which goes on for seconds after its faults
+sed 's/_ms":9/_ms":400/' node.sh > slow-node.sh
 # one that never leads
 sed '/wake"/d; s/=leader/=follower/; s/,"wake_in_ms":9//' node.sh > idle-node.sh
 printf 'nodes 2\nseed 1\nstep One\n+0s expect no leader within 0s\n' > one.ring
@@ -50,11 +52,13 @@ play() { # NUMBER COMMAND
     echo "$verdict $1 - ${2//$traces\//}"
 }
 
-# Those with programs as nodes mostly wait: they come last, and are played side by side.
+# Those with programs as nodes mostly wait: they come last, and are played side by side.  They
+# are slow, and the others have tried a locale that cannot be loaded.
 count=0
 while read -r command; do
     count=$((count + 1))
     if [[ $command == *node.sh ]]; then
+        [ -n "${ALL:-}" ] || export MEMORY_LOCALE=1
         play $count "$command" > beside.$count 2>&1 &
     else
         play $count "$command"
@@ -96,7 +100,7 @@ replay --no-terminal --keys /dev/null --follow -
 list properties
 run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --for 20ms --format tap - -- sh node.sh
-sweep -q --seeds 1..1 -n 2 --for 5ms -- sh node.sh
+sweep -q --seeds 1..1 -n 2 --for 5ms -- sh slow-node.sh
 check -q -n 2 --states 200 -- sh node.sh
 grade --format json one.ring -- sh idle-node.sh
 COMMANDS

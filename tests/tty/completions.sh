@@ -26,7 +26,8 @@ shows() { # SHELL LINE: the last line is this one, within twenty seconds
 }
 
 export HOME=$folder/home
-mkdir -p "$HOME/.config/fish" "$folder/work"
+# without that last folder fish would begin by reading every man page of the machine
+mkdir -p "$HOME/.config/fish" "$folder/work" "$HOME"/{.local/share,.cache}/fish/generated_completions
 # `all` is there already: it is what is tested
 env -u MAKEFLAGS -u MAKELEVEL make -s -o all install PREFIX="$HOME/.local" BUILD="${BUILD:-build/gcc}" > "$folder/said" 2>&1
 claim $? 'it is installed'

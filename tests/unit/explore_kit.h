@@ -6,6 +6,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 
 #include <cmocka.h>
 
@@ -18,11 +19,17 @@ struct kit {
         bound[BOUND_COUNT]; /* kills, stalls, losses, duplicates, late, partitions, cuts, resigns */
     bool drift, any, liveness;
     bool full; /* no reductions */
+    bool slow; /* only for ALL=1 */
     uint8_t hop;
     const char *broken[2]; /* rules */
 };
 #define RING(count, quorum, ...)                                                                   \
     { .nodes = count, .policy = QUORUM_##quorum, .bound = __VA_ARGS__ }
+
+static inline bool tries_all(void) {
+    const char *all = getenv("ALL");
+    return all != NULL && all[0] != '\0';
+}
 
 static inline struct explore_config kit_config(struct kit kit) {
     struct explore_config config = { .elect = { .nodes = kit.nodes, .policy = kit.policy },
