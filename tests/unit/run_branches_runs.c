@@ -1,20 +1,12 @@
-/* Goal: whatever drove a run and whatever went wrong in it, from any of its events on it can go on
- * otherwise: retraced up to there it comes out as it was, and what follows is a legal run. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-#include <string.h>
-
+/* Any run can branch at any of its events: replayed up to there it is the same, and what follows is
+ * a legal run. */
 #include "run.h"
+#include "unit/test.h"
 
 enum { FORKS = 6, SIM_RUNS = 40, THREAD_RUNS = 9 };
 #define FAULTS_US (3 * US_PER_S)
 #define ON_US (2 * US_PER_S)
 
-/* A run, and all that was told of it. */
 struct run {
     struct event_sink sink;
     struct trace_header header;
@@ -25,23 +17,23 @@ static struct run threads[THREAD_RUNS];
 static struct fault_plan plan;
 static struct event event;
 
-static void add(struct run *self, const struct event *told) {
-    event = *told;
+static void add(struct run *self, const struct event *given) {
+    event = *given;
     event.seq = self->history.count + 1;
     history_add(&self->history, &event);
 }
 
-static void put(struct event_sink *sink, const struct event *told) {
-    add((struct run *)sink, told); /* its first member */
+static void put(struct event_sink *sink, const struct event *given) {
+    add((struct run *)sink, given); /* its first member */
 }
 
-static void draw(struct run *self, uint64_t seed, int64_t faults_us) {
-    const struct plan_options wish = { .nodes_min = NODES_MIN,
-                                       .nodes_max = NODES_MAX,
-                                       .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
-                                       .timers = { .drift_ppm = DRIFT_PPM_DEFAULT },
-                                       .faults_us = faults_us };
-    plan_draw(&plan, &wish, seed);
+static void draw_plan(struct run *self, uint64_t seed, int64_t faults_us) {
+    const struct plan_options options = { .nodes_min = NODES_MIN,
+                                          .nodes_max = NODES_MAX,
+                                          .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
+                                          .timers = { .drift_ppm = DRIFT_PPM_DEFAULT },
+                                          .faults_us = faults_us };
+    plan_draw(&plan, &options, seed);
     self->sink.put = put;
     self->header = plan_header(&plan, "");
     assert_true(history_open(&self->history, &self->header));
@@ -59,7 +51,7 @@ static void take_until(struct run *self, struct engine *engine, int64_t until_us
 
 static void record_threads(struct run *self, uint64_t seed) {
     static struct engine engine[1];
-    draw(self, seed, FAULTS_US);
+    draw_plan(self, seed, FAULTS_US);
     self->header.engine = ENGINE_THREADS;
     assert_int_equal(engine_open(engine, &self->header, CLOCK_PACED), ERR_NONE);
     engine_speed(engine, 10000, TIME_NEVER, 0);
@@ -73,13 +65,7 @@ static void record_threads(struct run *self, uint64_t seed) {
     engine_close(engine);
 }
 
-static int record_all_threads(void **state) {
-    for (int i = 0; i < THREAD_RUNS; i++) record_threads(&threads[i], (uint64_t)i + 1);
-    sys_still(); /* from here on: what is simulated is paced by leaps */
-    return 0;
-}
-
-/* As a file keeps it. */
+/* Through the JSON of a trace, and back. */
 static void write_and_read(struct run *self) {
     static struct trace_line line;
     static char buffer[TRACE_LINE_BYTES];
@@ -108,9 +94,8 @@ static uint64_t broken_safety(const struct session *session) {
     return count;
 }
 
-/* What comes next in a simulated run is no accident: unless somebody does something, a branch goes
- * on as its parent did.  False: from here on they differ. */
-static bool is_parents(const struct history *history, size_t number) {
+/* A simulated branch continues like its parent until that got a command.  False: it got one. */
+static bool matches_parent(const struct history *history, size_t number) {
     static struct event was;
     if (number >= history->count) return false;
     history_get(history, number, &was);
@@ -121,8 +106,8 @@ static bool is_parents(const struct history *history, size_t number) {
     return true;
 }
 
-/* parent: NULL, or what the branch does as long as nobody does anything. */
-static void go_on(struct session *session, const struct history *parent) {
+/* parent: NULL, or the events to expect. */
+static void continue_branch(struct session *session, const struct history *parent) {
     size_t number = session->monitor.seq;
     engine_run_for(&session->engine, ON_US);
     for (int64_t done_us = 0; done_us <= ON_US; done_us += 50 * US_PER_MS) {
@@ -134,7 +119,7 @@ static void go_on(struct session *session, const struct history *parent) {
                 print_message("# quorum %s, %s: %s\n",
                               quorum_table[session->header.elect.policy].name,
                               property_name((enum property)event.property), event.text);
-            if (parent != NULL && !is_parents(parent, number++)) parent = NULL;
+            if (parent != NULL && !matches_parent(parent, number++)) parent = NULL;
         }
         sys_leap(50 * US_PER_MS * 1000);
     }
@@ -148,7 +133,7 @@ static bool fork_at(const struct run *run, size_t count) {
                         history_get(&run->history, count - 1, &event)->t_us);
 }
 
-/* same: it goes on as it did. */
+/* same: the branch must continue like its parent. */
 static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
     struct chooser chance;
     chooser_init(&chance, seed);
@@ -162,7 +147,7 @@ static void fork_anywhere(struct run *run, uint64_t seed, bool same) {
         struct session *session = &branch;
         assert_int_equal(session->monitor.seq, count);
         const uint64_t before = broken_safety(session);
-        go_on(session, same ? &run->history : NULL);
+        continue_branch(session, same ? &run->history : NULL);
         assert_true(session->now_us > t_us);
         /* On a busy machine a thread is as good as stalled, which quorum none does not survive. */
         if (run->header.engine == ENGINE_SIM || run->header.elect.policy != QUORUM_NONE)
@@ -177,24 +162,26 @@ static void record_sim(struct run *run) {
     assert_true(trial_run(&trial, &plan, &run->sink));
 }
 
-static void a_simulated_run_branches_anywhere(void **state) {
-    static struct run run;
-    for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
-        draw(&run, seed, FAULTS_US);
-        record_sim(&run);
-        if (seed % 4 == 0) write_and_read(&run);
-        fork_anywhere(&run, seed, !plan.shuffle);
-    }
-}
-
-static void a_run_of_threads_branches_anywhere(void **state) {
+TEST(a_run_on_threads_branches_anywhere) {
+    for (int i = 0; i < THREAD_RUNS; i++) record_threads(&threads[i], (uint64_t)i + 1);
+    sys_still(); /* for this test and the later ones */
     for (int i = 0; i < THREAD_RUNS; i++) {
         if (i % 2 == 0) write_and_read(&threads[i]);
         fork_anywhere(&threads[i], (uint64_t)i + 1, false);
     }
 }
 
-/* One event is missing, and one is another's. */
+TEST(a_simulated_run_branches_anywhere) {
+    static struct run run;
+    for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
+        draw_plan(&run, seed, FAULTS_US);
+        record_sim(&run);
+        if (seed % 4 == 0) write_and_read(&run);
+        fork_anywhere(&run, seed, !plan.shuffle);
+    }
+}
+
+/* Drops one event, and replaces one by a copy of another. */
 static void damage(struct run *run, struct chooser *chance) {
     struct history kept = run->history;
     const uint32_t gone = choose(chance, (uint32_t)kept.count);
@@ -210,31 +197,21 @@ static void damage(struct run *run, struct chooser *chance) {
     history_close(&kept);
 }
 
-/* A trace may hold anything. */
-static void a_damaged_run_makes_no_branch_and_no_harm(void **state) {
+TEST(a_damaged_run_is_refused_or_harmless) {
     static struct run run;
     int refused = 0;
     for (uint64_t seed = 1; seed <= SIM_RUNS; seed++) {
         struct chooser chance;
-        draw(&run, seed, FAULTS_US);
+        draw_plan(&run, seed, FAULTS_US);
         record_sim(&run);
         chooser_init(&chance, seed);
         damage(&run, &chance);
         if (!fork_at(&run, run.history.count)) {
             refused++;
-            assert_true(text_starts(branch.info.text, "cannot branch: event "));
+            EXPECT_TEXT(branch.info.text, "cannot branch: event [...]");
         }
         session_close(&branch);
         history_close(&run.history);
     }
     assert_true(refused > SIM_RUNS / 2);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_run_of_threads_branches_anywhere),
-        cmocka_unit_test(a_simulated_run_branches_anywhere),
-        cmocka_unit_test(a_damaged_run_makes_no_branch_and_no_harm),
-    };
-    return cmocka_run_group_tests(tests, record_all_threads, NULL);
 }

@@ -1,52 +1,40 @@
-/* Goal: the answers to "why?" agree with the protocol they explain.
- * Method: runs under random faults in virtual time; every event of them is asked about.  Which
- * guards held is told by the event's reason; it is compared with what the state before it says. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
-
-#include <cmocka.h>
-#include <string.h>
-
+/* The answers to "why?" agree with the protocol.  In runs with random faults, the answer that an
+ * event's recorded reason gives is compared with the one derived from the state before it. */
 #include "run.h"
+#include "unit/test.h"
 
-enum { EVENTS_MOST = 6000 };
+enum { EVENTS_MAX = 6000 };
 
 static struct trial trial;
 static struct fault_plan plan;
 static struct trace_header header;
-static struct history history, untold; /* the other without reasons for signatures and messages */
+static struct history history, no_reasons; /* the second has none for votes and messages */
 static struct why why;
 
 static void keep(struct event_sink *self, const struct event *event) {
-    (void)self;
     struct event other = *event;
-    if (history.count == EVENTS_MOST) return;
+    if (history.count == EVENTS_MAX) return;
     if (other.kind == EVENT_SIGN || other.kind == EVENT_SEND) other.why = WHY_NONE;
     history_add(&history, event);
-    history_add(&untold, &other);
+    history_add(&no_reasons, &other);
 }
 static struct event_sink sink = { keep };
 
-static void forget(void) {
+AFTER_EACH_TEST {
     history_close(&history);
-    history_close(&untold);
+    history_close(&no_reasons);
 }
 
-static struct rule_set broken;
-
-static void run(uint64_t seed, enum quorum_policy policy) {
-    const struct plan_options wish = { .nodes_min = 2,
-                                       .nodes_max = 5,
-                                       .policy = policy,
-                                       .broken = broken,
-                                       .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
-    plan_draw(&plan, &wish, seed);
+static void run(uint64_t seed, enum quorum_policy policy, struct rule_set broken) {
+    const struct plan_options options = { .nodes_min = 2,
+                                          .nodes_max = 5,
+                                          .policy = policy,
+                                          .broken = broken,
+                                          .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
+    clean_up();
+    plan_draw(&plan, &options, seed);
     header = plan_header(&plan, "test");
-    assert_true(history_open(&history, &header) && history_open(&untold, &header));
+    assert_true(history_open(&history, &header) && history_open(&no_reasons, &header));
     (void)trial_run(&trial, &plan, &sink);
     assert_true(history.count > 40);
 }
@@ -70,7 +58,7 @@ static void fail_about(const struct event *event, const char *what) {
     fail();
 }
 
-/* Is the same asked in both answers, and once said to have held, once not? */
+/* Do they name the same guard, once as held and once as failed? */
 static bool contradicts(const struct why_line *one, const struct why_line *other) {
     const char *colon = strstr(one->text, ": ");
     const bool guards = (one->kind == WHY_IS_HELD || one->kind == WHY_IS_FAILED) &&
@@ -81,10 +69,10 @@ static bool contradicts(const struct why_line *one, const struct why_line *other
 
 static int compared;
 
-/* `why` is the answer by the event's reason; without one the guards tell the facts. */
-static void compare(const struct history *told, const struct event *event, size_t number) {
+/* `why` is the answer from the event's reason; in `events` it must be derived. */
+static void compare(const struct history *events, const struct event *event, size_t number) {
     static struct why facts;
-    why_look(told, number, &facts);
+    why_look(events, number, &facts);
     for (int i = 0; i < why.count; i++) {
         for (int j = 0; j < facts.count; j++) {
             compared += why.line[i].kind == facts.line[j].kind;
@@ -106,14 +94,16 @@ static void compare_with_facts(const struct event *event, size_t number) {
         compare(&history, event, number);
         history.count = count;
     } else if ((event->kind == EVENT_SIGN || event->kind == EVENT_SEND) && number % 4 == 0) {
-        compare(&untold, event, number);
+        compare(&no_reasons, event, number);
     }
 }
 
-/* Of a long run some hundreds, spread over all of it. */
+/* Some hundreds of events, spread over the run. */
 static void ask_all(void) {
     static struct event event;
-    for (size_t i = 0; i < history.count; i += 1 + history.count / 700) {
+    const size_t stride = 1 + history.count / (size_t)unless_all(300, 700);
+    compared = 0;
+    for (size_t i = 0; i < history.count; i += stride) {
         history_get(&history, i, &event);
         why_look(&history, i, &why);
         if (!has(WHY_IS_SAYS) || !has(WHY_IS_RULE) || !has(WHY_IS_WHAT_IF) || !has(WHY_IS_SOURCE)) {
@@ -128,77 +118,44 @@ static void ask_all(void) {
         }
         compare_with_facts(&event, i);
     }
+    assert_true(compared > 10);
 }
 
-/* A tenth of the seeds, unless ALL=1. */
-static uint64_t some(uint64_t seeds) {
-    const char *all = getenv("ALL");
-    return all != NULL && all[0] != '\0' ? seeds : (seeds + 9) / 10;
-}
-
-static void guards_do_not_contradict_the_facts(void **state) {
-    static const enum quorum_policy policies[] = { QUORUM_ACTIVE, QUORUM_MAJORITY, QUORUM_NONE };
-    for (uint64_t seed = 1; seed <= some(60); seed++) {
-        compared = 0;
-        run(seed, policies[seed % 3]);
+TEST(no_answer_contradicts_the_state) {
+    for (int seed = 1; seed <= unless_all(3, 60); seed++) {
+        run((uint64_t)seed, (enum quorum_policy)(seed % QUORUM_COUNT), (struct rule_set){ 0 });
         ask_all();
-        assert_true(compared > 10);
-        forget();
     }
 }
 
-/* What a broken rule no longer asks for must not stand between the guards and what they say. */
-static void guards_do_not_contradict_the_facts_in_broken_runs(void **state) {
-    for (unsigned rule = 0; rule < RULE_COUNT; rule++) {
-        broken = rule_break((struct rule_set){ 0 }, (enum rule)rule);
-        for (uint64_t seed = 1; seed <= some(4); seed++) {
-            compared = 0;
-            run(seed, QUORUM_MAJORITY);
+TEST(no_answer_contradicts_the_state_when_a_rule_is_broken) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        for (int seed = 1; seed <= unless_all(1, 4); seed++) {
+            run((uint64_t)seed, QUORUM_MAJORITY, rule_break((struct rule_set){ 0 }, rule));
             ask_all();
-            assert_true(compared > 10);
-            forget();
         }
     }
-    broken = (struct rule_set){ 0 };
 }
 
-static void the_order_of_questions_changes_no_answer(void **state) {
+static void assert_same_answer(const struct why *first) {
+    assert_int_equal(why.count, first->count);
+    for (int i = 0; i < why.count; i++) EXPECT_TEXT(why.line[i].text, first->line[i].text);
+}
+
+TEST(an_answer_does_not_depend_on_earlier_questions_even_about_another_run) {
     static struct why first;
-    run(3, QUORUM_MAJORITY);
+    run(3, QUORUM_MAJORITY, (struct rule_set){ 0 });
     for (size_t i = 1; i < history.count; i += 97) {
         why_look(&history, i, &first);
         why_look(&history, history.count - 1, &why);
         why_look(&history, i / 2, &why);
         why_look(&history, i, &why);
-        assert_int_equal(first.count, why.count);
-        for (int line = 0; line < why.count; line++) {
-            assert_string_equal(first.line[line].text, why.line[line].text);
-        }
+        assert_same_answer(&first);
     }
-    forget();
-}
-
-static void another_history_is_another_fold(void **state) {
-    static struct why first;
-    run(4, QUORUM_MAJORITY);
     why_look(&history, 400, &first);
-    forget();
-    run(5, QUORUM_ACTIVE);
+    run(5, QUORUM_ACTIVE, (struct rule_set){ 0 });
     why_look(&history, 400, &why);
-    forget();
-    run(4, QUORUM_MAJORITY);
+    run(3, QUORUM_MAJORITY, (struct rule_set){ 0 });
     why_look(&history, 400, &why);
-    assert_int_equal(first.count, why.count);
-    for (int i = 0; i < why.count; i++) assert_string_equal(first.line[i].text, why.line[i].text);
-    forget();
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(guards_do_not_contradict_the_facts),
-        cmocka_unit_test(guards_do_not_contradict_the_facts_in_broken_runs),
-        cmocka_unit_test(the_order_of_questions_changes_no_answer),
-        cmocka_unit_test(another_history_is_another_fold),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    assert_same_answer(&first);
 }

@@ -103,6 +103,11 @@ static inline void play_story(void (*step)(const char *input, struct text *out),
 }
 #define STORY(step, story) play_story(step, story, __FILE__, __LINE__)
 
+/* For a test that tries random cases: a part of them, unless ALL=1. */
+static inline int unless_all(int part, int all) {
+    return getenv("ALL") != NULL && *getenv("ALL") != '\0' ? all : part;
+}
+
 /* For a step(): takes these words from the beginning of *line, and the blanks after them. */
 static inline bool take(const char **line, const char *words) {
     const size_t length = strlen(words);

@@ -1,13 +1,11 @@
-/* Goal: every key of the table does something on each of its pages, and is in the help.  Method:
- * each is pressed there, on a simulated ring; the screen must answer. */
-#include "tui_rig.h"
-
-#include "tui/pages/pages.h"
+/* Every key does something on each of its pages and is in the help; a script of keys with a mistake
+ * is refused. */
+#include "unit/tui_driver.h"
 
 static struct cells before;
 
-/* What opens each page, and brings it to where every key can do something.  Only programs have
- * output: tests/transcripts/keys/programs.txt. */
+/* How to open each page in a state in which all its keys have an effect.  For the output of
+ * programs see tests/transcripts/keys/programs.txt. */
 static const struct way {
     const struct page *page;
     const char *type;
@@ -27,9 +25,9 @@ static const struct way {
       { CODE_UP } },
     { &search_page, "L/a le", { CODE_LEFT, CODE_DOWN } },
 };
-enum { WAYS = sizeof ways / sizeof ways[0] };
+enum { WAYS = COUNT_OF(ways) };
 
-/* The codes of a page, but not those whose effect is outside of the screen. */
+/* The keys of a page, except those whose effect is not on the screen. */
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     const struct key *keys[KEYS_MAX];
     int count = 0;
@@ -41,9 +39,9 @@ static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     return count;
 }
 
-static void esc_leaves_every_page_and_f10_quits_there(void **state) {
+TEST(esc_leaves_every_page_and_f10_quits_there) {
     for (const struct way *way = ways; way < ways + WAYS; way++) {
-        open_led_ring("");
+        open_with_leader("");
         type(way->type);
         assert_ptr_equal(page_on_top(&d), way->page);
         assert_true(key_find(&d, CODE_F10)->press == key_quit);
@@ -51,11 +49,10 @@ static void esc_leaves_every_page_and_f10_quits_there(void **state) {
             assert_null(key_find(&d, code)); /* it is text there */
         press(CODE_ESC);
         assert_true(page_on_top(&d) != way->page || way->page == &main_page);
-        close_ring();
     }
 }
 
-static void the_key_of_a_page_is_not_taken_by_another(void **state) {
+TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
     for (const struct page *const *page = pages; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
@@ -64,11 +61,10 @@ static void the_key_of_a_page_is_not_taken_by_another(void **state) {
         if (key != &(*page)->key && (key->press != key_page || key->help != NULL))
             fail_msg("%s: %s is taken", (*page)->title, key->label);
     }
-    close_ring();
 }
 
 /* A misspelt name would be a key that does nothing. */
-static void every_name_in_a_table_is_a_key(void **state) {
+TEST(every_name_in_a_table_is_a_key) {
     for (const struct page *const *page = pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         for (int i = keys_of(NULL, *page, keys); i-- > 0;) {
@@ -79,16 +75,16 @@ static void every_name_in_a_table_is_a_key(void **state) {
             for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " ")) {
                 if (key_codes(&(struct key){ .label = name }, codes) == 0 &&
                     !strstr("click arrows", name))
-                    fail_msg("%s: %s is no key", (*page)->title, name);
+                    fail_msg("%s: %s is not a key", (*page)->title, name);
             }
         }
     }
 }
 
-static void with_readonly_no_key_acts_on_the_ring(void **state) {
-    open_led_ring("");
+TEST(with_readonly_no_key_acts_on_the_ring) {
+    open_with_leader("");
     d.readonly = true;
-    const int recorded = d.recorder->count; /* who leads */
+    const int recorded = d.recorder->count; /* the first leader */
     for (const struct way *way = ways; way < ways + WAYS; way++) {
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
@@ -103,17 +99,16 @@ static void with_readonly_no_key_acts_on_the_ring(void **state) {
             assert_false(d.paused);
         }
     }
-    close_ring();
 }
 
-static void every_key_changes_the_screen_on_each_of_its_pages(void **state) {
+TEST(every_key_changes_the_screen_on_each_of_its_pages) {
     for (const struct way *way = ways; way < ways + WAYS; way++) {
         const int rows = way->page == &why_page ? 16 : 30; /* so that it has to scroll */
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             if (codes[i] == '1' || (way->page == &cut_page && codes[i] == 'a'))
-                continue; /* is so */
-            open_led_ring("");
+                continue; /* already selected */
+            open_with_leader("");
             pass(US_PER_S);
             type(way->type);
             for (const int *code = way->press; *code != 0; code++) {
@@ -126,21 +121,17 @@ static void every_key_changes_the_screen_on_each_of_its_pages(void **state) {
             draw_at(rows, 100);
             if (!d.over && memcmp(&before.cell, &d.cells.cell, sizeof before.cell) == 0)
                 fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]));
-            close_ring();
         }
     }
 }
 
-static void the_first_screen_of_the_help_fits_80x24(void **state) {
-    open_led_ring("");
+TEST(the_first_screen_of_the_help_fits_80x24) {
+    open_with_leader("");
     press('?');
     draw_at(24, 80);
-    assert_true(shows("kill the leader: the others elect another"));
-    assert_true(shows("section by section"));
+    EXPECT_ON_SCREEN("kill the leader: the others elect another[...]section by section");
     draw_at(10, 40);
-    assert_true(shows("K        kill the leader "));
-    assert_true(shows("why did this happen? "));
-    close_ring();
+    EXPECT_ON_SCREEN("K        kill the leader [...]why did this happen? ");
 }
 
 static void is_in_help(const char *text) {
@@ -149,7 +140,7 @@ static void is_in_help(const char *text) {
     page_home(&d);
 }
 
-static void the_help_finds_every_key_word_and_statement(void **state) {
+TEST(the_help_finds_every_key_word_and_statement) {
     const char *word, *syntax, *text;
     open_ring("");
     for (const struct page *const *page = pages; *page != NULL; page++) {
@@ -162,20 +153,17 @@ static void the_help_finds_every_key_word_and_statement(void **state) {
     for (int i = 0; prompt_words[i].help != NULL; i++) is_in_help(prompt_words[i].help);
     for (int i = 0; i < COMMAND_COUNT; i++) is_in_help(command_info[i].syntax);
     for (int i = 0; condition_help(i, &word, &syntax, &text); i++) is_in_help(syntax);
-    close_ring();
 }
 
-/* One cut link parts nobody: `p` offers what it does in a whole ring. */
-static void who_is_reached_through_others_is_on_their_side(void **state) {
-    open_led_ring("");
+TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {
+    open_with_leader("");
     type(":cut A B\np");
     assert_int_equal(links_group[0], links_group[1]);
     assert_int_not_equal(links_group[0], links_group[2]);
-    close_ring();
 }
 
-static void the_cursor_stays_on_its_moment_however_long_the_story_gets(void **state) {
-    open_led_ring("");
+TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
+    open_with_leader("");
     type("3");
     for (int i = 0; i < STORY_STEPS_MAX; i++) type("kr");
     story_pick(&d, STORY_STEPS_MAX / 2);
@@ -185,20 +173,33 @@ static void the_cursor_stays_on_its_moment_however_long_the_story_gets(void **st
     assert_true(story_cursor.picked);
     assert_int_equal(story_cursor.at, STORY_STEPS_MAX / 2 - 4);
     assert_int_equal(story_cursor.story.step[story_cursor.at].first, first);
-    close_ring();
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(who_is_reached_through_others_is_on_their_side),
-        cmocka_unit_test(the_cursor_stays_on_its_moment_however_long_the_story_gets),
-        cmocka_unit_test(esc_leaves_every_page_and_f10_quits_there),
-        cmocka_unit_test(the_key_of_a_page_is_not_taken_by_another),
-        cmocka_unit_test(every_name_in_a_table_is_a_key),
-        cmocka_unit_test(with_readonly_no_key_acts_on_the_ring),
-        cmocka_unit_test(every_key_changes_the_screen_on_each_of_its_pages),
-        cmocka_unit_test(the_first_screen_of_the_help_fits_80x24),
-        cmocka_unit_test(the_help_finds_every_key_word_and_statement),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+/* A semicolon is a newline. */
+static void check_script(const char *line, struct text *out) {
+    struct statement_error error;
+    char *text = text_temp("%s", line);
+    for (char *end; (end = strchr(text, ';')) != NULL;) *end = '\n';
+    const uint32_t number = script_parse(text, strlen(text), false, &error);
+    if (number > 0) text_addf(out, "%u:%u: %s", number, error.column, error.message);
+}
+
+TEST(a_mistake_in_a_script_is_reported_with_its_place) {
+    STORY(check_script, "key k;  wiat \"x\" => 2:3: [...]did you mean `wait`?[...]\n"
+                        "key                => 1:4: [...]expected one of Enter, Esc[...]\n"
+                        "key k Entr         => 1:7: [...]did you mean `Enter`?[...]\n"
+                        "key xyzzy          => 1:5: [...]not `xyzzy`[...]\n"
+                        "wait x             => 1:6: [...]expected a text in \"...\"[...]\n"
+                        "wait \"x           => 1:6: [...]no closing \"[...]\n"
+                        "wait \"\"          => 1:6: [...]the text is empty[...]\n"
+                        "wait \"x\" 5       => 1:10: [...]`5` needs a unit[...]\n"
+                        "wait \"x\" 5s 6s   => 1:13: [...]expected the end of the line[...]\n"
+                        "sleep 0s           => 1:7: [...]a duration above 0[...]\n"
+                        "resize 0x5         => 1:8: [...]expected COLUMNSxROWS[...]\n"
+                        "resize 80x24x      => 1:8: [...]expected COLUMNSxROWS[...]\n"
+                        "click 3            => 1:8: [...]expected a column of the screen[...]\n"
+                        "click 111 3        => 1:7: [...]expected a row of the screen[...]\n"
+                        "type \"ä\"         => 1:6: [...]only ASCII[...]\n"
+                        "quit now           => 1:6: [...]expected the end of the line[...]\n");
+    assert_int_equal(script_parse("key \0k", 6, false, &(struct statement_error){ 0 }), 1);
 }

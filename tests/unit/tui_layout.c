@@ -1,14 +1,8 @@
-/* Which line and page gets which part of the screen, for every size. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
+/* Where the parts of the screen, the panels and the links are, for every size and every ring. */
+#include "tui/draw/stage.h"
+#include "unit/test.h"
 
-#include <cmocka.h>
-
-#include "tui/draw/draw.h"
-
-static void every_row_belongs_to_one(void **state) {
+TEST(every_row_belongs_to_exactly_one_part) {
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         for (int rows = 1; rows <= CELLS_ROWS_MAX; rows++) {
             for (int reader = 0; reader <= 8; reader += 4) {
@@ -18,20 +12,20 @@ static void every_row_belongs_to_one(void **state) {
                 const struct rect all[] = { l.title,    l.status,  l.body,  l.lesson,
                                             l.timeline, l.message, l.footer };
                 int row = 0;
-                for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+                for (size_t i = 0; i < COUNT_OF(all); i++) {
                     if (all[i].rows == 0) continue;
                     assert_int_equal(all[i].row, row);
                     assert_int_equal(all[i].cols, 80);
                     row += all[i].rows;
                 }
                 assert_int_equal(row, rows);
-                assert_true(l.body.rows >= nodes); /* a line for each is always there */
+                assert_true(l.body.rows >= nodes); /* at least a line for each */
             }
         }
     }
 }
 
-static void three_rows_more_than_nodes_and_thirty_columns_are_enough(void **state) {
+TEST(three_rows_more_than_nodes_and_thirty_columns_are_enough) {
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         struct layout l;
         layout_compute(nodes + 3, 30, nodes, 0, &l);
@@ -45,10 +39,137 @@ static void three_rows_more_than_nodes_and_thirty_columns_are_enough(void **stat
     }
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_row_belongs_to_one),
-        cmocka_unit_test(three_rows_more_than_nodes_and_thirty_columns_are_enough),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+static struct stage stage;
+
+/* As the main page asks for it, on a terminal of this size. */
+static void compute(uint8_t nodes, int cols, int rows) {
+    stage_compute(nodes, cols - 2, rows - 5, &stage);
+}
+
+static bool overlap(struct rect a, struct rect b) {
+    if (a.rows == 0 || b.rows == 0) return false;
+    return a.row < b.row + b.rows && b.row < a.row + a.rows && a.col < b.col + b.cols &&
+           b.col < a.col + a.cols;
+}
+
+static bool has(struct rect rect, struct stage_cell cell) {
+    return cell.row >= rect.row && cell.row < rect.row + rect.rows && cell.col >= rect.col &&
+           cell.col < rect.col + rect.cols;
+}
+
+/* "COLUMNS ROWS": for 2 to 10 nodes the size of a panel and the gap, wherever they change. */
+static void panels_on(const char *line, struct text *out) {
+    const int cols = (int)take_number(&line), rows = (int)take_number(&line);
+    struct short_text last = { "" };
+    for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
+        compute(nodes, cols, rows);
+        assert_true(stage.fits);
+        const struct short_text size =
+            short_format("%dx%d+%d", stage.panel[0].cols, stage.panel[0].rows, stage.gap);
+        if (!text_equal(size.at, last.at))
+            text_addf(out, "%s%d: %s", nodes > NODES_MIN ? ", " : "", nodes, size.at);
+        last = size;
+    }
+}
+
+TEST(panels_grow_with_the_terminal_and_shrink_with_the_ring) {
+    STORY(panels_on, "80 24  => 2: 24x4+11, 4: 24x4+3, 6: 20x4+11, 7: 20x4+3, 9: 20x3+2\n"
+                     "100 30 => 2: 30x6+13, 4: 30x5+5, 6: 24x4+17, 7: 24x4+6, 9: 24x4+3\n"
+                     "120 40 => 2: 36x6+23, 4: 36x6+8, 6: 28x6+23, 7: 28x6+8, 9: 28x5+5\n"
+                     "160 50 => 2: 44x6+33, 4: 44x6+13, 6: 38x6+33, 7: 38x6+13, 9: 38x6+7\n"
+                     "200 60 => 2: 44x6+43, 4: 44x6+18, 6: 44x6+43, 7: 44x6+18, 9: 44x6+10\n");
+}
+
+TEST(these_are_the_smallest_terminals_that_show_panels) {
+    static const struct {
+        uint8_t nodes;
+        int cols, rows;
+    } least[] = { { 5, 58, 18 }, { 5, 46, 20 }, { 10, 78, 23 }, { 10, 58, 33 }, { 10, 46, 38 } };
+    for (size_t i = 0; i < COUNT_OF(least); i++) {
+        compute(least[i].nodes, least[i].cols, least[i].rows);
+        assert_true(stage.fits);
+        compute(least[i].nodes, least[i].cols - 1, least[i].rows);
+        assert_false(stage.fits);
+        compute(least[i].nodes, least[i].cols, least[i].rows - 1);
+        assert_false(stage.fits);
+    }
+}
+
+static void assert_nothing_overlaps(int cols, int rows) {
+    const struct rect texts[] = { stage.headline, stage.story, stage.events };
+    struct rect all[NODES_MAX + 3];
+    int count = 0;
+    for (int i = 0; i < stage.nodes; i++) all[count++] = stage.panel[i];
+    for (int i = 0; i < 3; i++) all[count++] = texts[i];
+    for (int i = 0; i < count; i++) {
+        if (all[i].rows == 0) continue;
+        assert_true(all[i].row >= 0 && all[i].col >= 0 && all[i].rows > 0 && all[i].cols > 0);
+        assert_true(all[i].row + all[i].rows <= rows && all[i].col + all[i].cols <= cols);
+        for (int j = i + 1; j < count; j++) assert_false(overlap(all[i], all[j]));
+    }
+    assert_true(stage.headline.rows > 0);
+}
+
+static void assert_links_are_free(int cols, int rows) {
+    for (int place = 0; place < stage.nodes; place++) {
+        assert_in_range(stage.cut[place], stage.first[place], stage.first[place + 1] - 1);
+        for (int i = stage.first[place]; i < stage.first[place + 1]; i++) {
+            const struct stage_cell at = stage.path[i], next = stage.path[i + 1];
+            assert_true(at.row >= 0 && at.col >= 0 && at.row < rows && at.col < cols);
+            assert_false(stage_is_panel(&stage, at.row, at.col));
+            assert_false(has(stage.headline, at) || has(stage.story, at) || has(stage.events, at));
+            if (i + 1 < stage.first[place + 1])
+                assert_int_equal(abs(at.row - next.row) + abs(at.col - next.col), 1);
+        }
+    }
+}
+
+TEST(at_every_size_nothing_overlaps_and_every_link_can_be_seen_and_cut) {
+    for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
+        for (int rows = 10; rows <= CELLS_ROWS_MAX; rows += rows < 45 ? 1 : unless_all(13, 1)) {
+            for (int cols = 40; cols <= CELLS_COLS_MAX; cols += cols < 130 ? 1 : 19) {
+                compute(nodes, cols, rows);
+                if (!stage.fits) continue;
+                assert_nothing_overlaps(cols - 2, rows - 5);
+                assert_links_are_free(cols - 2, rows - 5);
+            }
+        }
+    }
+}
+
+static void assert_chords_are_free(int cols, int rows) {
+    static struct stage_route chord, back;
+    for (int from = 0; from < stage.nodes; from++) {
+        for (int to = from + 2; to < stage.nodes - (from == 0); to++) {
+            stage_across(&stage, from, to, &chord);
+            stage_across(&stage, to, from, &back);
+            assert_int_equal(chord.count, back.count);
+            for (int i = 0; i < chord.count; i++) {
+                const struct stage_cell at = chord.cell[i], same = back.cell[chord.count - 1 - i];
+                assert_true(at.row >= 0 && at.col >= 0 && at.row < rows && at.col < cols);
+                assert_false(stage_is_panel(&stage, at.row, at.col));
+                assert_true(abs(at.row - same.row) <= 1 && abs(at.col - same.col) <= 1);
+            }
+        }
+    }
+}
+
+TEST(a_direct_message_crosses_no_panel_and_takes_the_same_way_back) {
+    static const int rows[] = { 18, 24, 30, 33, 40, 60, 110 },
+                     cols[] = { 46, 58, 80, 100, 130, 320 };
+    for (uint8_t nodes = 4; nodes <= NODES_MAX; nodes++) {
+        for (int i = 0; i < 7 * 6; i++) {
+            compute(nodes, cols[i % 6], rows[i / 6]);
+            if (stage.fits) assert_chords_are_free(cols[i % 6] - 2, rows[i / 6] - 5);
+        }
+    }
+}
+
+TEST(the_first_node_is_on_top_and_the_others_follow_clockwise) {
+    compute(5, 80, 24);
+    const struct rect *panel = stage.panel;
+    assert_true(panel[0].row < panel[1].row && panel[1].row < panel[2].row);
+    assert_true(panel[1].col > panel[0].col && panel[4].col < panel[0].col);
+    assert_int_equal(panel[2].row, panel[3].row);
+    assert_true(panel[3].row > panel[4].row);
 }

@@ -1,14 +1,12 @@
-/* Goal: the command line of a moment gives that moment back.  Method: random keys in frames of
- * random length; the line is opened, and all events and the screen are compared; then more keys,
- * and a link from that link.  LINK_ROUNDS=100 tries more, LINK_SEED=7 begins elsewhere. */
-#include "tui_rig.h"
-
-#include <stdlib.h>
+/* The command line that `:link` gives for a moment leads back to that moment.  After random keys
+ * the line is opened, and all events and the screen are compared; then more keys and the next link.
+ * LINK_ROUNDS=100 tries more seeds, LINK_SEED=7 begins with another. */
 #include <wordexp.h>
 
 #include "commands.h"
+#include "unit/tui_driver.h"
 
-enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16, ROW_BYTES = COLS * CELL_BYTES + 1 };
+enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16 };
 
 static struct chooser chance;
 static wordexp_t words;
@@ -32,6 +30,7 @@ static void begin_run(void) {
     assert_int_equal(next.wrong.exit, EXIT_HOLDS);
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
     assert_true(dashboard_open(&d, &session, &next));
+    ring_is_open = true;
     d.speed_permille = d.past_speed_permille = (uint32_t)options_number(&options, "speed", 0);
     pace_apply(&d);
     d.rows = ROWS;
@@ -50,6 +49,7 @@ static void end_run(void) {
 static void open_line(const char *line) {
     struct text all = text_local(LINE_BYTES);
     struct err_info info = { "" };
+    clock_still();
     text_add(&all, "ringleader tui --engine sim ");
     text_add(&all, line);
     assert_int_equal(wordexp(all.at, &words, WRDE_NOCMD), 0);
@@ -93,57 +93,55 @@ static void keys(const char *typed) {
     if (page_on_top(&d) != &why_page || below(2) == 0) page_home(&d);
 }
 
-static const char *const any_keys[] = {
-    "K",
-    "k",
-    "r",
-    "2",
-    "3r",
-    "4k",
-    "s",
-    "i",
-    "h",
-    "z",
-    "R",
-    " ",
-    ".",
-    "+",
-    "-",
-    "=",
-    ",",
-    ",,,",
-    ",K",
-    "<",
-    "<<z",
-    "<.i",
-    ", ",
-    "n",
-    "n",
-    "n",
-    "t",
-    "tZ^^",
-    "ta",
-    "b",
-    "y",
-    "y,,",
-    "y2",
-    "W",
-    "~",
-    "p2\n",
-    "c\n",
-    "B^\n",
-    "\n",
-    "\n",
-    ":loss 20%\n",
-    ":delay 7ms A > B\n",
-    ":drift B 5000\n",
-    ":duplicate 10%\n",
-    ":cut leader others\n",
-    ":expect leader within 2s\n",
-    ":note a;b \\\n",
-    ":beside lease 3s\n",
-    ":projector\n",
-};
+static const char *const any_keys[] = { "K",
+                                        "k",
+                                        "r",
+                                        "2",
+                                        "3r",
+                                        "4k",
+                                        "s",
+                                        "i",
+                                        "h",
+                                        "z",
+                                        "R",
+                                        " ",
+                                        ".",
+                                        "+",
+                                        "-",
+                                        "=",
+                                        ",",
+                                        ",,,",
+                                        ",K",
+                                        "<",
+                                        "<<z",
+                                        "<.i",
+                                        ", ",
+                                        "n",
+                                        "n",
+                                        "n",
+                                        "t",
+                                        "tZ^^",
+                                        "ta",
+                                        "b",
+                                        "y",
+                                        "y,,",
+                                        "y2",
+                                        "W",
+                                        "~",
+                                        "p2\n",
+                                        "c\n",
+                                        "B^\n",
+                                        "\n",
+                                        "\n",
+                                        ":loss 20%\n",
+                                        ":delay 7ms A > B\n",
+                                        ":drift B 5000\n",
+                                        ":duplicate 10%\n",
+                                        ":cut leader others\n",
+                                        ":expect leader within 2s\n",
+                                        ":note a;b \\\n",
+                                        ":beside lease 3s\n",
+                                        ":projector\n" };
 static const char *const lesson_keys[] = { "\n", "\n", "\n", "\n", "\n", "\n", "1", "2", "." };
 static const char *const rare_keys[] = {
     ":quorum none\n", ":nodes 4\n", ":open leader-in-minority\n", ":play first-election\n", "]",
@@ -164,12 +162,12 @@ static void play(int count) {
 
 struct seen {
     char line[LINE_BYTES];
-    char screen[ROWS][ROW_BYTES];
+    char screen[ROWS * (COLS * CELL_BYTES + 1) + 1];
     size_t count;
     struct event *events; /* owned */
 };
 
-/* A link stands still, and does not repeat the answer to the last key. */
+/* A link opens paused, and without the answer to the last key. */
 static void look(struct seen *out) {
     struct text line = text_in(out->line, sizeof out->line);
     assert_null(link_write(&d, &line));
@@ -179,35 +177,28 @@ static void look(struct seen *out) {
     d.answer[0] = '\0';
     while (!worlds_follow(&d)) continue;
     pace_apply(&d);
-    screen_draw(&d);
-    for (int row = 0; row < ROWS; row++)
-        (void)cells_row_text(&d.cells, row, out->screen[row], ROW_BYTES);
+    text_copy(out->screen, sizeof out->screen, screen());
     out->count = d.playhead.history.count;
     out->events = calloc(out->count, sizeof *out->events);
     assert_non_null(out->events);
     for (size_t i = 0; i < out->count; i++) history_get(&d.playhead.history, i, &out->events[i]);
 }
 
-/* The link is open afterwards. */
-static void comes_back(void) {
+/* Afterwards the dashboard is the one that the link has opened. */
+static void follow_link(void) {
     static struct seen was, is;
     look(&was);
     close_line();
     open_line(was.line);
-    if (d.answer[0] != '\0') fprintf(stderr, "%s\n", was.line);
-    assert_string_equal(d.answer, "");
+    if (!compare_text(was.line, d.answer, "", __FILE__, __LINE__)) fail();
     look(&is);
-    for (int row = 0; row < ROWS; row++) {
-        if (text_equal(was.screen[row], is.screen[row])) continue;
-        fprintf(stderr, "%s\n", was.line);
-        fail_msg("\nwas: %s\nis:  %s", was.screen[row], is.screen[row]);
-    }
+    if (!compare_text(was.line, is.screen, was.screen, __FILE__, __LINE__)) fail();
     assert_int_equal(was.count, is.count);
     for (size_t i = 0; i < was.count; i++) {
         struct text one = text_local(2000), other = text_local(2000);
         write_event_line(&was.events[i], &d.session->header, &one);
         write_event_line(&is.events[i], &d.session->header, &other);
-        assert_string_equal(one.at, other.at);
+        EXPECT_TEXT(one.at, other.at);
     }
     free(was.events);
     free(is.events);
@@ -220,56 +211,54 @@ static int number_of(const char *variable, int otherwise) {
 static void try_from(const char *start, int rounds, int count) {
     const int first = number_of("LINK_SEED", 1);
     for (int seed = first; seed < first + rounds * number_of("LINK_ROUNDS", 1); seed++) {
-        struct text line = text_local(600);
-        text_addf(&line, "--seed %d %s", seed, start);
         chooser_init(&chance, (uint64_t)seed);
-        open_line(line.at);
+        open_line(text_temp("--seed %d %s", seed, start));
         for (int links = 0; links < 3; links++) {
             play(count);
-            comes_back();
+            follow_link();
             if (!d.lesson.holds) set_paused(&d, false);
         }
         close_line();
     }
 }
 
-static void of_a_plain_ring(void **state) {
-    try_from("", 10, 15);
+TEST(a_link_leads_back_in_a_plain_ring) {
+    try_from("", unless_all(4, 10), 15);
 }
 
-static void of_a_scenario_with_faults_on_top(void **state) {
+TEST(a_link_leads_back_in_a_scenario_with_faults_on_top) {
     try_from("leader-in-minority", 3, 8);
     try_from("--scenario 'nodes 4; beside quorum none; 1s kill leader; +1s loss 10; 4s revive all'",
              3, 8);
 }
 
-static void of_every_lesson(void **state) {
+TEST(a_link_leads_back_in_every_lesson) {
     for (int i = 0; i < course_count; i++) try_from(builtins[i].name, 1, 15);
 }
 
-static void of_a_lesson_that_has_keys_pressed(void **state) {
+TEST(a_link_leads_back_in_a_lesson_that_waits_for_keys) {
     try_from("--scenario 'say one\\; two; wait key k; say three; wait key b; say four; wait key W;"
              "say five; ask kill leader; say six'",
              3, 5);
 }
 
-static void of_lines_that_count_from_the_turning_of_a_page(void **state) {
+TEST(a_link_leads_back_when_times_count_from_the_turn_of_a_page) {
     try_from("--scenario 'say one; +10ms note a; say two; +10ms note b; say three; +10ms note c'",
              3, 5);
 }
 
-static void of_programs(void **state) {
+TEST(a_link_leads_back_with_programs_as_nodes) {
     try_from("-n 3 -- raft", 1, 4);
 }
 
-static void a_seed_that_was_drawn_is_in_it(void **state) {
+TEST(a_link_has_the_seed_that_was_drawn) {
     open_line("");
     frames(30);
-    comes_back();
+    follow_link();
     close_line();
 }
 
-static void a_scenario_goes_on_behind_the_moment(void **state) {
+TEST(a_scenario_continues_after_the_moment_of_the_link) {
     open_line("--seed 1 --scenario '3s kill A' --do '1s kill B' --at 2s");
     frames(30);
     assert_int_equal(d.present_us, 2 * US_PER_S);
@@ -278,19 +267,4 @@ static void a_scenario_goes_on_behind_the_moment(void **state) {
     assert_false(d.view->state->node[0].live);
     assert_int_equal(d.view->state->node[0].changed_us, 3 * US_PER_S);
     close_line();
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(of_a_plain_ring),
-        cmocka_unit_test(of_a_scenario_with_faults_on_top),
-        cmocka_unit_test(of_every_lesson),
-        cmocka_unit_test(of_a_lesson_that_has_keys_pressed),
-        cmocka_unit_test(of_lines_that_count_from_the_turning_of_a_page),
-        cmocka_unit_test(of_programs),
-        cmocka_unit_test(a_seed_that_was_drawn_is_in_it),
-        cmocka_unit_test(a_scenario_goes_on_behind_the_moment),
-    };
-    clock_still();
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

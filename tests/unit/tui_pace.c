@@ -1,34 +1,61 @@
-/* Goal: whoever is elected is seen to be, from standing to leading, and the clock never forgets to
- * go on. */
-#include "sim_scene.h"
-#include "tui/dashboard.h"
+/* The automatic speed shows every election slowly, from the candidacy to the last vote, and is
+ * never slow for no reason. */
+#include "unit/tui_driver.h"
 
-static struct scene scene;
+static struct sim sim;
+static struct event events[20000];
+static int count;
 static struct state ring;
-static bool simulated = true; /* else real threads */
 
-/* As the dashboard has them. */
-static struct elect_config visible(uint8_t nodes, enum quorum_policy policy) {
-    struct elect_config config = scene_config(nodes, policy);
+static void record(struct event_sink *self, const struct event *event) {
+    assert_true(count < (int)COUNT_OF(events));
+    events[count++] = *event;
+}
+static struct event_sink sink = { record };
+
+/* With the timers of the dashboard. */
+static void start(uint8_t nodes, enum quorum_policy policy) {
+    static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
+    struct elect_config config = { .policy = policy };
     struct timers wanted = { .hop_us = (nodes <= 5 ? 40 : 20) * US_PER_MS,
                              .drift_ppm = DRIFT_PPM_DEFAULT };
+    elect_ring(&config, order, nodes);
     wanted.heartbeat_us = timers_derive(nodes, policy, &wanted).ring_us;
     config.timers = timers_derive(nodes, policy, &wanted);
-    return config;
+    count = 0;
+    sim_init(&sim, &config, 42, false);
+    sim_start(&sim, &sink);
+    state_init(&ring, &config);
 }
 
-static uint32_t slowly(void) {
+static void run_to(int64_t until_us) {
+    while (sim_step(&sim, until_us, &sink)) continue;
+}
+
+static void give(const char *text) {
+    struct command command;
+    assert_true(command_parse(text, ring.elect.nodes, &command));
+    sim_command(&sim, &command, &sink);
+}
+
+static uint32_t slow(void) {
     return (uint32_t)(ring.elect.timers.hop_us * 1000 / PACE_HOP_US);
 }
 
-/* Will a node that stands now lead before it stands anew, if nobody interferes? */
+static struct pace pace_at(int64_t now_us) {
+    return pace_of(&ring, now_us, true, PACE_HOP_US);
+}
+
+/* ---- whole runs ---- */
+
+/* Does a current candidate go on to win this candidacy, with no command in between? */
 static bool is_election(int at) {
     for (uint8_t node = 0; node < ring.elect.nodes; node++) {
         const struct state_node *n = &ring.node[node];
         if (n->role == ROLE_LEADER || (n->role == ROLE_FOLLOWER && n->stood_us == TIME_PAST))
             continue;
-        for (int i = at + 1; i < scene.told.count; i++) {
-            const struct event *event = &scene.told.event[i];
+        for (int i = at + 1; i < count; i++) {
+            const struct event *event = &events[i];
             if (event->kind == EVENT_COMMAND) return false;
             if (event->node != node) continue;
             if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) return true;
@@ -39,7 +66,7 @@ static bool is_election(int at) {
     return false;
 }
 
-/* Does a token still travel by which somebody was elected who leads by now? */
+/* Is the token that has just elected a leader still collecting votes? */
 static bool more_votes_come(int64_t now_us) {
     for (int i = 0; i < ring.flight_count; i++) {
         const struct state_flight *flight = &ring.flight[i];
@@ -51,221 +78,161 @@ static bool more_votes_come(int64_t now_us) {
     return false;
 }
 
-/* Real time that passes between two moments. */
-static int64_t real_us(struct pace pace, int64_t from_us, int64_t to_us) {
-    const int64_t change_us = pace.change_us < to_us ? pace.change_us : to_us;
-    return (change_us - from_us) * 1000 / pace.permille + (to_us - change_us) * 1000 / pace.then;
-}
+/* Replays the run, instant by instant.  From rest_us on nothing is worth watching. */
+static void check_pace(const char *story, int64_t rest_us) {
+    bool campaigns = false, disturbed = false;
+    struct pace pace = pace_at(0);
+    for (int i = 0; i + 1 < count; i++) {
+        const int64_t now_us = events[i].t_us, next_us = events[i + 1].t_us;
+        state_event(&ring, &events[i]);
+        campaigns |= events[i].kind == EVENT_STAND;
+        disturbed |= events[i].kind == EVENT_COMMAND || events[i].kind == EVENT_START;
+        if (next_us == now_us) continue;
 
-static void complain(const char *story, const char *what, int64_t t_us) {
-    print_message("%s: %d nodes, %s, at %d ms: %s\n", story, ring.elect.nodes,
-                  quorum_table[ring.elect.policy].name, (int)(t_us / US_PER_MS), what);
-    fail();
-}
-
-/* What was recorded passes by once more.  From rest_us on there is nothing to be seen.  How long it
- * takes from from_us until somebody leads, in real time. */
-static int64_t watch(const char *story, int64_t from_us, int64_t rest_us) {
-    int64_t took_us = 0, now_us = 0;
-    bool stands = false, told = false, led = false;
-    state_init(&ring, &scene.sim.ring.config);
-    struct pace pace = pace_of(&ring, 0, simulated, PACE_HOP_US);
-    for (int i = 0; i + 1 < scene.told.count; i++) {
-        const struct event *event = &scene.told.event[i];
-        const int64_t next_us = event[1].t_us;
-        if (event->t_us > now_us) stands = told = false;
-        now_us = event->t_us;
-        state_event(&ring, event);
-        stands |= event->kind == EVENT_STAND;
-        told |= event->kind == EVENT_COMMAND || event->kind == EVENT_START;
-        led |= now_us >= from_us && event->kind == EVENT_ROLE && event->role == ROLE_LEADER;
-        if (next_us == now_us) continue; /* all of an instant is seen at once */
+        const char *wrong = NULL;
         const bool elects = is_election(i);
-        if (elects && stands && !told && now_us < pace.change_us && pace.permille != slowly())
-            complain(story, "the election was not expected", now_us);
-        pace = pace_of(&ring, now_us, simulated, PACE_HOP_US);
-        const struct pace late = pace_of(&ring, next_us - 1, simulated, PACE_HOP_US);
-        if (elects && (pace.permille != slowly() || late.permille != slowly()))
-            complain(story, "an election is not shown", now_us);
-        if (more_votes_come(now_us) && pace.permille != slowly())
-            complain(story, "who follows last is not shown", now_us);
+        if (elects && campaigns && !disturbed && now_us < pace.change_us && pace.permille != slow())
+            wrong = "the election was not foreseen";
+        pace = pace_at(now_us);
+        if (elects && (pace.permille != slow() || pace_at(next_us - 1).permille != slow()))
+            wrong = "an election is too fast";
+        if (more_votes_come(now_us) && pace.permille != slow())
+            wrong = "the last votes are too fast";
         if (now_us >= rest_us && (pace.permille < 1000 || pace.change_us < next_us))
-            complain(story, "slow at rest", now_us);
-        if (now_us >= from_us && !led) took_us += real_us(pace, now_us, next_us);
+            wrong = "slow at rest";
+        if (wrong != NULL) {
+            fail_msg("%s: %d nodes, %s, at %s: %s", story, ring.elect.nodes,
+                     quorum_table[ring.elect.policy].name, short_time(now_us).at, wrong);
+        }
+        campaigns = disturbed = false;
     }
-    return took_us;
 }
 
-/* What is done after the first election, each when the one before has settled. */
-static const char *const stories[][4] = {
-    { "kill A", "revive A" },
-    { "isolate A", "heal" },
-    { "stall A", "wake A" },
-    { "cut A B", "kill A", "heal" },
-    { "cut A > B", "heal" },
-    { "kill A B", "revive A B" },
-    { "kill A", "kill B", "revive A", "revive B" },
-};
-
-static void open_ring(uint8_t nodes, enum quorum_policy policy) {
-    const struct elect_config config = visible(nodes, policy);
-    sim_init(&scene.sim, &config, 42, false);
-    scene.told.sink.put = recorder_put;
-    scene.told.count = 0;
-    sim_start(&scene.sim, &scene.told.sink);
-    state_init(&ring, &config);
-}
-
-static void play(uint8_t nodes, enum quorum_policy policy, const char *const story[4]) {
-    open_ring(nodes, policy);
+/* Each command is given when the ring has settled. */
+static void play(uint8_t nodes, enum quorum_policy policy, const char *story) {
+    start(nodes, policy);
     const int64_t settle_us = timers_half_connected_recovery_us(&ring.elect.timers);
     int64_t now_us = settle_us;
-    scene_run(&scene, now_us);
-    for (int i = 0; i < 4 && story[i] != NULL; i++) {
-        scene_do(&scene, story[i]);
-        scene_run(&scene, now_us += settle_us);
+    for (const char *at = story; *at != '\0'; at += strspn(at, ", "), now_us += settle_us) {
+        run_to(now_us);
+        give(text_temp("%.*s", (int)strcspn(at, ","), at));
+        at += strcspn(at, ",");
     }
-    scene_run(&scene, now_us + settle_us);
-    (void)watch(story[0], 0, now_us);
+    run_to(now_us + settle_us);
+    check_pace(story, now_us);
 }
 
-static void every_election_is_slow_from_its_beginning_and_rest_is_not(void **state) {
-    for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
-        for (size_t i = 0; i < sizeof stories / sizeof stories[0]; i++) {
-            play(nodes, QUORUM_ACTIVE, stories[i]);
-            play(nodes, QUORUM_MAJORITY, stories[i]);
-            play(nodes, QUORUM_NONE, stories[i]);
+TEST(every_election_is_slow_from_its_beginning_and_a_ring_at_rest_is_not) {
+    FOR_EACH (story, "kill A, revive A", "isolate A, heal", "stall A, wake A",
+              "cut A B, kill A, heal", "cut A > B, heal", "kill A B, revive A B",
+              "kill A, kill B, revive A, revive B") {
+        for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
+            for (enum quorum_policy policy = 0; policy < QUORUM_COUNT; policy++)
+                play(nodes, policy, story);
         }
     }
 }
 
-/* Accidents come when they like, also in the middle of an election. */
-static void random_accidents_are_no_exception(void **state) {
-    static const char *const words[] = { "kill", "revive", "stall", "wake", "isolate", "heal" };
-    struct chooser chooser;
-    chooser_init(&chooser, 7);
-    for (int round = 0; round < 300; round++) {
+TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
+    static const char *const words[] = { "kill", "revive", "stall", "wake", "isolate" };
+    struct chooser dice;
+    chooser_init(&dice, 7);
+    for (int round = 0; round < unless_all(100, 300); round++) {
         const uint8_t nodes = (uint8_t)(NODES_MIN + round % (NODES_MAX - NODES_MIN + 1));
-        open_ring(nodes, round / 10 % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
         int64_t now_us = 0;
+        start(nodes, round / 10 % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
         for (int i = 0; i < 8; i++) {
-            char text[20];
-            const char x = (char)('A' + choose(&chooser, nodes));
-            const char y = (char)('A' + (x - 'A' + 1 + choose(&chooser, nodes - 1u)) % nodes);
-            const uint32_t word = choose(&chooser, 8);
-            if (word < 5) snprintf(text, sizeof text, "%s %c", words[word], x);
-            else if (word == 5) snprintf(text, sizeof text, "heal");
-            else snprintf(text, sizeof text, "cut %c %s%c", x, word == 6 ? "" : "> ", y);
-            now_us += choose(&chooser, (uint32_t)ring.elect.timers.promise_us * 2);
-            scene_run(&scene, now_us);
-            scene_do(&scene, text);
+            const char x = (char)('A' + choose(&dice, nodes));
+            const char y = (char)('A' + (x - 'A' + 1 + choose(&dice, nodes - 1u)) % nodes);
+            const uint32_t word = choose(&dice, 8);
+            run_to(now_us += choose(&dice, (uint32_t)ring.elect.timers.promise_us * 2));
+            if (word < 5) give(text_temp("%s %c", words[word], x));
+            else if (word == 5) give("heal");
+            else give(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
         }
         now_us += 2 * timers_half_connected_recovery_us(&ring.elect.timers);
-        scene_run(&scene, now_us + 2 * US_PER_S);
-        (void)watch("random", 0, now_us);
+        run_to(now_us + 2 * US_PER_S);
+        check_pace("random", now_us);
     }
 }
 
-static bool is_slow(int64_t now_us) {
-    return pace_of(&ring, now_us, true, PACE_HOP_US).permille == slowly();
+/* ---- single moments ---- */
+
+/* "TIME COMMAND": the output is the speed then, and what B is. */
+static void at(const char *line, struct text *out) {
+    int64_t now_us;
+    assert_true(take_duration(&line, &now_us));
+    run_to(now_us);
+    if (*line != '\0') give(line);
+    while (ring.events < (uint64_t)count) state_event(&ring, &events[ring.events]);
+    text_addf(out, "%s, B is %s", pace_at(now_us).permille == slow() ? "slow" : "fast",
+              status_word(state_status(&ring, 1, now_us)));
 }
 
-/* Everything that was told, up to and with the last event of this kind. */
-static const struct event *fold_until(enum event_kind kind) {
-    int count = scene.told.count;
-    while (scene.told.event[count - 1].kind != kind) count--;
-    state_init(&ring, &scene.sim.ring.config);
-    for (int i = 0; i < count; i++) state_event(&ring, &scene.told.event[i]);
-    return &scene.told.event[count - 1];
+TEST(a_candidacy_is_followed_to_the_end_of_its_hop_even_if_all_nodes_die) {
+    start(5, QUORUM_ACTIVE);
+    STORY(at, "60ms kill A B C D E => slow, B is down\n"
+              "79ms                => slow, B is down\n"
+              "89ms                => fast, B is down\n");
 }
 
-static void a_token_outlives_its_candidate(void **state) {
-    open_ring(5, QUORUM_ACTIVE);
-    scene_run(&scene, 60 * US_PER_MS); /* all stand, and A will win */
-    scene_do(&scene, "kill A B C D E");
-    (void)fold_until(EVENT_STOP);
-    assert_true(is_slow(79 * US_PER_MS)); /* the second hop */
-    assert_false(is_slow(89 * US_PER_MS));
+TEST(votes_that_are_lost_are_not_waited_for) {
+    start(5, QUORUM_ACTIVE);
+    STORY(at, "5s kill A => fast, B is follower");
+    int ms = 5000;
+    while (ring.node[1].role != ROLE_ELECTED) STORY(at, text_temp("%dms => [...]", ++ms));
+    STORY(at, text_temp("%dms partition A B | C D E => slow, B is elected", ms += 2 * 40));
+    STORY(at, text_temp("%dms => slow, B is elected", ms += 40));
+    STORY(at, text_temp("%dms => fast, B is elected", ms + (int)ring.elect.timers.ring_us / 1000));
 }
 
-/* B asks for votes and has three when it is cut off: they never come home. */
-static void votes_that_are_lost_are_not_waited_for(void **state) {
-    open_ring(5, QUORUM_ACTIVE);
-    scene_run(&scene, 5 * US_PER_S);
-    scene_do(&scene, "kill A");
-    const int killed = scene.told.count;
-    int64_t now_us = 5 * US_PER_S;
-    while (scene_next(&scene, killed, EVENT_ROLE, 1) == NULL)
-        scene_run(&scene, now_us += US_PER_MS);
-    scene_run(&scene, now_us += 2 * ring.elect.timers.hop_us);
-    scene_do(&scene, "partition A B | C D E");
-    scene_run(&scene, now_us += ring.elect.timers.hop_us);
-    (void)fold_until(EVENT_SEND);
-    assert_int_equal(state_status(&ring, 1, now_us), STATUS_ELECTED);
-    assert_true(is_slow(now_us));
-    scene_run(&scene, now_us += ring.elect.timers.ring_us);
-    (void)fold_until(EVENT_SEND);
-    assert_int_equal(state_status(&ring, 1, now_us), STATUS_ELECTED);
-    assert_false(is_slow(now_us));
+TEST(nodes_that_wake_late_start_an_election_at_once) {
+    start(3, QUORUM_MAJORITY);
+    STORY(at, "5s stall A B C => slow, B is stalled\n"
+              "8999999us      => fast, B is stalled\n"
+              "9s wake A B C  => slow, B is [...]\n");
 }
 
-static void who_wakes_late_stands_at_once(void **state) {
-    open_ring(3, QUORUM_MAJORITY);
-    scene_run(&scene, 5 * US_PER_S);
-    scene_do(&scene, "stall A B C");
-    scene_run(&scene, 9 * US_PER_S);
-    scene_do(&scene, "wake A B C");
-    (void)fold_until(EVENT_STALL);
-    assert_false(is_slow(9 * US_PER_S - 1));
-    const int64_t woken_us = fold_until(EVENT_WAKE)->t_us;
-    assert_true(is_slow(woken_us));
+static void happens(int ms, uint8_t node, enum event_kind kind, enum role role) {
+    state_event(&ring, &(struct event){ .t_us = ms * US_PER_MS,
+                                        .kind = kind,
+                                        .node = node,
+                                        .from = node,
+                                        .to = 2,
+                                        .id = 1,
+                                        .role = role,
+                                        .until_us = TIME_NEVER });
 }
 
-/* ---- other people's programs ------------------------------------------------------------------
- */
-
-static void happens(enum event_kind kind, int64_t t_us, uint8_t node, enum role role) {
-    struct event event;
-    memset(&event, 0, sizeof event);
-    event.kind = kind;
-    event.t_us = t_us;
-    event.node = event.from = node;
-    event.to = 2;
-    event.id = 1;
-    event.role = role;
-    event.until_us = TIME_NEVER;
-    state_event(&ring, &event);
+/* Only the program knows when it will start an election. */
+TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
+    state_init(&ring,
+               &(struct elect_config){
+                   .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers.hop_us = 5000 });
+    for (uint8_t node = 0; node < 3; node++) happens(0, node, EVENT_START, ROLE_FOLLOWER);
+    assert_int_equal(pace_at(0).permille, 8 * slow());
+    happens(200, 0, EVENT_ROLE, ROLE_ELECTED);
+    happens(200, 0, EVENT_SEND, ROLE_FOLLOWER);
+    assert_int_equal(pace_at(201000).permille, slow());
+    happens(205, 2, EVENT_DELIVER, ROLE_FOLLOWER);
+    happens(205, 0, EVENT_ROLE, ROLE_LEADER);
+    happens(205, 0, EVENT_LEASE, ROLE_LEADER);
+    assert_int_equal(pace_at(206000).permille, 1000);
+    happens(7000, 0, EVENT_STOP, ROLE_FOLLOWER); /* without a command */
+    assert_int_equal(pace_at(7 * US_PER_S).permille, 8 * slow());
+    assert_int_equal(pace_at(17 * US_PER_S).permille, 1000);
 }
 
-/* When one will stand only its program knows. */
-static void a_missing_leader_of_programs_is_waited_for_slowly(void **unused) {
-    const struct elect_config config = {
-        .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers.hop_us = 5000
-    };
-    state_init(&ring, &config);
-    for (uint8_t node = 0; node < 3; node++) happens(EVENT_START, 0, node, ROLE_FOLLOWER);
-    assert_int_equal(pace_of(&ring, 0, true, PACE_HOP_US).permille, 8 * slowly());
-    happens(EVENT_ROLE, 200000, 0, ROLE_ELECTED);
-    happens(EVENT_SEND, 200000, 0, ROLE_FOLLOWER);
-    assert_int_equal(pace_of(&ring, 201000, true, PACE_HOP_US).permille, slowly());
-    happens(EVENT_DELIVER, 205000, 2, ROLE_FOLLOWER);
-    happens(EVENT_ROLE, 205000, 0, ROLE_LEADER);
-    happens(EVENT_LEASE, 205000, 0, ROLE_LEADER);
-    assert_int_equal(pace_of(&ring, 206000, true, PACE_HOP_US).permille, 1000);
-    happens(EVENT_STOP, 7000000, 0, ROLE_FOLLOWER); /* by itself: nobody has done anything */
-    assert_int_equal(pace_of(&ring, 7000000, true, PACE_HOP_US).permille, 8 * slowly());
-    assert_int_equal(pace_of(&ring, 17000000, true, PACE_HOP_US).permille,
-                     1000); /* and not for ever */
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_missing_leader_of_programs_is_waited_for_slowly),
-        cmocka_unit_test(every_election_is_slow_from_its_beginning_and_rest_is_not),
-        cmocka_unit_test(a_token_outlives_its_candidate),
-        cmocka_unit_test(votes_that_are_lost_are_not_waited_for),
-        cmocka_unit_test(who_wakes_late_stands_at_once),
-        cmocka_unit_test(random_accidents_are_no_exception),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+TEST(a_late_frame_finds_the_election_at_its_beginning) {
+    open_with_leader("");
+    set_speed(&d, 0);
+    type("K");
+    while (d.pace.change_us == TIME_NEVER || d.present_us < d.pace.change_us - 50000) pass(0);
+    const int64_t change_us = d.pace.change_us;
+    assert_true(d.present_us < change_us);
+    clock_pass(240000);
+    d.real_us = clock_now_us();
+    take_events(&d);
+    assert_in_range(d.present_us, change_us, change_us + 24000);
+    assert_int_equal(speed_now(&d), 100);
 }

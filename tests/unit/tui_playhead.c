@@ -1,243 +1,306 @@
-/* Goal: a moment of the past looks as it looked then, however one got there. */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include <cmocka.h>
-#include <string.h>
-
+/* Looking back: the playhead, the space-time diagram and the folds of the timeline show what the
+ * events say, however one got there. */
+#include "tui/pages/diagram.h"
 #include "tui/playhead.h"
+#include "unit/test.h"
 
-enum { MANY = 12000, STEP_US = 1000 };
+enum { MANY = 12000, MS = 1000 };
 
 static struct trace_header header;
 static struct playhead playhead;
-static struct event told[MANY + 100];
-static size_t count;
-static struct state ring;
-static struct view fresh;
+static struct history *const history = &playhead.history;
+static struct event added[MANY + 100], event;
 
-static struct event *tell(enum event_kind kind, uint8_t node, int64_t t_us) {
-    struct event *event = &told[count];
-    memset(event, 0, sizeof *event);
-    event->kind = kind;
-    event->node = node;
-    event->leader = NODE_NONE;
-    event->t_us = t_us;
-    event->seq = ++count;
-    return event;
+AFTER_EACH_TEST {
+    playhead_close(&playhead);
 }
 
-static void open_past(bool recorded) {
-    const struct timers wanted = { .drift_ppm = DRIFT_PPM_DEFAULT };
-    const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
-    memset(&header, 0, sizeof header);
-    header.elect.nodes = 3;
-    header.elect.policy = QUORUM_ACTIVE;
-    header.elect.timers = timers_derive(3, QUORUM_ACTIVE, &wanted);
-    memcpy(header.ring, order, sizeof header.ring);
-    elect_ring(&header.elect, order, 3);
-    count = 0;
-    assert_true(playhead_open(&playhead, &header, recorded));
+static void add(struct event next) {
+    next.seq = history->count + 1;
+    added[history->count] = next;
+    playhead_add(&playhead, &next);
 }
 
-static void add_all(void) {
-    for (size_t i = 0; i < count; i++) playhead_add(&playhead, &told[i]);
-}
-
-static void lead(uint8_t node, uint32_t term, int64_t t_us) {
-    struct event *event = tell(EVENT_ROLE, node, t_us);
-    event->role = ROLE_LEADER;
-    event->why = WHY_QUORUM_SIGNED;
-    event->term = term;
-    event = tell(EVENT_LEASE, node, t_us);
-    event->term = term;
-    event->until_us = t_us + US_PER_S;
-}
-
-/* 0 start x3, 10 A leads, 20 kill A, 30 B leads, 40 violation, 50 C starts anew */
-static void open_story(bool recorded) {
-    open_past(recorded);
-    for (uint8_t i = 0; i < 3; i++) (void)tell(EVENT_START, i, 0);
-    lead(0, 1, 10 * STEP_US);
-    tell(EVENT_COMMAND, NODE_NONE, 20 * STEP_US)->command =
-        (struct command){ .kind = COMMAND_KILL, .who = set_of(0), .x = NODE_NONE, .y = NODE_NONE };
-    (void)tell(EVENT_STOP, 0, 20 * STEP_US);
-    lead(1, 2, 30 * STEP_US);
-    tell(EVENT_SIGN, 2, 40 * STEP_US)->term = 2;
-    tell(EVENT_VIOLATION, 2, 40 * STEP_US)->property = PROPERTY_S1;
-    (void)tell(EVENT_START, 2, 50 * STEP_US);
-    add_all();
-}
-
-/* Thousands of events, so that views are kept and memory alone does not hold all. */
-static void open_long(void) {
-    open_past(true);
-    for (size_t i = 0; i < MANY; i++) {
-        const uint8_t node = (uint8_t)(i % 3);
-        const int64_t t_us = (int64_t)i * STEP_US;
-        if (i % 50 == 0) lead(node, (uint32_t)i + 1, t_us);
-        else (void)tell(i % 7 == 0 ? EVENT_STAND : EVENT_SIGN, node, t_us);
-        if (count >= MANY) break;
+/* "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A", "9ms violation S1".
+ * A message has its id and the other node; `ack` makes it a hop acknowledgement. */
+static void happen(const char *line) {
+    struct event next = { .leader = NODE_NONE, .term = 1, .message = MESSAGE_LEADER };
+    assert_true(take_duration(&line, &next.t_us));
+    next.node = take_node(&line);
+    if (take(&line, "leads")) {
+        next.kind = EVENT_ROLE;
+        next.role = ROLE_LEADER;
+        next.why = WHY_QUORUM_SIGNED;
+        next.term = (uint32_t)history->count;
+        add(next);
+        next.kind = EVENT_LEASE;
+        next.until_us = next.t_us + US_PER_S;
+    } else if (next.node == NODE_NONE && command_parse(line, 3, &next.command)) {
+        next.kind = EVENT_COMMAND;
+    } else {
+        while (!take(&line, event_name(next.kind))) assert_true(++next.kind < EVENT_COUNT);
     }
-    add_all();
+    if (next.kind == EVENT_VIOLATION) next.property = (uint8_t)property_by_name(line);
+    if (next.kind == EVENT_SIGN) next.leader = 0;
+    if (take(&line, "until")) assert_true(take_duration(&line, &next.until_us));
+    if (next.kind == EVENT_SEND || next.kind == EVENT_DELIVER || next.kind == EVENT_DROP) {
+        next.id = (uint64_t)take_number(&line);
+        const uint8_t other = take_node(&line);
+        next.from = next.kind == EVENT_SEND ? next.node : other;
+        next.to = next.kind == EVENT_SEND ? other : next.node;
+        if (take(&line, "ack")) next.message = MESSAGE_HOPACK;
+        while (*line != '\0' && !take(&line, drop_table[next.reason].name)) next.reason++;
+    }
+    add(next);
 }
 
-static void assert_looks_as_then(void) {
+/* Three nodes start, and then these events happen, separated by commas. */
+static void record(const char *events) {
+    const struct timers wanted = { .hop_us = MS, .drift_ppm = DRIFT_PPM_DEFAULT };
+    playhead_close(&playhead);
+    header = (struct trace_header){ .ring = { 0, 1, 2 }, .elect.policy = QUORUM_ACTIVE };
+    elect_ring(&header.elect, header.ring, 3);
+    header.elect.timers = timers_derive(3, QUORUM_ACTIVE, &wanted);
+    assert_true(playhead_open(&playhead, &header, true));
+    FOR_EACH (start, "0 A start", "0 B start", "0 C start") happen(start);
+    for (; *events != '\0'; events += strspn(events, ", ")) {
+        happen(text_temp("%.*s", (int)strcspn(events, ","), events));
+        events += strcspn(events, ",");
+    }
+}
+
+static void add_event(size_t number, struct text *out) {
+    history_get(history, number, &event);
+    text_addf(out, "%s %s", node_name(event.node), event_name(event.kind));
+    if (event.id != 0) text_addf(out, " %d", (int)event.id);
+}
+
+/* ---- the playhead ---- */
+
+/* Against a view that is folded afresh. */
+static void assert_looks_as_it_did(void) {
+    static struct state ring;
+    static struct view fresh;
     state_init(&ring, &header.elect);
     view_init(&fresh, &header, &ring);
     for (size_t i = 0; i < playhead.folded; i++) {
-        view_event(&fresh, &told[i]);
-        state_event(&ring, &told[i]);
+        view_event(&fresh, &added[i]);
+        state_event(&ring, &added[i]);
     }
     const struct view *seen = playhead_view(&playhead);
-    assert_int_equal(seen->state->events, fresh.state->events);
-    assert_int_equal(seen->state->now_us, fresh.state->now_us);
-    assert_int_equal(seen->state->elections, fresh.state->elections);
-    assert_int_equal(seen->violations, fresh.violations);
-    assert_int_equal(seen->notable_count, fresh.notable_count);
-    for (int i = 0; i < 3; i++) {
-        assert_int_equal(seen->state->node[i].live, fresh.state->node[i].live);
-        assert_int_equal(seen->state->node[i].role, fresh.state->node[i].role);
-        assert_int_equal(seen->state->node[i].term, fresh.state->node[i].term);
-        assert_int_equal(seen->state->node[i].lease_us, fresh.state->node[i].lease_us);
-        assert_int_equal(seen->state->node[i].stood_us, fresh.state->node[i].stood_us);
-    }
-    const int lines = view_log_count(&fresh);
-    assert_int_equal(view_log_count(seen), lines);
-    for (int i = 0; i < lines; i++) {
-        const struct view_line *a = view_log_at(seen, i), *b = view_log_at(&fresh, i);
-        assert_int_equal(a->event.seq, b->event.seq);
-        assert_int_equal(a->times, b->times);
+    assert_true(seen->state->events == ring.events && seen->state->now_us == ring.now_us);
+    assert_int_equal(seen->state->elections, ring.elections);
+    assert_memory_equal(seen->state->node, ring.node, sizeof ring.node);
+    assert_true(seen->violations == fresh.violations && seen->notable_count == fresh.notable_count);
+    assert_int_equal(view_log_count(seen), view_log_count(&fresh));
+    for (int i = 0; i < view_log_count(&fresh); i++) {
+        assert_int_equal(view_log_at(seen, i)->event.seq, view_log_at(&fresh, i)->event.seq);
+        assert_int_equal(view_log_at(seen, i)->times, view_log_at(&fresh, i)->times);
     }
 }
 
-/* ---- the same view, whatever the way there -------------------------------------- */
+/* The output is where the playhead is then, and the last event before it. */
+static void move(const char *line, struct text *out) {
+    int64_t from_us, to_us;
+    if (take(&line, "before the violation")) assert_true(playhead_before_violation(&playhead));
+    if (take(&line, "next event")) assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0));
+    if (take(&line, "next mark")) assert_true(playhead_jump(&playhead, JUMP_MARK, true, 0));
+    if (take(&line, "click") && take_duration(&line, &from_us) && take_duration(&line, &to_us))
+        playhead_to_mark(&playhead, from_us, to_us);
+    assert_looks_as_it_did();
+    text_addf(out, "%s after ", short_duration(playhead.t_us).at);
+    add_event(playhead.folded - 1, out);
+}
 
-static void long_histories_fold_alike_in_both_directions(void **state) {
-    static const int64_t stops[] = { 11000, 10990, 9000, 6500, 6499, 6600, 2, 0, 11999, 100, 5000 };
-    open_long();
-    for (size_t i = 0; i < sizeof stops / sizeof stops[0]; i++) {
-        playhead_to(&playhead, stops[i] * STEP_US);
-        assert_looks_as_then();
+TEST(a_long_history_looks_the_same_from_both_directions) {
+    static const int stops_ms[] = { 11000, 10990, 9000, 6500, 6499, 6600, 2, 0, 11999, 100, 5000 };
+    record("");
+    for (int i = 0; history->count < MANY; i++) {
+        const char *what = i % 7 == 0 ? event_name(EVENT_STAND) : "sign";
+        happen(text_temp("%dms %c %s", i, 'A' + i % 3, i % 50 == 0 ? "leads" : what));
+    }
+    for (size_t i = 0; i < COUNT_OF(stops_ms); i++) {
+        playhead_to(&playhead, stops_ms[i] * MS);
+        assert_looks_as_it_did();
         for (int step = 0; step < 3; step++) {
-            if (playhead_jump(&playhead, JUMP_EVENT, false, 0)) assert_looks_as_then();
+            if (playhead_jump(&playhead, JUMP_EVENT, false, 0)) assert_looks_as_it_did();
         }
     }
-    playhead_close(&playhead);
-}
-
-/* ---- jumps ------------------------------------------------------------------------ */
-
-static void the_step_before_things_go_wrong_is_found(void **state) {
-    open_story(true);
-    assert_true(playhead_before_violation(&playhead));
-    assert_int_equal(playhead.t_us, 30 * STEP_US);
-    assert_int_equal(playhead_view(&playhead)->violations, 0);
-    assert_looks_as_then();
-    assert_true(playhead_jump(&playhead, JUMP_EVENT, true, 0));
-    assert_int_equal(playhead_view(&playhead)->violations, 1);
-    playhead_close(&playhead);
-    open_long();
     assert_false(playhead_before_violation(&playhead));
-    playhead_close(&playhead);
 }
 
-/* A message from `from` is delivered to `node`, which acknowledges it. */
-static void deliver(uint8_t from, uint8_t node, int64_t t_us) {
-    struct event *event = tell(EVENT_DELIVER, node, t_us);
-    event->from = from;
-    event->to = node;
-    event->message = MESSAGE_LEADER;
-    event = tell(EVENT_SEND, node, t_us);
-    event->message = MESSAGE_HOPACK;
-    event = tell(EVENT_DELIVER, from, t_us);
-    event->message = MESSAGE_HOPACK;
+#define FAILOVER "10ms A leads, 20ms kill A, 20ms A stop, 30ms B leads, "
+
+TEST(the_playhead_goes_to_the_step_before_a_violation) {
+    record(FAILOVER "40ms C sign, 40ms C violation S1, 50ms C start");
+    STORY(move, "before the violation => 30ms after B lease\n"
+                "next event           => 40ms after C violation\n");
+    record("1ms kill A, 1ms A stop, 1ms violation S7");
+    STORY(move, "before the violation => 0s after C start");
 }
 
-static void it_is_the_step_before_the_whole_step_that_went_wrong(void **state) {
-    open_past(true);
-    for (uint8_t i = 0; i < 3; i++) (void)tell(EVENT_START, i, 0);
-    lead(0, 1, 10 * STEP_US);
-    deliver(1, 2, 10 * STEP_US);
-    (void)tell(EVENT_SIGN, 2, 10 * STEP_US);
-    const size_t good = count;
-    deliver(2, 1, 10 * STEP_US); /* all at one moment, as in a path of the explorer */
-    lead(1, 2, 10 * STEP_US);
-    tell(EVENT_VIOLATION, NODE_NONE, 10 * STEP_US)->property = PROPERTY_S2;
-    (void)tell(EVENT_DUTY, 1, 10 * STEP_US);
-    add_all();
-    assert_true(playhead_before_violation(&playhead));
-    assert_int_equal(playhead.folded, good);
-    assert_int_equal(playhead_view(&playhead)->state->node[1].role, ROLE_FOLLOWER);
-    assert_looks_as_then();
-    assert_true(playhead_jump(&playhead, JUMP_MARK, true, 0));
-    assert_int_equal(playhead_view(&playhead)->state->node[1].role, ROLE_LEADER);
-    assert_true(playhead_jump(&playhead, JUMP_MARK, true, 0));
-    assert_int_equal(playhead_view(&playhead)->violations, 1);
-    playhead_close(&playhead);
+/* As in a path that `check` has found. */
+TEST(steps_are_told_apart_even_if_all_have_the_same_time) {
+    record("10ms A leads, "
+           "10ms C deliver 1 B, 10ms C send 2 B ack, 10ms B deliver 2 C ack, 10ms C sign, "
+           "10ms B deliver 3 C, 10ms B send 4 C ack, 10ms C deliver 4 B ack, 10ms B leads, "
+           "10ms violation S2, 10ms B duty");
+    STORY(move, "before the violation => 10ms after C sign\n"
+                "next mark            => 10ms after B lease\n"
+                "next mark            => 10ms after nobody violation\n");
 }
 
-static void a_command_that_goes_wrong_at_once_is_before_it(void **state) {
-    open_past(true);
-    for (uint8_t i = 0; i < 3; i++) (void)tell(EVENT_START, i, 0);
-    const size_t good = count;
-    tell(EVENT_COMMAND, NODE_NONE, STEP_US)->command =
-        (struct command){ .kind = COMMAND_KILL, .who = set_of(0), .x = NODE_NONE, .y = NODE_NONE };
-    (void)tell(EVENT_STOP, 0, STEP_US);
-    tell(EVENT_VIOLATION, NODE_NONE, STEP_US)->property = PROPERTY_S7;
-    add_all();
-    assert_true(playhead_before_violation(&playhead));
-    assert_int_equal(playhead.folded, good);
-    playhead_close(&playhead);
-}
-
-static void a_livelock_of_the_explorer_opens_where_it_begins(void **state) {
-    open_past(true);
+TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
+    record("1ms note the loop begins");
     header.engine = ENGINE_CHECK;
-    for (uint8_t i = 0; i < 3; i++) (void)tell(EVENT_START, i, 0);
-    const size_t good = count;
-    struct command note = { .kind = COMMAND_NOTE, .x = NODE_NONE, .y = NODE_NONE };
-    tell(EVENT_COMMAND, NODE_NONE, STEP_US)->command = note;
-    for (int i = 0; i < 30; i++) (void)tell(EVENT_STAND, 1, (2 + i) * STEP_US);
-    tell(EVENT_VIOLATION, NODE_NONE, 40 * STEP_US)->property = PROPERTY_L1;
-    add_all();
-    assert_true(playhead_before_violation(&playhead));
-    assert_int_equal(playhead.folded, good);
-    playhead_close(&playhead);
+    for (int ms = 2; ms < 32; ms++) happen(text_temp("%dms B %s", ms, event_name(EVENT_STAND)));
+    happen("40ms violation L1");
+    STORY(move, "before the violation => 0s after C start");
 }
 
-/* ---- live or recorded, playing or held ------------------------------------------------ */
-
-static void a_stretch_of_time_is_entered_at_the_mark_it_is_drawn_with(void **state) {
-    open_story(true);
-    playhead_to_mark(&playhead, 15 * STEP_US, 35 * STEP_US);
-    assert_int_equal(playhead.t_us, 20 * STEP_US); /* the kill, and not B leads */
-    playhead_to_mark(&playhead, 20 * STEP_US, 21 * STEP_US);
-    assert_int_equal(playhead.t_us, 20 * STEP_US);
-    playhead_to_mark(&playhead, 21 * STEP_US, 30 * STEP_US); /* up to, not with */
-    assert_int_equal(playhead.t_us, 21 * STEP_US);
-    playhead_to_mark(&playhead, 5 * STEP_US, 25 * STEP_US);
-    assert_int_equal(playhead.t_us, 20 * STEP_US); /* A leads before, but a kill is graver */
-    /* marks are as coarse as their bins: one that begins in the stretch belongs to it */
-    (void)tell(EVENT_STALL, 2, 60 * STEP_US + MARKS_BIN_US - 1);
-    playhead_add(&playhead, &told[count - 1]);
-    playhead_to_mark(&playhead, 58 * STEP_US, 60 * STEP_US + 1);
-    assert_int_equal(playhead.t_us, 60 * STEP_US + MARKS_BIN_US - 1);
-    playhead_to_mark(&playhead, 60 * STEP_US + 1, 70 * STEP_US);
-    assert_int_equal(playhead.t_us, 60 * STEP_US + 1);
-    playhead_close(&playhead);
+/* A mark belongs to the cell in which its bin of 5 ms begins. */
+TEST(a_click_on_a_cell_of_the_timeline_goes_to_the_mark_that_it_shows) {
+    record(FAILOVER "64999us C stall");
+    STORY(move, "click 15ms 35ms    => 20ms after A stop\n"
+                "click 5ms 25ms     => 20ms after A stop\n"
+                "click 20ms 21ms    => 20ms after A stop\n"
+                "click 21ms 30ms    => 21ms after A stop\n"
+                "click 58ms 60001us => 64999us after C stall\n"
+                "click 60001us 70ms => 60001us after B lease\n");
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(long_histories_fold_alike_in_both_directions),
-        cmocka_unit_test(a_stretch_of_time_is_entered_at_the_mark_it_is_drawn_with),
-        cmocka_unit_test(the_step_before_things_go_wrong_is_found),
-        cmocka_unit_test(it_is_the_step_before_the_whole_step_that_went_wrong),
-        cmocka_unit_test(a_command_that_goes_wrong_at_once_is_before_it),
-        cmocka_unit_test(a_livelock_of_the_explorer_opens_where_it_begins),
+/* ---- the diagram ---- */
+
+static struct diagram diagram;
+
+static void add_arrow(const struct arrow *arrow, struct text *out) {
+    static const char *const fates[] = { "due", "arrives", "lost", "ignored" };
+    text_addf(out, "%s%s %s %s", out->length > 0 ? "; " : "",
+              short_duration(arrow->sent.sent_us).at, fates[arrow->fate],
+              short_duration(arrow->end_us).at);
+    if (arrow->fate >= FATE_LOST) text_addf(out, " %s", drop_table[arrow->reason].name);
+}
+
+/* "FROM TO at NOW": a window with a row for each millisecond. */
+static void look(const char **line) {
+    static struct moment cache;
+    int64_t bottom_us;
+    assert_true(take_duration(line, &diagram.top_us) && take_duration(line, &bottom_us));
+    assert_true(take(line, "at") && take_duration(line, &diagram.now_us));
+    diagram.row_us = MS;
+    diagram.rows = (int)((bottom_us - diagram.top_us) / MS);
+    diagram_fill(&diagram, history, history_until(history, diagram.now_us), &cache);
+}
+
+/* Those in a window, or the one that event number N is about. */
+static void arrows(const char *line, struct text *out) {
+    struct arrow picked;
+    if (take(&line, "pick")) {
+        if (diagram_message(history, history->count, (size_t)take_number(&line), &picked))
+            add_arrow(&picked, out);
+        return;
+    }
+    look(&line);
+    for (int i = 0; i < diagram.arrow_count; i++) add_arrow(&diagram.arrow[i], out);
+}
+
+TEST(a_message_is_shown_whole_if_any_part_of_it_is_in_the_window) {
+    record("1ms A send 7 B, 3ms B deliver 7 A");
+    STORY(arrows, "0 10ms at 9ms  => 1ms arrives 3ms\n"
+                  "2ms 7ms at 9ms => 1ms arrives 3ms\n"
+                  "0 2ms at 9ms   => 1ms arrives 3ms\n"
+                  "4ms 9ms at 9ms =>\n");
+}
+
+TEST(a_message_that_is_lost_or_ignored_keeps_its_first_reason) {
+    record("1ms A send 1 B, 1ms B send 2 C, 2ms B drop 1 A partition, "
+           "2ms C deliver 2 B, 2ms C drop 2 B worse, 4ms B drop 1 A unanswered");
+    STORY(arrows, "0 10ms at 4ms => 1ms lost 2ms partition; 1ms ignored 2ms worse\n"
+                  "pick 7        => 1ms ignored 2ms worse\n"
+                  "pick 0        =>\n");
+}
+
+TEST(what_its_sender_gives_up_arrives_when_it_does) {
+    record("1ms A send 1 B, 2ms B drop 1 A unanswered, 5ms B deliver 1 A");
+    STORY(arrows, "0 10ms at 5ms => 1ms arrives 5ms\n"
+                  "pick 3        => 1ms arrives 5ms\n");
+}
+
+TEST(a_message_on_its_way_ends_in_the_future_even_if_the_history_knows_better) {
+    record("1ms A send 1 B, 9ms B deliver 1 A");
+    STORY(arrows, "0 10ms at 1400us => 1ms due 2ms\n"
+                  "0 10ms at 5ms    => 1ms due 5[...]us\n");
+}
+
+/* A row a letter: f follower, p follower with a promise, L leader, l lapsed, x down. */
+static void lanes(const char *line, struct text *out) {
+    static const char letters[STATUS_COUNT] = {
+        [STATUS_FOLLOWER] = 'f', [STATUS_LEADER] = 'L', [STATUS_LAPSED] = 'l', [STATUS_DOWN] = 'x'
     };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    look(&line);
+    for (uint8_t node = 0; node < 3; node++) {
+        text_addf(out, "%s%s ", node > 0 ? ", " : "", node_name(node));
+        for (int row = 0; row < diagram.rows; row++) {
+            const struct lane_cell cell = diagram.cell[node][row];
+            text_add_char(out, cell.promised ? 'p' : letters[cell.status]);
+        }
+    }
+}
+
+TEST(a_lane_shows_a_lease_and_a_promise_until_they_expire_and_nothing_of_the_future) {
+    record("2ms A leads until 6ms, 2ms B sign until 5ms, 9ms C stop");
+    STORY(lanes, "0 10ms at 12ms   => A ffLLLLllll, B ffpppfffff, C fffffffffx\n"
+                 "8ms 12ms at 12ms => A llll, B ffff, C fxxx\n"
+                 "8ms 12ms at 8ms  => A llll, B ffff, C ffff\n");
+}
+
+TEST(a_new_history_at_the_same_address_is_not_mistaken_for_the_old_one) {
+    record("1ms A stop");
+    STORY(lanes, "5ms 9ms at 9ms => A xxxx, B ffff, C ffff");
+    record("2ms B stop");
+    STORY(lanes, "5ms 9ms at 9ms => A ffff, B xxxx, C ffff");
+}
+
+static void pick_on_lane_b(const char *line, struct text *out) {
+    static size_t number;
+    if (take(&line, "from the end")) number = history->count;
+    if (take(&line, "from the start")) number = history->first;
+    const bool forward = take(&line, "down"), acks = take(&line, "with acks");
+    if (diagram_step(history, history->count, 1, acks, forward, &number)) add_event(number, out);
+}
+
+TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {
+    record("0 A send 1 B, 1ms B deliver 1 A, 1ms B sign, 1ms B send 9 A ack, 1ms B send 2 C, "
+           "2ms C deliver 2 B, 2ms C sign");
+    STORY(pick_on_lane_b, "from the end up   => B send 2\n"
+                          "up                => B sign\n"
+                          "down with acks    => B send 9\n"
+                          "from the start up =>\n");
+}
+
+/* ---- folds ---- */
+
+TEST(short_pauses_are_not_folded) {
+    struct folds folds = { 0 };
+    for (int64_t i = 1; i <= 5; i++) folds_reach(&folds, i * FOLD_QUIET_US, true);
+    assert_null(folds_before(&folds, TIME_NEVER, false));
+    assert_int_equal(folds_shown_us(&folds, 123456789), 123456789);
+}
+
+TEST(each_quiet_day_takes_the_same_short_time_on_the_timeline) {
+    struct folds folds = { 0 };
+    for (int64_t day = 1; day <= 100; day++) {
+        folds_reach(&folds, day * US_PER_DAY - US_PER_DAY / 2, false); /* a line without a mark */
+        folds_reach(&folds, day * US_PER_DAY, true);
+    }
+    for (int64_t day = 1; day <= 100; day++) {
+        const int64_t shown_us = day * (2 * FOLD_MARGIN_US + FOLD_SHOWN_US);
+        assert_int_equal(folds_shown_us(&folds, day * US_PER_DAY), shown_us);
+        assert_int_equal(folds_real_us(&folds, shown_us), day * US_PER_DAY);
+    }
+    for (int64_t shown_us = 0; shown_us < 60 * US_PER_S; shown_us += 70001) {
+        assert_int_equal(folds_shown_us(&folds, folds_real_us(&folds, shown_us)), shown_us);
+    }
+    assert_int_equal(folds_real_us(&folds, TIME_NEVER), TIME_NEVER);
+    free(folds.fold);
 }

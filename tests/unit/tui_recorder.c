@@ -1,12 +1,8 @@
-/* Goal: what was done is a scenario that says what must come of it, and faults are taken back one
- * by one.  Method: statements typed in the dashboard of a simulated ring. */
-#include "tui_rig.h"
+/* What was done in the dashboard is saved as a scenario that expects the same outcome; `z` undoes
+ * faults one by one; a breakpoint stops where `expect` and `wait` come true. */
+#include "unit/tui_driver.h"
 
-#include <stdlib.h>
-
-#include "run.h"
-
-/* The scenario as it would be saved now; static. */
+/* The scenario as it would be saved now; it lasts until the next call. */
 static const char *written(void) {
     static char *text;
     size_t length = 0;
@@ -26,62 +22,65 @@ static const struct scenario *parsed(void) {
     return &scenario;
 }
 
-static void is_written(const char *part) {
+/* Gives a command or lets time pass.  The output is the last line of the scenario. */
+static void act(const char *line, struct text *out) {
+    int64_t us;
+    if (take_duration(&line, &us)) pass(us);
+    else type(text_temp(":%s\n", line));
     (void)parsed();
-    if (strstr(written(), part) == NULL) fail_msg("no \"%s\" in\n%s", part, written());
+    const char *text = written(), *end = strrchr(text, '\n'), *last = end;
+    while (last[-1] != '\n') last--;
+    text_add_n(out, last, (size_t)(end - last));
 }
 
-static void after(const char *statements, const char *end) {
-    type(statements);
-    is_written(end);
+/* ---- the scenario ---- */
+
+TEST(it_ends_by_expecting_agreement_among_those_that_can_agree) {
+    open_ring("quorum majority");
+    STORY(act, "0                     => +0s expect agreement within [...]\n"
+               "kill A                => +0s expect agreement within [...]\n"
+               "partition A B | C D E => +0s expect agreement in C D E within [...]\n"
+               "stall C               => +0s expect no leader within [...]\n"
+               "heal                  => +0s expect agreement within [...]\n"
+               "wake C                => +0s expect agreement within [...]\n"
+               "kill B C              => +0s expect no leader within [...]\n");
+    open_ring("quorum active");
+    STORY(act, "kill A B C D          => +0s expect agreement within [...]\n"
+               "revive A B C          => +0s expect agreement within [...]\n"
+               "partition A | B | C   => +0s expect no leader within [...]\n");
 }
 
-/* ---- the scenario ------------------------------------------------------------------------ */
-
-static void it_ends_with_agreement_of_those_who_can(void **state) {
-    open_ring("quorum majority\n");
-    after("", "\n+0s expect agreement within");
-    after("k", "\n+0s expect agreement within");
-    after(":partition A B | C D E\n", "\n+0s expect agreement in C D E within");
-    after(":stall C\n", "\n+0s expect no leader within");
-    after("h:wake C\n", "\n+0s expect agreement within");
-    after(":kill B C\n", "\n+0s expect no leader within"); /* 2 of 5 */
-    close_ring();
-    open_ring("quorum active\n"); /* counts those not killed */
-    after(":kill A B C D\n", "\n+0s expect agreement within");
-    after(":revive A B C\n:partition A | B | C\n", "\n+0s expect no leader within");
-    close_ring();
-    open_ring("nodes 2\nquorum none\n");
-    after(":partition A | B\n", "\n# not promised as things are: +0s expect agreement in A within");
-    pass(3 * US_PER_S); /* A leads by now; the next election might have made two leaders */
-    is_written("\n+0s expect agreement in A within");
-    close_ring();
+TEST(what_is_not_guaranteed_is_only_a_comment) {
+    open_ring("nodes 3\nquorum majority");
+    STORY(act, "loss 90   => # not promised as things are: +0s expect agreement within [...]\n"
+               "loss 0    => +0s expect agreement within [...]\n"
+               "cut A > B => # hard to say: +0s expect agreement [...]\n");
+    open_ring("nodes 2\nquorum none");
+    type(":partition A | B\n");
+    EXPECT_TEXT(written(), "[...]\n# not promised as things are: +0s expect agreement in A [...]");
+    pass(3 * US_PER_S); /* now A leads, so no election is left that could go otherwise */
+    EXPECT_TEXT(written(), "[...]\n+0s expect agreement in A within [...]");
 }
 
-static void what_came_of_it_is_expected_again(void **state) {
-    open_led_ring("quorum majority\n");
-    pass(US_PER_S);
+TEST(what_followed_each_command_is_expected_again) {
+    open_with_leader("quorum majority");
+    FOR_EACH (step, "1s", "partition A B | C D E", "6s", "heal", "3s", "kill E", "5s", "kill B",
+              "1s", "revive B")
+        STORY(act, text_temp("%s => [...]", step));
+    EXPECT_TEXT(strstr(written(), "+0s"), "+0s expect leader A within 7s\n"
+                                          "[...] partition A B | C D E\n"
+                                          "+0s expect no leader within 7s\n"
+                                          "+0s expect leader C within 7s\n"
+                                          "[...] kill E\n"
+                                          "+0s expect stable for 2s\n"
+                                          "[...] revive B\n"
+                                          "+0s expect agreement within [...]");
+    open_with_leader("quorum none");
     type(":partition A B | C D E\n");
     pass(6 * US_PER_S);
-    is_written("\n+0s expect leader A within 7s\n");
-    is_written(" partition A B | C D E\n+0s expect no leader within 7s\n"
-               "+0s expect leader C within 7s\n");
-    type(":heal\n");
-    pass(3 * US_PER_S);
-    type(":kill E\n"); /* disturbs nobody for as long as a lease lasts ... */
-    pass(5 * US_PER_S);
-    type(":kill B\n"); /* ... nor does this, but that was not waited for */
-    pass(US_PER_S);
-    type(":revive B\n");
-    is_written(" kill E\n+0s expect stable for 2s\n");
-    is_written(" revive B\n+0s expect agreement within");
-    close_ring();
-    open_led_ring("quorum none\n");
-    type(":partition A B | C D E\n");
-    pass(6 * US_PER_S);
-    is_written("+0s expect violation S2 within ");
-    is_written("+0s expect write refused within ");
-    close_ring();
+    (void)parsed();
+    EXPECT_TEXT(written(), "[...]+0s expect violation S2 within [...]");
+    EXPECT_TEXT(written(), "[...]+0s expect write refused within [...]");
 }
 
 static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
@@ -107,115 +106,135 @@ static void act_at_random(struct chooser *chance) {
         ":heal\n",        ":revive all\n",   ":partition A B | C D E\n", ":partition A C D | B E\n",
         ":wake all\n",    ":stall B D\n"
     };
-    enum { COMMANDS = sizeof commands / sizeof commands[0] };
     for (uint32_t left = 1 + choose(chance, 4); left > 0; left--) {
         pass(choose(chance, 2) == 0 ? choose(chance, 2000) * US_PER_MS : 5 * US_PER_S);
-        type(commands[choose(chance, COMMANDS)]);
+        type(commands[choose(chance, COUNT_OF(commands))]);
         press(CODE_ESC); /* it may have been refused */
     }
     pass(choose(chance, 6000) * US_PER_MS);
 }
 
-static void what_is_saved_passes_when_it_is_played(void **state) {
+TEST(what_is_saved_passes_when_it_is_played) {
     static const char *const policies[] = { "quorum active\n", "quorum majority\n",
                                             "quorum none\n" };
     struct chooser chance;
     chooser_init(&chance, 7);
     for (int i = 0; i < 45; i++) {
-        open_led_ring(policies[i % 3]);
+        open_with_leader(policies[i % 3]);
         const enum quorum_policy policy = session.header.elect.policy;
         act_at_random(&chance);
         if (exit_of(parsed(), policy) != EXIT_HOLDS) fail_msg("fails:\n%s", written());
-        close_ring();
     }
 }
 
-static void what_is_saved_fails_where_another_rule_tells_another_story(void **state) {
-    open_led_ring("quorum majority\n");
+TEST(what_is_saved_fails_under_a_quorum_rule_that_behaves_differently) {
+    open_with_leader("quorum majority\n");
     type(":partition A B | C D E\n");
     pass(5 * US_PER_S);
     assert_int_equal(exit_of(parsed(), QUORUM_MAJORITY), EXIT_HOLDS);
     assert_int_equal(exit_of(parsed(), QUORUM_NONE), EXIT_VIOLATED);
-    close_ring();
 }
 
-static void what_is_not_promised_is_only_a_comment(void **state) {
-    open_ring("nodes 3\nquorum majority\n");
-    after(":loss 90\n", "\n# not promised as things are: +0s expect agreement within");
-    after(":loss 0\n", "\n+0s expect agreement within");
-    after(":cut A > B\n", "\n# hard to say: +0s expect agreement"); /* C hears both */
-    close_ring();
+static void decide(const char *line, struct text *out) {
+    struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
+    text_copy(event.text, sizeof event.text, line);
+    open_ring("nodes 3");
+    recorder_event(d.recorder, &event, present_view(&d));
+    (void)parsed();
+    const char *at = strstr(written(), "3s expect");
+    while (at[-1] != '\n') at--;
+    text_add_n(out, at, strcspn(at, "\n"));
 }
 
-static void what_was_expected_stands_where_it_was_decided(void **state) {
-    struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = true };
-    open_ring("nodes 3\n");
-    memcpy(event.text, "expect leader B within 5s", 26);
-    recorder_event(d.recorder, &event, present_view(&d));
-    is_written("\n3s expect leader B within 5s\n+0s");
-    event.met = false;
-    recorder_event(d.recorder, &event, present_view(&d));
-    is_written("\n# not met: 3s expect leader B within 5s\n+0s");
-    event.met = true; /* is about what comes after, and that may have been changed since */
-    memcpy(event.text, "expect stable for 2s", 21);
-    recorder_event(d.recorder, &event, present_view(&d));
-    is_written("\n# met: 3s expect stable for 2s\n+0s");
-    close_ring();
+/* `stable` is about what comes after it, which may have been changed since. */
+TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
+    STORY(decide, "met: expect leader B within 5s => 3s expect leader B within 5s\n"
+                  "expect leader B within 5s      => # not met: 3s expect leader B within 5s\n"
+                  "met: expect stable for 2s      => # met: 3s expect stable for 2s\n");
 }
 
-static void a_full_record_says_that_more_was_done(void **state) {
+TEST(a_full_record_says_that_more_was_done) {
     open_ring("nodes 3\n");
     const struct event event = { .kind = EVENT_COMMAND, .command = command_of(COMMAND_HEAL) };
     for (int i = 0; i < RECORDED_MAX + 1; i++) recorder_event(d.recorder, &event, present_view(&d));
-    is_written("\n# more was done");
+    EXPECT_TEXT(written(), "[...]\n# more was done[...]");
     assert_int_equal(parsed()->count, RECORDED_MAX + 1);
-    close_ring();
 }
 
-/* ---- taking faults back ------------------------------------------------------------------- */
+/* ---- undo ---- */
 
-/* z takes back these, in this order, and then nothing is in force. */
-static void takes_back(const char *statements, const char *const *faults) {
-    open_ring("quorum majority\n");
-    type(statements);
-    for (; *faults != NULL; faults++) {
-        press('z');
-        d.answer[strcspn(d.answer, ";")] = '\0'; /* then: what follows from it */
-        if (strncmp(d.answer, "undone: ", 8) != 0 || strcmp(d.answer + 8, *faults) != 0)
-            fail_msg("%s: %s, not %s", statements, d.answer, *faults);
+/* Types these keys, with ; for Enter, and then z until nothing is left to undo. */
+static void undo_all(const char *keys, struct text *out) {
+    open_ring("quorum majority");
+    for (; *keys != '\0'; keys++) press(*keys == ';' ? CODE_ENTER : *keys);
+    for (press('z'); text_starts(d.answer, "undone: ") && out->length < 200; press('z')) {
+        const char *fault = d.answer + strlen("undone: ");
+        text_addf(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(fault, ";"), fault);
     }
-    press('z');
-    assert_string_equal(d.answer, "nothing to undo: no fault is in force");
+    EXPECT_TEXT(d.answer, "nothing to undo[...]");
     const struct state *ring = present_view(&d)->state;
-    assert_true(set_equal(state_awake(ring), set_all(5)));
-    assert_false(cuts_any(&ring->cuts));
-    is_written("\n+0s expect agreement within"); /* no fault of messages or clocks is left */
-    close_ring();
+    assert_true(set_equal(state_awake(ring), set_all(5)) && !cuts_any(&ring->cuts));
+    STORY(act, "0 => +0s expect agreement within [...]"); /* so links and clocks are sound */
 }
 
-static void z_takes_back_the_last_fault_that_is_in_force(void **state) {
-    takes_back("k2s3i", (const char *const[]){ "isolate C", "stall B", "kill A", NULL });
-    takes_back("k2kr", (const char *const[]){ "kill A", NULL }); /* B was revived by hand */
-    takes_back(
-        ":partition A B | C D E\n:partition A | B C D E\n:cut C D\n",
-        (const char *const[]){ "cut C D", "partition A | B C D E", "partition A B | C D E", NULL });
-    takes_back(":loss 10 A > B\n:drift C 30000\n:delay 5ms\n",
-               (const char *const[]){ "delay 5ms", "drift C 30000", "loss 10 A > B", NULL });
-    takes_back(":loss 10 A > B\n:loss 20 B > C\n:loss 0 A > B\n",
-               (const char *const[]){ "loss 20 B > C", NULL });
-    takes_back(":loss 10\n:loss 20\n", (const char *const[]){ "loss 20", NULL });
+TEST(z_undoes_the_last_fault_that_is_still_in_effect) {
+    STORY(undo_all, "k2s3i                                       => isolate C, stall B, kill A\n"
+                    "k2kr                                        => kill A\n"
+                    ":loss 10;:loss 20;                          => loss 20\n"
+                    ":loss 10 A > B;:loss 20 B > C;:loss 0 A > B; => loss 20 B > C\n"
+                    ":loss 10 A > B;:drift C 30000;:delay 5ms;"
+                    " => delay 5ms, drift C 30000, loss 10 A > B\n"
+                    ":partition A B | C D E;:partition A | B C D E;:cut C D;"
+                    " => cut C D, partition A | B C D E, partition A B | C D E\n");
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(it_ends_with_agreement_of_those_who_can),
-        cmocka_unit_test(what_came_of_it_is_expected_again),
-        cmocka_unit_test(what_is_saved_passes_when_it_is_played),
-        cmocka_unit_test(what_is_saved_fails_where_another_rule_tells_another_story),
-        cmocka_unit_test(what_is_not_promised_is_only_a_comment),
-        cmocka_unit_test(what_was_expected_stands_where_it_was_decided),
-        cmocka_unit_test(a_full_record_says_that_more_was_done),
-        cmocka_unit_test(z_takes_back_the_last_fault_that_is_in_force),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+/* ---- breakpoints ---- */
+
+static void assert_expectation_met_at(int64_t t_us) {
+    const struct view *view = present_view(&d);
+    int back = 0;
+    while (view_log_at(view, back)->event.kind != EVENT_EXPECT)
+        assert_true(++back < view_log_count(view));
+    assert_true(view_log_at(view, back)->event.met);
+    assert_int_equal(view_log_at(view, back)->event.t_us, t_us);
+}
+
+static void all_stop_together(const char *settings, const char *keys, const char *condition) {
+    static struct scenario scenario;
+    const char *file = text_temp("0s wait %s", condition);
+    const bool can_be_expected = strstr(condition, " for ") == NULL;
+    print_message("# %s\n", condition);
+    open_with_leader(settings);
+    const int64_t from_us = d.now_us;
+    pass(100 * US_PER_MS);
+    assert_false(
+        scenario_parse(file, strlen(file), "", &scenario, &(struct scenario_error){ 0 }, 1));
+    assert_true(session_play(&session, &scenario, &(struct err_info){ "" }));
+    if (can_be_expected) type(text_temp(":expect %s within 60s\n", condition));
+    type(text_temp(":until %s\n", condition));
+    type(keys);
+
+    for (int i = 0; i < 6000 && !d.paused; i++) pass(0);
+    const int64_t true_us = d.breakpoint.true_us;
+    type(" ");
+    pass(5 * US_PER_S);
+    assert_true(!d.breakpoint.active && session.player.index == 1);
+    assert_int_equal(session.player.done_us, true_us);
+    if (can_be_expected) assert_expectation_met_at(true_us);
+
+    go_to(&d, from_us); /* the past is played in steps of a millisecond */
+    type(text_temp(":until %s\n ", condition));
+    for (int i = 0; i < 3000 && d.breakpoint.active; i++) pass(0);
+    assert_false(d.breakpoint.active);
+    assert_in_range(d.now_us, true_us, true_us + US_PER_MS);
+}
+
+TEST(expect_wait_and_a_breakpoint_come_true_at_the_same_moment_also_in_the_past) {
+    FOR_EACH (condition, "leader in others", "leader B", "no leader", "no leader for 300ms",
+              "agreement in others for 1s", "stable for 3s", "role A down", "term 2",
+              "term others >= 2")
+        all_stop_together("quorum majority", "K", condition);
+    all_stop_together("quorum majority", ":isolate leader\n", "lease < 100ms");
+    FOR_EACH (condition, "violation", "violation S2", "write refused")
+        all_stop_together("quorum none", ":partition minority | majority\n", condition);
 }

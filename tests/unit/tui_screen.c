@@ -1,9 +1,7 @@
-/* Goal: whatever keys are pressed and whatever the size, the screen is whole, and what is seen can
- * be clicked.  Method: the dashboard on a simulated ring; random keys from a seed. */
-#include "tui_rig.h"
-
+/* Whatever keys are pressed and whatever the size, the screen is intact and what it shows can be
+ * clicked.  Then: its log of events, and two worlds side by side. */
 #include "tui/draw/stage.h"
-#include "tui/pages/pages.h"
+#include "unit/tui_driver.h"
 
 static const int sizes[][2] = { { 24, 80 }, { 40, 120 }, { 60, 200 } };
 static struct cells before;
@@ -20,9 +18,9 @@ static int any_code(void) {
     const int at = below(keys_of(&d, page_on_top(&d), keys));
     const struct key *key = keys[at];
     const int count = key_codes(key, codes);
-    const bool harms =
+    const bool quits_or_writes =
         key->press == key_quit || key->press == key_save || key->press == key_picture;
-    return harms || count == 0 ? 'x' : codes[below(count)];
+    return quits_or_writes || count == 0 ? 'x' : codes[below(count)];
 }
 
 /* Every cell can be drawn; in ASCII it is ASCII. */
@@ -41,30 +39,27 @@ static void assert_sound(void) {
 }
 
 static void any_statement(void) {
-    static const char *const statements[] = {
-        ":partition A | B C\n",
-        ":loss 30\n",
-        ":loss 0\n",
-        ":delay 50ms\n",
-        ":kill all\n",
-        ":help e\n",
-        ":revive all\n",
-        ":until no leader\n",
-        ":kill Q\n",
-        "/A\n",
-        ":drift A 50000\n",
-        ":note \x7f%s%n\n",
-    };
-    type(statements[below(sizeof statements / sizeof statements[0])]);
+    static const char *const statements[] = { ":partition A | B C\n",
+                                              ":loss 30\n",
+                                              ":loss 0\n",
+                                              ":delay 50ms\n",
+                                              ":kill all\n",
+                                              ":help e\n",
+                                              ":revive all\n",
+                                              ":until no leader\n",
+                                              ":kill Q\n",
+                                              "/A\n",
+                                              ":drift A 50000\n",
+                                              ":note \x7f%s%n\n" };
+    type(statements[below(COUNT_OF(statements))]);
 }
 
-static void any_keys_at_any_size_leave_a_whole_screen(void **state) {
-    static const char *const rings[] = { "nodes 2\nquorum none\n", "nodes 5\n", "nodes 10\n" };
+TEST(any_keys_at_any_size_leave_the_screen_intact) {
     unsigned seen = 0;
     chooser_init(&chance, 99);
-    for (size_t ring = 0; ring < sizeof rings / sizeof rings[0]; ring++) {
-        open_ring(rings[ring]);
-        for (int i = 0; i < 3000; i++) {
+    FOR_EACH (ring, "nodes 2\nquorum none", "nodes 5", "nodes 10") {
+        open_ring(ring);
+        for (int i = 0; i < unless_all(1200, 3000); i++) {
             const bool huge = below(50) == 0;
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
@@ -76,7 +71,6 @@ static void any_keys_at_any_size_leave_a_whole_screen(void **state) {
             else press(any_code());
             if (below(4) == 0) pass(below(200) * US_PER_MS);
         }
-        close_ring();
     }
     for (int p = 0; pages[p] != NULL; p++) /* only programs have output */
         assert_true((seen >> p & 1) != 0 || pages[p] == &output_page);
@@ -84,7 +78,7 @@ static void any_keys_at_any_size_leave_a_whole_screen(void **state) {
 
 /* ---- what is drawn where ------------------------------------------------------------------- */
 
-/* Where the panels stand on a screen of this size. */
+/* Where the panels are on a screen of this size. */
 static struct stage *stage_now(void) {
     static struct stage stage;
     struct layout layout;
@@ -97,11 +91,9 @@ static struct stage *stage_now(void) {
     return &stage;
 }
 
-static void a_panel_is_its_node_to_a_click(void **state) {
+TEST(a_click_on_a_panel_selects_its_node) {
     for (int nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
-        char setting[20];
-        snprintf(setting, sizeof setting, "nodes %d\n", nodes);
-        open_ring(setting);
+        open_ring(text_temp("nodes %d", nodes));
         for (int i = 0; i < 3; i++) {
             draw_at(sizes[i][0], sizes[i][1]);
             const struct stage *stage = stage_now();
@@ -112,7 +104,6 @@ static void a_panel_is_its_node_to_a_click(void **state) {
                 assert_int_equal(d.selected, node);
             }
         }
-        close_ring();
     }
 }
 
@@ -121,18 +112,18 @@ static bool is_whole(struct rect panel) {
     const struct cell *last = &d.cells.cell[panel.row + panel.rows - 1][panel.col];
     for (int row = 1; row < panel.rows - 1; row++) {
         const struct cell *cell = &d.cells.cell[panel.row + row][panel.col];
-        if (cell->rune != 0x2502 || cell[panel.cols - 1].rune != 0x2502) return false;
+        if (cell->rune != U'│' || cell[panel.cols - 1].rune != U'│') return false;
     }
-    return top->rune == 0x256d && top[panel.cols - 1].rune == 0x256e && last->rune == 0x2570 &&
-           last[panel.cols - 1].rune == 0x256f;
+    return top->rune == U'╭' && top[panel.cols - 1].rune == U'╮' && last->rune == U'╰' &&
+           last[panel.cols - 1].rune == U'╯';
 }
 
 /* "♥ A ●●○": the votes have their sign and name before them, and no other label. */
 static bool has_its_sign(const struct cell *votes) {
-    while (votes[-1].rune == 0x25cf || votes[-1].rune == 0x25cb) votes--;
+    while (votes[-1].rune == U'●' || votes[-1].rune == U'○') votes--;
     const uint32_t sign = votes[-4].rune;
     return votes[-1].rune == ' ' && votes[-2].rune >= 'A' && votes[-2].rune <= 'J' &&
-           votes[-3].rune == ' ' && (sign == 0x25c9 || sign == 0x2665 || sign == 0x2717);
+           votes[-3].rune == ' ' && (sign == U'◉' || sign == U'♥' || sign == U'✗');
 }
 
 /* Signs of tokens between the panels. */
@@ -141,10 +132,10 @@ static int count_tokens(void) {
     for (int row = 2; row < d.rows - 3; row++) {
         for (int col = 1; col < d.cols - 3; col++) {
             const struct cell *cell = &d.cells.cell[row][col];
-            const bool sign = cell->rune == 0x25c7 || cell->rune == 0x25c9 ||
-                              cell->rune == 0x2665 || cell->rune == 0x2717;
+            const bool sign = cell->rune == U'◇' || cell->rune == U'◉' || cell->rune == U'♥' ||
+                              cell->rune == U'✗';
             const enum style style = (enum style)cell->style;
-            if ((cell->rune == 0x25cf || cell->rune == 0x25cb) &&
+            if ((cell->rune == U'●' || cell->rune == U'○') &&
                 (style == STYLE_TOKEN_LEADER || style == STYLE_BAD)) {
                 assert_true(has_its_sign(cell));
             }
@@ -157,18 +148,16 @@ static int count_tokens(void) {
 }
 
 /* Through elections, cuts and stalls, on every size. */
-static void tokens_travel_between_the_panels_and_never_over_one(void **state) {
-    static const char *const accidents[] = {
+TEST(tokens_travel_between_the_panels_and_never_over_one) {
+    static const char *const faults[] = {
         "",        ":kill A\n",  ":revive A\n", ":partition A B | C\n",
         ":heal\n", ":stall B\n", ":wake B\n",   ":cut C > D\n"
     };
     for (int nodes = 4; nodes <= NODES_MAX; nodes += 3) {
-        char setting[20];
         int seen = 0;
-        snprintf(setting, sizeof setting, "nodes %d\n", nodes);
-        open_ring(setting);
+        open_ring(text_temp("nodes %d", nodes));
         for (size_t i = 0; i < 8 * 60; i++) {
-            if (i % 60 == 0) type(accidents[i / 60]);
+            if (i % 60 == 0) type(faults[i / 60]);
             pass(30 * US_PER_MS);
             draw_at(sizes[i % 3][0], sizes[i % 3][1]);
             const struct stage *stage = stage_now();
@@ -178,29 +167,27 @@ static void tokens_travel_between_the_panels_and_never_over_one(void **state) {
             }
         }
         assert_true(seen > 100);
-        close_ring();
     }
 }
 
-/* The panels show what the dialog would do; the messages know nothing of it. */
-static void a_cut_that_is_only_planned_stops_no_token(void **state) {
-    open_led_ring("");
+/* The panels preview the cut; the messages are not affected. */
+TEST(a_cut_that_is_only_planned_stops_no_token) {
+    open_with_leader("");
     pass(US_PER_S);
     press('p');
-    assert_true(shows("✂"));
+    EXPECT_ON_SCREEN("✂");
     for (int i = 0; i < 60; i++) {
         pass(10 * US_PER_MS);
         assert_false(shows("✗"));
     }
-    close_ring();
 }
 
 static bool is_highlight(uint32_t rune) {
-    return rune == 0x25b8 || rune == ' ';
+    return rune == U'▸' || rune == ' ';
 }
 
-static void selecting_another_node_moves_nothing_but_the_highlight(void **state) {
-    open_led_ring("nodes 10\n");
+TEST(selecting_another_node_moves_nothing_but_the_highlight) {
+    open_with_leader("nodes 10\n");
     for (int i = 0; i < 3; i++) {
         press('1');
         draw_at(sizes[i][0], sizes[i][1]);
@@ -215,13 +202,12 @@ static void selecting_another_node_moves_nothing_but_the_highlight(void **state)
             }
         }
     }
-    close_ring();
 }
 
-/* The words about it take rows from the diagram, never the one that it is in. */
-static void what_is_picked_stays_in_sight(void **state) {
+/* Its description takes rows from the diagram, but never the row that it is in. */
+TEST(the_event_that_is_picked_stays_visible) {
     int picked = 0;
-    open_led_ring("");
+    open_with_leader("");
     pass(300 * US_PER_MS);
     press('t');
     draw_at(40, 100);
@@ -229,7 +215,7 @@ static void what_is_picked_stays_in_sight(void **state) {
     for (int row = 0; row < before.rows; row++) {
         for (int col = 0; col < before.cols; col++) {
             const uint32_t rune = before.cell[row][col].rune;
-            if (rune != 0x2713 && rune != 0x2605) continue; /* ✓ ★ */
+            if (rune != U'✓' && rune != U'★') continue;
             if (before.under[row][col].on != CLICK_EVENT) continue;
             press(CODE_END);
             draw_at(40, 100);
@@ -238,47 +224,194 @@ static void what_is_picked_stays_in_sight(void **state) {
                 if (!shows("▸ "))
                     fail_msg("picked at %d,%d, zoom %d: out of sight", row, col, zoom);
             }
-            press('X');
-            press('X');
-            press('X');
+            type("XXX");
             picked++;
         }
     }
     assert_true(picked > 5);
-    close_ring();
 }
 
-/* Between the frame and the click the line has another scale. */
-static void a_click_on_the_timeline_means_what_was_drawn(void **state) {
+/* The scale changes between the frame and the click. */
+TEST(a_click_on_the_timeline_means_what_was_drawn) {
     open_ring("");
     pass(9900 * US_PER_MS);
     draw_at(24, 80);
     pass(300 * US_PER_MS);
     click(21, 36);
     assert_in_range(d.now_us, 4900 * US_PER_MS, 5100 * US_PER_MS);
-    close_ring();
 }
 
-static void a_newcomer_is_told_what_to_try_until_a_key_is_pressed(void **state) {
-    open_led_ring("");
+TEST(a_newcomer_sees_what_to_try_until_a_key_is_pressed) {
+    open_with_leader("");
     d.first_start = true;
     draw_at(24, 80);
-    assert_true(shows("K  kill the leader"));
+    EXPECT_ON_SCREEN("K  kill the leader");
     press('2');
     assert_false(shows("K  kill the leader"));
-    close_ring();
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(any_keys_at_any_size_leave_a_whole_screen),
-        cmocka_unit_test(a_panel_is_its_node_to_a_click),
-        cmocka_unit_test(tokens_travel_between_the_panels_and_never_over_one),
-        cmocka_unit_test(a_cut_that_is_only_planned_stops_no_token),
-        cmocka_unit_test(selecting_another_node_moves_nothing_but_the_highlight),
-        cmocka_unit_test(what_is_picked_stays_in_sight),
-        cmocka_unit_test(a_click_on_the_timeline_means_what_was_drawn),
-        cmocka_unit_test(a_newcomer_is_told_what_to_try_until_a_key_is_pressed),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
+/* ---- the log of events ---- */
+
+/* The kinds of its lines, oldest first; a * marks one that stands for several events. */
+static const char *logged(void) {
+    static char bytes[8000];
+    struct text out = text_in(bytes, sizeof bytes);
+    const struct view *view = present_view(&d);
+    for (int back = view_log_count(view); back-- > 0;) {
+        const struct view_line *line = view_log_at(view, back);
+        const bool is_command = line->event.kind == EVENT_COMMAND;
+        text_add(&out, " ");
+        if (is_command) command_print(&line->event.command, &out);
+        else text_add(&out, event_name(line->event.kind));
+        if (line->times > 5 && line->last_us > line->event.t_us + US_PER_S) text_add(&out, "*");
+    }
+    return bytes;
+}
+
+TEST(heartbeats_add_no_lines_and_a_vote_is_not_repeated_as_following) {
+    open_with_leader("");
+    pass(100 * US_PER_MS);
+    const char *before_heartbeats = text_temp("%s", logged());
+    const uint64_t events = present_view(&d)->state->events;
+    pass(10 * US_PER_S);
+    assert_true(present_view(&d)->state->events > events + 100);
+    EXPECT_TEXT(logged(), before_heartbeats);
+    assert_null(strstr(logged(), "follow"));
+}
+
+TEST(what_repeats_is_counted_in_one_line) {
+    open_with_leader("nodes 3\nquorum majority");
+    type(":isolate C\n");
+    pass(10 * US_PER_S);
+    EXPECT_TEXT(strstr(logged(), "isolate"), "isolate C skip drop skip* stand* skip drop");
+}
+
+TEST(the_active_list_is_logged_only_if_the_quorum_depends_on_it) {
+    open_with_leader("quorum active");
+    type(":kill C\n");
+    EXPECT_TEXT(logged(), "[...] kill C [...]list[...]");
+    open_with_leader("quorum majority");
+    type(":kill C\n");
+    assert_null(strstr(logged(), "list"));
+}
+
+TEST(a_full_log_keeps_the_newest_lines) {
+    open_ring("");
+    for (int i = 1; i <= VIEW_NOTABLE_MAX + 1; i++) type(text_temp(":note %d\n", i));
+    EXPECT_TEXT(logged(), text_temp(" note 2 note 3 [...] note %d", VIEW_NOTABLE_MAX + 1));
+}
+
+static void violate(int ms, enum property property, bool expected) {
+    history_add(&d.playhead.history, &(struct event){ .kind = EVENT_VIOLATION,
+                                                      .t_us = ms * US_PER_MS,
+                                                      .property = (uint8_t)property,
+                                                      .expected = expected,
+                                                      .text = "so it is" });
+}
+
+TEST(the_first_violation_is_kept_and_expected_ones_do_not_count) {
+    open_ring("");
+    const struct view *view = present_view(&d);
+    violate(1, PROPERTY_S2, true);
+    assert_int_equal(view->violations, 0);
+    violate(2, PROPERTY_S2, false);
+    assert_true(view->violations == 1 && view->property[PROPERTY_S2].unexpected == 1);
+    assert_int_equal(view->property[PROPERTY_S2].first_us, US_PER_MS);
+    EXPECT_TEXT(view->property[PROPERTY_S2].detail, "so it is");
+}
+
+TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
+    open_ring("");
+    violate(3100, PROPERTY_S5, false);
+    violate(3101, PROPERTY_S2, false);
+    violate(3102, PROPERTY_S1, false);
+    EXPECT_ON_SCREEN("lease within promises broken at 3.1 s +2   UNSAFE ✗");
+}
+
+TEST(after_a_day_the_times_in_the_log_are_not_cut) {
+    open_ring("");
+    history_add(&d.playhead.history,
+                &(struct event){ .kind = EVENT_STAND, .t_us = 86372 * US_PER_S });
+    press('e');
+    EXPECT_ON_SCREEN("23:59:32 ");
+}
+
+/* ---- two worlds ---- */
+
+/* Brought up to date, as before each frame. */
+static const struct view *second(void) {
+    while (!worlds_follow(&d)) continue;
+    assert_non_null(d.second);
+    if (!d.playhead.past) assert_int_equal(d.second->session.now_us, d.now_us);
+    return second_view(d.second, d.now_us);
+}
+
+static void assert_same(void) {
+    const struct state *here = d.view->state, *there = second()->state;
+    assert_int_equal(here->events, there->events);
+    assert_int_equal(here->flight_count, there->flight_count);
+    for (uint8_t i = 0; i < here->elect.nodes; i++) {
+        const struct state_node *one = &here->node[i], *other = &there->node[i];
+        assert_int_equal(state_status(here, i, d.now_us), state_status(there, i, d.now_us));
+        assert_int_equal(one->term, other->term);
+        assert_int_equal(one->voted, other->voted);
+        assert_int_equal(one->promise_us, other->promise_us);
+        assert_int_equal(one->lease_us, other->lease_us);
+    }
+}
+
+static void pass_and_compare(int64_t us) {
+    for (int64_t done_us = 0; done_us < us; done_us += 70 * US_PER_MS) {
+        pass(60 * US_PER_MS);
+        assert_same();
+    }
+}
+
+TEST(two_worlds_with_the_same_settings_are_the_same_now_and_in_the_past) {
+    open_with_leader("");
+    type("K:beside quorum active\n"); /* in the middle of a run */
+    assert_same();
+    pass_and_compare(3 * US_PER_S);
+    type(":partition minority | majority\n:loss 5%\n");
+    assert_same();
+    type("r");
+    pass_and_compare(3 * US_PER_S);
+    type("zz");
+    pass_and_compare(2 * US_PER_S);
+    for (int64_t t_us = d.present_us; t_us > 0; t_us -= 97 * US_PER_MS + 1) {
+        go_to(&d, t_us);
+        assert_same();
+    }
+}
+
+TEST(a_branch_has_a_second_world_of_its_own) {
+    open_with_leader("");
+    type(":beside quorum active\n");
+    pass(US_PER_S);
+    type("K");
+    pass(2 * US_PER_S);
+    assert_same();
+    go_to(&d, 500 * US_PER_MS);
+    type(":kill C\n ");
+    assert_int_equal(d.branches.count, 2);
+    pass_and_compare(2 * US_PER_S);
+    assert_true(second()->state->node[0].live);
+    assert_false(second()->state->node[2].live);
+}
+
+/* A moment of the second story would lead to an unrelated one of the first. */
+TEST(only_the_story_of_the_first_world_is_clicked) {
+    int steps[2] = { 0, 0 };
+    open_with_leader("");
+    type("W:partition minority | majority\n");
+    pass(4 * US_PER_S);
+    (void)second();
+    draw_at(40, 120);
+    for (int row = 0; row < 40; row++) {
+        for (int col = 0; col < 120; col++) {
+            steps[col / 60] += cells_click(&d.cells, row, col).on == CLICK_STEP;
+        }
+    }
+    assert_int_equal(steps[0], 0);
+    assert_true(steps[1] > 0);
 }

@@ -1,20 +1,25 @@
-/* tests/unit/tui_rig.h - the dashboard on a simulated ring, without a terminal: keys go in, the
- * screen is read.  What can be said with a script of keys belongs into tests/transcripts/keys. */
-#ifndef TESTS_UNIT_TUI_RIG_H
-#define TESTS_UNIT_TUI_RIG_H
-
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <string.h>
-
-#include <cmocka.h>
+/* The dashboard on a simulated ring, without a terminal: keys go in, and the screen is read.  What
+ * a script of keys can show belongs in tests/transcripts/keys. */
+#ifndef UNIT_TUI_DRIVER_H
+#define UNIT_TUI_DRIVER_H
 
 #include "tui/pages/pages.h"
+#include "unit/test.h"
 
 static struct dashboard d;
 static struct session session;
+static bool ring_is_open;
+
+static inline void close_ring(void) {
+    if (!ring_is_open) return;
+    dashboard_close(&d);
+    (void)session_close(&session);
+    ring_is_open = false;
+}
+
+AFTER_EACH_TEST {
+    close_ring();
+}
 
 static inline void draw_at(int rows, int cols) {
     d.rows = rows;
@@ -22,18 +27,24 @@ static inline void draw_at(int rows, int cols) {
     screen_draw(&d);
 }
 
-/* Does a line of the screen contain the text, drawn anew at the size it has? */
-static inline bool shows(const char *text) {
-    char line[CELLS_ROW_BYTES];
+/* All rows, drawn again at the current size; it lasts until the next call. */
+static inline const char *screen(void) {
+    static char bytes[CELLS_ROWS_MAX * CELLS_ROW_BYTES];
+    size_t length = 0;
     screen_draw(&d);
     for (int row = 0; row < d.rows; row++) {
-        (void)cells_row_text(&d.cells, row, line, sizeof line);
-        if (strstr(line, text) != NULL) return true;
+        bytes[length++] = '\n';
+        length += cells_row_text(&d.cells, row, bytes + length, CELLS_ROW_BYTES - 1);
     }
-    return false;
+    return bytes;
 }
 
-/* Lets so much of the cluster's time pass. */
+static inline bool shows(const char *text) {
+    return strstr(screen(), text) != NULL;
+}
+#define EXPECT_ON_SCREEN(text) EXPECT_TEXT(screen(), "[...]" text "[...]")
+
+/* Lets at least so much real time pass, in frames. */
 static inline void pass(int64_t us) {
     enum { STEP_US = 10000 };
     for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
@@ -44,7 +55,7 @@ static inline void pass(int64_t us) {
     }
 }
 
-/* A ring of these settings, in the lines of a scenario's header; nobody leads yet. */
+/* A new ring with these lines of a scenario's header; nobody leads yet. */
 static inline void open_ring(const char *settings) {
     static struct scenario scenario;
     struct scenario_error error;
@@ -52,11 +63,12 @@ static inline void open_ring(const char *settings) {
     struct trace_header header;
     static const struct options line = { .command = "snapshot" };
     static struct next_run next;
+    close_ring();
     next = (struct next_run){ .given = &line, .options = line, .number = 1 };
-    char text[200] = "engine sim\nseed 7\nhop 40ms\n";
+    char text[200];
+    snprintf(text, sizeof text, "engine sim\nseed 7\nhop 40ms\n%s", settings);
     clock_still();
     settings_init(&none);
-    strncat(text, settings, sizeof text - strlen(text) - 1);
     assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
     assert_true(setup_header(&none, &scenario, NULL, &header, &(struct complaints){ 0 }));
     const struct session_options opening = { .header = &header,
@@ -64,20 +76,16 @@ static inline void open_ring(const char *settings) {
                                              .interactive = true };
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
     assert_true(dashboard_open(&d, &session, &next));
+    ring_is_open = true;
     actions_begin(&d);
     d.projector = d.rehearsal = false; /* they outlast a run, and random keys may have set them */
     draw_at(30, 100);
     pass(0);
 }
 
-static inline void open_led_ring(const char *settings) {
+static inline void open_with_leader(const char *settings) {
     open_ring(settings);
     while (state_leader(d.view->state, d.now_us) == NODE_NONE) pass(0);
-}
-
-static inline void close_ring(void) {
-    dashboard_close(&d);
-    (void)session_close(&session);
 }
 
 static inline void press(int code) {

@@ -1,0 +1,239 @@
+/* Where the events of a past run come from: a trace file, which is refused where it is out of
+ * order, and the history in memory.  At the end: the names of logs that are followed. */
+#include <unistd.h>
+
+#include "run.h"
+#include "run/logs/feeds.h"
+#include "unit/test.h"
+
+/* ---- a trace file ---- */
+
+#define HEADER                                                                                     \
+    "{'type':'header','v':1,'program':'ringleader 0.1.0','engine':'sim','scenario':'t',"           \
+    "'nodes':['A','B'],'ring':['A','B'],'quorum':'majority','seed':'1','timers_us':{'hop':1000,"   \
+    "'hop_timeout':25000,'heartbeat':106000,'lease':265000,'promise':270354,'stand':106000},"      \
+    "'drift_ppm':10000,'broken':[]};"
+#define LINE(t, seq) "{'type':'event','t_us':" #t ",'seq':" #seq ",'event':'stand','node':'A'}"
+#define EVENT(t, seq) LINE(t, seq) ";"
+#define VERDICT                                                                                    \
+    "{'type':'verdict','exit':0,'events':2,'violations':0,'expectations':{'met':0,'failed':0},"    \
+    "'elections':7,'messages':{'ELECTION':0,'LEADER':0,'HOPACK':0}};"
+
+static struct recording recording;
+static struct event event;
+
+static void read_path(const char *path, struct text *out) {
+    struct err_info info;
+    enum err err = recording_open(&recording, path, &info);
+    if (err == ERR_NONE) {
+        enum engine_answer answer;
+        int count = 0;
+        while ((answer = recording_next(&recording, &event, &err, &info)) == ENGINE_EVENT) count++;
+        assert_int_equal(answer, err == ERR_TRACE ? ENGINE_FAILED : ENGINE_END);
+        text_addf(out, "%d read, ", count);
+        if (err == ERR_NONE) {
+            assert_int_equal(recording.lines.taken_bytes, recording.lines.file_bytes);
+            text_addf(out, "%d nodes, %s, %d elections", recording.header.elect.nodes,
+                      short_duration(recording.t_us).at, (int)recording.verdict.elections);
+        }
+        recording_close(&recording);
+    }
+    if (err == ERR_NONE) return;
+    text_add(out, err == ERR_CUT_SHORT ? "cut short" : err_text(err));
+    text_add(out, info.text + (text_starts(info.text, path) ? strlen(path) : 0));
+}
+
+/* ' is a double quote, ; a newline, and * a million letters. */
+static void read_trace(const char *text, struct text *out) {
+    char path[] = "/tmp/run_recording.XXXXXX";
+    FILE *file = fdopen(mkstemp(path), "w");
+    for (; *text != '\0'; text++) {
+        if (*text == '*') fprintf(file, "%01000000d", 0);
+        else fputc(*text == '\'' ? '"' : *text == ';' ? '\n' : *text, file);
+    }
+    assert_int_equal(fclose(file), 0);
+    read_path(path, out);
+    unlink(path);
+}
+
+static void reads_as(const char *trace, const char *expected) {
+    struct text out = text_local(500);
+    read_trace(trace, &out);
+    EXPECT_TEXT(out.at, expected);
+}
+
+TEST(a_trace_is_read_to_its_verdict_past_empty_lines_gaps_and_long_unknown_fields) {
+    reads_as(HEADER EVENT(5, 1) "\r;" EVENT(5, 3) VERDICT ";", "2 read, 2 nodes, 5us, 7 elections");
+    reads_as(HEADER
+             "{'type':'event','more':'*','t_us':5,'seq':1,'event':'stand','node':'A'};" VERDICT,
+             "1 read, 2 nodes, 5us, 7 elections");
+}
+
+/* What a full disk or a crash leaves. */
+TEST(a_trace_that_ends_anywhere_is_read_up_to_its_last_whole_line) {
+    reads_as(HEADER, "0 read, cut short:1:1: the trace ends here without a verdict[...]");
+    reads_as(HEADER EVENT(5, 1), "1 read, cut short:2:1: the trace ends here without a [...]");
+    reads_as(HEADER LINE(5, 1), "1 read, cut short:2:1: the trace ends here without a [...]");
+    reads_as(HEADER EVENT(5, 1) "{'type':'ev\xe2\x82", "1 read, cut short:3:1: [...]");
+    for (int length = 1; length < (int)strlen(LINE(6, 2)); length++) {
+        reads_as(text_temp(HEADER EVENT(5, 1) "%.*s", length, LINE(6, 2)),
+                 "1 read, cut short:3:1: the trace ends in the middle of this line[...]");
+    }
+}
+
+TEST(a_trace_that_is_out_of_order_is_refused_at_that_line) {
+    reads_as("", "bad trace:1:1: the file is empty[...]");
+    reads_as(EVENT(1, 1), "bad trace:1:1: expected the trace's header line first[...]");
+    reads_as(HEADER EVENT(5, 1) EVENT(4, 2), "1 read, bad trace:3:[...]t_us 4 after 5[...]");
+    reads_as(HEADER EVENT(5, 2) EVENT(6, 1), "1 read, bad trace:3:[...]seq 1 after 2[...]");
+    reads_as(HEADER EVENT(5, 2) EVENT(6, 2), "1 read, bad trace:3:[...]seq 2 after 2[...]");
+    reads_as(HEADER EVENT(5, 1) HEADER, "1 read, bad trace:3:[...]second header[...]");
+    reads_as(HEADER VERDICT EVENT(6, 2), "0 read, bad trace:3:[...]after the verdict[...]");
+}
+
+TEST(a_bad_line_is_refused_with_its_place) {
+    reads_as(HEADER EVENT(5, 1) "{'type':'ev;" EVENT(6, 2), "1 read, bad trace:3:[...]");
+    reads_as(HEADER EVENT(5, 1) "{'type':!", "1 read, bad trace:3:9: [...]");
+    reads_as(HEADER VERDICT "{'type':'ev", "0 read, bad trace:3:[...]");
+    FOR_EACH (node, "", ",'node':'C'")
+        reads_as(text_temp(HEADER "{'type':'event','t_us':5,'seq':1,'event':'stand'%s};", node),
+                 "0 read, bad trace:2:[...]node[...]");
+}
+
+TEST(a_line_without_end_is_refused) {
+    STORY(read_path, "/dev/zero => bad trace:1:1: the line is longer than 1 MiB[...]");
+}
+
+TEST(a_missing_file_is_refused) {
+    STORY(read_path, "/nonexistent/t => bad trace[...]cannot read /nonexistent/t: [...]");
+}
+
+/* ---- the history ---- */
+
+enum { MANY = 20 * HISTORY_BLOCK + 100, START_EVERY = 3000 };
+
+static const struct trace_header header = { .elect = { .nodes = 3, .next = { 1, 2, 0 } },
+                                            .ring = { 0, 1, 2 } };
+static struct history history;
+static struct moment moment;
+
+AFTER_EACH_TEST {
+    history_close(&history);
+}
+
+/* Two events every 10 us.  Now and then a node starts; the rest are votes. */
+static const struct event *nth(size_t number) {
+    static struct event made; /* so its padding is zero */
+    made.kind = number % START_EVERY == 0 ? EVENT_START : EVENT_SIGN;
+    made.node = (uint8_t)(number % 3);
+    made.leader = NODE_NONE;
+    made.seq = number + 1;
+    made.t_us = (int64_t)(number / 2) * 10;
+    made.term = (uint32_t)(number / START_EVERY);
+    return &made;
+}
+
+static void fill(size_t bytes_max) {
+    history_close(&history);
+    assert_true(history_open(&history, &header));
+    history.bytes_max = bytes_max;
+    for (size_t i = 0; i < MANY; i++) history_add(&history, nth(i));
+}
+
+TEST(the_history_returns_every_event_and_packs_routine_ones_to_a_tenth) {
+    fill(HISTORY_BYTES_MAX);
+    for (size_t i = 0; i < MANY; i += 97)
+        assert_memory_equal(history_get(&history, i, &event), nth(i), sizeof event);
+    assert_in_range(history.bytes, 1, MANY * offsetof(struct event, command) / 10);
+}
+
+TEST(a_moment_includes_all_events_of_its_instant) {
+    fill(HISTORY_BYTES_MAX);
+    assert_int_equal(history_until(&history, -1), 0);
+    for (int64_t t_us = 0; t_us < MANY / 2 * 10; t_us += 1229)
+        assert_int_equal(history_until(&history, t_us), 2 * (t_us / 10 + 1));
+    assert_int_equal(history_until(&history, INT64_MAX), MANY);
+}
+
+TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {
+    static struct state ring;
+    static struct view expected;
+    fill(HISTORY_BYTES_MAX);
+    for (size_t number = MANY; number > 3000; number = number * 2 / 3) {
+        const uint64_t before = history_unpacked(&history);
+        const struct view *view = history_view(&history, &moment, number);
+        assert_in_range(history_unpacked(&history) - before, 0, 2);
+        state_init(&ring, &header.elect);
+        view_init(&expected, &header, &ring);
+        for (size_t i = 0; i < number; i++) {
+            view_event(&expected, nth(i));
+            state_event(&ring, nth(i));
+        }
+        assert_true(view->state->events == number && view->notable_count == expected.notable_count);
+        assert_memory_equal(view->state->node, ring.node, sizeof ring.node);
+    }
+}
+
+TEST(a_search_does_not_unpack_blocks_of_routine_events) {
+    const size_t from = 2 * START_EVERY, next = 3 * START_EVERY;
+    fill(HISTORY_BYTES_MAX);
+    const uint64_t before = history_unpacked(&history);
+    assert_int_equal(history_find(&history, HISTORY_LOSSES, 5, true, &event), MANY);
+    assert_int_equal(history_find(&history, HISTORY_LOSSES, MANY, false, &event), MANY);
+    assert_int_equal(history_unpacked(&history), before);
+    assert_int_equal(history_find(&history, HISTORY_TURNS, from, true, &event), from);
+    assert_int_equal(history_find(&history, HISTORY_TURNS, from + 1, true, &event), next);
+    assert_int_equal(history_find(&history, HISTORY_TURNS, next, false, &event), from);
+    assert_in_range(history_unpacked(&history) - before, 1, 4);
+}
+
+TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {
+    fill(HISTORY_BYTES_MAX);
+    const size_t limit = history.bytes / 3;
+    fill(limit);
+    const size_t oldest = history.first;
+    assert_in_range(history.bytes, 1, limit);
+    assert_true(oldest >= MANY / 2 && oldest < MANY && !history_has(&history, oldest - 1));
+    assert_memory_equal(history_get(&history, oldest, &event), nth(oldest), sizeof event);
+    assert_int_equal(history_from_us(&history), event.t_us);
+    assert_int_equal(history_until(&history, 0), oldest);
+    const struct state *then = history_view(&history, &moment, oldest)->state;
+    assert_true(then->events == oldest && then->node[0].live); /* though its start is forgotten */
+}
+
+/* ---- `replay --follow` ---- */
+
+/* "$ COMMAND", "| PIPE" or a file; two are separated by " + ". */
+static void name_feeds(const char *line, struct text *out) {
+    static struct feeds feeds;
+    for (feeds.count = 0; *line != '\0'; take(&line, " +")) {
+        const int i = feeds.count++;
+        feeds.feed[i].kind = take(&line, "$") ? FEED_COMMAND : FEED_FILE;
+        if (take(&line, "|")) feeds.feed[i].kind = FEED_PIPE;
+        const char *end = strstr(line, " + ") != NULL ? strstr(line, " + ") : strchr(line, '\0');
+        text_format(feeds.feed[i].path, sizeof feeds.feed[i].path, "%.*s", (int)(end - line), line);
+        line = end;
+    }
+    feeds_name(&feeds);
+    for (int i = 0; i < feeds.count; i++) text_addf(out, "%s%s", i ? " " : "", feeds.feed[i].name);
+}
+
+TEST(a_log_that_is_followed_is_named_after_its_pod_host_container_or_file) {
+    STORY(name_feeds,
+          "$ ssh a journalctl -fu etcd                                        => a\n"
+          "$ /usr/bin/ssh -p 22 -oBatchMode=yes -qi key root@db1.example.org 'tail -F x' => db1\n"
+          "$ ssh -J bastion 10.0.0.7 docker logs -f etcd                      => 10.0.0.7\n"
+          "$ kubectl -n kube-system logs -f --tail 500 -c etcd pod/etcd-2     => etcd-2\n"
+          "$ ssh bastion kubectl logs --since=1h redis-0 -f                   => redis-0\n"
+          "$ docker compose logs -f zoo3 2>&1 | grep -v DEBUG                 => zoo3\n"
+          "$ tail -n +1 -F /var/log/b.sentinel.log 2>/dev/null                => b\n"
+          "$ cat A.log; sleep 7774                                            => A\n"
+          "$ sleep 1 && cat ash&&sleep 5                                      => ash\n"
+          "$ tail -F b.log -n 100                                             => b\n"
+          "$ ssh                                                              => ssh\n"
+          "$ -                                                                => log1\n"
+          "$ ssh h docker logs e1 + $ ssh h docker logs e2                    => e1 e2\n"
+          "logs/a/etcd.log + logs/b/etcd.log                                  => a b\n"
+          "A.log + A.sentinel.log                                             => A A\n"
+          "| - + | /dev/fd/63                                                 => stdin pipe2\n");
+}

@@ -1,0 +1,406 @@
+/* The grid of cells and what is drawn into it: text, figures, bars, strips; then what a terminal
+ * and a picture get, and the colours. */
+#include <locale.h>
+#include <math.h>
+
+#include "tui/draw/draw.h"
+#include "unit/test.h"
+#include "why.h"
+
+static struct cells cells;
+static const struct rect whole = { 0, 0, 5, 40 };
+
+static void clear(void) {
+    setlocale(LC_CTYPE, "C.UTF-8");
+    cells_clear(&cells, whole.rows, whole.cols);
+}
+
+static int put(int row, int col, const char *text) {
+    return cells_text(&cells, whole, row, col, STYLE_PLAIN, text);
+}
+
+/* The rows, each ended by a newline, without the empty ones at the bottom. */
+static const char *screen(void) {
+    static char bytes[1000];
+    struct text out = text_in(bytes, sizeof bytes);
+    for (int row = 0; row < cells.rows; row++) {
+        char line[CELLS_ROW_BYTES];
+        (void)cells_row_text(&cells, row, line, sizeof line);
+        text_add(&out, line);
+        text_add(&out, "\n");
+    }
+    while (out.length > 0 && bytes[out.length - 1] == '\n') bytes[--out.length] = '\0';
+    return bytes;
+}
+
+/* ---- cells ---- */
+
+TEST(a_grid_is_never_empty_and_never_too_large) {
+    cells_clear(&cells, 0, 100000);
+    assert_true(cells.rows == 1 && cells.cols == CELLS_COLS_MAX);
+    EXPECT_TEXT(screen(), "");
+}
+
+TEST(text_is_clipped_on_every_side) {
+    const struct rect clip = { 1, 5, 2, 4 };
+    clear();
+    assert_int_equal(cells_text(&cells, clip, 0, -2, STYLE_LEADER, "ab★é✂fgh"), 8);
+    (void)cells_text(&cells, clip, 2, 0, STYLE_PLAIN, "below");
+    (void)cells_text(&cells, clip, -1, 0, STYLE_PLAIN, "above");
+    EXPECT_TEXT(screen(), "\n     ★é✂f");
+    assert_int_equal(cells.cell[1][5].style, STYLE_LEADER);
+}
+
+TEST(a_clip_that_reaches_beyond_the_grid_is_cut_to_it) {
+    const struct rect outside = { -3, 2, 20, 20 };
+    cells_clear(&cells, 2, 4);
+    for (int row = 0; row < 20; row++) {
+        (void)cells_text(&cells, outside, row, 0, STYLE_PLAIN, "xyz");
+        cells_mark(&cells, outside, row, 0, 9, true);
+    }
+    EXPECT_TEXT(screen(), "  xy\n  xy");
+    assert_int_equal(cells_at(&cells, outside, 3, 2), 0);
+}
+
+static void in_six_columns(const char *text, struct text *out) {
+    clear();
+    cells_text(&cells, (struct rect){ 0, 0, 1, 6 }, 0, 0, STYLE_PLAIN, text);
+    put(0, 6, "|");
+    text_add(out, screen());
+}
+
+TEST(characters_take_the_columns_that_a_terminal_gives_them_and_hidden_ones_are_shown) {
+    STORY(in_six_columns, "选举 => 选举  |\n"
+                          "a选举人 => a选举 |\n"
+                          "👑 e\u0301 => 👑 e\u0301  |\n"
+                          "\u0301e => e     |\n"
+                          "नेता है => नेता है |\n"
+                          "قائد => قائد  |\n"
+                          "\033[J => \\u001b|\n"
+                          "\xe2\x80\xae => \\u202e|\n"
+                          "\xe2\x98 => \\ufffd|\n");
+}
+
+TEST(overwriting_half_of_a_wide_character_erases_the_other_half) {
+    clear();
+    put(0, -1, "一二三四五");
+    EXPECT_TEXT(screen(), " 二三四五");
+    put(0, 2, "ab");
+    EXPECT_TEXT(screen(), "  ab 四五");
+    put(0, 6, "六");
+    EXPECT_TEXT(screen(), "  ab  六");
+}
+
+TEST(wide_text_is_wrapped_and_cut_by_columns) {
+    clear();
+    draw_lines(&cells, (struct rect){ 0, 0, 2, 9 }, 0, STYLE_PLAIN, "一二三四五六七八");
+    EXPECT_TEXT(screen(), " 一二三\n 四五六…");
+}
+
+TEST(a_row_never_overruns_its_buffer) {
+    char small[8];
+    clear();
+    put(0, 0, "★★★★★");
+    assert_int_equal(cells_row_text(&cells, 0, small, sizeof small), 6);
+    EXPECT_TEXT(small, "★★");
+    assert_int_equal(cells_row_text(&cells, 99, small, sizeof small), 0);
+}
+
+TEST(a_click_hits_what_was_drawn_there_last) {
+    clear();
+    cells_begin(&cells, CLICK_NODE, 3);
+    put(1, 2, "abc");
+    cells_end(&cells);
+    put(1, 4, "over it");
+    assert_true(cells_click(&cells, 1, 3).on == CLICK_NODE &&
+                cells_click(&cells, 1, 3).number == 3);
+    assert_int_equal(cells_click(&cells, 1, 4).on, CLICK_NOTHING);
+    assert_int_equal(cells_click(&cells, 1, whole.cols).on, CLICK_NOTHING);
+    assert_int_equal(cells_click(&cells, -1, 3).on, CLICK_NOTHING);
+}
+
+TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
+    for (uint32_t rune = ' '; rune <= '~'; rune++) assert_int_equal(theme_ascii(rune), rune);
+    EXPECT_TEXT(text_temp("%c%c%c%c%c", theme_ascii(U'★'), theme_ascii(U'─'), theme_ascii(U'…'),
+                          theme_ascii(U'😀'), theme_ascii(0)),
+                "*-~??");
+    const char candidacy = theme_ascii(U'◇'), heartbeat = theme_ascii(U'◉');
+    assert_true(candidacy != heartbeat);
+    assert_true(!strchr("?!*%+^oX=", candidacy) && !strchr("?!*%+^oX=", heartbeat));
+}
+
+/* ---- figures, bars and strips ---- */
+
+static void duration(const char *line, struct text *out) {
+    text_add(out, words_duration(take(&line, "never") ? TIME_NEVER : take_number(&line)).at);
+}
+
+TEST(durations_clocks_and_terms_are_rounded_down_and_stay_short) {
+    STORY(duration, "-5          => 0 ms\n"
+                    "85999       => 85 ms\n"
+                    "237999      => 230 ms\n"
+                    "999999      => 990 ms\n"
+                    "1000000     => 1.0 s\n"
+                    "9999999     => 9.9 s\n"
+                    "10000000    => 10 s\n"
+                    "99999999    => 99 s\n"
+                    "100000000   => 1 min\n"
+                    "720000000   => 12 min\n"
+                    "86400000000 => 24 h\n"
+                    "never       => 999 d\n");
+    EXPECT_TEXT(words_clock(12345678).at, "12.3 s");
+    EXPECT_TEXT(words_clock(83400000).at, "1:23.4");
+    EXPECT_TEXT(words_clock(INT64_C(3723400000)).at, "1:02:03.4");
+    EXPECT_TEXT(words_term(99999).at, "99999");
+    EXPECT_TEXT(words_term(100000).at, "100k");
+    EXPECT_TEXT(words_term(UINT32_MAX).at, "4294M");
+}
+
+static void bar(const char *line, struct text *out) {
+    const int64_t part = take_number(&line);
+    assert_true(take(&line, "of"));
+    clear();
+    draw_bar(&cells, whole, 0, 0, 4, STYLE_BAR, part, take_number(&line));
+    text_add(out, screen());
+}
+
+TEST(a_bar_shows_half_cells_and_is_empty_only_for_nothing) {
+    STORY(bar, "0 of 100    => ╌╌╌╌\n"
+               "1 of 100000 => ╸╌╌╌\n"
+               "50 of 100   => ━━╌╌\n"
+               "63 of 100   => ━━╸╌\n"
+               "100 of 100  => ━━━━\n"
+               "900 of 100  => ━━━━\n"
+               "5 of 0      => ╌╌╌╌\n"
+               "-5 of 100   => ╌╌╌╌\n"
+               "9223372036854775807 of 9223372036854775807 => ━━━━\n");
+}
+
+static void cut_to(const char *line, struct text *out) {
+    const int cols = (int)take_number(&line);
+    clear();
+    draw_text_cut(&cells, whole, 0, 0, cols, STYLE_PLAIN, line);
+    text_add(out, screen());
+}
+
+TEST(a_text_that_is_too_long_is_cut_after_a_word) {
+    STORY(cut_to, "20 fits exactly in here         => fits exactly in here\n"
+                  "18 fits exactly in here         => fits exactly in …\n"
+                  "24 B signs A (promised for 3 s) => B signs A (promised …\n"
+                  "18 B signs A (promised for 3 s) => B signs A …\n"
+                  "8 incomprehensible              => incompr…\n"
+                  "1 ab                            => …\n");
+}
+
+static void strip_in(const char *cols, struct text *out) {
+    struct strip strip = { .separator = " | " };
+    strip_add(&strip, 9, STYLE_PLAIN, "first");
+    strip_add(&strip, 1, STYLE_PLAIN, "k kill");
+    strip_add(&strip, 5, STYLE_PLAIN, "third");
+    strip.right = true;
+    strip_add(&strip, 7, STYLE_PLAIN, "end");
+    clear();
+    strip_draw(&strip, &cells, (struct rect){ 0, 0, 1, (int)take_number(&cols) });
+    text_add(out, screen());
+}
+
+TEST(a_narrow_strip_drops_its_least_important_items_whole) {
+    STORY(strip_in, "40 =>  first | k kill | third             end\n"
+                    "30 =>  first | k kill | third   end\n"
+                    "25 =>  first | third       end\n"
+                    "18 =>  first        end\n"
+                    "8  =>  first\n"
+                    "4  =>\n");
+}
+
+/* ---- terminals and pictures ---- */
+
+static const char *update(int rows, int cols) {
+    static struct ansi_screen shown;
+    static char bytes[ANSI_FRAME_BYTES];
+    struct text out = text_in(bytes, sizeof bytes);
+    ansi_update(&shown, &cells, rows, cols, THEME_MONO, DEPTH_MONO, &out);
+    return bytes;
+}
+
+TEST(a_terminal_gets_only_what_has_changed) {
+    clear();
+    cells_text(&cells, whole, 0, 0, STYLE_TITLE, "A");
+    put(1, 0, "term 1 for 1.0 s");
+    EXPECT_TEXT(update(5, 40), "\033[0m\033[H\033[J"
+                               "\033[0m\033[2;1Hterm 1 for 1.0 s"
+                               "\033[0;1m\033[1;1HA");
+    EXPECT_TEXT(update(5, 40), "");
+    put(1, 0, "term 2 for 0.1 s");
+    EXPECT_TEXT(update(5, 40), "\033[0m\033[2;6H2\033[5C0.1");
+    put(2, 0, "选举|"); /* the terminal may disagree about the width, so the cursor is set again */
+    EXPECT_TEXT(update(5, 40), "\033[0m\033[3;1H选举\033[3;5H|");
+    EXPECT_TEXT(update(1, 4), "\033[0m\033[H\033[J\033[0;1m\033[1;1HA");
+}
+
+static const char *svg_of(const char *top, const char *middle, const char *bottom) {
+    static char svg[8000];
+    clear();
+    put(0, 0, top);
+    put(1, 0, middle);
+    put(2, 0, bottom);
+    FILE *out = fmemopen(svg, sizeof svg, "w");
+    picture_write(&cells, PICTURE_SVG, THEME_DARK, DEPTH_256, out);
+    assert_int_equal(fclose(out), 0);
+    return svg;
+}
+
+TEST(in_a_picture_lines_are_paths_and_words_are_escaped) {
+    const char *svg = svg_of("╭─ a ───╮", "│ <&> │", "╰───────╯");
+    assert_true(strstr(svg, "─") == NULL && strstr(svg, "│") == NULL);
+    EXPECT_TEXT(svg, "[...]&lt;&amp;&gt;[...]");
+    EXPECT_TEXT(svg, "[...]M57 21.5h27[...]"); /* three cells in one stroke */
+}
+
+/* A browser collapses several blanks, but not no-break spaces. */
+TEST(blanks_stay_as_many_as_they_are) {
+    EXPECT_TEXT(svg_of("a  b c ── d", "", ""),
+                "[...]<text x=\"12\" y=\"26\">a</text>[...]"
+                "<text x=\"39\" y=\"26\" textLength=\"72\">b c \u00a0\u00a0\u00a0d</text>[...]");
+}
+
+TEST(a_vertical_line_overlaps_the_next_row_so_that_smoothing_leaves_no_gap) {
+    const char *svg = svg_of("│┃█", "│┃█", "");
+    assert_null(strstr(svg, "<text"));
+    FOR_EACH (path, "d=\"M12 12", "d=\"M12 31", "stroke-width=\"3\" d=\"M21 12",
+              "stroke-width=\"9\" d=\"M30 12")
+        EXPECT_TEXT(svg, text_temp("[...]%sm4.5-.25v19.5\"[...]", path));
+}
+
+/* ---- colours ---- */
+
+static double linear(unsigned byte) {
+    const double v = byte / 255.0;
+    return v <= 0.04045 ? v / 12.92 : pow((v + 0.055) / 1.055, 2.4);
+}
+
+static void linear_of(uint32_t rgb, double out[3]) {
+    for (int i = 0; i < 3; i++) out[i] = linear(rgb >> (16 - 8 * i) & 0xff);
+}
+
+static double luminance(uint32_t rgb) {
+    double l[3];
+    linear_of(rgb, l);
+    return 0.2126 * l[0] + 0.7152 * l[1] + 0.0722 * l[2];
+}
+
+/* WCAG 2.1, section 1.4.6: 1 to 21. */
+static double contrast(uint32_t a, uint32_t b) {
+    const double la = luminance(a), lb = luminance(b);
+    return la > lb ? (la + 0.05) / (lb + 0.05) : (lb + 0.05) / (la + 0.05);
+}
+
+/* Machado, Oliveira and Fernandes, 2009, severity 1, in linear RGB. */
+static const double eyes[][3][3] = {
+    { { 1, 0, 0 }, { 0, 1, 0 }, { 0, 0, 1 } },
+    { { 0.152286, 1.052583, -0.204868 }, /* protanopia */
+      { 0.114503, 0.786281, 0.099216 },
+      { -0.003882, -0.048116, 1.051998 } },
+    { { 0.367322, 0.860646, -0.227968 }, /* deuteranopia */
+      { 0.280085, 0.672501, 0.047413 },
+      { -0.011820, 0.042940, 0.968881 } },
+    { { 1.255528, -0.076749, -0.178779 }, /* tritanopia */
+      { -0.078411, 0.930809, 0.147602 },
+      { 0.004733, 0.691367, 0.303900 } },
+};
+enum { EYES = COUNT_OF(eyes) };
+
+static double bend(double t) {
+    return t > 0.008856 ? cbrt(t) : 7.787 * t + 16.0 / 116;
+}
+
+/* CIE L*a*b*, as this kind of colour vision sees it. */
+static void lab_of(uint32_t rgb, int eye, double out[3]) {
+    double l[3], s[3];
+    linear_of(rgb, l);
+    for (int i = 0; i < 3; i++) {
+        s[i] = eyes[eye][i][0] * l[0] + eyes[eye][i][1] * l[1] + eyes[eye][i][2] * l[2];
+        s[i] = s[i] < 0 ? 0 : s[i] > 1 ? 1 : s[i];
+    }
+    const double x = bend((0.4124 * s[0] + 0.3576 * s[1] + 0.1805 * s[2]) / 0.95047);
+    const double y = bend(0.2126 * s[0] + 0.7152 * s[1] + 0.0722 * s[2]);
+    const double z = bend((0.0193 * s[0] + 0.1192 * s[1] + 0.9505 * s[2]) / 1.08883);
+    out[0] = 116 * y - 16;
+    out[1] = 500 * (x - y);
+    out[2] = 200 * (y - z);
+}
+
+/* The CIE 1976 difference for the colour vision to which it is smallest. */
+static double distance(uint32_t a, uint32_t b) {
+    double least = 1e9;
+    for (int eye = 0; eye < EYES; eye++) {
+        double la[3], lb[3], sum = 0;
+        lab_of(a, eye, la);
+        lab_of(b, eye, lb);
+        for (int i = 0; i < 3; i++) sum += (la[i] - lb[i]) * (la[i] - lb[i]);
+        if (sqrt(sum) < least) least = sqrt(sum);
+    }
+    return least;
+}
+
+static uint32_t ink(enum theme theme, enum style style) {
+    return theme_ink(theme, theme_look(theme, DEPTH_256, style));
+}
+
+static uint32_t paper(enum theme theme, enum style style) {
+    return theme_paper(theme, theme_look(theme, DEPTH_256, style));
+}
+
+static const enum style roles[] = { STYLE_FOLLOWER, STYLE_STANDING, STYLE_ELECTED, STYLE_LEADER,
+                                    STYLE_BAD };
+enum { ROLES = COUNT_OF(roles) };
+
+/* 20 is far above the smallest visible difference (2.3; Mahy et al., 1994). */
+TEST(the_colour_blind_themes_keep_the_roles_apart_for_every_colour_vision) {
+    static const enum theme themes[] = { THEME_COLOUR_BLIND, THEME_COLOUR_BLIND_LIGHT };
+    for (size_t t = 0; t < 2; t++) {
+        for (int i = 0; i < ROLES; i++) {
+            for (int j = 0; j < i; j++)
+                assert_true(distance(ink(themes[t], roles[i]), ink(themes[t], roles[j])) > 20);
+        }
+    }
+}
+
+TEST(the_measure_of_distance_finds_colours_that_look_the_same) {
+    assert_true(distance(0x000000, 0xffffff) > 99 && distance(0x808080, 0x808080) < 0.001);
+    /* gold and red on white look the same without green cones; hence the other themes */
+    assert_true(distance(ink(THEME_LIGHT, STYLE_LEADER), ink(THEME_LIGHT, STYLE_BAD)) < 5);
+}
+
+TEST(in_the_contrast_theme_every_word_has_a_contrast_of_seven) {
+    for (enum style style = 0; style < STYLE_COUNT; style++) {
+        if (style == STYLE_BAR_EMPTY || style == STYLE_FRAME) continue; /* no words */
+        assert_true(contrast(ink(THEME_CONTRAST, style), paper(THEME_CONTRAST, style)) >= 7);
+    }
+}
+
+TEST(roles_are_readable_in_every_theme) {
+    for (enum theme theme = 0; theme < THEME_COUNT; theme++) {
+        for (int i = 0; i < ROLES; i++)
+            assert_true(contrast(ink(theme, roles[i]), paper(theme, roles[i])) >= 4.3);
+    }
+}
+
+TEST(every_style_uses_only_colours_that_the_terminal_has) {
+    static const int most[] = { [DEPTH_MONO] = THEME_DEFAULT, [DEPTH_8] = 7, [DEPTH_256] = 255 };
+    for (enum theme theme = 0; theme < THEME_COUNT; theme++) {
+        for (enum depth depth = 0; depth < DEPTH_COUNT; depth++) {
+            const int highest = theme == THEME_MONO ? THEME_DEFAULT : most[depth];
+            for (enum style style = 0; style < STYLE_COUNT; style++) {
+                const struct theme_look look = theme_look(theme, depth, style);
+                assert_in_range(look.fg + 1, 0, highest + 1);
+                assert_in_range(look.bg + 1, 0, highest + 1);
+            }
+        }
+    }
+}
+
+TEST(without_colours_the_leader_and_what_is_broken_stand_out) {
+    assert_true(theme_look(THEME_MONO, DEPTH_256, STYLE_BAD).attributes & THEME_REVERSE);
+    assert_true(theme_look(THEME_DARK, DEPTH_MONO, STYLE_LEADER).attributes & THEME_BOLD);
+}
