@@ -22,24 +22,24 @@
     X(LEADER, "leader", false, "it has become the leader")                                         \
     X(LEADS, "leads", true, "it still leads")                                                      \
     X(READY, "ready", false, "as the leader it takes writes from now on")                          \
-    X(DOWN, "down", false, "it stops leading because it has lost contact")                         \
-    X(RESIGNS, "resigns", false, "it stops leading for another reason")                            \
+    X(DOWN, "down", false, "it steps down because it has lost contact")                            \
+    X(RESIGNS, "resigns", false, "it steps down for another reason")                               \
     X(FOLLOWER, "follower", true, "it does not lead")                                              \
     X(FOLLOWS, "follows", true, "it follows {who}, or a leader that it does not name")             \
-    X(LOST, "lost", true, "it follows {who} no longer")                                            \
+    X(LOST, "lost", true, "it no longer follows {who}")                                            \
     X(PROBES, "probes", true, "it asks whether it could win an election")                          \
-    X(CANDIDATE, "candidate", false, "it stands for election")                                     \
+    X(CANDIDATE, "candidate", false, "it starts an election")                                      \
     X(HANDED, "handed", false, "the leader asks it to take over")                                  \
     X(NAMES, "names", true, "it says that {who} leads, perhaps from hearsay")                      \
     X(COPIES, "copies", false, "it copies from {who}, whose writes can now find a majority")       \
     X(ELECTED, "elected", false, "as a watcher it is elected to choose the next leader")           \
-    X(DEMOTES, "demotes", false, "it finds that {who} is a leader too many, and makes it follow")  \
+    X(DEMOTES, "demotes", false, "it finds that {who} is a second leader, and demotes it")         \
     X(RIVAL, "rival", true, "it hears {who} act as a leader")                                      \
-    X(MISSED, "missed", true, "it has not heard {who}, or its leader, for a while")                \
+    X(MISSED, "missed", true, "it has not heard from {who}, or its leader, for a while")           \
     X(GONE, "gone", true, "its connection to {who}, or to its leader, is closed")                  \
     X(HEARS, "hears", true, "it hears {who}")                                                      \
     X(START, "start", false, "it starts")                                                          \
-    X(STOPPING, "stopping", false, "it is told to end, and may work on for a while")               \
+    X(STOPPING, "stopping", false, "it is asked to stop, and may keep working for a while")        \
     X(STOP, "stop", false, "it ends")                                                              \
     X(WOKE, "woke", false, "it has not run for {long}")                                            \
     X(TROUBLE, "trouble", true, "it warns of something that may cause a failover")                 \
@@ -48,7 +48,7 @@
     X(TIMEOUT, "timeout", true, "the time-out T is {long}")                                        \
     X(TIMES, "times", true, "the time-out T is {count} times what `timeout` says")                 \
     X(FOREIGN, "foreign", true, "it is something else, which these rules would misread")           \
-    X(NOTE, "note", true, "nothing but what its fields say")
+    X(NOTE, "note", true, "only what its fields say")
 
 enum meaning {
 #define X(symbol, word, folds, says) MEANS_##symbol,

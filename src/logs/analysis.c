@@ -7,7 +7,7 @@ const struct ending_row ending_table[] = {
     [ENDING_GAVE_WAY] = { "gave way", false, LOGGED_GIVES_WAY, "" },
     [ENDING_RESIGNED] = { "resigned", false, LOGGED_STEPS_DOWN, "" },
     [ENDING_STOPPED] = { "stopped", false, LOGGED_STOPS, "was shut down" },
-    [ENDING_PAUSED] = { "paused", false, LOGGED_PAUSES, "stood still" },
+    [ENDING_PAUSED] = { "paused", false, LOGGED_PAUSES, "was paused" },
     [ENDING_DIED] = { "died", true, LOGGED_DIES, "probably died" },
     [ENDING_FROZEN] = { "frozen", true, LOGGED_FREEZES, "probably froze" },
     [ENDING_CUT_OFF] = { "cut off", true, LOGGED_CUT_OFF, "was probably cut off" },
@@ -107,7 +107,7 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
     }
     if (best == NULL && also != NULL)
         return err_say(info, ERR_TRACE,
-                       "no line is about an election of `%.40s`, but some are of %s", wanted,
+                       "no line is about an election of `%.40s`, but some are from %s", wanted,
                        also->system->name);
     if (best == NULL)
         return err_say(info, ERR_TRACE,
@@ -130,12 +130,12 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
             const struct log_rule *rule = fact->rule;
             if (rule->system != analysis->system) continue;
             if ((rule->means & MEANS(FOREIGN)) != 0)
-                return err_say(
-                    info, ERR_TRACE,
-                    "%.80s:%lu is of %s, which the rules for %s would misread; for rules of "
-                    "your own see ringleader help logs",
-                    log->path, (unsigned long)fact->line_no,
-                    rule->words[0] != '\0' ? rule->words : "another system", rule->system->title);
+                return err_say(info, ERR_TRACE,
+                               "%.80s:%lu is from %s, which the rules for %s would misread; for "
+                               "rules of your own see ringleader help logs",
+                               log->path, (unsigned long)fact->line_no,
+                               rule->words[0] != '\0' ? rule->words : "another system",
+                               rule->system->title);
             const struct entry entry = { fact->at,
                                          fact->last_us,
                                          fact,
@@ -192,7 +192,7 @@ static enum err choose_group(struct analysis *self, const char *wanted, struct e
     free(groups.at);
     if (wanted == NULL || found) return ERR_NONE;
     if (self->other_groups == 0)
-        return err_say(info, ERR_TRACE, "--group: these logs tell of one election only");
+        return err_say(info, ERR_TRACE, "--group: these logs contain only one election");
     return err_say(info, ERR_TRACE, "--group: no election has `%.40s` in its name; one is %.100s",
                    wanted, self->other_group);
 }

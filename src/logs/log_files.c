@@ -77,8 +77,8 @@ static enum err deliver(struct source *self, struct piece bytes, struct err_info
         }
         if (bytes.length > TAR_MAGIC_AT + 5 &&
             memcmp(bytes.at + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
-            input->refusal = "is a tar archive: unpack it, and name its folder";
-        else if (odd > 2 + length / 128) input->refusal = "is no log: it is not text";
+            input->refusal = "is a tar archive: unpack it and name the folder";
+        else if (odd > 2 + length / 128) input->refusal = "is not a log: it is not text";
     }
     if (input->refusal != NULL)
         return err_say(info, ERR_TRACE, "%s %s", input->path, input->refusal);
@@ -157,7 +157,8 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     }
     (void)close(fd);
     if (error == ENOENT)
-        return err_say(info, err, "%s is packed by %s, which is not installed", path, program);
+        return err_say(info, err, "%s is compressed with %s, which is not installed", path,
+                       program);
     if (error != 0)
         return err_say(info, err, "cannot start %s for %s: %s", program, path, strerror(error));
     while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
@@ -283,7 +284,7 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         else if (exists && stat(inner.at, &file) == 0 && S_ISREG(file.st_mode) &&
                  !has_other_extension(inner.at))
             err = read_file(self, inner.at, info);
-        if (err == ERR_USAGE) err = skip(self, inner.at, "is no log", info);
+        if (err == ERR_USAGE) err = skip(self, inner.at, "is not a log", info);
         if (err == ERR_TRACE) err = ERR_NONE;
     }
     free(entries);

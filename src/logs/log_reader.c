@@ -236,7 +236,7 @@ static const char *why_no_log(const struct log_input *self) {
     if (self->refusal != NULL) return self->refusal;
     if (self->lines == 0) return "is empty";
     if (self->lines == self->unstamped) return "has no line with a time stamp";
-    return self->needs_facts && !self->has_facts ? "is no log" : NULL;
+    return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
 }
 
 enum err log_reader_check(const struct log_reader *self, struct err_info *info) {

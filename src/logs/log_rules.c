@@ -211,7 +211,7 @@ static bool pattern_read(struct pattern *self, struct piece text, size_t *wrong,
     struct piece literals[CHOICES_MAX];
     *wrong = 0;
     if (required_literals(self, literals) == 0) {
-        text_add(message, "a pattern needs some plain text beside its fields");
+        text_add(message, "a pattern needs some plain text besides its fields");
         return false;
     }
     struct pattern_token *last = &self->tokens[self->count - 1];

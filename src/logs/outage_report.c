@@ -150,8 +150,8 @@ static void say_gap(struct report *self, const char *prefix, const struct gap *g
         SAY(self, "the logs name no other");
         return;
     }
-    const char *nobody = gap->unsure ? "nobody known for " : "nobody for ";
-    say_length(self, gap->one_side ? "the others had nobody for " : nobody, gap->length);
+    const char *nobody = gap->unsure ? "no known leader for " : "no leader for ";
+    say_length(self, gap->one_side ? "the others had no leader for " : nobody, gap->length);
     if (gap->after == NULL) SAY(self, ", until the logs end");
 }
 
@@ -173,7 +173,7 @@ static void say_tenure(struct report *self, const struct tenure *tenure) {
         SAY(self, " until the logs end");
     } else if (tenure->ending == ENDING_UNKNOWN) {
         say_instant(self, "; after ", tenure->until.to_us - 1, 0);
-        SAY(self, " no log tells who led");
+        SAY(self, " no log says who led");
     } else {
         say_time(self, " until ", tenure->until);
         SAY(self, ": it ");
@@ -230,7 +230,7 @@ static void say_main_tenures(struct report *self, size_t lines) {
         say_tenure(self, &self->analysis->tenures.at[kept[i].index]);
         if (i + 1 < total) end_line(self);
     }
-    if (total > count) SAY(self, "%zu more led in between (--all tells them)", total - count);
+    if (total > count) SAY(self, "%zu more led in between (--all lists them)", total - count);
 }
 
 static void report_tenures(struct report *self, bool all, size_t lines) {
@@ -249,7 +249,7 @@ static void report_tenures(struct report *self, bool all, size_t lines) {
     }
     /* an outage that is not over has no total */
     if (analysis->gaps.count > 1 && analysis->gaps.at[analysis->gaps.count - 1].after != NULL)
-        say_length(self, "; in all nobody could act for ", sum);
+        say_length(self, "; in total nobody could act for ", sum);
     end_line(self);
 }
 
@@ -350,7 +350,7 @@ static void report_attempt(struct report *self, const struct entry *attempt) {
     }
     SAY(self, "Last: %s %s", name_of(self, attempt->member),
         entry_means(attempt, MEANS(ELECTED)) ? "was elected to choose a new leader"
-                                             : "stood for election");
+                                             : "started an election");
     if (term != FACT_NO_TERM) SAY(self, " in %s %u", self->analysis->system->term, term);
     say_instant(self, " at ", attempt->last_us, 0);
     SAY(self, "; the outcome is not in these logs");
@@ -379,11 +379,11 @@ static void say_worst_overlap(struct report *self) {
                *newer = name_of(self, worst->newer->member);
     const bool sure = worst->length.least_us > 0;
     if (worst->can_have_acted)
-        SAY(self, "%s: %s and %s can both have acted", sure ? "TWO LEADERS" : "Perhaps two leaders",
+        SAY(self, "%s: %s and %s could both act", sure ? "TWO LEADERS" : "Perhaps two leaders",
             older, newer);
     else
-        SAY(self, "%s %s took itself for the leader beside %s", older,
-            sure ? "still" : "perhaps still", newer);
+        SAY(self, "%s %s claimed to lead alongside %s", older, sure ? "still" : "possibly still",
+            newer);
     say_time(self, " from ", worst->from);
     say_length(self, " for ", worst->length);
     if (!worst->can_have_acted) SAY(self, ", but could not act");
@@ -431,7 +431,7 @@ void analysis_report(const struct analysis *analysis, bool all, struct line_sink
     report_heading(&self);
     const struct gap *gap = analysis->gaps.at;
     if (analysis->gaps.count > 0 && gap->before == NULL) {
-        say_time(&self, "An election is on from ", gap->from);
+        say_time(&self, "An election has been running since ", gap->from);
         say_gap(&self, " at the latest: ", gap);
         if (gap->after != NULL) SAY(&self, " or more");
         end_line(&self);
@@ -478,24 +478,24 @@ static void report_open_questions(struct report *self) {
         unsure |= analysis->gaps.at[i].unsure || analysis->gaps.at[i].after == NULL;
 
     report_limit(self, "what ", unlogged,
-                 set_count(unlogged) > 1 ? " did: their own logs would"
-                                         : " did: its own log would");
-    report_limit(self, "whether ", set_or(ended[ENDING_SILENT], ended[ENDING_REPLACED]),
-                 leads_alone(analysis)
-                     ? " died, froze, or lost the network and led on: the machine's journal would"
-                     : " died, froze or lost the network: the machine's journal would");
+                 set_count(unlogged) > 1 ? " did: see their own logs" : " did: see its own log");
+    report_limit(
+        self, "whether ", set_or(ended[ENDING_SILENT], ended[ENDING_REPLACED]),
+        leads_alone(analysis)
+            ? " died, froze, or lost the network and kept leading: see the machine's journal"
+            : " died, froze or lost the network: see the machine's journal");
     report_limit(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_FROZEN]),
-                 " stopped running: the machine's journal or kernel log would");
+                 " stopped running: see the machine's journal or kernel log");
     if (analysis->system->beat_us > 0)
         report_limit(self, "whether the last writes of ", ended[ENDING_CUT_OFF],
-                     ", which was cut off, are lost: the clients' logs would");
+                     ", which was cut off, are lost: see the clients' logs");
     if (analysis->system->leading == LEADS_UNATTENDED)
         report_limit(self, "whether what ", set_or(ended[ENDING_DIED], ended[ENDING_PAUSED]),
-                     " had set up worked on without it, beside the next: the clients' logs would");
+                     " had set up kept working alongside the next leader: see the clients' logs");
     SAY(self, "- %s",
-        acted    ? "whether clients used both leaders, and what is lost: the clients' logs would"
-        : unsure ? "who led where they know of nobody: more of each member's log would"
-                 : "how much longer clients needed to find a new leader: their logs would");
+        acted    ? "whether clients used both leaders, and what is lost: see the clients' logs"
+        : unsure ? "who led where they show no leader: get more of each member's log"
+                 : "how much longer clients needed to find a new leader: see their logs");
     end_line(self);
 }
 
@@ -524,28 +524,28 @@ void analysis_report_limits(const struct analysis *analysis, struct line_sink *t
     to->put(to, "These logs cannot tell");
     report_open_questions(&self);
     if (analysis_assumes_clocks(analysis))
-        to->put(to, "- whether the clocks agree, as is assumed (* marks lengths): the time "
-                    "service's logs would");
+        to->put(to, "- whether the clocks agree, as is assumed (* marks lengths): see the time "
+                    "service's logs");
     report_limit(&self, "whether the log of ", maybe_in_other_zone(analysis),
-                 " is in another zone, for it lies apart: its machine's settings would");
+                 " is in another time zone, as its times suggest: see its machine's settings");
     if (analysis->timeout_from == TIMEOUT_ASSUMED && analysis->timeout_matters &&
         timeout[0] != '\0') {
         const struct duration_range range = { analysis->timeout.from_us, analysis->timeout.to_us,
                                               false };
         SAY(&self, "- %s", timeout);
         say_length(&self, ", taken as ", range);
-        SAY(&self, ": the configuration would; give it as --timeout");
+        SAY(&self, ": see the configuration, and give it as --timeout");
         end_line(&self);
     }
 
     if (analysis->other_groups > 0) {
-        SAY(&self, "They also tell of %.80s", analysis->other_group);
+        SAY(&self, "They also contain %.80s", analysis->other_group);
         if (analysis->other_groups > 1) SAY(&self, " and %d more", analysis->other_groups - 1);
         SAY(&self, ": choose with --group");
         end_line(&self);
     }
     if (analysis->also != NULL) {
-        SAY(&self, "They also tell of %s: --system %s", analysis->also->title,
+        SAY(&self, "They also contain %s: --system %s", analysis->also->title,
             analysis->also->name);
         end_line(&self);
     }
@@ -554,7 +554,7 @@ void analysis_report_limits(const struct analysis *analysis, struct line_sink *t
     if (facts->unstamped > 0)
         SAY(&self, "; %lu have no time stamp", (unsigned long)facts->unstamped);
     if (facts->damaged > 0) SAY(&self, "; %lu damaged", (unsigned long)facts->damaged);
-    if (facts->skipped_count > 0) SAY(&self, "; no log: %.80s", facts->skipped[0]);
+    if (facts->skipped_count > 0) SAY(&self, "; not a log: %.80s", facts->skipped[0]);
     if (facts->skipped_count > 1) SAY(&self, " and %zu more", facts->skipped_count - 1);
     end_line(&self);
 }

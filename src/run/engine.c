@@ -138,7 +138,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     enum err err = ERR_NONE;
     *self = (struct engine){ .sink.put = enqueue };
     if (IN_BROWSER && !simulated)
-        return err_say(&self->info, ERR_USAGE, "a page has no threads; " PAGE_ADVICE);
+        return err_say(&self->info, ERR_USAGE, "the browser version has no threads; " PAGE_ADVICE);
     if (header->elect.programs && (simulated || !header->elect.system))
         err = programs_prepare(header, command, &self->info);
     if (err != ERR_NONE) return err;

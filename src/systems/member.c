@@ -289,7 +289,8 @@ static void set_disk(struct member *self, const char *delay_us) {
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         say("warning ", "has no /proc of its own: only fsync hangs, writes go on");
     if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping) return;
-    say("error ", "has a disk that cannot be held up: that needs seccomp of Linux 5.7 or later");
+    say("error ",
+        "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
 
 static void on_request(struct member *self, const char *line) {
@@ -443,9 +444,11 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     if (proc != NULL) closedir(proc);
     if (count == 0)
         return err_say(info, ERR_USAGE,
-                       "exec: no real system runs%s; start one: ringleader -- redis",
+                       "exec: no real system is running%s; start one: ringleader -- redis",
                        run != 0 ? " in that process" : "");
-    if (count > 1) return err_say(info, ERR_USAGE, "exec: several clusters run; say %s", list.at);
+    if (count > 1)
+        return err_say(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
+                       list.at);
     if (*out != 0) return ERR_NONE;
     return err_say(info, ERR_USAGE, "exec: %s is down, or there is no such node", node_name(node));
 }

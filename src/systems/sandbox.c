@@ -226,7 +226,7 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0) return packets;
     if (errno == EOPNOTSUPP) help = "load its driver with `sudo modprobe veth`";
-    err_info_say(info, "the kernel gives a node no network of its own (%s): %s",
+    err_info_say(info, "cannot give a node its own network (%s): %s",
                  errno == ENOSPC ? "no namespace left" : strerror(errno), help);
     return -1;
 }
@@ -266,7 +266,7 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *
         mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
         sethostname(node_name(node), 1) == 0;
     if (!good) {
-        err_info_say(info, "the kernel gives a node no /run and /etc/hosts of its own (%s): %s",
+        err_info_say(info, "cannot give a node its own /run and /etc/hosts (%s): %s",
                      strerror(errno), advice());
     }
     close(fd);

@@ -214,7 +214,7 @@ static bool receive(struct system *self, uint8_t id) {
 
     /* It has exited.  A careful database does so when fsync fails. */
     const bool no_disk = self->node[id].disk_us == DISK_FAILS;
-    if (no_disk) note(self, "%s has ended while its disk fails", node_name(id));
+    if (no_disk) note(self, "%s exited while its disk was failing", node_name(id));
     if (no_disk || self->node[id].stopping) {
         host_kill(host, id, true);
         return false;
@@ -333,7 +333,7 @@ static int64_t work(struct system *self) {
     freeze(&sim->ring);
     if (cluster->pacer.paused) return 1000 * WRITE_EVERY_US;
     if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
-        note(self, "the members' clocks ran on during the pause: time-outs may have passed");
+        note(self, "the members' clocks kept running during the pause: time-outs may have expired");
     self->paused_ns = 0;
     if (sim->ring.now_us >= self->tick_us) tick(self);
     while (sim_next_us(sim) <= sim->ring.now_us && has_room(self))

@@ -92,7 +92,7 @@ static bool prepare(struct next_run *self) {
                            "system");
     }
     if (IN_BROWSER && self->header.engine != ENGINE_SIM)
-        setup_complain(wrong, EXIT_USAGE, 0, 0, "a page has no threads; " PAGE_ADVICE);
+        setup_complain(wrong, EXIT_USAGE, 0, 0, "the browser version has no threads; " PAGE_ADVICE);
 
     if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {
         struct statement_error error;

@@ -23,7 +23,7 @@ int main(int argc, char **argv) {
 #undef X
     for (size_t i = 0; argc > 1 && i < COUNT_OF(names); i++) {
         if (text_equal(argv[1], names[i]) && subcommand_find(names[i]) == NULL)
-            return setup_refuse("a page has no `%s`; " PAGE_ADVICE, names[i]);
+            return setup_refuse("the browser version has no `%s`; " PAGE_ADVICE, names[i]);
     }
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);

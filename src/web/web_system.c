@@ -101,7 +101,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 }
 
 enum err programs_refuse_system(struct err_info *info) {
-    return err_say(info, ERR_USAGE, "a page has no real systems; " PAGE_ADVICE);
+    return err_say(info, ERR_USAGE, "the browser version has no real systems; " PAGE_ADVICE);
 }
 
 bool programs_on_path(const char *word) {

@@ -330,10 +330,10 @@ TEST(what_is_not_a_log_is_refused_with_the_reason) {
                      "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
                      "e       => bad trace: e is empty\n"
                      "w       => bad trace: w has no line with a time stamp\n"
-                     "b       => bad trace: b is no log: it is not text\n"
+                     "b       => bad trace: b is not a log: it is not text\n"
                      "z       => bad trace: z is a damaged archive\n"
-                     "t       => bad trace: t is a tar archive: unpack it, and name its folder\n"
-                     "n.csv   => bad trace: n.csv is no log\n"
+                     "t       => bad trace: t is a tar archive: unpack it and name the folder\n"
+                     "n.csv   => bad trace: n.csv is not a log\n"
                      "none    => bad trace: none is a folder without logs\n"
                      "few     => bad trace: few/e is empty, and no other file is a log\n"
                      "nowhere => bad usage: cannot open nowhere: No such file or directory\n");

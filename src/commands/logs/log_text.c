@@ -22,7 +22,7 @@ enum err logs_refuse_mixed(const struct options *line, struct err_info *info) {
         const char *path = line->operands[i];
         struct log_reader *reader;
         struct stat about;
-        /* A pipe can be read only once.  What is no log either gets its error as a trace. */
+        /* A pipe can be read only once.  What is not a log either gets its error as a trace. */
         if (text_equal(path, "-") || stat(path, &about) != 0 || recording_is_trace(path)) continue;
         if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
         const enum err err =
@@ -45,7 +45,7 @@ int logs_refuse_as_scenario(const struct options *line) {
     const bool is_log = (stat(word, &about) == 0 && S_ISDIR(about.st_mode)) ||
                         strstr(name, ".log") != NULL || line->operand_count > 1;
     if (!is_log || strstr(name, ".ring") != NULL) return EXIT_HOLDS;
-    return setup_refuse("logs need a command: `ringleader outage %.100s%s` tells what happened, "
+    return setup_refuse("logs need a command: `ringleader outage %.100s%s` reports what happened, "
                         "`ringleader replay %.100s%s` shows it",
                         word, more, word, more);
 }
@@ -56,7 +56,7 @@ int logs_check_follow(const struct options *line) {
             "--follow needs the dashboard: later lines may change what earlier ones "
             "meant, and --headless cannot take back what it has printed");
     if (options_has(line, "at"))
-        return setup_refuse("--follow begins in the present, not --at another time");
+        return setup_refuse("--follow starts in the present and cannot be used with --at");
     return EXIT_HOLDS;
 }
 
@@ -79,7 +79,7 @@ void narrate_logs_header(FILE *out, const struct trace_header *header) {
     names_add(&text, &names, set_all(header->elect.nodes));
     text_add(&text, "; from ");
     logs_add_moment(&header->logs, 0, &text);
-    print(out, "logs of %s: %s, by the clock of %s; ~: about then\n", header->logs.system, text.at,
+    print(out, "logs of %s: %s, by the clock of %s; ~: approximate\n", header->logs.system, text.at,
           names.of[header->logs.clock]);
 }
 

@@ -116,7 +116,7 @@ static void measure(struct row *row, const struct session *session) {
         text_add(&remark, "writes took more than half a second before the fault, too");
     else if (row->disk_unused) text_add(&remark, "the leader did not use its disk");
     else if (row->elections > 2)
-        text_addf(&remark, "a node came to lead %d times", (int)row->elections);
+        text_addf(&remark, "a leader was elected %d times", (int)row->elections);
     else if (all->paused_us > all->pause_us + 5 * US_PER_S)
         text_addf(&remark, "writes stopped more than once, for %s at most",
                   short_seconds(all->pause_us).at);

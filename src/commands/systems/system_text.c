@@ -10,7 +10,7 @@ void report_writes(struct writer *out, const struct outcome *outcome, bool on_te
         writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ", writes.at);
         if (cost.pause_us == 0) writer_text(out, "longest outage 0");
         else
-            writer_text(out, "longest outage %s (no write that lasts)",
+            writer_text(out, "longest outage %s (no durable write)",
                         short_seconds(cost.pause_us).at);
     }
     if (!outcome->header.elect.clients) return;

@@ -98,7 +98,7 @@ enum err recording_take(struct recording *self, const struct options *line, stru
         enum content content;
         if (!sniff(line->operands[0], &content)) return ERR_NO_MEMORY;
         if (content == CONTENT_OTHER || line->operand_count > 1 || options_has(line, "follow"))
-            return err_say(info, ERR_USAGE, "a page has no log files; " PAGE_ADVICE);
+            return err_say(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
         return recording_open(self, line->operands[0], info);
     }
 

@@ -142,7 +142,7 @@ static enum err find_version(const struct system_file *file, struct programs *pr
     process_close(&process);
     if (file->builtin != NULL)
         return err_say(info, ERR_USAGE, "%s is not installed: %s", title.at, install.at);
-    return err_say(info, ERR_USAGE, "%s tells no `version` (%s)%s%s", title.at,
+    return err_say(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.at,
                    said.length > 0 ? said.at : "it prints nothing",
                    install.at[0] != '\0' ? "; to install it: " : "", install.at);
 }

@@ -122,7 +122,7 @@ static void draw_time(const struct lanes *lanes, const struct event *event, int 
     logged_add_time(&lanes->d->view->header.logs, event, &time);
     const bool coarser = time.length < above->length && (int)time.length < rect.cols &&
                          text_starts(above->at + 1, time.at + 1);
-    (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~about then" : time.at);
+    (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~approximate" : time.at);
     if (coarser) return;
     *above = text_in(above->at, above->bytes);
     text_add(above, time.at);

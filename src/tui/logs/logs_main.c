@@ -484,7 +484,7 @@ const struct page *const logs_pages[] = {
 };
 
 const struct key logs_keys[] = {
-    { "Space", key_pause, "play", "play or hold; long quiet is skipped", .rank = -1,
+    { "Space", key_pause, "play", "play or pause; long quiet periods are skipped", .rank = -1,
       .when = IF_PAST_HELD },
     { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
     { ",", key_jump, "back", "step back in time by one event", .rank = -1 },
@@ -501,8 +501,7 @@ const struct key logs_keys[] = {
       .when = IF_PAST },
     { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, .when = IF_PAST },
     { "n", key_now, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
-    { ":", key_page, .help = "theme, speed, save-screen and other words of the dashboard",
-      .rank = 7 },
+    { ":", key_page, .help = "theme, speed, save-screen and other dashboard commands", .rank = 7 },
     { "+", key_speed, .help = "faster, up to 10 times", .rank = 7 },
     { "-", key_speed, .help = "slower, down to a hundredth", "_", .rank = 7 },
     { "=", key_speed, .help = "play at the speed of real time again", .rank = 7 },

@@ -37,12 +37,12 @@ bool exec_command(struct dashboard *d, const char *line) {
     struct err_info info;
     command += strspn(command, " ");
     if (text_starts(command, "-- ")) command += 3;
-    if (IN_BROWSER) why_not = "a page has no real systems; " PAGE_ADVICE;
+    if (IN_BROWSER) why_not = "the browser version has no real systems; " PAGE_ADVICE;
     else if (!d->view->header.elect.system)
         why_not = "only the nodes of a real system can be entered";
-    else if (worlds_second(d) != NULL) why_not = "two clusters run: first :beside off";
+    else if (worlds_second(d) != NULL) why_not = "two clusters are running: use :beside off first";
     else if (!d->live) why_not = "this is a recording: nothing runs";
-    else if (d->paused) why_not = "all members are frozen: first let the clock run";
+    else if (d->paused) why_not = "all members are frozen: resume the clock first";
 
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);

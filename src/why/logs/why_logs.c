@@ -59,7 +59,7 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
         text_addf(&line[0], "☆ %s cannot act", names->of[set_first(logs_claimants(logs))]);
     } else if (logs->outage_us == TIME_NEVER) {
         text_add(&line[0], logs->accounted ? "no leader" : "leader unknown");
-        if (!logs->accounted) text_add(&line[1], "the logs do not tell");
+        if (!logs->accounted) text_add(&line[1], "the logs do not say");
     } else {
         uint8_t node = 0;
         while (node < view->nodes && logs->member[node].standing != MEMBER_ELECTED) node++;
@@ -84,7 +84,7 @@ void logs_add_clocks(const struct trace_header *header, const struct names *name
         text_addf(out, "%s%s's ", between, names->of[node]);
         between = ", ";
         if (ahead_us == TIME_NEVER || (off_us < US_PER_MS && (open || within_us == 0))) {
-            text_add(out, "is taken to agree");
+            text_add(out, "is assumed to agree");
             continue;
         }
         if (off_us < US_PER_MS || (!open && off_us <= within_us)) {
@@ -116,7 +116,7 @@ void logs_remark(const struct view *view, const struct names *names, uint8_t nod
         [MEMBER_POWERLESS] = "says that it leads",
         [MEMBER_DEAD] = "probably dead",
         [MEMBER_FROZEN] = "probably frozen",
-        [MEMBER_SILENT] = "nobody hears it",
+        [MEMBER_SILENT] = "nobody hears from it",
     };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
@@ -153,7 +153,7 @@ void logs_add_heard(const struct view *view, uint8_t node, int64_t now_us, bool 
 
 void why_member(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static const char *const is[MEMBER_COUNT] = {
-        [MEMBER_UNKNOWN] = "has a role that is unknown",
+        [MEMBER_UNKNOWN] = "has an unknown role",
         [MEMBER_WATCHER] = "is a watcher",
         [MEMBER_STARTED] = "has started",
         [MEMBER_FOLLOWER] = "is a follower",
@@ -161,7 +161,7 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
         [MEMBER_ELECTED] = "has become the leader",
         [MEMBER_LEADER] = "leads",
         [MEMBER_HEARSAY] = "probably leads",
-        [MEMBER_POWERLESS] = "can probably act no longer",
+        [MEMBER_POWERLESS] = "can probably no longer act",
         [MEMBER_STOPPED] = "has stopped",
         [MEMBER_PAUSED] = "does not run, as it says later",
         [MEMBER_DEAD] = "has stopped writing",
@@ -188,16 +188,16 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
 /* NULL: nothing has to be explained. */
 static const char *how_known(const struct event *event) {
     static const char *const inferred[LOGGED_COUNT] = {
-        [LOGGED_DIES] = "its log stops, and goes on with a start or not at all",
-        [LOGGED_FREEZES] = "its log stops, and goes on later without a start",
+        [LOGGED_DIES] = "its log stops, and resumes with a restart or not at all",
+        [LOGGED_FREEZES] = "its log stops, and resumes later without a restart",
         [LOGGED_CUT_OFF] = "it runs, but has lost the others, or they have lost it",
-        [LOGGED_SILENT] = "the others hear it no more, and no log says why",
+        [LOGGED_SILENT] = "the others no longer hear from it, and no log says why",
         [LOGGED_REPLACED] = "another leads, and no log says why",
-        [LOGGED_VANISHES] = "no later line tells whether it still leads",
+        [LOGGED_VANISHES] = "no later line says whether it still leads",
         [LOGGED_HEARSAY] = "no line of its own says that it leads",
         [LOGGED_READY] = "this system's leaders can act some time after they are elected",
-        [LOGGED_BACK] = "it has lines again, or another member hears it",
-        [LOGGED_OUTAGE] = "one leader can act no longer, and the next not yet",
+        [LOGGED_BACK] = "it logs again, or another member hears from it",
+        [LOGGED_OUTAGE] = "one leader can no longer act, and the next cannot yet",
         [LOGGED_UNLED] = "the others have lost their leader, and the next cannot act yet",
         [LOGGED_TWO_MAY] = "one begins to lead before the other is known to have stopped",
         [LOGGED_TWO_SAY] = "the older leader has not heard yet; a majority has chosen the newer",
@@ -219,7 +219,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     logged_say(header, &names, event, false, &text);
     why_say(out, WHY_IS_SAYS, "%s", text.at);
     if (event->kind != EVENT_LOG) {
-        why_so(out, "broken by event %u: ask why of that", event->line);
+        why_so(out, "broken by event %u: ask about that one", event->line);
         return;
     }
     const struct logged *logged = &event->logged;
@@ -232,7 +232,7 @@ void why_logged(const struct trace_header *header, const struct event *event, st
                     event->word);
         if (logged->shifted)
             why_say(out, WHY_IS_NOTE,
-                    "the clock of its writer differs: times here are by that of %s",
+                    "its writer's clock differs: times here are by the clock of %s",
                     names.of[header->logs.clock]);
     }
     const char *how = how_known(event);

@@ -8,12 +8,12 @@ const char *why_in_system(const struct event *event) {
     case EVENT_FOLLOW:
         return "the member is asked a few times a second, and this is its answer; its log may say "
                "why";
-    case EVENT_STALL: return "all its processes are stopped; their clocks run on";
+    case EVENT_STALL: return "all its processes are stopped; their clocks keep running";
     case EVENT_READY:
         return "every member answers and one leads: scenarios and costs count from here";
     case EVENT_CONFIRM:
-        return "clients got a yes for each; only a later read shows whether they last";
-    case EVENT_LOST: return "clients got a yes for each, and a later read did not find them";
+        return "each was confirmed to a client; only a later read shows whether they are durable";
+    case EVENT_LOST: return "each was confirmed to a client, but a later read did not find them";
     case EVENT_READ: return "a confirmed write that is missing in such a read counts as gone";
     case EVENT_SEND:
     case EVENT_DELIVER:
@@ -22,8 +22,8 @@ const char *why_in_system(const struct event *event) {
                               : NULL;
     case EVENT_VIOLATION:
         if (event->property != PROPERTY_W1) return NULL;
-        return "clients got a yes for writes that a later read did not find. A common cause: a "
-               "leader confirms before a majority has the write, and is then replaced";
+        return "writes were confirmed to clients, but a later read did not find them. A common "
+               "cause: a leader confirms before a majority has the write, and is then replaced";
     default: return NULL;
     }
 }
