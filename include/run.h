@@ -270,15 +270,6 @@ void recording_add_time(const struct trace_header *header, int64_t t_us, struct 
 int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
                         const char *command, FILE *out);
 
-/* Makes a reader, and reads `count` (maybe 0) files, folders or "-" with it.
- *   out    the caller's to close; NULL after a failure
- *   rules  as --rules: files separated by commas, or NULL
- * ERR_USAGE: bad rules, or a file cannot be opened.  ERR_TRACE: none of the paths is a log. */
-enum err logs_read(struct log_reader **out, const char *rules, const char *const *paths, int count,
-                   struct err_info *info);
-/* Prints the answer of `outage --explain LINE`. */
-enum err logs_explain(struct log_reader *reader, const char *line, struct err_info *info);
-
 /* ==== Session: one whole run.  Every command and the dashboard open one, take its events from
  * session_next(), and close it. */
 

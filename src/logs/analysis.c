@@ -319,6 +319,19 @@ void analysis_close(struct analysis *self) {
     memset(self, 0, sizeof *self);
 }
 
+enum err analysis_new(struct analysis **out, struct log_reader *reader,
+                      const struct analysis_options *options, struct err_info *info) {
+    const struct facts *facts = log_reader_facts(reader);
+    *out = calloc(1, sizeof **out);
+    if (facts == NULL || *out == NULL) return ERR_NO_MEMORY;
+    return analysis_open(*out, facts, options, info);
+}
+
+void analysis_free(struct analysis *self) {
+    if (self != NULL) analysis_close(self);
+    free(self);
+}
+
 /* While a cluster starts up, a member may lead for a moment and step down.  That is no incident. */
 static bool is_startup(const struct analysis *self, const struct tenure *tenure) {
     enum { MOMENT_US = 2000000, STARTUP_US = 10000000 };

@@ -2,7 +2,7 @@
 #ifndef LOGS_POOL_H
 #define LOGS_POOL_H
 
-#include "logs.h"
+#include "logs/facts.h"
 
 /* Part of a borrowed text, without a NUL; all 0: none. */
 struct piece {

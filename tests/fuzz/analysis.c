@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
-#include "logs.h"
+#include "logs/facts.h"
 
 enum { MEMBERS = 4, LINES_MAX = 200 };
 

@@ -3,182 +3,6 @@
 
 #include "commands.h"
 
-static void put_time(struct writer *out, const char *key, int64_t t_us) {
-    struct text text = text_local(40);
-    calendar_add_date(&text, t_us, true);
-    text_add(&text, "T");
-    calendar_add_time(&text, t_us, 3);
-    text_add(&text, "Z");
-    writer_put(out, key, text.at);
-}
-
-/* KEY is the best guess, KEY_earliest and KEY_latest what is sure. */
-static void put_span(struct writer *out, const char *key, struct span span, int64_t t_us) {
-    struct text earliest = text_local(32), latest = text_local(32);
-    text_addf(&earliest, "%s_earliest", key);
-    text_addf(&latest, "%s_latest", key);
-    put_time(out, key, t_us);
-    put_time(out, earliest.at, span.from_us);
-    put_time(out, latest.at, span.to_us + US_PER_MS - 1);
-}
-
-static int64_t best_guess_us(struct span span) {
-    return span.to_us - span.from_us <= US_PER_MS ? span.from_us : span_middle(span);
-}
-
-/* Where their ranges overlap, the guesses are still in order. */
-static void put_from_until(struct writer *out, struct span from, struct span until) {
-    const int64_t from_us = best_guess_us(from) < until.to_us ? best_guess_us(from) : until.to_us;
-    put_span(out, "from", from, from_us);
-    put_span(out, "until", until, best_guess_us(until) > from_us ? best_guess_us(until) : from_us);
-}
-
-/* To the millisecond: 2.301. */
-static void put_seconds(struct writer *out, const char *key, int64_t us) {
-    const int64_t ms = us / US_PER_MS;
-    struct text digits = text_local(32);
-    if (ms < 0) text_add_char(&digits, '-');
-    text_add_decimal(&digits, ms < 0 ? -ms : ms, 1000);
-    writer_literal(out, key, digits.at, NULL);
-}
-
-static void put_length(struct writer *out, struct duration_range length) {
-    put_seconds(out, "least_s", length.least_us);
-    put_seconds(out, "most_s", length.most_us + US_PER_MS - 1);
-    writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
-}
-
-static void put_line(struct writer *out, const char *key, const struct entry *entry) {
-    if (entry == NULL) return;
-    writer_begin(out, key, '{');
-    writer_put(out, "file", entry->log->path);
-    writer_put(out, "line", entry->fact->line_no);
-    writer_put(out, "text", entry->fact->text);
-    writer_end(out);
-}
-
-static void put_leaders(struct writer *out, const struct analysis *analysis) {
-    writer_begin(out, "leaders", '[');
-    for (size_t i = 0; i < analysis->tenures.count; i++) {
-        const struct tenure *tenure = &analysis->tenures.at[i];
-        writer_begin(out, NULL, '{');
-        writer_put(out, "node", analysis->member[tenure->member].name);
-        if (tenure->term != FACT_NO_TERM) writer_put(out, "term", tenure->term);
-        put_from_until(out, tenure->from, tenure->until);
-        put_time(out, "said_until", tenure->claimed.to_us);
-        writer_put(out, "ended", ending_table[tenure->ending].name);
-        writer_bool(out, "inferred", ending_table[tenure->ending].inferred, NULL);
-        writer_bool(out, "led_before", tenure->led_before, NULL);
-        writer_bool(out, "went_on", tenure->resumed, NULL);
-        writer_bool(out, "hearsay", tenure->hearsay, NULL);
-        put_line(out, "first_line", tenure->began);
-        put_line(out, "last_line", tenure->ended);
-        writer_end(out);
-    }
-    writer_end(out);
-}
-
-static void put_outages(struct writer *out, const struct analysis *analysis) {
-    writer_begin(out, "outages", '[');
-    for (size_t i = 0; i < analysis->gaps.count; i++) {
-        const struct gap *gap = &analysis->gaps.at[i];
-        writer_begin(out, NULL, '{');
-        put_from_until(out, gap->from, gap->until);
-        put_length(out, gap->length);
-        writer_bool(out, "one_side", gap->one_side, NULL);
-        writer_bool(out, "open", gap->before == NULL || gap->after == NULL, NULL);
-        writer_end(out);
-    }
-    writer_end(out);
-}
-
-static void put_two_leaders(struct writer *out, const struct analysis *analysis) {
-    writer_begin(out, "two_leaders", '[');
-    for (size_t i = 0; i < analysis->overlaps.count; i++) {
-        const struct overlap *overlap = &analysis->overlaps.at[i];
-        writer_begin(out, NULL, '{');
-        writer_begin(out, "nodes", '[');
-        writer_put(out, NULL, analysis->member[overlap->older->member].name);
-        writer_put(out, NULL, analysis->member[overlap->newer->member].name);
-        writer_end(out);
-        put_from_until(out, overlap->from, overlap->until);
-        put_length(out, overlap->length);
-        writer_bool(out, "can_have_acted", overlap->can_have_acted, NULL);
-        writer_bool(out, "proven", overlap->proven, NULL);
-        writer_end(out);
-    }
-    writer_end(out);
-}
-
-/* A clock of which nothing is known gets no number. */
-static void put_clocks(struct writer *out, const struct analysis *analysis) {
-    writer_begin(out, "clocks", '[');
-    for (const struct member *member = analysis->member;
-         member < analysis->member + analysis->members; member++) {
-        if (!member->has_log || member_within_us(member) == TIME_NEVER) continue;
-        writer_begin(out, NULL, '{');
-        writer_put(out, "node", member->name);
-        put_seconds(out, "ahead_s", member->ahead_us);
-        put_seconds(out, "within_s",
-                    member_within_us(member) +
-                        (member_within_us(member) > 0 ? 2 * US_PER_MS - 1 : 0));
-        if (member->jump_us != 0) put_seconds(out, "jumped_s", member->jump_us);
-        if (member->jump_us != 0) put_time(out, "jumped_near", member->jumped_us);
-        writer_end(out);
-    }
-    writer_end(out);
-    writer_begin(out, "clocks_unknown", '[');
-    for (const struct member *member = analysis->member;
-         member < analysis->member + analysis->members; member++) {
-        if (member->has_log && member_within_us(member) == TIME_NEVER)
-            writer_put(out, NULL, member->name);
-    }
-    writer_end(out);
-    writer_bool(out, "assumes_clocks_agree", analysis_assumes_clocks(analysis), NULL);
-}
-
-/* Takes the lines of the story. */
-struct line_writer {
-    struct line_sink sink; /* first, so that put_story_line() finds the rest */
-    struct writer writer;
-};
-
-static void put_story_line(struct line_sink *sink, const char *line) {
-    writer_show(&((struct line_writer *)sink)->writer, NULL, line, "%s\n");
-}
-
-/* The text has only the story and its limits. */
-static void put_analysis(const struct analysis *analysis, const struct options *options) {
-    struct line_writer lines = { { put_story_line },
-                                 { .out = stdout, .json = options_json(options) } };
-    struct writer *out = &lines.writer;
-    writer_begin(out, NULL, '{');
-    writer_put(out, "system", analysis->system->name);
-    writer_put(out, "group", analysis->group);
-    put_time(out, "from", analysis->logs.from_us);
-    put_time(out, "until", analysis->logs.to_us);
-    writer_bool(out, "zone_known", analysis->zoned, NULL);
-    writer_bool(out, "year_known", analysis->dated, NULL);
-    put_leaders(out, analysis);
-    put_outages(out, analysis);
-    put_two_leaders(out, analysis);
-    put_clocks(out, analysis);
-    writer_begin(out, "lines", '{');
-    writer_put(out, "read", analysis->facts->lines);
-    writer_put(out, "understood", analysis_lines(analysis));
-    writer_put(out, "without_time", analysis->facts->unstamped);
-    writer_put(out, "damaged", analysis->facts->damaged);
-    writer_end(out);
-    writer_begin(out, "story", '[');
-    analysis_report(analysis, options_has(options, "all"), &lines.sink);
-    writer_end(out);
-    writer_text(out, "\n");
-    writer_begin(out, "limits", '[');
-    analysis_report_limits(analysis, &lines.sink);
-    writer_end(out);
-    writer_end(out);
-}
-
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
     enum err err = logs_read(&reader, options_text(options, "rules"), NULL, 0, info);
@@ -209,6 +33,7 @@ static enum err write_trace(struct recording *recording, const struct options *o
 static int outage_main(const struct options *options) {
     static struct recording recording;
     const char *trace = options_text(options, "trace");
+    struct writer out = { .out = stdout, .json = options_json(options) };
     struct err_info info = { "" };
     if (options_has(options, "explain")) return setup_fail(explain(options, &info), &info);
     if (options->operand_count == 0)
@@ -217,7 +42,7 @@ static int outage_main(const struct options *options) {
     enum err err = recording_take_logs(&recording, options, &info);
     if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
-        put_analysis(recording.analysis, options);
+        analysis_write(recording.analysis, options_has(options, "all"), &out);
     recording_close(&recording);
     return setup_fail(err, &info);
 }

@@ -64,10 +64,7 @@ enum err operands_read_logs(struct recording *self, const struct options *line, 
     self->lines.path = self->name;
 
     const struct analysis_options options = recording_options(line);
-    const struct facts *facts = log_reader_facts(self->reader);
-    self->analysis = calloc(1, sizeof *self->analysis);
-    if (facts == NULL || self->analysis == NULL) return ERR_NO_MEMORY;
-    return analysis_open(self->analysis, facts, &options, info);
+    return analysis_new(&self->analysis, self->reader, &options, info);
 }
 
 enum err recording_take_logs(struct recording *self, const struct options *line,
@@ -101,9 +98,8 @@ bool operands_next_logged(struct recording *self, struct event *out) {
 
 void operands_close_logs(struct recording *self) {
     if (self->events != NULL) log_recording_close(self->events);
-    if (self->analysis != NULL) analysis_close(self->analysis);
     free(self->events);
-    free(self->analysis);
+    analysis_free(self->analysis);
     log_reader_close(self->reader);
     self->events = NULL;
     self->analysis = NULL;

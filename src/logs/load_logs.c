@@ -1,5 +1,5 @@
 /* Opens a log reader with the built-in rules and the user's, and prints `outage --explain`. */
-#include "run.h"
+#include "logs/facts.h"
 
 #include <limits.h>
 #include <stdlib.h>

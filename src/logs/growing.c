@@ -1,0 +1,248 @@
+/* A recording of logs that still grow.  Members may appear, and inferences may be withdrawn. */
+#include <stdlib.h>
+
+#include "logs/facts.h"
+#include "threads.h"
+
+/* Times are on the logs' clock, since 1970. */
+struct growing {
+    struct log_reader *reader;
+    struct analysis_options options;
+    int64_t ended_us[LOG_SOURCES_MAX]; /* 0: not yet */
+    bool waits;                        /* no line is about an election yet … */
+    struct err_info why;               /* … and the error message for that */
+    int64_t newest_us;                 /* of all lines */
+    int64_t ahead_us;                  /* the logs' clock minus real time */
+    /* ---- the current recording */
+    struct analysis analysis;
+    struct analysis shown; /* a shallow copy, with silent members added */
+    struct log_recording recording;
+    struct {
+        int64_t ends_us; /* when its last source ended; TIME_NEVER */
+        enum member_status stands;
+        bool reported; /* that end has been reported */
+    } member[NODES_MAX];
+    struct event event; /* the next one, if has_event */
+    bool has_event, over;
+    uint64_t added; /* events inserted so far */
+    uint64_t seq;
+};
+
+/* ---- the clock ------------------------------------------------------------------------------- */
+
+static int64_t now_us(const struct growing *self) {
+    return clock_now_us() + self->ahead_us;
+}
+
+int64_t growing_now_us(const struct growing *self) {
+    const int64_t t_us = now_us(self) - self->recording.header.logs.began_us;
+    return time_max(0, time_min(t_us, TRACE_TIME_MAX_US));
+}
+
+/* ---- members --------------------------------------------------------------------------------- */
+
+static uint8_t find_member(const struct analysis *analysis, const char *name) {
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        if (text_equal(analysis->member[i].name, name)) return i;
+    }
+    return NODE_NONE;
+}
+
+static void add_member(struct analysis *analysis, const char *name, bool has_log) {
+    if (analysis->members == NODES_MAX || find_member(analysis, name) != NODE_NONE) return;
+    struct member *member = &analysis->member[analysis->members++];
+    *member = (struct member){ .has_log = has_log };
+    text_copy(member->name, sizeof member->name, name);
+}
+
+/* Until a line is about an election, show only who is logging and when. */
+static void wait_for_election(struct growing *self, const struct facts *facts) {
+    static const struct log_system unknown = { .term = "term" };
+    struct analysis *shown = &self->shown;
+    const int64_t day_us = sys_day_us();
+    *shown = (struct analysis){ .facts = facts,
+                                .system = &unknown,
+                                .group = "",
+                                .zoned = true,
+                                .dated = true,
+                                .logs = { day_us, day_us } };
+    for (size_t i = 0; i < facts->log_count; i++) {
+        const struct log *log = &facts->logs[i];
+        const int64_t from_us = log->spans[0].from_us,
+                      to_us = log->spans[log->span_count - 1].to_us;
+        if (i == 0 || from_us < shown->logs.from_us) shown->logs.from_us = from_us;
+        if (i == 0 || to_us > shown->logs.to_us) shown->logs.to_us = to_us;
+        shown->zoned = log->zoned;
+        shown->dated = log->dated;
+        shown->zone_s = log->zone_s;
+        add_member(shown, log->source[0] != '\0' ? log->source : log->stem, true);
+    }
+}
+
+/* A source without lines is a member too, unless it may be one that only the others mention. */
+static void add_silent(struct growing *self, const struct facts *facts,
+                       const struct log_source *sources, int count) {
+    int unlogged = 0;
+    for (uint8_t i = 0; i < self->shown.members; i++) unlogged += !self->shown.member[i].has_log;
+    for (int i = 0; i < count; i++) {
+        const struct log_source *source = &sources[i];
+        size_t log = 0;
+        while (log < facts->log_count && !text_equal(facts->logs[log].path, source->path)) log++;
+        if (log < facts->log_count) continue;
+        const uint8_t member = find_member(&self->shown, source->name);
+        if (member != NODE_NONE) unlogged -= !self->shown.member[member].has_log;
+        else if (unlogged-- <= 0) add_member(&self->shown, source->name, false);
+    }
+}
+
+/* A member's log ends when the last of its sources does. */
+static void find_ends(struct growing *self, const struct log_source *sources, int count) {
+    bool any = false;
+    for (int i = 0; i < count; i++) any |= sources[i].ended;
+    memset(self->member, 0, sizeof self->member);
+    for (int i = 0; any && i < count; i++) {
+        const struct log_source *source = &sources[i];
+
+        if (source->ended && self->ended_us[i] <= self->shown.logs.from_us)
+            self->ended_us[i] = now_us(self);
+        const int64_t ends_us = source->ended ? self->ended_us[i] : TIME_NEVER;
+        for (size_t k = 0; k < self->shown.entries.count; k++) {
+            const struct entry *entry = &self->shown.entries.at[k];
+            int64_t *member_us = &self->member[entry->member].ends_us;
+            if (text_equal(entry->log->path, source->path))
+                *member_us = time_max(*member_us, ends_us);
+        }
+    }
+    for (uint8_t k = 0; k < NODES_MAX; k++) {
+        if (self->member[k].ends_us == 0) self->member[k].ends_us = TIME_NEVER;
+    }
+}
+
+/* ---- a recording ----------------------------------------------------------------------------- */
+
+enum err growing_rebuild(struct growing *self, const struct log_source *sources, int count,
+                         struct trace_header *header) {
+    const bool waited = self->waits;
+    self->has_event = self->over = false;
+    self->added = self->seq = 0;
+    log_recording_close(&self->recording);
+    analysis_close(&self->analysis);
+    memset(&self->analysis, 0, sizeof self->analysis);
+    const struct facts *facts = log_reader_facts(self->reader);
+    if (facts == NULL) return ERR_NO_MEMORY;
+    enum err err = ERR_TRACE;
+    if (facts->log_count > 0)
+        err = analysis_open(&self->analysis, facts, &self->options, &self->why);
+    if (err == ERR_NO_MEMORY) return err;
+    self->waits = err != ERR_NONE;
+    if (self->waits) wait_for_election(self, facts);
+    else self->shown = self->analysis;
+    add_silent(self, facts, sources, count);
+
+    /* The clock runs on from the newest line.  If stamps have zone and year, it is never behind the
+     * time of day. */
+    const int64_t newest_us = self->shown.logs.to_us, real_us = clock_now_us();
+    if (waited || newest_us < self->newest_us || newest_us > now_us(self))
+        self->ahead_us = newest_us - real_us;
+    if (self->shown.zoned && self->shown.dated && sys_day_us() > now_us(self))
+        self->ahead_us = sys_day_us() - real_us;
+    self->newest_us = newest_us;
+
+    find_ends(self, sources, count);
+    if (log_recording_open(&self->recording, &self->shown, true) != ERR_NONE) return ERR_NO_MEMORY;
+    *header = self->recording.header;
+    text_copy(header->program, sizeof header->program, program_version);
+    return ERR_NONE;
+}
+
+/* ---- its events ------------------------------------------------------------------------------ */
+
+/* When a log stops because its command ended, that says nothing about the member. */
+static void soften_ending(struct growing *self, struct event *event) {
+    if (event->kind != EVENT_LOG || event->node >= self->shown.members) return;
+    struct logged *logged = &event->logged;
+    const int64_t at_us = event->latest_us + self->recording.header.logs.began_us;
+    const bool last = self->member[event->node].ends_us != TIME_NEVER &&
+                      at_us >= self->shown.member[event->node].logs.to_us;
+    const bool down = logged->stands == MEMBER_DEAD || logged->stands == MEMBER_FROZEN;
+    const bool sure = logged->stands == MEMBER_STOPPED || logged->stands == MEMBER_HEARSAY;
+    if (last && (logged->what == LOGGED_DIES || logged->what == LOGGED_FREEZES))
+        logged->what = LOGGED_VANISHES;
+    if ((last && down) || (self->member[event->node].reported && !sure))
+        logged->stands = MEMBER_UNKNOWN;
+    self->member[event->node].stands = logged->stands;
+}
+
+bool growing_next(struct growing *self, struct event *out) {
+    if (!self->has_event && !self->over) {
+        self->has_event = log_recording_next(&self->recording, &self->event);
+        self->over = !self->has_event;
+    }
+    const int64_t began_us = self->recording.header.logs.began_us;
+    /* The end of a member's log comes first if it is earlier than the next event. */
+    int64_t before_us = self->has_event ? began_us + self->event.t_us : TIME_NEVER;
+    uint8_t ended = NODE_NONE;
+    for (uint8_t i = 0; i < self->shown.members; i++) {
+        if (self->member[i].reported || self->member[i].ends_us >= before_us) continue;
+        before_us = self->member[i].ends_us;
+        ended = i;
+    }
+    if (ended == NODE_NONE && !self->has_event) return false;
+    if (ended != NODE_NONE) {
+        /* Insert an event for the end of the log. */
+        memset(out, 0, sizeof *out);
+        out->kind = EVENT_LOG;
+        out->t_us = out->earliest_us = out->latest_us = before_us - began_us;
+        out->seq = self->seq + 1;
+        out->node = ended;
+        out->leader = out->from = out->to = NODE_NONE;
+        out->term = out->highest = TERM_NONE;
+        out->logged.what = LOGGED_LOG_ENDS;
+        out->logged.stands = (uint8_t)self->member[ended].stands;
+        self->member[ended].reported = true;
+        self->added++;
+    } else {
+        *out = self->event;
+        self->has_event = false;
+        out->seq += self->added;
+        if (out->kind == EVENT_VIOLATION) out->line += (uint32_t)self->added;
+    }
+    self->seq = out->seq;
+    soften_ending(self, out);
+    return true;
+}
+
+bool growing_has_lines(const struct growing *self) {
+    return self->shown.facts->lines > 0;
+}
+
+uint8_t growing_member(const struct growing *self, const char *name) {
+    return find_member(&self->shown, name);
+}
+
+bool growing_say_waiting(const struct growing *self, struct text *out) {
+    const uint64_t lines = self->shown.facts->lines;
+    const bool chosen = self->options.system != NULL || self->options.group != NULL;
+    if (!self->waits) return false;
+    if (chosen && self->shown.facts->log_count > 0) {
+        text_addf(out, "waiting: %s", self->why.text);
+        return true;
+    }
+    text_addf(out, "waiting for a line about an election; %s so far",
+              lines > 0 ? short_count(lines).at : "none");
+    if (lines > 0) text_addf(out, " other%s", plural(lines));
+    return true;
+}
+
+struct growing *growing_open(struct log_reader *reader, const struct analysis_options *options) {
+    struct growing *self = malloc(sizeof *self);
+    if (self != NULL) *self = (struct growing){ reader, *options, .waits = true };
+    return self;
+}
+
+void growing_close(struct growing *self) {
+    if (self == NULL) return;
+    log_recording_close(&self->recording);
+    analysis_close(&self->analysis);
+    free(self);
+}
