@@ -113,34 +113,12 @@ static void judge_outage(struct monitor *m, int64_t now_us) {
     m->reported_outage_us = outage.from_us;
 }
 
-/* ---- W1: no confirmed write is lost ---- */
-
-static void judge_writes(struct monitor *m) {
-    if (m->state.writes.gone <= m->may_lose) return;
-    struct text text = violations_add(&m->found, PROPERTY_W1, "%s", "");
-    writes_say(&m->state.writes, &text);
-    m->may_lose = m->state.writes.gone;
-}
-
-/* How long it is worth waiting for the clients to read back; TIME_PAST: not at all. */
-static int64_t read_deadline_us(const struct state *state) {
-    enum { FAILOVERS = 20, FAILOVERS_WITH_FAULTS = 5 };
-    const struct writes *writes = &state->writes;
-    const struct node_set awake = state_awake(state);
-    if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
-        return TIME_PAST;
-    const bool faults = cuts_any(&state->cuts) || set_count(awake) < state->elect.nodes ||
-                        !set_is_empty(state->hung_disks);
-    return writes->asked_us + 10 * US_PER_S +
-           (faults ? FAILOVERS_WITH_FAULTS : FAILOVERS) * state->elect.timers.promise_us;
-}
-
 int64_t judge_common_open_us(const struct monitor *m, int64_t asked_us) {
     const struct availability now =
         state_availability(&m->state, time_max(asked_us, m->state.now_us));
     const int64_t outage_us = outage_deadline_us(m, &now);
     const bool open = outage_us != TIME_NEVER && now.since_us <= asked_us;
-    return time_max(read_deadline_us(&m->state), open ? outage_us : TIME_PAST);
+    return time_max(judge_writes_open_us(&m->state), open ? outage_us : TIME_PAST);
 }
 
 /* ---- the hooks ---- */

@@ -33,6 +33,10 @@ void judge_programs_event(struct monitor *m, const struct event *event);
 int64_t judge_programs_open_us(const struct monitor *m, int64_t asked_us);
 struct unjudged judge_programs_unjudged(const struct monitor *m, int64_t now_us);
 
+void judge_writes(struct monitor *m);
+/* Until when to wait for the clients to read back; TIME_PAST: not at all. */
+int64_t judge_writes_open_us(const struct state *state);
+
 void judge_logs_event(struct monitor *m, const struct event *event);
 struct unjudged judge_logs_unjudged(const struct monitor *m);
 

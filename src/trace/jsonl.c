@@ -4,79 +4,16 @@
  */
 #include <inttypes.h>
 
-#include "trace.h"
+#include "trace/parts.h"
 
 enum { SCHEMA = 1 };
 
 static const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
 
-enum field_when {
-    WHEN_ALWAYS,
-    WHEN_NEW,    /* always written, but older traces lack it */
-    WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
-    WHEN_ACTIVE, /* only with the quorum `active` */
-};
-
-enum field_type {
-    FIELD_NUMBER,         /* from min to max */
-    FIELD_VERSION,        /* SCHEMA; not stored */
-    FIELD_NUMBER_OR_NULL, /* null: TIME_NEVER */
-    FIELD_TERM,           /* 3, [3,"B"] or null */
-    FIELD_BOOL,
-    FIELD_NODE,         /* "A" */
-    FIELD_NODE_OR_NULL, /* null: NODE_NONE */
-    FIELD_WORD,         /* an enum, by its name in a table */
-    FIELD_TEXT,         /* char[] */
-    FIELD_COMMAND,      /* its canonical text */
-    FIELD_SEED,         /* a 64-bit number in a string */
-    FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
-    FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
-    /* The rest are lists. */
-    FIELD_SET,     /* ["A","B"] */
-    FIELD_CHANGES, /* of the active list, ["+B","-C"] */
-    FIELD_NODES,   /* the number of nodes, as their names */
-    FIELD_RING,    /* the nodes in their order */
-    FIELD_RULES,   /* the names of broken rules */
-    FIELD_MEMBERS, /* the names that logs use, ["etcd-1","etcd-2"] */
-    FIELD_TIMES,   /* one for each node, [0,-2300,null] */
-};
-
-struct field {
-    const char *name; /* NULL ends a table */
-    enum field_type type;
-    enum field_when when;
-    size_t offset, bytes; /* of the member */
-    int64_t min, max;     /* WORD: max is the number of words */
-    const struct field *inner;
-    const char *const *words; /* the name in the first row of a table */
-    size_t row_bytes;
-};
-
-/* ---- the tables: the macros name members of RECORD ---- */
-
-#define MEMBER(member) .offset = offsetof(RECORD, member), .bytes = sizeof(((RECORD *)0)->member)
-#define FIELD(name, type, member, when)                                                            \
-    { name, FIELD_##type, WHEN_##when, MEMBER(member) }
-#define RANGE(name, member, from, to, when)                                                        \
-    { name, FIELD_NUMBER, WHEN_##when, MEMBER(member), .min = from, .max = to }
-#define NUMBER(name, member, when)                                                                 \
-    RANGE(name, member, 0, sizeof(((RECORD *)0)->member) == 8 ? INT64_MAX : UINT32_MAX, when)
-#define TIME(name, member, when) RANGE(name, member, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US, when)
-#define POSITIVE_TIME(name, member, when) RANGE(name, member, 0, TRACE_TIME_MAX_US, when)
-#define WORD(name, member, table, column, when)                                                    \
-    {                                                                                              \
-        name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
-            .max = COUNT_OF(table), .words = &table[0] column, .row_bytes = sizeof table[0]        \
-    }
-#define FIELDS(...) ((const struct field[]){ __VA_ARGS__, { .name = NULL } })
-#define OBJECT(name, ...)                                                                          \
-    { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }
+/* ---- the tables ---- */
 
 #define RECORD struct event
 enum { STAMP_FIELDS = 3 };
-#define STAMP                                                                                      \
-    POSITIVE_TIME("t_us", t_us, ALWAYS), NUMBER("seq", seq, ALWAYS),                               \
-        WORD("event", kind, event_info, .name, ALWAYS)
 #define EVENT(...) FIELDS(STAMP, __VA_ARGS__)
 #define NODE FIELD("node", NODE, node, ALWAYS)
 #define TERM NUMBER("term", term, ALWAYS)
@@ -95,35 +32,6 @@ enum { STAMP_FIELDS = 3 };
 #define WRITES                                                                                     \
     NODE, FIELD("by_leader", BOOL, by_leader, ALWAYS), NUMBER("count", count, ALWAYS),             \
         POSITIVE_TIME("from_us", sent_us, ALWAYS), POSITIVE_TIME("until_us", until_us, ALWAYS)
-
-static const struct field log_fields[] = {
-    STAMP,
-    FIELD("node", NODE_OR_NULL, node, ALWAYS),
-    WORD("what", logged.what, logged_info, .name, ALWAYS),
-    FIELD("inferred", BOOL, logged.inferred, ALWAYS),
-    TIME("earliest_us", earliest_us, ALWAYS),
-    TIME("latest_us", latest_us, ALWAYS),
-    NUMBER("waited_ms", count, SET),
-    FIELD("other", NODE_OR_NULL, leader, ALWAYS),
-    FIELD("term", TERM, term, ALWAYS),
-    FIELD("own_term", BOOL, logged.own_term, SET),
-    FIELD("message", TEXT, word, SET),
-    FIELD("from", NODE_OR_NULL, from, ALWAYS),
-    FIELD("caused", BOOL, logged.caused, SET),
-    POSITIVE_TIME("least_us", least_us, SET),
-    FIELD("most_us", NUMBER_OR_NULL, most_us, SET),
-    FIELD("if_clocks_agree", BOOL, logged.assumed, SET),
-    WORD("stands", logged.stands, member_status_info, .name, ALWAYS),
-    FIELD("cut_off", BOOL, logged.cut_off, SET),
-    FIELD("follows", NODE_OR_NULL, to, ALWAYS),
-    FIELD("in_term", TERM, highest, ALWAYS),
-    FIELD("watcher", BOOL, logged.watcher, SET),
-    FIELD("shifted", BOOL, logged.shifted, SET),
-    FIELD("file", TEXT, logged.file, SET),
-    NUMBER("line", line, SET),
-    FIELD("text", TEXT, logged.text, SET),
-    { .name = NULL },
-};
 
 static const struct field *const events[EVENT_COUNT] = {
     [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, leader, ALWAYS), PROMISE,
@@ -223,32 +131,6 @@ static const struct field header_fields[] = {
     NUMBER("max_lost", programs.max_lost, SET),
     { .name = NULL },
 };
-
-static const struct field logs_fields[] = {
-    FIELD("system", TEXT, logs.system, ALWAYS),
-    FIELD("members", MEMBERS, logs.name, ALWAYS),
-    FIELD("without_log", SET, logs.unlogged, ALWAYS),
-    FIELD("majority", BOOL, logs.majority, ALWAYS),
-    FIELD("term", TEXT, logs.term, ALWAYS),
-    FIELD("clock_of", NODE, logs.clock, ALWAYS),
-    FIELD("ahead_us", TIMES, logs.ahead_us, NEW),
-    FIELD("within_us", TIMES, logs.within_us, NEW),
-    TIME("began_us", logs.began_us, ALWAYS),
-    POSITIVE_TIME("last_us", logs.last_us, ALWAYS),
-    FIELD("zoned", BOOL, logs.zoned, ALWAYS),
-    RANGE("zone_us", logs.zone_us, -5 * US_PER_DAY, 5 * US_PER_DAY, SET),
-    FIELD("dated", BOOL, logs.dated, ALWAYS),
-    FIELD("incident_us", NUMBER_OR_NULL, logs.incident_us, ALWAYS),
-    { .name = NULL },
-};
-
-static const struct field log_header_fields[] = {
-    { .name = "v", .type = FIELD_VERSION },
-    FIELD("program", TEXT, program, ALWAYS),
-    FIELD("nodes", NODES, elect.nodes, ALWAYS),
-    { .name = "logs", .type = FIELD_OBJECT, .inner = logs_fields },
-    { .name = NULL },
-};
 #undef RECORD
 
 #define RECORD struct trace_verdict
@@ -304,11 +186,6 @@ void header_add_name(const struct trace_header *self, uint8_t node, struct text 
     const char *first = self->programs.names;
     if (first[0] == '\0') text_add_char(out, node_letter(node));
     else text_addf(out, "%.*s%u", (int)strlen(first) - 1, first, node);
-}
-
-void header_add_system(const struct trace_header *self, struct text *out) {
-    if (self->programs.system[0] == '\0') return;
-    text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
 }
 
 /* ---- writing ---- */

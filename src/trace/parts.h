@@ -1,11 +1,79 @@
-/* What the files of this room share: the parts of the state that have their own fold. */
+/* What the files of this room share. */
 #ifndef TRACE_PARTS_H
 #define TRACE_PARTS_H
 
 #include "trace.h"
 
+/* The parts of the state that have their own fold. */
 void logs_state_event(struct state *state, const struct event *event); /* an EVENT_LOG */
 void writes_event(struct writes *self, const struct event *event);
 void writes_say_event(const struct event *event, struct text *out); /* a CONFIRM or LOST */
+
+/* ==== Tables of JSON fields (jsonl.c).  The macros name members of the struct RECORD. */
+
+enum field_when {
+    WHEN_ALWAYS,
+    WHEN_NEW,    /* always written, but older traces lack it */
+    WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
+    WHEN_ACTIVE, /* only with the quorum `active` */
+};
+
+enum field_type {
+    FIELD_NUMBER,         /* from min to max */
+    FIELD_VERSION,        /* SCHEMA; not stored */
+    FIELD_NUMBER_OR_NULL, /* null: TIME_NEVER */
+    FIELD_TERM,           /* 3, [3,"B"] or null */
+    FIELD_BOOL,
+    FIELD_NODE,         /* "A" */
+    FIELD_NODE_OR_NULL, /* null: NODE_NONE */
+    FIELD_WORD,         /* an enum, by its name in a table */
+    FIELD_TEXT,         /* char[] */
+    FIELD_COMMAND,      /* its canonical text */
+    FIELD_SEED,         /* a 64-bit number in a string */
+    FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
+    FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
+    /* The rest are lists. */
+    FIELD_SET,     /* ["A","B"] */
+    FIELD_CHANGES, /* of the active list, ["+B","-C"] */
+    FIELD_NODES,   /* the number of nodes, as their names */
+    FIELD_RING,    /* the nodes in their order */
+    FIELD_RULES,   /* the names of broken rules */
+    FIELD_MEMBERS, /* the names that logs use, ["etcd-1","etcd-2"] */
+    FIELD_TIMES,   /* one for each node, [0,-2300,null] */
+};
+
+struct field {
+    const char *name; /* NULL ends a table */
+    enum field_type type;
+    enum field_when when;
+    size_t offset, bytes; /* of the member */
+    int64_t min, max;     /* WORD: max is the number of words */
+    const struct field *inner;
+    const char *const *words; /* the name in the first row of a table */
+    size_t row_bytes;
+};
+
+#define MEMBER(member) .offset = offsetof(RECORD, member), .bytes = sizeof(((RECORD *)0)->member)
+#define FIELD(name, type, member, when)                                                            \
+    { name, FIELD_##type, WHEN_##when, MEMBER(member) }
+#define RANGE(name, member, from, to, when)                                                        \
+    { name, FIELD_NUMBER, WHEN_##when, MEMBER(member), .min = from, .max = to }
+#define NUMBER(name, member, when)                                                                 \
+    RANGE(name, member, 0, sizeof(((RECORD *)0)->member) == 8 ? INT64_MAX : UINT32_MAX, when)
+#define TIME(name, member, when) RANGE(name, member, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US, when)
+#define POSITIVE_TIME(name, member, when) RANGE(name, member, 0, TRACE_TIME_MAX_US, when)
+#define WORD(name, member, table, column, when)                                                    \
+    {                                                                                              \
+        name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
+            .max = COUNT_OF(table), .words = &table[0] column, .row_bytes = sizeof table[0]        \
+    }
+#define FIELDS(...) ((const struct field[]){ __VA_ARGS__, { .name = NULL } })
+#define OBJECT(name, ...)                                                                          \
+    { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }
+#define STAMP                                                                                      \
+    POSITIVE_TIME("t_us", t_us, ALWAYS), NUMBER("seq", seq, ALWAYS),                               \
+        WORD("event", kind, event_info, .name, ALWAYS)
+
+extern const struct field log_fields[], log_header_fields[];
 
 #endif

@@ -14,7 +14,7 @@ enum { FEEDS_MAX = LOG_SOURCES_MAX, FEED_TAIL_BYTES = 512 };
 
 struct feed {
     char path[PROGRAM_COMMAND_BYTES]; /* as in `struct log` */
-    char name[NAME_BYTES];     /* of its member, guessed from the path */
+    char name[NAME_BYTES];            /* of its member, guessed from the path */
     enum { FEED_COMMAND, FEED_FILE, FEED_PIPE } kind;
     struct process process;  /* a pipe only uses `out` */
     struct log_input *input; /* owned by the reader */

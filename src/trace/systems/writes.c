@@ -165,3 +165,13 @@ void writes_say_event(const struct event *event, struct text *out) {
     if (event->kind == EVENT_LOST) text_addf(out, " %s GONE, written", one ? "is" : "are");
     say_span(span_of(event), out);
 }
+
+struct outage state_write_outage(const struct state *self, int64_t from_us, int64_t now_us) {
+    const struct write_cost cost = writes_cost(&self->writes, from_us, now_us);
+    return (struct outage){ cost.pause_from_us, cost.pause_us, OUTAGE_WRITES, NODE_NONE };
+}
+
+void header_add_system(const struct trace_header *self, struct text *out) {
+    if (self->programs.system[0] == '\0') return;
+    text_addf(out, "%s, %s time-outs", self->programs.system, self->programs.timeouts);
+}

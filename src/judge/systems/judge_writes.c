@@ -1,0 +1,21 @@
+/* Judges W1: no write that a real system has confirmed is lost. */
+#include "judge/judges.h"
+
+void judge_writes(struct monitor *m) {
+    if (m->state.writes.gone <= m->may_lose) return;
+    struct text text = violations_add(&m->found, PROPERTY_W1, "%s", "");
+    writes_say(&m->state.writes, &text);
+    m->may_lose = m->state.writes.gone;
+}
+
+int64_t judge_writes_open_us(const struct state *state) {
+    enum { FAILOVERS = 20, FAILOVERS_WITH_FAULTS = 5 };
+    const struct writes *writes = &state->writes;
+    const struct node_set awake = state_awake(state);
+    if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
+        return TIME_PAST;
+    const bool faults = cuts_any(&state->cuts) || set_count(awake) < state->elect.nodes ||
+                        !set_is_empty(state->hung_disks);
+    return writes->asked_us + 10 * US_PER_S +
+           (faults ? FAILOVERS_WITH_FAULTS : FAILOVERS) * state->elect.timers.promise_us;
+}
