@@ -1,11 +1,12 @@
 /* base.h - what every room needs: assertions, errors, node ids, text, JSON, random numbers. */
-#ifndef BASE_H
-#define BASE_H
+#pragma once
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define COUNT_OF(array) (sizeof(array) / sizeof(array)[0])
@@ -472,5 +473,3 @@ bool reader_failf(struct reader *self, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* "one of kill, revive, ..." */
 void reader_say_wanted(const struct reader *self, struct text *out);
-
-#endif

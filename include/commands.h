@@ -39,8 +39,7 @@
  * writer_show() states a number, bool or string once: its key in JSON (NULL in a list), and a
  * format for the text, in which %s is the value.  writer_text(&out, format, ...) is only for text.
  */
-#ifndef COMMANDS_H
-#define COMMANDS_H
+#pragma once
 
 #include "run.h"
 
@@ -190,5 +189,3 @@ int subcommand_run(const struct options *line);
 enum completion { COMPLETE_NOTHING, COMPLETE_FILES, COMPLETE_COMMANDS };
 /* Prints what the last word of `line` can become, each with its help after a tab. */
 enum completion completion_answer(const char *line);
-
-#endif

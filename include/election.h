@@ -5,8 +5,7 @@
  *   timers.c  all timers, derived from a few, and their inequalities
  *   tables.c  names and texts
  */
-#ifndef ELECTION_H
-#define ELECTION_H
+#pragma once
 
 #include "base.h"
 
@@ -698,5 +697,3 @@ enum protocol_rule {
 extern const struct protocol_row {
     const char *name, *when, *what, *function;
 } protocol_table[PROTOCOL_COUNT];
-
-#endif

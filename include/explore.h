@@ -2,8 +2,7 @@
  *
  * There is one breadth-first search (search_run) and two models for it: the built-in election
  * (explore_run, here) and other people's programs (program_check_run, in program.h). */
-#ifndef EXPLORE_H
-#define EXPLORE_H
+#pragma once
 
 #include "judge.h"
 #include "ring.h"
@@ -226,5 +225,3 @@ struct explore_step {
 /* Replays a path with all its events.  A loop is repeated beyond any bound on recovery. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context);
-
-#endif

@@ -1,12 +1,5 @@
 /* io.h - text and JSON output, input by lines, embedded files, the monotonic clock. */
-#ifndef IO_H
-#define IO_H
-
-#include <stdarg.h>
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
+#pragma once
 
 #include "judge.h"
 
@@ -184,5 +177,3 @@ extern const char *program_version;
 
 /* Ends a line that can be pasted into a shell, and names the version. */
 #define VERSION_COMMENT "  # %s"
-
-#endif

@@ -4,8 +4,7 @@
  * them into the state and passes them on, each violation right after the event that caused it.
  * Pure and fixed-size.  Times are cluster time in microseconds.
  */
-#ifndef JUDGE_H
-#define JUDGE_H
+#pragma once
 
 #include "trace.h"
 
@@ -264,5 +263,3 @@ bool monitor_fails(const struct monitor *self, const struct event *violation);
 /* Explains why no program seems to lead: --leader-sends is missing or wrong, or a role is
  * misnamed.  For a real system, repeats the last warning.  False: there is no hint. */
 bool monitor_hint(const struct monitor *self, struct text *out);
-
-#endif

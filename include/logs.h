@@ -1,6 +1,5 @@
 /* logs.h - from log files to the story of an outage, and to events (assets/manual/logs.md). */
-#ifndef LOGS_H
-#define LOGS_H
+#pragma once
 
 #include "io.h"
 
@@ -103,5 +102,3 @@ bool growing_has_lines(const struct growing *self);
 uint8_t growing_member(const struct growing *self, const char *name); /* or NODE_NONE */
 /* Says that it still waits for a line about an election.  False: it does not. */
 bool growing_say_waiting(const struct growing *self, struct text *out);
-
-#endif

@@ -7,8 +7,7 @@
  *   lockstep.c       drives them in virtual time; answer.c waits for them, pool.c reuses them
  *   explore*.c       drives them through every behaviour
  */
-#ifndef PROGRAM_H
-#define PROGRAM_H
+#pragma once
 
 #include <dirent.h>
 #include <pthread.h>
@@ -363,5 +362,3 @@ void program_check_close(struct program_check *self);
 #define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
 /* The events of the counterexample; step n is at n * PROGRAM_CHECK_STEP_US.  False: no memory. */
 bool program_check_replay(struct program_check *self, struct event_sink *sink);
-
-#endif

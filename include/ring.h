@@ -9,8 +9,7 @@
  * and then calls it, and all events of that call carry this time, in the order of their effects.
  * Times are cluster time unless they are named local or are in struct elect or struct duty.
  */
-#ifndef RING_H
-#define RING_H
+#pragma once
 
 #include "trace.h"
 
@@ -239,5 +238,3 @@ void describe_write(struct event *out, int64_t t_us, const struct duty_write *wr
  *   envelope  of the message that an EFFECT_DROP is about */
 bool describe_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                      const struct node_clock *clock, uint32_t version, struct envelope envelope);
-
-#endif

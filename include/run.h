@@ -4,10 +4,7 @@
  * its engine produces events, and the scenario answers with commands.  A history keeps the events.
  * Times are cluster time in microseconds.  Each object is used by one thread.
  */
-#ifndef RUN_H
-#define RUN_H
-
-#include <stdio.h>
+#pragma once
 
 #include "io.h"
 #include "logs.h"
@@ -604,5 +601,3 @@ enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct 
 /* Adds the results of a shard.  False: no memory. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard);
 bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure); /* a copy */
-
-#endif

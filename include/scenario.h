@@ -3,8 +3,7 @@
  *
  * The commands that inject faults are not listed here; they come from COMMANDS in trace.h.
  */
-#ifndef SCENARIO_H
-#define SCENARIO_H
+#pragma once
 
 #include "trace.h"
 
@@ -535,5 +534,3 @@ bool player_allows(const struct player *self, const struct command *command);
  * on its page; it only watches a riddle, and stops being a detour once that is solved. */
 void player_detour(struct player *self, const struct player *from, const struct state *state,
                    int64_t now_us);
-
-#endif

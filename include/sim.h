@@ -5,8 +5,7 @@
  *   trial.c       one plan, run and judged; a failing one made shorter
  *   sometimes.c   did the faults bring about the situations that matter?
  */
-#ifndef SIM_H
-#define SIM_H
+#pragma once
 
 #include "judge.h"
 #include "ring.h"
@@ -281,5 +280,3 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
  * Returns the effort that it used. */
 int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan *scratch,
                  int effort);
-
-#endif

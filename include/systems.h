@@ -1,6 +1,5 @@
 /* systems.h - real systems as nodes, each in namespaces of its own. */
-#ifndef SYSTEMS_H
-#define SYSTEMS_H
+#pragma once
 
 #include "program.h"
 
@@ -45,5 +44,3 @@ struct system_config {
  * process_start(). */
 enum err system_open(const struct trace_header *header, const struct system_config *config,
                      struct launcher *launcher, struct cluster **out, struct err_info *info);
-
-#endif

@@ -5,8 +5,7 @@
  *   cluster.c       one lock, one clock and one order of events, for any kind of node
  *   node_threads.c  the built-in election: a thread for each node, a pipe for each receiver
  */
-#ifndef THREADS_H
-#define THREADS_H
+#pragma once
 
 #include <poll.h>
 #include <pthread.h>
@@ -178,5 +177,3 @@ enum err task_start(struct task *self, int64_t (*work)(struct task *), const cha
 void task_watch(struct task *self, int fd, short events); /* a negative fd is ignored */
 void task_wake(struct task *self);                        /* any thread; never blocks */
 void task_join(struct task *self);                        /* set `quit` first */
-
-#endif

@@ -5,8 +5,7 @@
  * Everything here is pure and fixed-size.  Times are cluster time in microseconds, whatever a
  * node's clock says.
  */
-#ifndef TRACE_H
-#define TRACE_H
+#pragma once
 
 #include "election.h"
 
@@ -973,5 +972,3 @@ bool state_reaches_quorum(const struct state *self, uint8_t node); /* is its com
 /* Do all links within some quorum work, so that it owes a leader however the rest is cut? */
 bool state_has_connected_quorum(const struct state *self);
 bool state_isolated(const struct state *self, uint8_t node); /* all its links are cut both ways */
-
-#endif

@@ -1,6 +1,5 @@
 /* tui.h - the dashboard. */
-#ifndef TUI_H
-#define TUI_H
+#pragma once
 
 #include "run.h"
 
@@ -39,5 +38,3 @@ void keys_list(struct manual *out);
 void script_help(struct manual *out);
 /* Restore the terminal, if the dashboard has it.  Async-signal-safe. */
 void tui_restore_terminal(void);
-
-#endif

@@ -1,8 +1,7 @@
 /* view.h - what a reader is shown of a run besides its state: the story of the last incident, the
  * log, and what programs reported.  Pure folds of events.  Times are cluster time in microseconds.
  */
-#ifndef VIEW_H
-#define VIEW_H
+#pragma once
 
 #include "trace.h"
 
@@ -177,5 +176,3 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
 /* back 0 is the newest.  Requires back < the count. */
 int view_log_count(const struct view *self);
 const struct view_line *view_log_at(const struct view *self, int back);
-
-#endif

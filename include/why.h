@@ -7,8 +7,7 @@
  *
  * For one thread only: short strings are kept in a ring of static buffers.
  */
-#ifndef WHY_H
-#define WHY_H
+#pragma once
 
 #include "view.h"
 
@@ -157,5 +156,3 @@ struct short_text words_names(struct node_set set);
 /* For use as arguments of a format; each result is valid for 16 more calls. */
 const char *why_names(struct node_set set); /* as words_names() */
 const char *why_clock(int64_t us);          /* "0.390 s" */
-
-#endif

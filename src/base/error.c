@@ -1,8 +1,6 @@
 /* Errors, exit codes and failed assertions. */
 #include "base.h"
 
-#include <stdio.h>
-
 static const struct {
     enum exit_code code;
     const char *text;

@@ -2,7 +2,6 @@
 #include "base.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 
 static bool is_blank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';

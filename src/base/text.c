@@ -3,8 +3,6 @@
 #include "base.h"
 
 #include <ctype.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <wchar.h>
 
 struct text text_in(char *buffer, size_t bytes) {

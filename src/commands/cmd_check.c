@@ -1,5 +1,4 @@
 /* `check`: explores every behaviour of a small ring, of the built-in election or of programs. */
-#include <inttypes.h>
 #include <unistd.h>
 
 #include "commands/report.h"

@@ -1,7 +1,4 @@
 /* `compare`: plays a scenario in several worlds, each with other settings, and prints a table. */
-#include <inttypes.h>
-#include <stdlib.h>
-
 #include "commands.h"
 
 static const struct option_row options[] = {

@@ -2,8 +2,6 @@
  *
  * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
  * and is escaped by the rules of the format. */
-#include <inttypes.h>
-
 #include "commands/logs/log_text.h"
 
 static const struct option_row options[] = {

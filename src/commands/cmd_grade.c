@@ -3,8 +3,6 @@
  * Nothing is judged here.  Each criterion is a few command lines of `run`, `check` and `sweep`,
  * which are carried out by those commands' own code; the line that fails is shown to the student.
  */
-#include <inttypes.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "commands/report.h"

@@ -1,7 +1,5 @@
 /* `run`: plays scenarios without a screen, and judges them. */
-#include <inttypes.h>
 #include <limits.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "commands/report.h"

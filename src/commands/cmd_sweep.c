@@ -1,7 +1,5 @@
 /* `sweep`: many seeds of random faults in virtual time, on all cores; and the sum of its shards. */
 #include <errno.h>
-#include <inttypes.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 
 #include "commands/report.h"

@@ -1,6 +1,4 @@
 /* `verify`: judges recorded traces again, with the same monitor as a live run. */
-#include <inttypes.h>
-
 #include "commands/logs/log_text.h"
 
 struct verifier {

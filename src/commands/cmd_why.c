@@ -1,6 +1,4 @@
 /* `why`: the dashboard's answers to "why?", for a recorded run. */
-#include <inttypes.h>
-
 #include "commands/logs/log_text.h"
 
 static const struct option_row options[] = {

@@ -1,5 +1,3 @@
-#include <inttypes.h>
-
 #include "commands/logs/log_text.h"
 
 void narrator_broken(FILE *out, struct rule_set broken) {

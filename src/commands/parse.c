@@ -1,8 +1,6 @@
 /* Parses a command line by the tables of its command. */
 #include <getopt.h>
-#include <inttypes.h>
 #include <limits.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -1,6 +1,5 @@
 /* commands/reference.h - what parsing, help, `list` and completions share. */
-#ifndef COMMANDS_REFERENCE_H
-#define COMMANDS_REFERENCE_H
+#pragma once
 
 #include "commands.h"
 
@@ -24,5 +23,3 @@ void help_reference(struct manual *out);
 void list_policies(struct manual *out);
 void list_statements(struct manual *out);
 void list_systems(struct manual *out);
-
-#endif

@@ -1,6 +1,5 @@
 /* commands/report.h - what run, verify, check, sweep and grade find, and how they print it. */
-#ifndef COMMANDS_REPORT_H
-#define COMMANDS_REPORT_H
+#pragma once
 
 #include "commands.h"
 
@@ -110,5 +109,3 @@ int run_silently(const struct options *line, const struct scenario *scenario, co
 /* Searches as `check` would.  *out keeps its command, and is unchanged after an error. */
 enum err check_silently(const struct options *line, struct finding *out, struct err_info *info);
 void sweep_read_request(struct sweep_request *self, const struct options *line);
-
-#endif

@@ -6,8 +6,7 @@
  * Time is counted in ticks.  Within a tick, everything that is due happens in any order: a message
  * arrives (up to ticks.hop ticks after it was sent), a timer fires.  Time passes only when nothing
  * more must happen in this tick.  Only faults break that rule: a late message, a stalled node. */
-#ifndef EXPLORE_ELECTION_MODEL_H
-#define EXPLORE_ELECTION_MODEL_H
+#pragma once
 
 #include "explore.h"
 
@@ -246,5 +245,3 @@ int state_judge_bound_ticks(const struct explore_state *state);
 
 /* The model for search_run(); borrows the config. */
 struct model election_model(struct explore_config *config);
-
-#endif

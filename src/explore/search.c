@@ -1,7 +1,6 @@
 /* Breadth-first search over any model, and the set of visited states. */
 #include "explore/search.h"
 
-#include <stdlib.h>
 #if defined(__linux__)
 #include <sys/mman.h>
 #endif

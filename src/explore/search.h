@@ -1,6 +1,5 @@
 /* explore/search.h - what the search and its liveness check share. */
-#ifndef EXPLORE_SEARCH_H
-#define EXPLORE_SEARCH_H
+#pragma once
 
 #include <pthread.h>
 #include <stdatomic.h>
@@ -90,5 +89,3 @@ struct livelock {
  * Without enough memory it judges nothing and sets self->stats.limit. */
 void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
                      struct livelock *out);
-
-#endif

@@ -1,6 +1,4 @@
 /* The built-in election as a model for the search, and the counterexamples that come of it. */
-#include <stdlib.h>
-
 #include "explore/election_model.h"
 #include "explore/search.h"
 

@@ -3,8 +3,6 @@
  * From every state that requires a leader, every fault-free path must reach a state from which
  * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
  * and the longest path through them is the recovery time. */
-#include <stdlib.h>
-
 #include "explore/search.h"
 
 enum { TICKS_MAX = 60000, LOOP_TRIES = 10000 };

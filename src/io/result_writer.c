@@ -1,5 +1,3 @@
-#include <inttypes.h>
-
 #include "io.h"
 
 static void begin_value(struct writer *self, const char *key) {

@@ -11,8 +11,6 @@
  * the row does not name.  If the state is not enough, add a member to `struct monitor` (judge.h)
  * above `state`; it starts as 0.
  */
-#include <inttypes.h>
-
 #include "judge/judges.h"
 
 /* ---- S7: what arrives was sent, in order, and not across a cut or to a dead node ---- */

@@ -3,8 +3,7 @@
  * A `_time` function checks deadlines against the state as it was until now.  An `_event` function
  * sees the state after the event.
  */
-#ifndef JUDGE_JUDGES_H
-#define JUDGE_JUDGES_H
+#pragma once
 
 #include "judge.h"
 
@@ -39,5 +38,3 @@ int64_t judge_writes_open_us(const struct state *state);
 
 void judge_logs_event(struct monitor *m, const struct event *event);
 struct unjudged judge_logs_unjudged(const struct monitor *m);
-
-#endif

@@ -6,10 +6,7 @@
  * tenures.c   finds who led, and until when it could act; it asks failure.c when and how it failed
  * gaps.c      finds the periods with no leader or with two, and the failures of followers
  */
-#ifndef LOGS_ANALYSIS_H
-#define LOGS_ANALYSIS_H
-
-#include <stdlib.h>
+#pragma once
 
 #include "logs/pool.h"
 
@@ -161,5 +158,3 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
 struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
                                   struct onset *onset, const struct entry *won,
                                   const struct entry *start);
-
-#endif

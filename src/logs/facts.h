@@ -1,6 +1,5 @@
 /* logs/facts.h - rules, the facts that they find in logs, and what follows from these. */
-#ifndef LOGS_FACTS_H
-#define LOGS_FACTS_H
+#pragma once
 
 #include "logs.h"
 
@@ -361,5 +360,3 @@ struct line_sink {
 void analysis_report(const struct analysis *analysis, bool all, struct line_sink *to);
 /* What these logs cannot tell, which other log would, and how much was read. */
 void analysis_report_limits(const struct analysis *analysis, struct line_sink *to);
-
-#endif

@@ -1,6 +1,4 @@
 /* A recording of logs that still grow.  Members may appear, and inferences may be withdrawn. */
-#include <stdlib.h>
-
 #include "logs/facts.h"
 #include "threads.h"
 

@@ -2,7 +2,6 @@
 #include "logs/facts.h"
 
 #include <limits.h>
-#include <stdlib.h>
 
 enum { RULES_BYTES_MAX = 1 << 18 };
 

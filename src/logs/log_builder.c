@@ -3,7 +3,6 @@
  * Lines wait in a queue, where their neighbours can refine and order their times.  When they leave
  * it, repeated facts are folded and times merged into spans, so memory does not grow with the log.
  */
-#include <stdlib.h>
 #include <xxhash.h>
 
 #include "logs/parsing.h"

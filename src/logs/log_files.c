@@ -5,7 +5,6 @@
 #include <limits.h>
 #include <poll.h>
 #include <spawn.h>
-#include <stdlib.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>

@@ -1,5 +1,4 @@
 /* Cuts an input's bytes into lines, and finds the origin, time and facts of each. */
-#include <stdlib.h>
 #include <time.h>
 
 #include "logs/parsing.h"

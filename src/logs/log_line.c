@@ -1,6 +1,5 @@
 /* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
  * and may be wrapped by syslog, journald, a container runtime, grep or tail. */
-
 #include "logs/parsing.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */

@@ -1,7 +1,5 @@
 /* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts,
  * and drops copies and overlaps. */
-#include <stdlib.h>
-
 #include "logs/parsing.h"
 
 /* ---- the parts of a path --------------------------------------------------------------------- */

@@ -1,8 +1,6 @@
 /* Rule files (assets/manual/logs.md): parsing them, and matching lines against their patterns.
  *
  * A pattern is plain text with {fields}, {one|another}, `...` for anything, and a final `$`. */
-#include <stdlib.h>
-
 #include "logs/parsing.h"
 
 /* symbol, name, the shape of what it matches */

@@ -4,8 +4,7 @@
  *
  * log_reader.c owns them all and assembles the result.
  */
-#ifndef LOGS_PARSING_H
-#define LOGS_PARSING_H
+#pragma once
 
 #include <sys/types.h>
 
@@ -239,5 +238,3 @@ void stems_find(const char *const *paths, size_t count, struct piece *out);
 static inline enum err logs_no_memory(struct err_info *info) {
     return err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 }
-
-#endif

@@ -1,6 +1,5 @@
 /* logs/pool.h - pieces of borrowed text, a pool of strings freed together, and growable lists. */
-#ifndef LOGS_POOL_H
-#define LOGS_POOL_H
+#pragma once
 
 #include "logs/facts.h"
 
@@ -83,5 +82,3 @@ void pool_free(struct pool *self);
 
 bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
 bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes);
-
-#endif

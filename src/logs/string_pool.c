@@ -1,6 +1,4 @@
 /* Searching in pieces of text, the string pool and growable lists. */
-#include <stdlib.h>
-
 #include "logs/pool.h"
 
 enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64, FIRST_ROWS = 16 };

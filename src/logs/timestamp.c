@@ -1,7 +1,5 @@
 /* Parses time stamps and turns them into times.  A missing year, date or zone is taken from the
  * line's other stamps or from earlier lines, or else guessed. */
-#include <stdlib.h>
-
 #include "logs/parsing.h"
 
 #define MONTHS "JanFebMarAprMayJunJulAugSepOctNovDec"

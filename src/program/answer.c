@@ -1,6 +1,4 @@
 /* Waiting for a program's answer in virtual time. */
-#include <stdlib.h>
-
 #include "program/host.h"
 
 #define LOOK_NS (100 * NS_PER_MS) /* between two looks at the size of its stderr */

@@ -1,6 +1,4 @@
 /* The cache of answers for `check -- PROGRAM`: see program/explorer.h. */
-#include <stdlib.h>
-
 #include "program/explorer.h"
 
 enum {

@@ -6,8 +6,6 @@
  * none twice in a row; further ones are lost.
  *
  * S1, S3, S6 and N1 are judged as they are in a trace of programs. */
-#include <stdlib.h>
-
 #include "program/explorer.h"
 
 /* The budget has four bits for each kind of fault; these are its units. */

@@ -1,6 +1,4 @@
 /* `check -- PROGRAM`: runs the search, looks for stuck states, and replays a counterexample. */
-#include <stdlib.h>
-
 #include "program/explorer.h"
 
 #define STUCK_US (100 * US_PER_S) /* longer than any counterexample lasts */

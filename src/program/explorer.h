@@ -3,8 +3,7 @@
  *   explore_cache.c  asks the programs, each question once, and checks that `memory` is complete
  *   explore_model.c  the states of a whole ring, their moves and their symmetry
  *   explore_run.c    runs the search, looks for stuck states and replays a counterexample */
-#ifndef PROGRAM_EXPLORER_H
-#define PROGRAM_EXPLORER_H
+#pragma once
 
 #include "program/host.h"
 
@@ -223,5 +222,3 @@ bool symmetry_holds(struct explorer *self);
 /* Picks one state for all renamings of this one.  Returns the permutation that leads there. */
 int symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out);
 void symmetry_apply(struct explorer *self, int permutation, const uint16_t *state, uint16_t *out);
-
-#endif

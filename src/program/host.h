@@ -1,6 +1,5 @@
 /* program/host.h - what the sources of this room share: lines, answers, and reused processes. */
-#ifndef PROGRAM_HOST_H
-#define PROGRAM_HOST_H
+#pragma once
 
 #include "program.h"
 
@@ -105,5 +104,3 @@ void pool_take(struct pool *self, struct host *host, uint8_t node);
 /* At the end of a run: keeps those of its processes that may be reused. */
 void pool_return(struct pool *self, struct host *host, bool records);
 void pool_free_all(struct launcher *launcher);
-
-#endif

@@ -5,8 +5,6 @@
  * in the first run, and must answer them as a new process does.  If it does not, or has written a
  * file, no process of that command is reused any more.
  */
-#include <stdlib.h>
-
 #include "program/host.h"
 
 enum { PROBE_LINES = 5 };

@@ -1,6 +1,4 @@
 /* The four sources of events: the simulator, a cluster in real time, a recording, growing logs. */
-#include <stdlib.h>
-
 #include "run/logs/operands.h"
 
 #define WAIT_MAX_NS INT64_C(100000000)

@@ -1,7 +1,6 @@
 /* Events in compressed blocks, each with a snapshot of the state before it. */
 #include "run.h"
 
-#include <stdlib.h>
 #include <zstd.h>
 
 enum { LEVEL = 1, CACHED = 2 };

@@ -1,8 +1,6 @@
 /* A second run with other settings, which gets the commands of the first. */
 #include "run.h"
 
-#include <stdlib.h>
-
 /* About 25 ms of work: catching up must not delay a key, and programs answer slowly. */
 enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };
 

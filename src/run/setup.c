@@ -2,8 +2,6 @@
 #include "run.h"
 
 #include <errno.h>
-#include <stdarg.h>
-#include <stdlib.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <time.h>

@@ -1,8 +1,6 @@
 /* Runs the seeds of a sweep on worker threads, shortens those that fail, and adds up the rest. */
 #include <errno.h>
-#include <inttypes.h>
 #include <pthread.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "run.h"

@@ -1,6 +1,5 @@
 /* Traces as files: writing and reading them. */
 #include <errno.h>
-#include <inttypes.h>
 
 #include "run/logs/operands.h"
 

@@ -1,6 +1,5 @@
 /* What the files of this room share. */
-#ifndef SCENARIO_LANGUAGE_H
-#define SCENARIO_LANGUAGE_H
+#pragma once
 
 #include "scenario.h"
 
@@ -41,5 +40,3 @@ void condition_explain(const struct condition *self, const struct condition_watc
 int scenario_choices(const struct scenario_line *lines, int count, int from);
 /* The next `expect` of a riddle's condition, which ends its solution; -1: none. */
 int scenario_solution(const struct scenario_line *lines, int count, int riddle);
-
-#endif

@@ -1,7 +1,5 @@
 /* Plans of random faults.  Seeds are quoted in reports and tests, so the order in which numbers are
  * drawn here must not change. */
-#include <inttypes.h>
-
 #include "sim.h"
 
 enum { CURE_MAX = 10, LASTING_CUTS_MAX = 3 * NODES_MAX, PHASES = 3 };

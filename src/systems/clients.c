@@ -1,6 +1,4 @@
 /* The numbers that clients write, and which of them get lost. */
-#include <stdlib.h>
-
 #include "systems/system.h"
 
 #define BATCH_US US_PER_S

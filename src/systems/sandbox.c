@@ -12,7 +12,6 @@
 #include <net/if.h>
 #include <net/if_arp.h>
 #include <sched.h>
-#include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>

@@ -1,10 +1,6 @@
 /* A real system as a kind of node: starts members, carries their frames, drives their clients. */
 #include <errno.h>
 #include <ftw.h>
-#include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>

@@ -1,6 +1,5 @@
 /* systems/system.h - the parts that system.c uses: sandboxes, clients and the naming of packets. */
-#ifndef SYSTEMS_SYSTEM_H
-#define SYSTEMS_SYSTEM_H
+#pragma once
 
 #include <sys/types.h>
 
@@ -195,5 +194,3 @@ bool traffic_init(struct traffic *self, const char *ports);
  * is to be reported, as *out says. */
 bool traffic_packet(struct traffic *self, int64_t now_us, uint8_t from, uint8_t to,
                     const uint8_t *frame, size_t length, struct packet_summary *out);
-
-#endif

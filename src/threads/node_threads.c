@@ -2,7 +2,6 @@
  *
  * A node's thread waits for its pipe and its next deadline, and hands the ring what is due.  A kill
  * really ends the thread; a revival starts a new one.  The pipe stays open meanwhile. */
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "threads.h"

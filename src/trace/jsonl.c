@@ -2,8 +2,6 @@
  *
  * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
  */
-#include <inttypes.h>
-
 #include "trace/parts.h"
 
 enum { SCHEMA = 1 };

@@ -1,6 +1,5 @@
 /* What the files of this room share. */
-#ifndef TRACE_PARTS_H
-#define TRACE_PARTS_H
+#pragma once
 
 #include "trace.h"
 
@@ -75,5 +74,3 @@ struct field {
         WORD("event", kind, event_info, .name, ALWAYS)
 
 extern const struct field log_fields[], log_header_fields[];
-
-#endif

@@ -1,6 +1,4 @@
 /* Acting on the ring: in the present, or in the past, where the run forks into branches. */
-#include <stdlib.h>
-
 #include "tui/pages/pages.h"
 
 static void store_shown(struct dashboard *d) {

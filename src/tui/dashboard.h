@@ -5,8 +5,7 @@
  * is computed from events: nothing here reads a node's memory.  Several MB; one thread uses it.
  * Where a function returns false, it has put the reason into the dashboard's answer.
  */
-#ifndef TUI_DASHBOARD_H
-#define TUI_DASHBOARD_H
+#pragma once
 
 #include "tui/playhead.h"
 #include "tui/terminal/display.h"
@@ -461,5 +460,3 @@ key_function key_pause, key_step, key_jump, key_now, key_speed;
 key_function key_library, key_elections, key_worlds, key_worlds_choose, key_branches;
 key_function key_read_on, key_continue, key_act_again, key_playlist;
 key_function key_undo, key_save, key_picture, key_notes, key_close, key_suspend, key_quit;
-
-#endif

@@ -1,6 +1,5 @@
 /* The menus of scenarios and of elections, and playing a scenario on the running ring. */
 #include <glob.h>
-#include <stdlib.h>
 #include <sys/stat.h>
 
 #include "tui/pages/pages.h"

@@ -1,6 +1,5 @@
 /* The frame loop: takes events, keys and signals, and draws. */
 #include <signal.h>
-#include <stdlib.h>
 
 #include "tui/pages/pages.h"
 

@@ -1,6 +1,4 @@
 /* Prepares the dashboard's first run, and each one that replaces it. */
-#include <stdlib.h>
-
 #include "tui/dashboard.h"
 
 /* The settings that say what the nodes run. */

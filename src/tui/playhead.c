@@ -1,7 +1,5 @@
 #include "tui/playhead.h"
 
-#include <stdlib.h>
-
 /* MARK_COUNT: it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;

@@ -3,8 +3,7 @@
  * Away from the present, the screen shows the events up to the playhead while the cluster runs on.
  * A recording has no present.
  */
-#ifndef TUI_PLAYHEAD_H
-#define TUI_PLAYHEAD_H
+#pragma once
 
 #include "run.h"
 #include "tui/logs/folds.h"
@@ -78,5 +77,3 @@ bool playhead_now(struct playhead *self);
 const struct view *playhead_view(const struct playhead *self);
 /* `words` (that there is nothing earlier), unless something earlier was dropped. */
 const char *playhead_none_before(const struct playhead *self, const char *words);
-
-#endif

@@ -1,5 +1,4 @@
 /* From the command line of `tui` or `replay` to one run after another on the screen; `snapshot`. */
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "tui/pages/pages.h"

@@ -1,6 +1,5 @@
 /* web/page.h - where the program ends and the page begins: functions of assets/web/system.js. */
-#ifndef WEB_PAGE_H
-#define WEB_PAGE_H
+#pragma once
 
 #include "tui/dashboard.h"
 #include "tui/terminal/display.h"
@@ -35,5 +34,3 @@ void buttons_write(struct dashboard *d, struct writer *json);
 /* "says": sentences about the current state.  A screen reader speaks the new ones, so none
  * of them changes with time alone. */
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json);
-
-#endif

@@ -1,6 +1,4 @@
 /* The page as the dashboard's display, in place of tui/terminal. */
-#include <stdlib.h>
-
 #include "tui/pages/pages.h"
 #include "web/page.h"
 

@@ -1,6 +1,4 @@
 /* ringleader in a page: those of its commands that need neither threads nor processes. */
-#include <stdio.h>
-
 #include "commands.h"
 #include "tui.h"
 #include "web/page.h"

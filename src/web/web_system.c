@@ -1,7 +1,6 @@
 /* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
  * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops it.
  */
-#include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 #include <zstd.h>

@@ -1,8 +1,6 @@
 /* How the ring is doing: one sentence for the status line, and a few for the page of beliefs. */
 #include "why/why_lines.h"
 
-#include <stdlib.h>
-
 /* Chooses between "is" and "are", and the like. */
 static const char *verb(struct node_set subject, const char *one, const char *many) {
     return set_count(subject) > 1 ? many : one;

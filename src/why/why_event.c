@@ -2,8 +2,6 @@
  * commands, the network, the lives of nodes, verdicts, and the events of programs. */
 #include "why/why_lines.h"
 
-#include <stdlib.h>
-
 /* The lines of an answer that need no numbers; any may be NULL. */
 struct fixed_lines {
     const char *rule, *so, *what_if, *see;

@@ -1,8 +1,6 @@
 /* The lines of an answer, and the short strings that go into them. */
 #include "why/why_lines.h"
 
-#include <inttypes.h>
-
 static const struct {
     int order;
     const char *name, *label;

@@ -1,6 +1,5 @@
 /* Building an answer line by line. */
-#ifndef WHY_WHY_LINES_H
-#define WHY_WHY_LINES_H
+#pragma once
 
 #include "why.h"
 
@@ -43,5 +42,3 @@ void why_guard_quorum(const struct state *state, enum message_kind kind, struct 
 void why_election_node(const struct state *state, uint8_t node, int64_t now_us, struct why *out);
 /* What an event of a real system means, or how it is known; NULL: nothing special. */
 const char *why_in_system(const struct event *event);
-
-#endif

@@ -1,6 +1,6 @@
 #!/bin/sh
-# include/ has one header for each room, and nothing else.  Every header compiles alone and is guarded by its path:
-# src/tui/dashboard.h by TUI_DASHBOARD_H.  A file name exists once.
+# include/ has one header for each room, and nothing else.  Every header compiles alone, and is read only once.
+# A file name exists once.
 set -eu
 export LC_ALL=C
 status=0
@@ -13,10 +13,9 @@ for name in $(find src include -name '*.[ch]' | sed 's,.*/,,' | sort | uniq -d);
 done
 flags=$(pkg-config --cflags ncursesw)
 for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
-    guard=$(echo "${header#*/}" | tr 'a-z./' 'A-Z__')
-    grep -qx "#define $guard" "$header" || complain "$header: the include guard should be $guard"
+    grep -qx '#pragma once' "$header" || complain "$header: #pragma once is missing"
     # shellcheck disable=SC2086
-    ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -x c "$header" || status=1
+    ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -include "$header" -x c /dev/null || status=1
 done
 # The page at the head of pages.h is there to be copied.
 sed -n 's/^ \*     //p' src/tui/pages/pages.h | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1

@@ -1,6 +1,5 @@
 /* commands/logs/log_text.h - what the general commands print differently for log files. */
-#ifndef COMMANDS_LOGS_LOG_TEXT_H
-#define COMMANDS_LOGS_LOG_TEXT_H
+#pragma once
 
 #include "commands/report.h"
 
@@ -42,5 +41,3 @@ void logs_name_slices(const struct view *view, const struct names *names, int tr
 /* Members of a JSON object: which system and since when; from which line an event comes. */
 void logs_put_origin(struct writer *out, const struct logs_header *logs);
 void logs_put_source(struct writer *out, const struct logs_header *logs, const struct event *event);
-
-#endif

@@ -1,7 +1,6 @@
 /* `survey`: ten kinds of fault happen to a real system, and a table tells what each costs.
  *
  * Each fault gets a fresh cluster: systems remember an earlier one for minutes. */
-
 #include "commands.h"
 #include "systems.h"
 

@@ -1,6 +1,4 @@
 /* `replay --follow`: reads the feeds, and rebuilds the recording when they have news. */
-#include <stdlib.h>
-
 #include "run/logs/feeds.h"
 #include "run/logs/operands.h"
 

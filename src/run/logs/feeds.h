@@ -4,8 +4,7 @@
  * stdin), or else a command for a shell, whose stdout and stderr are the log.  Commands have no
  * input and no terminal, and end with us (program/launcher.c).
  */
-#ifndef RUN_LOGS_FEEDS_H
-#define RUN_LOGS_FEEDS_H
+#pragma once
 
 #include "logs.h"
 #include "program.h"
@@ -43,5 +42,3 @@ void feed_say_end(const struct feed *self, struct text *out);
 
 /* Names each feed after its kubectl pod, ssh host, container or file. */
 void feeds_name(struct feeds *self);
-
-#endif

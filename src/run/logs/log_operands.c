@@ -1,5 +1,4 @@
 /* Reads the log files of a command line as one recording. */
-#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 

@@ -1,6 +1,5 @@
 /* The operands of a command are a trace (trace_file.c) or log files (log_operands.c). */
-#ifndef RUN_LOGS_OPERANDS_H
-#define RUN_LOGS_OPERANDS_H
+#pragma once
 
 #include "run.h"
 
@@ -40,5 +39,3 @@ enum err follow_open(struct engine *engine, const struct options *line,
 void follow_close(struct follow *self);
 enum engine_answer follow_next(struct engine *engine, struct event *out);
 int64_t follow_now_us(const struct follow *self);
-
-#endif

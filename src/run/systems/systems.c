@@ -1,8 +1,6 @@
 /* Real systems: the head of their file, their settings, and shell commands in their members. */
 #include <errno.h>
 #include <limits.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>

@@ -4,8 +4,6 @@
  * signals and the trace.  It also writes a fifth more. */
 #include "tui/draw/draw.h"
 
-#include <stdlib.h>
-
 enum {
     GAP_MAX = 4,            /* rewriting so few unchanged cells is shorter than skipping them */
     CAST_FRAME_US = 100000, /* between two frames of a recording, at least */

@@ -4,10 +4,7 @@
  * Positions are 0-based and relative to a clip rectangle.  All drawing is clipped to that rectangle
  * and to the grid, so negative positions are fine.  Texts are UTF-8 and measured in columns, as by
  * text_columns(). */
-#ifndef TUI_DRAW_DRAW_H
-#define TUI_DRAW_DRAW_H
-
-#include <stdio.h>
+#pragma once
 
 #include "tui.h"
 
@@ -301,5 +298,3 @@ struct picture_stroke {
 };
 /* NULL: the character is drawn as text. */
 const struct picture_stroke *picture_stroke(uint32_t rune);
-
-#endif

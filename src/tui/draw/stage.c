@@ -1,7 +1,5 @@
 #include "tui/draw/stage.h"
 
-#include <stdlib.h>
-
 enum {
     PANEL_COLS_MIN = 20,
     PANEL_COLS_MAX = 44,

@@ -3,8 +3,7 @@
  * The panels sit on the ring, a rounded rectangle.  A node's place counts clockwise from the panel
  * on top.  Everything depends on the size and the number of nodes only, so nothing ever jumps.
  * Positions are relative to the stage. */
-#ifndef TUI_DRAW_STAGE_H
-#define TUI_DRAW_STAGE_H
+#pragma once
 
 #include "tui/draw/draw.h"
 
@@ -48,5 +47,3 @@ void stage_along(const struct stage *self, int from, int to, bool clockwise, uns
                  struct stage_route *out);
 /* In a straight line that avoids the panels and, where it can, the texts. */
 void stage_across(const struct stage *self, int from, int to, struct stage_route *out);
-
-#endif

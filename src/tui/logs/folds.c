@@ -1,7 +1,5 @@
 #include "tui/logs/folds.h"
 
-#include <stdlib.h>
-
 #include "tui/dashboard.h"
 
 void folds_reach(struct folds *self, int64_t t_us, bool marked) {

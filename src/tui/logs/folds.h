@@ -1,6 +1,5 @@
 /* tui/logs/folds.h - long quiet periods of logs, which the timeline shortens and playback skips. */
-#ifndef TUI_LOGS_FOLDS_H
-#define TUI_LOGS_FOLDS_H
+#pragma once
 
 #include "base.h"
 
@@ -34,5 +33,3 @@ int64_t folds_real_us(const struct folds *self, int64_t shown_us);
 const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us);
 /* If the playhead is in a fold, moves it to the end of that, and says so in the answer. */
 void folds_skip(struct dashboard *d);
-
-#endif

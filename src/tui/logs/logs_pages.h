@@ -3,8 +3,7 @@
  * Logs show no links, leases or heartbeats, and only rough times.  So these pages draw less
  * than the others, and say more in words.
  */
-#ifndef TUI_LOGS_LOGS_PAGES_H
-#define TUI_LOGS_LOGS_PAGES_H
+#pragma once
 
 #include "tui/draw/draw.h"
 #include "tui/pages/pages.h"
@@ -47,5 +46,3 @@ void logs_draw_list(const struct dashboard *d, const struct event_list *list, in
 void logs_add_line(const struct view *view, const struct event *event, struct text *out);
 /* Writes the length of each fold into the timeline in `rect`, where it fits: "//3 d//". */
 void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells);
-
-#endif

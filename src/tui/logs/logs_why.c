@@ -1,6 +1,4 @@
 /* Logs: the line that an event comes from, and what the logs say of its member. */
-#include <inttypes.h>
-
 #include "tui/logs/logs_pages.h"
 
 static struct {

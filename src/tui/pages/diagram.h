@@ -1,8 +1,7 @@
 /* tui/pages/diagram.h - what the space-time diagram shows, collected from the history.
  *
  * `end` is always the number of events that may be looked at: those up to the playhead. */
-#ifndef TUI_PAGES_DIAGRAM_H
-#define TUI_PAGES_DIAGRAM_H
+#pragma once
 
 #include "tui/draw/draw.h"
 
@@ -61,5 +60,3 @@ bool diagram_step(const struct history *history, size_t end, uint8_t node, bool 
 
 /* The message that event `number` sends, delivers or drops.  False: it is about no message. */
 bool diagram_message(const struct history *history, size_t end, size_t number, struct arrow *out);
-
-#endif

@@ -1,6 +1,4 @@
 /* The end of what the selected node's program has written to stderr. */
-#include <stdio.h>
-
 #include "tui/systems/system_parts.h"
 
 enum {

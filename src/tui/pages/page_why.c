@@ -1,7 +1,5 @@
 /* The answers to "why?": why a node leads or does not, and why an event happened.
  * They are worked out once, when a key asks; the sheet only draws them. */
-#include <inttypes.h>
-
 #include "tui/logs/logs_pages.h"
 
 enum { LABEL_COLS = 9, WHY_COLS = 104 };

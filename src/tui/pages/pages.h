@@ -33,8 +33,7 @@
  * - Styles are meanings: STYLE_PLAIN, _DIM, _TITLE, _LEADER, _FOLLOWER, _GOOD, _WARN and _BAD.
  * - For more than lines of text, give the page `draw` in place of `fill`, as page_beliefs.c does.
  */
-#ifndef TUI_PAGES_PAGES_H
-#define TUI_PAGES_PAGES_H
+#pragma once
 
 #include "tui/dashboard.h"
 
@@ -371,5 +370,3 @@ struct help_line {
 const char *help_section(const struct dashboard *d, const char *name);
 /* Reads the line at *at and moves on.  False: the section ends there. */
 bool help_next_line(const char **at, struct help_line *out);
-
-#endif

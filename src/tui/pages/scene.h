@@ -1,7 +1,6 @@
 /* One ring on the main page.  page_main.c draws what is between the panels, main_panels.c the
  * nodes, and main_ring.c the links and the messages on them.  Two worlds are two scenes. */
-#ifndef TUI_PAGES_SCENE_H
-#define TUI_PAGES_SCENE_H
+#pragma once
 
 #include "tui/draw/stage.h"
 #include "tui/pages/pages.h"
@@ -60,5 +59,3 @@ struct short_text figure_letters(struct node_set set); /* "ABC" */
 struct short_text figure_dots(int votes, int need);    /* "●●○" */
 /* "2 of 5 votes" */
 struct short_text figure_votes(const struct state *state, struct node_set voters);
-
-#endif

@@ -1,8 +1,6 @@
 /* The rows around every page of a ring: the title, the status line, and the sentence below.
  *
  * The number before each item's style is its weight: narrow screens leave out the lightest. */
-#include <inttypes.h>
-
 #include "tui/systems/system_parts.h"
 
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */

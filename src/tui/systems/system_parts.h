@@ -1,6 +1,5 @@
 /* tui/systems/system_parts.h - what pages show only of a real system. */
-#ifndef TUI_SYSTEMS_SYSTEM_PARTS_H
-#define TUI_SYSTEMS_SYSTEM_PARTS_H
+#pragma once
 
 #include "tui/pages/scene.h"
 
@@ -21,5 +20,3 @@ void system_add_verdict(const struct state *state, int64_t now_us, struct strip 
 int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us);
 /* A line of its log without the time and other prefixes. */
 void system_log_message(const char *line, struct text *out);
-
-#endif

@@ -1,6 +1,4 @@
 /* The names of keys. */
-#include <string.h>
-
 #include "tui/terminal/display.h"
 
 const struct code_name code_names[] = {

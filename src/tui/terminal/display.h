@@ -3,8 +3,7 @@
  *
  * With --no-terminal there are only cells, and keys come from a script.  If the clock stands still
  * as well (io/clock.c), waiting advances it, so every run draws the same frames. */
-#ifndef TUI_TERMINAL_DISPLAY_H
-#define TUI_TERMINAL_DISPLAY_H
+#pragma once
 
 #include "tui/draw/draw.h"
 
@@ -102,5 +101,3 @@ struct display_signals {
     bool resized;   /* SIGWINCH */
 };
 struct display_signals display_take_signals(void);
-
-#endif

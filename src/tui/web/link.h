@@ -7,8 +7,7 @@
  * A line with a time lets the ring run until then; one without is of the same instant.  The lines
  * call the same functions as the keys did, so a simulated run comes out the same.
  */
-#ifndef TUI_WEB_LINK_H
-#define TUI_WEB_LINK_H
+#pragma once
 
 #include "run.h"
 
@@ -70,5 +69,3 @@ void seek_begin(struct dashboard *d);
 void seek_continue(struct dashboard *d);
 /* Ends it where it is. */
 void seek_stop(struct dashboard *d, bool pause);
-
-#endif
