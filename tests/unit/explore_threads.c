@@ -1,8 +1,6 @@
 /* The search sees every state of a model once, with any number of threads and while its table
  * grows.  The model here is a grid, on which a move goes one step right or down. */
-#include "explore_kit.h"
-
-#include <stdlib.h>
+#include "explore_rig.h"
 
 enum { WIDTH = 24, HEIGHT = 20000 }; /* a column is enough work for several threads */
 
@@ -44,7 +42,7 @@ static struct search_limits limits_for(int jobs) {
     return (struct search_limits){ .jobs = jobs, .states_max = UINT32_MAX, .memory_max = SIZE_MAX };
 }
 
-static void every_state_and_move_is_counted_once(void **state) {
+TEST(every_state_and_move_is_counted_once) {
     for (int jobs = 1; jobs <= 3; jobs += 2) {
         const struct search_limits limits = limits_for(jobs);
         struct search_stats stats;
@@ -57,7 +55,7 @@ static void every_state_and_move_is_counted_once(void **state) {
     }
 }
 
-static void the_best_violation_of_a_level_is_found_by_a_shortest_path(void **state) {
+TEST(the_best_violation_of_a_level_is_found_by_a_shortest_path) {
     const struct search_limits limits = limits_for(3);
     struct model model = grid;
     struct search_stats stats;
@@ -77,7 +75,7 @@ static bool always(void) {
     return true;
 }
 
-static void a_limit_ends_the_search_and_is_named(void **state) {
+TEST(a_limit_ends_the_search_and_is_named) {
     struct search_limits limits = limits_for(1);
     struct search_stats stats;
     limits.states_max = 1000;
@@ -94,13 +92,4 @@ static void a_limit_ends_the_search_and_is_named(void **state) {
     limits.interrupted = always;
     search_close(search_run(&grid, &limits, &stats));
     assert_int_equal(stats.limit, LIMIT_INTERRUPT);
-}
-
-int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(every_state_and_move_is_counted_once),
-        cmocka_unit_test(the_best_violation_of_a_level_is_found_by_a_shortest_path),
-        cmocka_unit_test(a_limit_ends_the_search_and_is_named),
-    };
-    return cmocka_run_group_tests(tests, NULL, NULL);
 }

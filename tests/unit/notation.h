@@ -67,4 +67,10 @@ static inline struct elect_config config_of(uint8_t nodes, enum quorum_policy po
     return config;
 }
 
+/* `make test ALL=1` */
+static inline bool tries_all(void) {
+    const char *all = getenv("ALL");
+    return all != NULL && all[0] != '\0';
+}
+
 #endif

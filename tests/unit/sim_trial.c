@@ -146,13 +146,13 @@ TEST(the_nodes_after_one_that_goes_move_up_a_name) {
 
 /* ---- runs ---- */
 
-static bool is_set(const char *variable) {
-    return getenv(variable) != NULL && getenv(variable)[0] != '\0';
+static bool is_sanitized(void) {
+    return getenv("SAN") != NULL && getenv("SAN")[0] != '\0';
 }
 
 /* A sanitizer gets too few seeds to see everything. */
 static void survives(enum quorum_policy policy) {
-    const uint64_t seeds = is_set("SAN") ? 100 : is_set("ALL") ? 2000 : 500;
+    const uint64_t seeds = is_sanitized() ? 100 : tries_all() ? 2000 : 500;
     struct plan_options options = options_for(policy);
     uint64_t seen = 0;
     for (uint64_t seed = 1; seed <= seeds; seed++) {
@@ -163,7 +163,7 @@ static void survives(enum quorum_policy policy) {
         assert_int_equal(trial.monitor.verdict.violations, 0);
         seen |= trial.sometimes.seen;
     }
-    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_set("SAN"); kind++) {
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_sanitized(); kind++) {
         if ((seen >> kind & 1) != 0 || !sometimes_applies(kind, policy)) continue;
         fail_msg("never: %s", sometimes_table[kind].help);
     }
@@ -234,7 +234,7 @@ TEST(broken_rules_are_found) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         const struct finding *row = &findings[rule];
         assert_non_null(row->as);
-        if (row->within == 0 || (row->within > 50 && is_set("SAN"))) continue;
+        if (row->within == 0 || (row->within > 50 && is_sanitized())) continue;
         find(rule);
         const char *found = property_name(trial.violation.property);
         if (strstr(row->as, found) == NULL) fail_msg("%s: %s", rule_table[rule].name, found);

@@ -253,7 +253,7 @@ static void check_with_each_cause(const struct event *about) {
 
 /* Each kind with each row of each table, and messages between all nodes or between none. */
 static void check_events_of(uint8_t node) {
-    const bool all = getenv("ALL") != NULL && getenv("ALL")[0] != '\0';
+    const bool all = tries_all();
     for (unsigned i = 0; i < EVENT_COUNT * DROP_COUNT; i++) {
         const unsigned row = i % DROP_COUNT;
         struct event about = blank_event(i / DROP_COUNT, node);
