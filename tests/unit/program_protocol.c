@@ -171,7 +171,9 @@ TEST(a_field_that_is_left_out_keeps_its_value_but_is_not_claimed_in_a_new_term) 
                   "'role':'follower','term':1,'leader':'B' => role, follows B\n"
                   "                                        => nothing new\n");
     assert_true(node.term == 1 && node.leader == 1);
-    STORY(report, "'term':2                 => role\n"
+    STORY(report, "start\n"
+                  "'term':1,'leader':'B'    => role, follows B\n"
+                  "'term':2                 => role\n"
                   "'term':3,'leader':'B'    => role, follows B\n"
                   "'role':'leader'          => role, leads\n"
                   "'term':4                 => role\n"

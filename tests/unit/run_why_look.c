@@ -101,7 +101,7 @@ static void compare_with_facts(const struct event *event, size_t number) {
 /* Some hundreds of events, spread over the run. */
 static void ask_all(void) {
     static struct event event;
-    const size_t stride = 1 + history.count / (size_t)unless_all(300, 700);
+    const size_t stride = 1 + history.count / 700;
     compared = 0;
     for (size_t i = 0; i < history.count; i += stride) {
         history_get(&history, i, &event);
@@ -122,7 +122,7 @@ static void ask_all(void) {
 }
 
 TEST(no_answer_contradicts_the_state) {
-    for (int seed = 1; seed <= unless_all(3, 60); seed++) {
+    for (int seed = 1; seed <= unless_all(6, 60); seed++) {
         run((uint64_t)seed, (enum quorum_policy)(seed % QUORUM_COUNT), (struct rule_set){ 0 });
         ask_all();
     }

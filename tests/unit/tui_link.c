@@ -223,7 +223,7 @@ static void try_from(const char *start, int rounds, int count) {
 }
 
 TEST(a_link_leads_back_in_a_plain_ring) {
-    try_from("", unless_all(4, 10), 15);
+    try_from("", 10, 15);
 }
 
 TEST(a_link_leads_back_in_a_scenario_with_faults_on_top) {

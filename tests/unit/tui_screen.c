@@ -59,7 +59,7 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
     chooser_init(&chance, 99);
     FOR_EACH (ring, "nodes 2\nquorum none", "nodes 5", "nodes 10") {
         open_ring(ring);
-        for (int i = 0; i < unless_all(1200, 3000); i++) {
+        for (int i = 0; i < 3000; i++) {
             const bool huge = below(50) == 0;
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
