@@ -184,7 +184,7 @@ static void add_arrow(const struct arrow *arrow, struct text *out) {
 /* "FROM TO at NOW": a window with a row for each millisecond. */
 static void look(const char **line) {
     static struct moment cache;
-    int64_t bottom_us;
+    int64_t bottom_us = 0;
     assert_true(take_duration(line, &diagram.top_us) && take_duration(line, &bottom_us));
     assert_true(take(line, "at") && take_duration(line, &diagram.now_us));
     diagram.row_us = MS;
