@@ -140,7 +140,7 @@ TEST(the_playhead_goes_to_the_step_before_a_violation) {
 }
 
 /* As in a path that `check` has found. */
-TEST(steps_are_told_apart_even_if_all_have_the_same_time) {
+TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
     record("10ms A leads, "
            "10ms C deliver 1 B, 10ms C send 2 B ack, 10ms B deliver 2 C ack, 10ms C sign, "
            "10ms B deliver 3 C, 10ms B send 4 C ack, 10ms C deliver 4 B ack, 10ms B leads, "
