@@ -201,6 +201,7 @@ enum {
     FOR_SYSTEMS = 8,  /* real systems, which are polled too seldom for most properties */
     FOR_LOGS = 16,    /* traces made from log files */
     FOR_CHECK = 32,   /* `check` of the built-in election, which runs only judge_safety.c */
+    NEEDS_TERMS = 64, /* of programs that report no term it is "not judged" */
 };
 
 /* symbol, name (S: safety, L: liveness), title, what a violation is called (at most 18 columns),
@@ -208,13 +209,13 @@ enum {
 #define PROPERTIES(X)                                                                              \
     X(S1, "S1", "election safety", "term has 2 leaders",                                           \
       "at most one node becomes leader in a term",                                                 \
-      FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS | FOR_CHECK)                                           \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS | FOR_CHECK | NEEDS_TERMS)                             \
     X(S2, "S2", "lease exclusivity", "two leases at once",                                         \
       "at no instant do two nodes hold an unexpired lease",                                        \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_LOGS | FOR_CHECK)                             \
     X(S3, "S3", "vote and term", "wrong vote or term",                                             \
       "a node votes for one leader per term; its term never falls; granted terms rise",            \
-      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK)                                                      \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK | NEEDS_TERMS)                                        \
     X(S4, "S4", "certificate", "lease lacks votes",                                                \
       "every lease rests on the votes of a quorum, given in its term", FOR_QUORUM | FOR_CHECK)     \
     X(S5, "S5", "lease within promises", "lease is too long",                                      \

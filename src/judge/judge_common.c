@@ -7,9 +7,10 @@
  *     if (event->kind == EVENT_SEND && m->state.node[event->from].frozen)
  *         violations_add(&m->found, PROPERTY_S9, "%s sends while stalled", node_name(event->from));
  *
- * `struct event` and `struct state` are in trace.h.  The monitor drops a violation in the runs that
- * the row does not name.  If the state is not enough, add a member to `struct monitor` (judge.h)
- * above `state`; it starts as 0.
+ * `struct event` and `struct state` are in trace.h.  A node's term changes with EVENT_ROLE and
+ * EVENT_SIGN, and in the built-in election with EVENT_START.  A program's may be TERM_NONE, or
+ * include a name: see term_number().  The monitor drops a violation in runs that the row does not
+ * name.  What a check must remember goes into `struct monitor` (judge.h) above `state`, zeroed.
  */
 #include "judge/judges.h"
 

@@ -402,8 +402,10 @@ struct unjudged judge_programs_unjudged(const struct monitor *m, int64_t now_us)
     } else if (state->elect.system) {
         out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
-        if (!self->reports_term) out.why[PROPERTY_S1] = out.why[PROPERTY_S3] = UNJUDGED_TERM;
-        else if (!self->reports_lease) out.why[PROPERTY_S2] = UNJUDGED_LEASE;
+        for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
+            if ((property_info[i].runs & NEEDS_TERMS) != 0) out.why[i] = UNJUDGED_TERM;
+        }
+        if (self->reports_term && !self->reports_lease) out.why[PROPERTY_S2] = UNJUDGED_LEASE;
         if (!self->reports_leader) out.why[PROPERTY_S6] = UNJUDGED_LEADER;
     }
     if (m->header.programs.recover_us == 0) out.why[PROPERTY_L1] = UNJUDGED_RECOVER;

@@ -1,9 +1,8 @@
 /* tui/pages/pages.h - what a page of the dashboard is, and the list of all pages.
  *
- * To add a page, write pages/page_NAME.c and add X(NAME_page) to PAGES below; `make` finds the
- * file. The footer, the help, the man page, --view and links follow from that (`make golden`
- * updates the tests that show them).  This is a whole page.  v opens it, Up and Down scroll it, Esc
- * closes it:
+ * To add a page, write pages/page_NAME.c and add X(NAME_page) to PAGES below.  Footer, help, man
+ * page, --view and the browser follow from that (`make golden` updates the tests that show them).
+ * This is a whole page.  v opens it, Up and Down scroll it, Esc closes it:
  *
  *     #include "tui/pages/pages.h"
  *
@@ -13,7 +12,7 @@
  *         for (size_t at = 0; next_event(d, &at, &event);) {
  *             if (event.kind != EVENT_ROLE || event.role != ROLE_LEADER) continue;
  *             sheet_add(sheet, STYLE_DIM, short_time(event.t_us).at, STYLE_LEADER,
- *                       text_temp("%s wins term %u", node_name(event.node), event.term));
+ *                       text_temp("%s wins %s", node_name(event.node), short_term(event.term).at));
  *         }
  *     }
  *
@@ -27,7 +26,9 @@
  *
  * - Free keys are f g l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
- *   says that the node's role or term has changed; EVENTS in include/trace.h has the other kinds.
+ *   and EVENT_SIGN (a vote) have the node's term, or TERM_NONE.  include/trace.h lists the others.
+ * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.at`.  Sets
+ *   of nodes: SET_EMPTY, set_with(set, node), set_has(set, node), short_names(set).at.
  * - d->now_us is the time on the screen, which may be in the past.  At that time, node i below
  *   d->view->nodes has d->view->state->node[i].term, .role and .live.
  * - Styles are meanings: STYLE_PLAIN, _DIM, _TITLE, _LEADER, _FOLLOWER, _GOOD, _WARN and _BAD.
