@@ -485,7 +485,7 @@ struct elect {
     int64_t elected_at_us; /* ELECTED or LEADER, else TIME_PAST */
     int64_t beat_us; /* ELECTED or LEADER: when the next LEADER token is due, else TIME_PAST */
     /* Who has signed its last token, itself included.  Empty once that has completed a round of the
-     * ring, and for a follower that is no candidate. */
+     * ring, and for a follower that is not a candidate. */
     struct node_set answers;
     uint32_t hop;    /* last hop number used */
     uint8_t backoff; /* how often the wait for an acknowledgement has been doubled */

@@ -158,7 +158,7 @@ struct judge_liveness {
     bool judged;               /* policy and timers allow it */
     bool faulty;               /* the last command left a fault on some link */
     bool half_connected;       /* in this phase */
-    bool shaky;                /* L3 is suspended until the agreed leader renews its lease */
+    bool unsettled;            /* L3 is suspended until the agreed leader renews its lease */
     uint8_t agreed;            /* the leader agreed on in this phase, or NODE_NONE */
     uint8_t steady;            /* the leader that must keep leading, or NODE_NONE */
     int64_t deadline_us;       /* L1; TIME_NEVER: not judged, or met in this phase */
@@ -177,8 +177,8 @@ struct judge_programs {
     bool reports_term, reports_lease, reports_leader;
     char misnamed[EVENT_WORD_BYTES]; /* a role that probably should be `leader` */
     int64_t faulted_us;              /* the last fault, start or stop */
-    int64_t unled_us; /* since when no leader serves a majority; TIME_NEVER: one does */
-    int64_t late_us;  /* L1 has been reported for the leaderless time that began then */
+    int64_t leaderless_us; /* since when no leader serves a majority; TIME_NEVER: one does */
+    int64_t late_us;       /* L1 has been reported for the leaderless time that began then */
     int claim_count;
     /* S6: a node says that it follows a leader that has not yet said that it leads. */
     struct follow_claim {

@@ -343,7 +343,7 @@ struct logged {
     char text[200]; /* the log line, or "" */
     char file[31];  /* the end of its path */
     uint8_t what;   /* enum logged_kind */
-    uint8_t stands; /* enum member_status of `node` after the event */
+    uint8_t status; /* enum member_status of `node` after the event */
     bool cut_off;   /* `node` is probably cut off */
     bool inferred;  /* no line says so; it follows from this one */
     bool watcher;   /* the line was written by a watcher of `node` */
@@ -645,8 +645,8 @@ struct duration_range {
 /* Part of struct state. */
 struct logs_state {
     struct logged_member {
-        enum member_status standing, was; /* was: the last status that was not UNKNOWN */
-        bool cut_off;                     /* probably */
+        enum member_status status, was; /* was: the last status that was not UNKNOWN */
+        bool cut_off;                   /* probably */
         bool term_logged; /* it has logged its term since its role or its leader changed */
         int64_t since_us; /* of its status */
         int64_t heard_us; /* its last sign of life in any log, or TIME_PAST */
@@ -708,7 +708,7 @@ bool logs_parse_time(const struct logs_header *logs, const char *string, int64_t
 
 /* ==== The writes of a real system's clients: what an outage costs them */
 
-#define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is no pause */
+#define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
 #define WRITES_LAG_US (1500 * US_PER_MS) /* a confirmed write has its event by then */
 enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */
 

@@ -49,9 +49,9 @@ static void quote_role(const struct narrator *self, const struct event *event, s
             text_addf(out, "%s: %s.", giving_up, reason_table[event->why].words);
         return;
     }
-    /* A program has words of its own.  That it begins as a follower is no news. */
+    /* A program has words of its own.  That it begins as a follower is not news. */
     const bool follower = text_equal(event->word, "follower");
-    if (follower && !led && !self->stands[event->node]) return;
+    if (follower && !led && !self->is_candidate[event->node]) return;
     if (led || follower) text_add(out, giving_up);
     else text_addf(out, "I am %s", event->role == ROLE_ELECTED ? "a candidate" : event->word);
     text_addf(out, "%s%s.", event->text[0] != '\0' ? ": " : "", event->text);
@@ -81,9 +81,9 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->leads[node] = false;
         self->follows[node] = NODE_NONE;
         if (event->kind != EVENT_STAND) break;
-        if (!self->stands[node] || self->level == NARRATE_VERBOSE)
+        if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
             text_add(quote, "I stand for election.");
-        self->stands[node] = true;
+        self->is_candidate[node] = true;
         return;
     case EVENT_ROLE:
         if (system && text_equal(event->word, "unknown"))
@@ -91,19 +91,19 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         else if (!system || !text_equal(event->word, "starting")) quote_role(self, event, quote);
         self->leads[node] &= event->role == ROLE_LEADER;
         if (event->role == ROLE_ELECTED) self->follows[node] = NODE_NONE;
-        if (programs) self->stands[node] = event->role == ROLE_ELECTED;
+        if (programs) self->is_candidate[node] = event->role == ROLE_ELECTED;
         return;
     case EVENT_LEASE:
         if (!self->leads[node]) text_add(quote, "I am the leader!");
         self->leads[node] = true;
-        self->stands[node] = false;
+        self->is_candidate[node] = false;
         return;
     case EVENT_FOLLOW:
         if (event->leader != self->follows[node] && event->leader != NODE_NONE &&
             event->leader != node)
             text_addf(quote, "Node %s is the leader.", node_name(event->leader));
         self->follows[node] = event->leader;
-        self->stands[node] = false;
+        self->is_candidate[node] = false;
         return;
     case EVENT_DUTY:
         text_addf(quote, "Leader duty %" PRIu32 ", term %" PRIu32 ".", event->count, event->term);

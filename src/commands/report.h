@@ -13,7 +13,7 @@ struct narrator {
     enum narration level;
     const struct trace_header *header; /* borrowed */
     bool leads[NODES_MAX];             /* has said that it leads */
-    bool stands[NODES_MAX];            /* has said so since it last knew a leader */
+    bool is_candidate[NODES_MAX];      /* has said so since it last knew a leader */
     uint8_t follows[NODES_MAX];        /* the leader that it has named, or NODE_NONE */
     int64_t dated_us;                  /* of logs: a time on the day that was printed last */
 };

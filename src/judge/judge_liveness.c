@@ -96,7 +96,7 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
 /* A fault began or ended.  Running leases may date from before, so L3 waits for a renewal. */
 static void unsettle(struct judge_liveness *self, const struct state *state) {
     self->steady = NODE_NONE;
-    self->shaky = true;
+    self->unsettled = true;
     begin_phase(self, state, ANY_DISTURBANCE);
 }
 
@@ -155,12 +155,12 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
      * one heartbeat, not of two. */
     const struct timers *t = &state->elect.timers;
     const bool second = self->crash_us != TIME_PAST && state->now_us - self->crash_us < t->lease_us;
-    if (second || !timers_outlast_a_loss(t)) self->shaky = true;
+    if (second || !timers_outlast_a_loss(t)) self->unsettled = true;
     self->crash_us = state->now_us;
 
     /* A revived node is live but abstains for P, so only followers can renew the lease. */
     const struct node_set voters = set_and(followers_of(state, self->steady), state_awake(state));
-    if (self->steady == node || self->shaky || !state_is_quorum(state, voters))
+    if (self->steady == node || self->unsettled || !state_is_quorum(state, voters))
         self->steady = NODE_NONE;
     begin_phase(self, state, self->agreed == node ? LEADER_CRASHED : ANY_DISTURBANCE);
 }
@@ -168,12 +168,12 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
 static void on_lease(struct monitor *m, const struct event *event) {
     struct judge_liveness *self = &m->liveness;
     self->start_deadline_us = TIME_NEVER;
-    if (self->shaky && self->agreed == event->node && event->t_us >= self->late_us) {
+    if (self->unsettled && self->agreed == event->node && event->t_us >= self->late_us) {
         /* A heartbeat that took no longer than one round shows that the ring works again. */
         const struct timers *t = &m->state.elect.timers;
         const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
-        self->shaky = event->until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
-        if (!self->shaky && is_whole(&m->state)) self->steady = self->agreed;
+        self->unsettled = event->until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
+        if (!self->unsettled && is_whole(&m->state)) self->steady = self->agreed;
     }
     if (self->steady != NODE_NONE && self->steady != event->node)
         report_unsteady(m, event->node, text_temp(" leads instead of %s", node_name(self->steady)));
@@ -184,7 +184,7 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
     const struct node_set live = state_live(state);
     const struct node_set unaware =
         set_minus(set_without(live, leader), followers_of(state, leader));
-    if (self->shaky || set_count(live) < 2 || !set_is_empty(unaware) || !is_whole(state)) {
+    if (self->unsettled || set_count(live) < 2 || !set_is_empty(unaware) || !is_whole(state)) {
         unsettle(self, state);
         return;
     }
@@ -211,7 +211,7 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
         if (state->elect.policy != QUORUM_ACTIVE) break; /* then the list only saves timeouts */
         /* The leader could not renew while a removal that restores its quorum was queued, so the
          * rest of its lease proves nothing. */
-        if (self->steady == NODE_NONE && state->now_us != self->crash_us) self->shaky = true;
+        if (self->steady == NODE_NONE && state->now_us != self->crash_us) self->unsettled = true;
         begin_phase(self, state, ANY_DISTURBANCE);
         break;
     default: break;
@@ -224,5 +224,5 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
     if (!set_has(group, leader)) return;
     self->agreed = leader;
     self->deadline_us = TIME_NEVER;
-    if (!self->shaky && is_whole(state)) self->steady = leader;
+    if (!self->unsettled && is_whole(state)) self->steady = leader;
 }

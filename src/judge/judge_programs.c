@@ -282,13 +282,15 @@ static bool serves_majority(const struct monitor *m, uint8_t leader) {
 }
 
 /* Since when no leader serves a majority; TIME_NEVER: one does. */
-static int64_t unled_since_us(const struct judge_programs *self, const struct availability *now) {
-    return set_is_empty(now->leaders) ? time_min(now->since_us, self->unled_us) : self->unled_us;
+static int64_t leaderless_since_us(const struct judge_programs *self,
+                                   const struct availability *now) {
+    return set_is_empty(now->leaders) ? time_min(now->since_us, self->leaderless_us)
+                                      : self->leaderless_us;
 }
 
 /* TIME_NEVER: L1 is not judged now, is met, or has been reported. */
 static int64_t recovery_deadline_us(const struct monitor *m, const struct availability *now) {
-    const int64_t since_us = unled_since_us(&m->programs, now);
+    const int64_t since_us = leaderless_since_us(&m->programs, now);
     if (m->header.programs.recover_us == 0 || since_us == TIME_NEVER) return TIME_NEVER;
     if (m->programs.late_us == since_us || !is_calm(&m->state)) return TIME_NEVER;
     return time_max(m->programs.faulted_us, since_us) + m->header.programs.recover_us;
@@ -302,7 +304,7 @@ void judge_programs_time(struct monitor *m, int64_t now_us) {
 
     const struct availability now = state_availability(&m->state, now_us);
     if (now_us > recovery_deadline_us(m, &now)) {
-        m->programs.late_us = unled_since_us(&m->programs, &now);
+        m->programs.late_us = leaderless_since_us(&m->programs, &now);
         struct text text = violations_add(&m->found, PROPERTY_L1, "nobody leads");
         if (!set_is_empty(now.leaders)) {
             text_addf(&text, " but %s, which most nodes neither reach nor follow,",
@@ -322,7 +324,7 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
     for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
         served = set_has(state->availability.leaders, i) && serves_majority(m, i);
     }
-    self->unled_us = served ? TIME_NEVER : time_min(self->unled_us, event->t_us);
+    self->leaderless_us = served ? TIME_NEVER : time_min(self->leaderless_us, event->t_us);
 
     switch ((int)event->kind) {
     case EVENT_START: self->faulted_us = event->t_us; break;

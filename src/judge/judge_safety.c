@@ -36,7 +36,7 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
         violations_add(out, PROPERTY_S3, "%s fell from term %u to %u", node_name(event->node),
                        node->term, term);
     }
-    if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER) return; /* that is no vote */
+    if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER) return; /* not a vote */
     if (term == node->term && (voted == node->voted || voted == NODE_NONE)) return;
 
     uint8_t earlier = term == node->term ? node->voted : NODE_NONE;

@@ -332,7 +332,8 @@ void analysis_free(struct analysis *self) {
     free(self);
 }
 
-/* While a cluster starts up, a member may lead for a moment and step down.  That is no incident. */
+/* While a cluster starts up, a member may lead for a moment and step down.  That is not an
+ * incident. */
 static bool is_startup(const struct analysis *self, const struct tenure *tenure) {
     enum { MOMENT_US = 2000000, STARTUP_US = 10000000 };
     const struct entry *e = entries_from(self, tenure->from.from_us - STARTUP_US);

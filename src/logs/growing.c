@@ -17,7 +17,7 @@ struct growing {
     struct log_recording recording;
     struct {
         int64_t ends_us; /* when its last source ended; TIME_NEVER */
-        enum member_status stands;
+        enum member_status status;
         bool reported; /* that end has been reported */
     } member[NODES_MAX];
     struct event event; /* the next one, if has_event */
@@ -162,13 +162,13 @@ static void soften_ending(struct growing *self, struct event *event) {
     const int64_t at_us = event->latest_us + self->recording.header.logs.began_us;
     const bool last = self->member[event->node].ends_us != TIME_NEVER &&
                       at_us >= self->shown.member[event->node].logs.to_us;
-    const bool down = logged->stands == MEMBER_DEAD || logged->stands == MEMBER_FROZEN;
-    const bool sure = logged->stands == MEMBER_STOPPED || logged->stands == MEMBER_HEARSAY;
+    const bool down = logged->status == MEMBER_DEAD || logged->status == MEMBER_FROZEN;
+    const bool sure = logged->status == MEMBER_STOPPED || logged->status == MEMBER_HEARSAY;
     if (last && (logged->what == LOGGED_DIES || logged->what == LOGGED_FREEZES))
         logged->what = LOGGED_VANISHES;
     if ((last && down) || (self->member[event->node].reported && !sure))
-        logged->stands = MEMBER_UNKNOWN;
-    self->member[event->node].stands = logged->stands;
+        logged->status = MEMBER_UNKNOWN;
+    self->member[event->node].status = logged->status;
 }
 
 bool growing_next(struct growing *self, struct event *out) {
@@ -196,7 +196,7 @@ bool growing_next(struct growing *self, struct event *out) {
         out->leader = out->from = out->to = NODE_NONE;
         out->term = out->highest = TERM_NONE;
         out->logged.what = LOGGED_LOG_ENDS;
-        out->logged.stands = (uint8_t)self->member[ended].stands;
+        out->logged.status = (uint8_t)self->member[ended].status;
         self->member[ended].reported = true;
         self->added++;
     } else {

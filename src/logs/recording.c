@@ -613,7 +613,7 @@ static void make_event(const struct log_player *self, const struct item *item, s
     if (item->kind == ITEM_FROM && !out->logged.own_term) out->term = term_of(item->tenure->term);
     if (item->member == NODE_NONE) return;
     const struct member_state *state = &self->state[item->member];
-    out->logged.stands = (uint8_t)status_of(state);
+    out->logged.status = (uint8_t)status_of(state);
     out->logged.cut_off = state->cut_off;
     out->to = state->follows;
     out->highest = state->term;

@@ -64,7 +64,7 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
     return NODE_NONE;
 }
 
-/* A long word is cut.  False: the value is no string, or is empty. */
+/* A long word is cut.  False: the value is not a string, or is empty. */
 static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     if (json_type_of(value) != JSON_STRING) return false;
     struct text text = text_in(out, EVENT_WORD_BYTES);

@@ -309,7 +309,7 @@ static uint64_t violations(struct logged what, bool majority) {
     header.logs.majority = majority;
     monitor_init(&monitor, &header, NULL);
     struct event event = { .kind = EVENT_LOG, .from = NODE_NONE, .term = 7, .logged = what };
-    event.logged.stands = MEMBER_LEADER;
+    event.logged.status = MEMBER_LEADER;
     for (event.node = A; event.node <= B; event.node++) {
         event.leader = event.node == A ? B : A;
         monitor_event(&monitor, &event);

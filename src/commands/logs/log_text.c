@@ -169,7 +169,7 @@ void logs_name_slices(const struct view *view, const struct names *names, int tr
     }
     const uint8_t member = (uint8_t)(track - 1);
     const uint32_t term = view->state->node[member].term;
-    text_add(&out[0], member_status_info[view->state->logs.member[member].standing].word);
+    text_add(&out[0], member_status_info[view->state->logs.member[member].status].word);
     if (term != TERM_NONE) text_addf(&out[0], ", %s %u", view->header.logs.term, term);
     logs_remark(view, names, member, &out[1]);
 }

@@ -19,7 +19,7 @@ const struct field log_fields[] = {
     POSITIVE_TIME("least_us", least_us, SET),
     FIELD("most_us", NUMBER_OR_NULL, most_us, SET),
     FIELD("if_clocks_agree", BOOL, logged.assumed, SET),
-    WORD("stands", logged.stands, member_status_info, .name, ALWAYS),
+    WORD("stands", logged.status, member_status_info, .name, ALWAYS),
     FIELD("cut_off", BOOL, logged.cut_off, SET),
     FIELD("follows", NODE_OR_NULL, to, ALWAYS),
     FIELD("in_term", TERM, highest, ALWAYS),

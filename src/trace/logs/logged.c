@@ -38,7 +38,7 @@ static struct node_set members_with(const struct logs_state *self, enum member_s
                                     enum member_status other) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (self->member[i].standing == one || self->member[i].standing == other)
+        if (self->member[i].status == one || self->member[i].status == other)
             set = set_with(set, i);
     }
     return set;
@@ -60,8 +60,8 @@ static void note_alive(struct logs_state *self, uint8_t node, int64_t t_us) {
 static void update_member(struct logs_state *self, const struct event *event) {
     struct logged_member *member = &self->member[event->node];
     const enum logged_kind what = event->logged.what;
-    const enum member_status status = event->logged.stands;
-    const bool changes = status != member->standing;
+    const enum member_status status = event->logged.status;
+    const bool changes = status != member->status;
     const bool leads =
         status == MEMBER_ELECTED || status == MEMBER_LEADER || status == MEMBER_HEARSAY;
     const bool joins =
@@ -78,7 +78,7 @@ static void update_member(struct logs_state *self, const struct event *event) {
         member->term_logged = true;
     if (changes) member->since_us = event->t_us;
     if (status != MEMBER_UNKNOWN) member->was = status;
-    member->standing = status;
+    member->status = status;
     member->cut_off = event->logged.cut_off;
 
     self->accounted |= !set_is_empty(logs_actors(self));
@@ -111,7 +111,7 @@ void logs_state_event(struct state *state, const struct event *event) {
 
     /* The same in the terms of any other node. */
     struct state_node *node = &state->node[event->node];
-    const enum member_status status = event->logged.stands;
+    const enum member_status status = event->logged.status;
     state->elections += what == LOGGED_LEADS || what == LOGGED_ELECTED || what == LOGGED_HEARSAY;
     node->started = true;
     node->live = status != MEMBER_STOPPED && status != MEMBER_DEAD;
@@ -176,7 +176,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
     const enum logged_kind what = event->logged.what;
     const bool named = event->leader < header->elect.nodes;
     const char *other = what == LOGGED_FOLLOWS ? "a leader" : "one of the others";
-    if (what == LOGGED_MISSES && event->logged.stands == MEMBER_FOLLOWER) other = "its leader";
+    if (what == LOGGED_MISSES && event->logged.status == MEMBER_FOLLOWER) other = "its leader";
     if (named) other = names->of[event->leader];
 
     const char *at = logged_info[what].brief;

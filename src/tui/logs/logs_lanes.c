@@ -90,9 +90,9 @@ static void draw_lanes(const struct lanes *lanes, const struct state *state, int
     for (int node = 0; node < state->elect.nodes; node++) {
         const struct logged_member *member = &state->logs.member[node];
         const int col = col_of(lanes, node);
-        (void)cells_text(lanes->cells, lanes->rect, row, col, member_looks[member->standing].style,
-                         member_looks[member->standing].lane);
-        if (member_status_info[member->standing].inferred || member->cut_off)
+        (void)cells_text(lanes->cells, lanes->rect, row, col, member_looks[member->status].style,
+                         member_looks[member->status].lane);
+        if (member_status_info[member->status].inferred || member->cut_off)
             cells_put(lanes->cells, lanes->rect, row, col + 1, '?', STYLE_DIM);
     }
 }
@@ -141,7 +141,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
-                         member_looks[after->logs.member[node].standing].style, logged_sign(event));
+                         member_looks[after->logs.member[node].status].style, logged_sign(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);

@@ -82,18 +82,18 @@ struct show {
 static int draw_head(const struct show *show, uint8_t node, struct rect rect, int sign_col) {
     const struct logged_member *member = &show->view->state->logs.member[node];
     const bool selected = show->d->selected == node;
-    const enum style style = member_looks[member->standing].style;
+    const enum style style = member_looks[member->status].style;
     const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
     if (sign_col < cols + 2) sign_col = cols + 2;
     const bool fits =
-        sign_col + 3 + text_columns(member_status_info[member->standing].word) <= rect.cols;
+        sign_col + 3 + text_columns(member_status_info[member->status].word) <= rect.cols;
     (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
     (void)cells_text(show->cells, rect, 0, 1, selected ? STYLE_SELECTED : STYLE_TITLE,
                      show->names.of[node]);
     if (selected) cells_mark(show->cells, rect, 0, 1, cols, true);
-    text_addf(&words, " %s %s%s", member_status_info[member->standing].sign,
-              fits ? member_status_info[member->standing].word : "", fits ? " " : "");
+    text_addf(&words, " %s %s%s", member_status_info[member->status].sign,
+              fits ? member_status_info[member->status].word : "", fits ? " " : "");
     const int end = sign_col - 1 + cells_text(show->cells, rect, 0, sign_col - 1, style, words.at);
     return fits ? end : 0;
 }
@@ -135,7 +135,7 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
     const enum style frame = set_has(logs->two_act, node) ? STYLE_BAD
                              : show->d->selected == node  ? STYLE_SELECTED
                                                           : STYLE_LINK;
-    const bool dashed = member_status_info[member->standing].inferred || member->cut_off;
+    const bool dashed = member_status_info[member->status].inferred || member->cut_off;
     struct text first = text_local(WORDS_BYTES);
     cells_begin(show->cells, CLICK_NODE, node);
     draw_erase(show->cells, outer);
@@ -149,7 +149,7 @@ static void draw_panel(const struct show *show, uint8_t node, struct rect outer)
                         " " LOGS_CUT_OFF " ");
     const struct rect head = { outer.row, outer.col + 1, 1, outer.cols - 2 };
     if (draw_head(show, node, head, 0) == 0)
-        text_add(&first, member_status_info[member->standing].word);
+        text_add(&first, member_status_info[member->status].word);
     add_term(show, node, &first);
     const int row = first.length > 0;
     draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.at);

@@ -27,7 +27,7 @@ static void add_arrow(struct diagram *self, struct state_flight sent) {
     else self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
-/* An event that is no message, with the state before it. */
+/* An event that is not a message, with the state before it. */
 static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
                      size_t number) {
     static const struct diagram_sign of_kind[EVENT_COUNT] = {

@@ -21,7 +21,7 @@ struct arrow {
     enum drop_reason reason; /* LOST, DISCARDED */
 };
 
-/* An event that is no message. */
+/* An event that is not a message. */
 struct diagram_mark {
     size_t number; /* in the history */
     int64_t t_us;

@@ -44,7 +44,7 @@ bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *nu
 
 /* The arguments of `ringleader tui` that show this moment.  Returns NULL, or why there are none. */
 const char *link_write(const struct dashboard *d, struct text *out);
-/* Hands them to the browser.  False: this is no browser, or there are none; no answer. */
+/* Hands them to the browser.  False: this is not a browser, or there are none; no answer. */
 bool link_to_page(const struct dashboard *d);
 /* `:link`.  In a terminal, link_print() prints the last one when the program ends. */
 void key_link(struct dashboard *d, int code);

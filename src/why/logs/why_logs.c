@@ -19,7 +19,7 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     const uint8_t leader = set_first(logs_actors(logs));
     const uint8_t other = set_first(set_without(logs_claimants(logs), leader));
     const struct logged_member *member = &logs->member[leader];
-    const bool hearsay = member->standing == MEMBER_HEARSAY;
+    const bool hearsay = member->status == MEMBER_HEARSAY;
     const uint32_t term = view->state->node[leader].term;
     text_addf(&line[0], "★ %s %sleads", names->of[leader], hearsay ? "probably " : "");
     if (logs->outage_us != TIME_NEVER) {
@@ -29,9 +29,9 @@ static enum tone describe_leader(const struct view *view, const struct names *na
     } else if (other != NODE_NONE) {
         text_addf(&line[1], "%s says so, too", names->of[other]);
         text_addf(&line[2], "%s %s", names->of[other],
-                  logs->member[other].standing == MEMBER_ELECTED ? "cannot act yet"
-                  : view->header.logs.majority                   ? "has no majority"
-                                                                 : "cannot act");
+                  logs->member[other].status == MEMBER_ELECTED ? "cannot act yet"
+                  : view->header.logs.majority                 ? "has no majority"
+                                                               : "cannot act");
     } else {
         if (term != TERM_NONE) text_addf(&line[1], "%s %u", view->header.logs.term, term);
         add_since(view, hearsay, member->since_us, now_us, &line[line[1].length > 0 ? 2 : 1]);
@@ -62,7 +62,7 @@ void logs_situation(const struct view *view, const struct names *names, int64_t 
         if (!logs->accounted) text_add(&line[1], "the logs do not say");
     } else {
         uint8_t node = 0;
-        while (node < view->nodes && logs->member[node].standing != MEMBER_ELECTED) node++;
+        while (node < view->nodes && logs->member[node].status != MEMBER_ELECTED) node++;
         if (node < view->nodes) text_addf(&line[0], "☆ %s cannot act yet", names->of[node]);
         else text_add(&line[0], "no leader");
         text_add(&line[1], "this outage: ");
@@ -120,12 +120,12 @@ void logs_remark(const struct view *view, const struct names *names, uint8_t nod
     };
     const struct logged_member *member = &view->state->logs.member[node];
     const uint8_t follows = view->state->node[node].follows;
-    const bool unknown = member->standing == MEMBER_UNKNOWN;
+    const bool unknown = member->status == MEMBER_UNKNOWN;
     if (unknown && set_has(view->header.logs.unlogged, node)) text_add(out, "no line of its own");
     else if (unknown && member->was != MEMBER_UNKNOWN)
         text_addf(out, "was: %s", member_status_info[member->was].word);
-    else if (remarks[member->standing] != NULL) text_add(out, remarks[member->standing]);
-    else if (member->standing == MEMBER_FOLLOWER && follows != NODE_NONE)
+    else if (remarks[member->status] != NULL) text_add(out, remarks[member->status]);
+    else if (member->status == MEMBER_FOLLOWER && follows != NODE_NONE)
         text_addf(out, "follows %s", names->of[follows]);
 }
 
@@ -175,7 +175,7 @@ void why_member(const struct view *view, uint8_t node, int64_t now_us, struct wh
     names_fit(&names, &view->header, NAME_BYTES);
     *out = (struct why){ .rule = -1 };
     logs_remark(view, &names, node, &text);
-    why_say(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->standing],
+    why_say(out, WHY_IS_SAYS, "%s %s%s%s%s", names.of[node], is[member->status],
             text.length > 0 ? ": " : "", text.at, member->cut_off ? "; it is " LOGS_CUT_OFF : "");
     if (term != TERM_NONE) why_say(out, WHY_IS_NOTE, "%s %u", view->header.logs.term, term);
     text = text_in(text.at, text.bytes);
