@@ -547,9 +547,9 @@ enum logged_weight {
     X(END, "end", "·", DETAIL, "the logs end", "")                                                 \
     X(WRITES, "writes", "·", NONE, "@ writes to its log", "")                                      \
     X(WATCHES, "watches", "○", NONE, "@ only watches the others", "")                              \
-    X(LOG_ENDS, "log-ends", "?", DETAIL, "no log tells of @ from here on", "")                     \
+    X(LOG_ENDS, "log-ends", "?", DETAIL, "no log mentions @ from here on", "")                     \
     X(STARTS, "starts", "●", MARK, "@ starts", "")                                                 \
-    X(STOPPING, "stopping", "·", STORY, "@ is told to stop", "")                                   \
+    X(STOPPING, "stopping", "·", STORY, "@ is asked to stop", "")                                  \
     X(STOPS, "stops", "✖", MARK, "@ stops", "")                                                    \
     X(PAUSES, "pauses", "‖", MARK, "@ does not run, as it says later", "@ pauses")                 \
     X(WOKE, "woke", "▸", STORY, "@ says that it was held up", "@ was held up")                     \
@@ -568,9 +568,9 @@ enum logged_weight {
     X(FREEZES, "freezes", "‖", MARK, "@ probably froze", "")                                       \
     X(CUT_OFF, "cut-off", "✂", MARK, "@ is probably cut off", "@ probably cut off")                \
     X(SILENT, "silent", "?", MARK, "@ is probably dead, frozen or cut off", "@ probably gone")     \
-    X(REPLACED, "replaced", "☆", MARK, "@ probably leads no more[: $ does]", "@ probably out")     \
-    X(VANISHES, "vanishes", "?", MARK, "no log tells what became of @", "no more of @")            \
-    X(BACK, "back", "●", STORY, "@ is heard of again", "@ is back")                                \
+    X(REPLACED, "replaced", "☆", MARK, "@ probably no longer leads[: $ does]", "@ probably out")   \
+    X(VANISHES, "vanishes", "?", MARK, "no log says what became of @", "no more of @")             \
+    X(BACK, "back", "●", STORY, "@ appears again", "@ is back")                                    \
     X(FOLLOWER, "follower", "●", DETAIL, "@ is a follower*", "")                                   \
     X(FOLLOWS, "follows", "●", STORY, "@ follows $*", "@ follows $")                               \
     X(LOSES, "loses", "·", DETAIL, "@ has lost its leader[ $]", "")                                \
