@@ -59,7 +59,8 @@ static bool check_string(struct scan *s) {
             if (!check_escape(s)) return false;
             continue;
         }
-        const size_t bytes = text_character(s->at, (size_t)(s->end - s->at));
+        const bool ascii = (unsigned char)*s->at < 0x80; /* nearly all: saves a call */
+        const size_t bytes = ascii ? 1 : text_character(s->at, (size_t)(s->end - s->at));
         if (bytes == 0 || (unsigned char)*s->at < 0x20) {
             const char *rest = s->at; /* does the text end within a character? */
             while (rest < s->end && (unsigned char)*rest >= 0x80) rest++;
@@ -239,7 +240,11 @@ static size_t take_bytes(const char **at, char out[4]) {
 void json_string(const char *string, struct text *out) {
     for (const char *at = string + 1; *at != '"';) {
         char bytes[4];
-        text_add_n(out, bytes, take_bytes(&at, bytes));
+        size_t plain = 0;
+        while (at[plain] != '"' && at[plain] != '\\') plain++;
+        text_add_n(out, at, plain);
+        at += plain;
+        if (*at == '\\') text_add_n(out, bytes, take_bytes(&at, bytes));
     }
 }
 
