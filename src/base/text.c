@@ -158,6 +158,8 @@ size_t text_fit(const char *string, int columns) {
 
 /* `spec` is "%-12.40s" or the like. */
 static void add_string(struct text *self, const char *spec, const char *string) {
+    while (spec[1] == '\0' && *string != '\0') string += text_add_visible(self, string);
+    if (spec[1] == '\0') return; /* nearly all have neither width nor precision */
     char *end;
     const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
     int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
