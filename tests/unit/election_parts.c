@@ -264,6 +264,7 @@ TEST(the_bounds_of_recovery_follow_from_the_timers) {
     assert_int_equal(timers_join_us(&t), 3110);                     /* P + H + R */
     assert_int_equal(timers_recovery_us(&t), 5540);                 /* L + P + E + 4R */
     assert_int_equal(timers_half_connected_recovery_us(&t), 10540); /* L + P more */
+    assert_int_equal(timers_duration_us(&t, (struct duration){ 1500, DURATION_PROMISE }), 4500);
     t.stand_us = 50;
     assert_int_equal(timers_recovery_us(&t), 5220); /* L + P + 2H + 2R is longer now */
 }

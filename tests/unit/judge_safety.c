@@ -104,17 +104,17 @@ TEST(s3_a_vote_counts_after_a_restart_even_if_the_node_forgot_it) {
 
 TEST(s3_a_term_never_falls) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "0 AB vote for C in term 4\n"
-                 "0 AB vote for A in term 5\n"
+    STORY(judge, "0 AB vote for A in term 4\n"
+                 "0 AB vote for C in term 5\n"
                  "0 C is elected in term 5\n"
                  "10 C is follower in term 4 => S3\n"
-                 "20 A votes for C in term 4 => S3\n"
+                 "20 A votes for A in term 4 => S3\n"
                  "30 B stops\n"
-                 "40 B starts in term 3, voted A => S3\n"
+                 "40 B starts in term 3, voted C => S3\n"
                  "details => S3 vote and term: B fell from term 5 to 3\n"
                  /* Its votes before the fall still count. */
-                 "600 B votes for A in term 4 => S3\n"
-                 "650 B votes for A in term 4\n");
+                 "600 B votes for C in term 4 => S3\n"
+                 "650 B votes for C in term 4\n");
 }
 
 TEST(s3_granted_terms_rise_where_votes_are_counted) {
@@ -157,7 +157,7 @@ TEST(s4_a_lease_rests_on_votes_that_were_given_to_its_node_in_its_term) {
                  "10 D votes for E in term 1\n"
                  "20 A leases term 1 by ABD => S4\n"
                  "30 E votes for A in term 1\n"
-                 "40 A leases term 1 by ABCE\n"
+                 "40 A leases term 1 by ABCE, list 0\n" /* There is no list. */
                  "50 AC vote for A in term 2 until 900\n"
                  "60 A leases term 2 by ABC => S4\n"
                  "details => S4 certificate: A's lease of term 2 counts a vote that B never gave "
@@ -306,6 +306,8 @@ static void started_ring(void) {
 
 TEST(s7_a_message_ends_once_after_it_was_sent_and_on_its_own_link) {
     started_ring();
+    JUDGE("0 A sends #7 to B"); /* in an earlier run, which must leave nothing behind */
+    started_ring();
     STORY(judge, "1 B gets #7 from A => S7\n"
                  "details => S7 channel: message 7 from A to B was delivered, but is not in "
                  "flight: never sent, or already ended\n"
@@ -350,7 +352,11 @@ TEST(s7_only_a_reordered_message_may_be_overtaken_on_its_link) {
                  "2 B gets #2 from A\n"
                  "3 B gets #4 from A\n"
                  "4 B gets #1 from A => S7\n"
-                 "details => S7 channel: message 1 from A to B was overtaken on its link\n");
+                 "details => S7 channel: message 1 from A to B was overtaken on its link\n"
+                 "5 C sends #7 to A\n"
+                 "5 C sends #8 to A\n"
+                 "6 A gets #8 from C\n"
+                 "6 A gets #7 from C => S7\n");
 }
 
 TEST(s7_nothing_arrives_across_a_cut) {

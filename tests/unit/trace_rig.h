@@ -175,6 +175,8 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         event.leader = NODE_NONE;
         if (event.origin == NODE_NONE) event.origin = event.from;
         if (sends && event.id > trace.last_id) trace.last_id = event.id;
+    } else if (config->programs) {
+        event.from = event.to = event.origin = 0; /* as the ring leaves them */
     }
     return event;
 }
