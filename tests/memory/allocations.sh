@@ -53,11 +53,13 @@ play() { # NUMBER COMMAND
 }
 
 # Those with programs as nodes mostly wait: they come last, and are played side by side.  They
-# are slow, and the others have tried a locale that cannot be loaded.
+# are slow, so two need ALL=1; and the others have tried a locale that cannot be loaded.
 count=0
 while read -r command; do
     count=$((count + 1))
-    if [[ $command == *node.sh ]]; then
+    if [[ -z ${ALL:-} && $command == @(sweep|grade)*node.sh ]]; then
+        count=$((count - 1))
+    elif [[ $command == *node.sh ]]; then
         [ -n "${ALL:-}" ] || export MEMORY_LOCALE=1
         play $count "$command" > beside.$count 2>&1 &
     else
