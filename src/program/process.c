@@ -108,17 +108,19 @@ bool process_is_busy(const struct process *self, int64_t *used_ns) {
 /* ---- the launcher ------------------------------------------------------------------- */
 
 /* $1 is the folder; the lines "+ PID" and "- PID" say which groups exist.  A process that has left
- * its group still has our folder in its environment.  The user's PATH may lack our tools. */
+ * its group still has our folder in its environment; "." says that there is no such process.  The
+ * user's PATH may lack our tools. */
 static char guard[] =
     "trap '' HUP INT QUIT TERM TSTP\n"
     "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
-    "all=' '\n"
-    "while read -r sign pid; do\n"
+    "all=' ' found=\n"
+    "while read -r sign pid && [ \"$sign\" != . ]; do\n"
     "    if [ \"$sign\" = + ]; then all=\"$all$pid \"\n"
     "    else all=\"${all%% $pid *} ${all#* $pid }\"; fi\n"
     "done\n"
     "for pid in $all; do kill -KILL \"-$pid\"; done\n"
-    "while found=$(grep -lsF \"NODE_DIR=$1/\" /proc/[0-9]*/environ); [ -n \"$found\" ]; do\n"
+    "while [ \"$sign\" != . ] && found=$(grep -lsF \"NODE_DIR=$1/\" /proc/[0-9]*/environ)\n"
+    "    [ -n \"$found\" ]; do\n"
     "    for file in $found; do file=${file%/environ}; kill -KILL \"${file#/proc/}\"; done\n"
     "done\n"
     "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
@@ -161,6 +163,12 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
 void launcher_close(struct launcher *self) {
     if (self->folder[0] == '\0') return;
     pool_free_all(self);
+    /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
+    char children[32] = "";
+    const int fd = open(text_temp("/proc/self/task/%d/children", getpid()), O_RDONLY | O_CLOEXEC);
+    if (fd >= 0 && self->begun_ticks > 0) (void)!read(fd, children, sizeof children - 1);
+    if (fd >= 0) close(fd);
+    if (text_equal(children, text_temp("%d ", self->guard))) (void)!write(self->guard_in, ".\n", 2);
     close(self->guard_in);
     while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR) continue;
     self->folder[0] = '\0';
