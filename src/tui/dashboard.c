@@ -36,7 +36,7 @@ struct command command_of(enum command_kind kind) {
 
 const char *why_no_branch(const struct dashboard *d) {
     if (d->session->header.elect.logs) return "logs can only be looked at: ? lists their keys";
-    if (!d->live && !d->playhead.past) return "this is a picture"; /* see snapshot.c */
+    if (!d->live && !d->playhead.past) return "this is a picture";
     if (d->session->header.elect.system) return "the past of a real system cannot be changed";
     if (d->session->header.engine == ENGINE_CHECK)
         return "cannot branch: the simulator cannot continue a trace from `check`";

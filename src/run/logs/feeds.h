@@ -2,7 +2,7 @@
  *
  * An operand is a file, which is followed by its name, a folder of such files, a pipe ("-" is
  * stdin), or else a command for a shell, whose stdout and stderr are the log.  Commands have no
- * input and no terminal, and end with us (program/launcher.c).
+ * input and no terminal, and end with us (program/process.c).
  */
 #pragma once
 
