@@ -56,7 +56,7 @@ enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info);
 void analysis_free(struct analysis *self); /* NULL is allowed */
 /* The report of `outage`.  all: every leader, not only ten lines. */
-void analysis_write(const struct analysis *self, bool all, struct writer *out);
+void analysis_write(const struct analysis *analysis, bool all, struct writer *out);
 
 /* ==== An analysis as a recording: a header, events and a verdict, as from a trace file.
  *

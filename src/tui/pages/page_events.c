@@ -184,7 +184,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         rows += draw_entry(d->view, list->line[top_max - 1], inner, 0, NULL);
         if (rows > inner.rows) break;
     }
-    if (at->top > top_max) at->top = top_max;
+    at->top = clamp(at->top, 0, top_max);
 
     if (filtered)
         text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
