@@ -1,45 +1,28 @@
 /* Acting on the ring: in the present, or in the past, where the run forks into branches. */
 #include "tui/pages/pages.h"
 
-static void store_shown(struct dashboard *d) {
-    struct branch *branch = &d->branches.branch[d->branches.at];
-    branch->playhead = d->playhead;
-    branch->recorder = d->recorder;
-    branch->played = d->played;
-    branch->paused = d->paused;
-    branch->speed_permille = d->speed_permille;
-}
-
 void branch_show(struct dashboard *d, int to) {
     REQUIRE(to >= 0 && to < d->branches.count);
     if (to == d->branches.at) return;
     engine_pause(&d->session->engine, true);
-    store_shown(d);
 
-    const struct branch *branch = &d->branches.branch[to];
     d->branches.at = to;
-    d->session = branch->session;
-    d->playhead = branch->playhead;
-    d->recorder = branch->recorder;
-    d->played = branch->played;
-    d->paused = branch->paused;
-    d->speed_permille = branch->speed_permille;
-
-    d->playhead.past = d->playhead.recorded; /* a recording has no present */
-    d->playhead.playing = false;
-    d->live = !d->playhead.recorded;
+    d->branch = &d->branches.branch[to];
+    d->session = d->branch->session;
+    d->playhead = &d->branch->playhead;
+    d->playhead->past = d->playhead->recorded; /* a recording has no present */
+    d->playhead->playing = false;
+    d->live = !d->playhead->recorded;
     d->ended = d->live && d->session->ended;
     d->reading = !d->live && !d->session->ended;
-    playhead_follow(&d->playhead, d->session);
-    if (d->playhead.past) story_cursor.picked = false; /* it would keep the other branch's story */
+    if (d->playhead->past) story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
     pace_apply(d);
-    engine_pause(&d->session->engine, d->paused);
+    engine_pause(&d->session->engine, d->branch->paused);
     show_moment(d);
 }
 
 void branches_drop(struct dashboard *d, int count) {
-    store_shown(d);
     while (d->branches.count > count) {
         struct branch *branch = &d->branches.branch[--d->branches.count];
         session_play(branch->session, NULL, NULL);
@@ -54,7 +37,7 @@ void branches_drop(struct dashboard *d, int count) {
 }
 
 bool branch_here(struct dashboard *d, const struct command *did) {
-    const struct playhead *from = &d->playhead;
+    const struct playhead *from = d->playhead;
     const size_t count = shown_events(d);
     const int to = d->branches.count;
     if (why_no_branch(d) != NULL) return answer_refuse(d, "%s", why_no_branch(d));
@@ -68,8 +51,8 @@ bool branch_here(struct dashboard *d, const struct command *did) {
                                .fork_us = d->now_us,
                                .did = *did,
                                .recorder = calloc(1, sizeof *branch->recorder),
-                               .paused = from->past ? !from->playing : d->paused,
-                               .speed_permille = d->speed_permille };
+                               .paused = from->past ? !from->playing : d->branch->paused,
+                               .speed_permille = d->branch->speed_permille };
     const bool forked = session_fork(session, d->session, &from->history, count, d->now_us);
     if (!forked || branch->recorder == NULL ||
         !playhead_open(&branch->playhead, &session->header, false)) {
@@ -84,13 +67,14 @@ bool branch_here(struct dashboard *d, const struct command *did) {
         playhead_add(&branch->playhead, history_get(&from->history, i, &event));
         recorder_event(branch->recorder, &event, history_newest(&branch->playhead.history));
     }
+    playhead_follow(&branch->playhead, session);
     branch_show(d, to);
     return true;
 }
 
 bool act_on_ring(struct dashboard *d, const struct command *commands, int count) {
     const size_t noted = d->actions.text.length;
-    const bool reading = is_reading(d), forks = !reading && d->playhead.past;
+    const bool reading = is_reading(d), forks = !reading && d->playhead->past;
     for (int i = 0; i < count && !d->lesson.keyed; i++) { /* a lesson has noted its key already */
         struct text line = text_local(ACTION_BYTES);
         command_print(&commands[i], &line);
@@ -107,7 +91,7 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
     command_print(commands, &command);
     if (forks) {
         answer_with(d, "branch %d: %s; %sB lists all", d->branches.count, command.at,
-                    d->paused ? "Space lets it run, " : "");
+                    d->branch->paused ? "Space lets it run, " : "");
     } else if (d->answer[0] == '\0') {
         answer_with(d, "%s", command.at);
         d->answer_echo = true;
@@ -121,7 +105,7 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
 /* "2 from 1 at 3.1 s", "kill A; up to 5.2 s: B leads term 2, nothing broken" */
 static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
     const struct branch *branch = &d->branches.branch[i];
-    const struct playhead *playhead = i == d->branches.at ? &d->playhead : &branch->playhead;
+    const struct playhead *playhead = &branch->playhead;
     const struct state *end = history_newest(&playhead->history)->state;
     const uint8_t leader = state_leader(end, playhead->last_us);
     struct text name = text_local(64), help = text_local(ANSWER_BYTES);
@@ -154,9 +138,8 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
     branch_choose(d, menu->at);
 }
 
-void key_branches(struct dashboard *d, int code) {
+void key_branches(struct dashboard *d) {
     const struct branches *branches = &d->branches;
-    (void)code;
     if (d->session->player.detour) {
         answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
         return;

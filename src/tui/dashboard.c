@@ -27,7 +27,7 @@ bool answer_refuse(struct dashboard *d, const char *format, ...) {
 }
 
 bool refuse_earlier(struct dashboard *d, const char *words) {
-    return answer_refuse(d, "%s", playhead_none_before(&d->playhead, words));
+    return answer_refuse(d, "%s", playhead_none_before(d->playhead, words));
 }
 
 struct command command_of(enum command_kind kind) {
@@ -36,18 +36,18 @@ struct command command_of(enum command_kind kind) {
 
 const char *why_no_branch(const struct dashboard *d) {
     if (d->session->header.elect.logs) return "logs can only be looked at: ? lists their keys";
-    if (!d->live && !d->playhead.past) return "this is a picture";
+    if (!d->live && !d->playhead->past) return "this is a picture";
     if (d->session->header.elect.system) return "the past of a real system cannot be changed";
     if (d->session->header.engine == ENGINE_CHECK)
         return "cannot branch: the simulator cannot continue a trace from `check`";
-    if (d->playhead.history.first > 0)
+    if (d->playhead->history.first > 0)
         return "no branch: the beginning is forgotten; --memory keeps more";
     return NULL;
 }
 
 const char *why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
-    if (d->playhead.past || d->session->recorded) return why_no_branch(d);
+    if (d->playhead->past || d->session->recorded) return why_no_branch(d);
     if (!d->ended) return NULL;
     return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q leaves";
 }
@@ -62,18 +62,18 @@ bool may_act(struct dashboard *d) {
 }
 
 int64_t newest_us(const struct dashboard *d) {
-    const int64_t newest = d->playhead.recorded ? d->playhead.last_us : d->present_us;
+    const int64_t newest = d->playhead->recorded ? d->playhead->last_us : d->present_us;
     return newest > d->now_us ? newest : d->now_us;
 }
 
 size_t shown_events(const struct dashboard *d) {
-    const struct playhead *playhead = &d->playhead;
+    const struct playhead *playhead = d->playhead;
     return playhead->past || playhead->recorded ? playhead->folded : playhead->history.count;
 }
 
 void show_moment(struct dashboard *d) {
-    d->view = d->playhead.past ? playhead_view(&d->playhead) : present_view(d);
-    d->now_us = d->playhead.past ? d->playhead.t_us : d->present_us;
+    d->view = d->playhead->past ? playhead_view(d->playhead) : present_view(d);
+    d->now_us = d->playhead->past ? d->playhead->t_us : d->present_us;
 }
 
 void layout_of(const struct dashboard *d, struct layout *out) {

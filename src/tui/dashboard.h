@@ -126,26 +126,24 @@ void recorder_write(const struct recorder *self, const struct state *state,
 
 enum { BRANCHES_MAX = 12 };
 
-/* A scenario that `:play` has started on the running ring. */
-struct played {
-    struct scenario *scenario; /* owned; NULL: none */
-    char name[TYPED_BYTES];
+struct branch {
+    struct session *session; /* owned, except that of branch 0 */
+    int parent;
+    int64_t fork_us;
+    struct command did;        /* the first command there */
+    struct playhead playhead;  /* all events so far, and where among them the screen is */
+    struct recorder *recorder; /* what was done so far; owned */
+    bool paused;
+    uint32_t speed_permille;       /* of the cluster's clock; 0: automatic */
+    struct played {                /* what `:play` has started on the running ring */
+        struct scenario *scenario; /* owned; NULL: none */
+        char name[TYPED_BYTES];
+    } played;
 };
 
 struct branches {
     int count, at;
-    struct branch {
-        struct session *session; /* owned, except that of branch 0 */
-        int parent;
-        int64_t fork_us;
-        struct command did; /* the first command there */
-        /* The dashboard's members of the same names, while another branch is shown. */
-        struct playhead playhead;
-        struct recorder *recorder;
-        struct played played;
-        bool paused;
-        uint32_t speed_permille;
-    } branch[BRANCHES_MAX];
+    struct branch branch[BRANCHES_MAX];
 };
 
 /* Carries out commands in one instant; in the past, or off a lesson's track, on a new branch. */
@@ -330,10 +328,10 @@ void script_report(const struct dashboard *d);
 
 struct dashboard {
     /* ---- the run */
-    struct session *session;   /* the branch that is shown */
-    struct playhead playhead;  /* all events so far, and where among them the screen is */
-    struct recorder *recorder; /* what was done so far; owned */
     struct branches branches;
+    struct branch *branch;     /* the one that is shown, */
+    struct session *session;   /* its session */
+    struct playhead *playhead; /* and its playhead */
     struct actions actions;
     struct seek seek;
     struct breakpoint breakpoint;
@@ -343,9 +341,8 @@ struct dashboard {
     bool up_to_date;           /* all that happened by then is in the history */
     bool live;                 /* false: a recording is shown */
     bool reading;              /* the recording is not fully read yet */
-    bool readonly, paused, ended;
-    uint32_t speed_permille;      /* of the cluster's clock; 0: automatic */
-    uint32_t past_speed_permille; /* the same for playing the past */
+    bool readonly, ended;
+    uint32_t past_speed_permille; /* for playing the past; 0: automatic */
     struct pace pace;             /* as last given to the engine */
 
     /* ---- what is shown */
@@ -356,7 +353,8 @@ struct dashboard {
     int on_top_count;
     uint8_t selected; /* node, always < nodes */
 
-    /* ---- the answer to the last key, for some seconds */
+    /* ---- the last key, and for some seconds the answer to it */
+    int key;                   /* enum code */
     char answer[ANSWER_BYTES]; /* "" for none */
     bool answer_bad;
     bool answer_echo; /* it only repeats the command: shown briefly, and any warning replaces it */
@@ -374,8 +372,7 @@ struct dashboard {
     /* ---- ending, and what runs besides the keyboard */
     bool over;
     int code;
-    struct next_run *next; /* this run, and the one that replaces it */
-    struct played played;
+    struct next_run *next;             /* this run, and the one that replaces it */
     bool finished;                     /* this ring's own scenario has reached its last page */
     const struct scenario_line *noted; /* the page whose notes were written last; NULL: none */
     bool scripted;                     /* keys come from a file */
@@ -391,7 +388,7 @@ struct dashboard {
 
 /* The present, even while the screen shows the past. */
 static inline const struct view *present_view(const struct dashboard *d) {
-    return history_newest(&d->playhead.history);
+    return history_newest(&d->playhead->history);
 }
 
 static inline const struct state_node *selected_node(const struct dashboard *d) {
@@ -401,7 +398,7 @@ static inline const struct state_node *selected_node(const struct dashboard *d) 
 /* Requires: the history has it. */
 static inline struct event event_at(const struct dashboard *d, size_t number) {
     struct event event;
-    return *history_get(&d->playhead.history, number, &event);
+    return *history_get(&d->playhead->history, number, &event);
 }
 
 /* The current step of the scenario.  False: none plays.  out may be NULL. */
@@ -412,12 +409,12 @@ static inline bool scenario_step(const struct dashboard *d, struct player_page *
 
 /* The one of `:play`, or else the run's own; NULL: none. */
 static inline const struct scenario *current_scenario(const struct dashboard *d) {
-    return d->played.scenario != NULL ? d->played.scenario : d->session->scenario;
+    return d->branch->played.scenario != NULL ? d->branch->played.scenario : d->session->scenario;
 }
 
 /* True if only a key would move the time that is shown. */
 static inline bool time_is_stopped(const struct dashboard *d) {
-    return d->playhead.past ? !d->playhead.playing : !d->live || d->paused || d->ended;
+    return d->playhead->past ? !d->playhead->playing : !d->live || d->branch->paused || d->ended;
 }
 
 /* ---- answers */
@@ -453,9 +450,9 @@ size_t shown_events(const struct dashboard *d);
 /* The rows of the screen at its current size. */
 void layout_of(const struct dashboard *d, struct layout *out);
 
-/* ---- what shared keys do (keys.c has their table); code: the key that was pressed */
+/* ---- what shared keys do (keys.c has their table).  d->key tells which one was pressed. */
 
-typedef void key_function(struct dashboard *d, int code);
+typedef void key_function(struct dashboard *d);
 key_function key_pause, key_step, key_jump, key_now, key_speed;
 key_function key_library, key_elections, key_worlds, key_worlds_choose, key_branches;
 key_function key_read_on, key_continue, key_act_again, key_playlist;

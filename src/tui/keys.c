@@ -10,17 +10,16 @@ static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t nod
 }
 
 /* k kills, s stalls or wakes. */
-static void kill_or_stall(struct dashboard *d, int code) {
+static void kill_or_stall(struct dashboard *d) {
     const struct state_node *node = selected_node(d);
     if (!node->live)
         answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
-                      code == 'k' ? " already" : "");
-    else if (code == 'k') act_on_node(d, COMMAND_KILL, d->selected);
+                      d->key == 'k' ? " already" : "");
+    else if (d->key == 'k') act_on_node(d, COMMAND_KILL, d->selected);
     else act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
 }
 
-static void revive(struct dashboard *d, int code) {
-    (void)code;
+static void revive(struct dashboard *d) {
     if (!selected_node(d)->live) act_on_node(d, COMMAND_REVIVE, d->selected);
     else if (selected_node(d)->frozen)
         answer_refuse(d, "%s is stalled, not down: s wakes it", node_name(d->selected));
@@ -28,9 +27,9 @@ static void revive(struct dashboard *d, int code) {
 }
 
 /* K kills it, R makes it resign. */
-static void end_leader(struct dashboard *d, int code) {
+static void end_leader(struct dashboard *d) {
     const uint8_t leader = state_leader(d->view->state, d->now_us);
-    const bool kills = code == 'K';
+    const bool kills = d->key == 'K';
     if (!kills && d->view->header.elect.system)
         answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
     else if (leader == NODE_NONE)
@@ -42,20 +41,18 @@ static void end_leader(struct dashboard *d, int code) {
     else act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
 }
 
-static void toggle_disk(struct dashboard *d, int code) {
+static void toggle_disk(struct dashboard *d) {
     struct statement disk = { .command = command_of(COMMAND_DISK) };
     struct statement_error error;
-    (void)code;
     disk.command.who = set_of(d->selected);
     disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
     if (statement_suits(&disk, &d->view->state->elect, &error)) act_on_ring(d, &disk.command, 1);
     else answer_refuse(d, "%s", error.message);
 }
 
-static void isolate(struct dashboard *d, int code) {
+static void isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
-    (void)code;
     if (!state_isolated(d->view->state, d->selected)) {
         act_on_node(d, COMMAND_ISOLATE, d->selected);
         return;
@@ -67,26 +64,25 @@ static void isolate(struct dashboard *d, int code) {
     act_on_ring(d, heal, count);
 }
 
-static void heal(struct dashboard *d, int code) {
+static void heal(struct dashboard *d) {
     const struct command command = command_of(COMMAND_HEAL);
-    (void)code;
     if (cuts_any(&d->view->state->cuts)) act_on_ring(d, &command, 1);
     else if (set_is_empty(d->view->state->hung_disks)) answer_refuse(d, "no link is cut");
     else answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
 }
 
-void key_undo(struct dashboard *d, int code) {
+void key_undo(struct dashboard *d) {
     static struct command repairs[RECORDER_REPAIRS_MAX];
     int fault;
-    (void)code;
     if (!may_act(d)) return;
-    const int count = recorder_repair(d->recorder, d->view->state, d->now_us, &fault, repairs);
+    const int count =
+        recorder_repair(d->branch->recorder, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
         answer_refuse(d, "nothing to undo: no fault is in force");
         return;
     }
-    const struct command undone = d->recorder->row[fault].command;
-    const bool branches = d->playhead.past; /* then the answer is about the new branch */
+    const struct command undone = d->branch->recorder->row[fault].command;
+    const bool branches = d->playhead->past; /* then the answer is about the new branch */
     if (!act_on_ring(d, repairs, count) || branches) return;
 
     /* Undoing a fault does not bring the old leader back: say so. */
@@ -103,10 +99,10 @@ void key_undo(struct dashboard *d, int code) {
 
 /* ---- moving and leaving ---------------------------------------------------------------------- */
 
-int key_lines(const struct dashboard *d, int code) {
+int key_lines(const struct dashboard *d) {
     enum { WHEEL_LINES = 3 };
     const int page_rows = d->rows / 3 > 1 ? d->rows / 3 : 1;
-    switch (code) {
+    switch (d->key) {
     case CODE_HOME: return -INT16_MAX;
     case CODE_END: return INT16_MAX;
     case CODE_PAGE_UP: return -page_rows;
@@ -122,40 +118,37 @@ int key_lines(const struct dashboard *d, int code) {
     }
 }
 
-bool key_to_node(struct dashboard *d, int code, uint8_t *node) {
+bool key_to_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->nodes;
-    int to = (*node + nodes + key_lines(d, code)) % nodes;
-    if (code >= '0' && code <= '9') to = (code - '0' + 9) % 10;
-    if (code >= 'a' && code <= 'j') to = code - 'a';
-    if (to < nodes) *node = (uint8_t)to;
-    else answer_refuse(d, "there is no such node");
-    return to < nodes;
+    int to = (*node + nodes + key_lines(d)) % nodes;
+    if (d->key >= '0' && d->key <= '9') to = (d->key - '0' + 9) % 10;
+    if (d->key >= 'a' && d->key <= 'j') to = d->key - 'a';
+    if (to >= nodes) return answer_refuse(d, "there is no such node");
+    *node = (uint8_t)to;
+    return true;
 }
 
-void key_select(struct dashboard *d, int code) {
-    key_to_node(d, code, &d->selected);
+void key_select(struct dashboard *d) {
+    key_to_node(d, &d->selected);
 }
 
-static void scroll(struct dashboard *d, int code) {
+static void scroll(struct dashboard *d) {
     struct sheet_state *self = sheet_state(d, page_on_top(d));
-    self->top = clamp(self->top + key_lines(d, code), 0, self->top_max);
+    self->top = clamp(self->top + key_lines(d), 0, self->top_max);
 }
 
-void key_close(struct dashboard *d, int code) {
-    (void)code;
+void key_close(struct dashboard *d) {
     if (d->on_top_count > 0) page_close(d);
     else d->page = pages_of(d)[0];
 }
 
-void key_quit(struct dashboard *d, int code) {
-    (void)code;
+void key_quit(struct dashboard *d) {
     if (IN_BROWSER) answer_refuse(d, "close the tab to quit; :restart starts over");
     else d->over = true;
 }
 
-static void redraw(struct dashboard *d, int code) {
+static void redraw(struct dashboard *d) {
     (void)d;
-    (void)code;
     display_redraw();
 }
 
@@ -371,23 +364,24 @@ const struct key *key_find(const struct dashboard *d, int code) {
 static bool holds(const struct dashboard *d, enum key_when when) {
     const struct state *state = d->view->state;
     const struct state_node *node = selected_node(d);
-    const bool past = d->playhead.past, has_clock = !past && why_not_act(d) == NULL;
+    const bool past = d->playhead->past, has_clock = !past && why_not_act(d) == NULL;
     switch (when) {
     case IF_ALWAYS: return true;
     case IF_PRESENT: return !past;
     case IF_PAST: return past;
-    case IF_PAST_PLAYING: return past && d->playhead.playing;
-    case IF_PAST_HELD: return past && !d->playhead.playing;
+    case IF_PAST_PLAYING: return past && d->playhead->playing;
+    case IF_PAST_HELD: return past && !d->playhead->playing;
     case IF_PAST_OF_LIVE: return past && d->live;
     case IF_RECORDING: return past && !d->live;
     case IF_BUILTIN: return !state->elect.programs;
     case IF_PROGRAMS: return state->elect.programs && !state->elect.system;
     case IF_SYSTEM: return state->elect.system;
-    case IF_CAN_PAUSE: return has_clock && !d->paused;
-    case IF_CAN_RESUME: return has_clock && d->paused && !d->lesson.holds;
+    case IF_CAN_PAUSE: return has_clock && !d->branch->paused;
+    case IF_CAN_RESUME: return has_clock && d->branch->paused && !d->lesson.holds;
     case IF_CAN_STEP:
         return has_clock && !state->elect.system &&
-               (d->lesson.holds ? player_page_has_key(&d->session->player, ".") : d->paused);
+               (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
+                                : d->branch->paused);
     case IF_CAN_BRANCH: return why_no_branch(d) == NULL;
     case IF_CAN_RESIGN: return state_leader(state, d->now_us) != NODE_NONE && !state->elect.system;
     case IF_LEADER: return state_leader(state, d->now_us) != NODE_NONE;
@@ -407,7 +401,7 @@ int key_if_useful(const struct dashboard *d, const struct key *key) {
     if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d))) return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
         /* in the past, the shared faults leave the footer to the keys of time */
-        if (why_not_act(d) != NULL || (d->playhead.past && key->rank != 0)) return CODE_NONE;
+        if (why_not_act(d) != NULL || (d->playhead->past && key->rank != 0)) return CODE_NONE;
     }
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
@@ -474,7 +468,8 @@ static bool paste_takes(struct dashboard *d, int code) {
 /* ---- pressing one ---------------------------------------------------------------------------- */
 
 static void call(struct dashboard *d, const struct key *key, int code) {
-    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || may_act(d))) key->press(d, code);
+    d->key = code;
+    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || may_act(d))) key->press(d);
 }
 
 /* A lesson sees the key first.  If it takes Enter, it may press another key instead. */
@@ -503,8 +498,7 @@ bool key_press_again(struct dashboard *d, int code) {
 }
 
 /* Like Enter, but only ever for the lesson. */
-void key_continue(struct dashboard *d, int code) {
-    (void)code;
+void key_continue(struct dashboard *d) {
     if (d->lesson.keyed) return; /* the lesson asked for this very key */
     page_home(d);
     press(d, &(struct key){ .press = key_read_on }, CODE_ENTER);

@@ -15,7 +15,7 @@ bool is_reading(const struct dashboard *d) {
 /* The lesson moves along to the new branch. */
 static bool begin_detour(struct dashboard *d, const struct command *did) {
     struct lesson *lesson = &d->lesson;
-    struct branch *from = &d->branches.branch[d->branches.at];
+    struct branch *from = d->branch;
     const int home = d->branches.at, count = d->branches.count;
     if (!branch_here(d, did)) return false;
     if (lesson->detour.branches == 0) {
@@ -24,7 +24,7 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
         lesson->detour.first = *did;
         lesson->detour.keyed = lesson->keyed;
     }
-    d->played = from->played;
+    d->branch->played = from->played;
     from->played.scenario = NULL;
     session_detour(d->session, from->session);
     if (lesson->holds) set_paused(d, false);
@@ -34,7 +34,7 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
 
 bool lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
     const struct player *player = &d->session->player;
-    if (d->playhead.past) return begin_detour(d, commands);
+    if (d->playhead->past) return begin_detour(d, commands);
     bool allowed = true;
     for (int i = 0; i < count; i++) allowed &= player_allows(player, &commands[i]);
     if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands)) return true;
@@ -69,7 +69,7 @@ void lesson_lose_world(struct dashboard *d) {
 /* Does the page wait for something that cannot happen while the clock is paused? */
 static bool is_blocked(const struct dashboard *d, const struct player_page *page) {
     const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
-    return d->paused && !d->playhead.past && (page->wants == PAGE_EVENT || due_later);
+    return d->branch->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
 
 bool lesson_off_track(const struct dashboard *d, struct text *out) {
@@ -81,7 +81,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     } else if (d->session->player.detour) {
         text_add(out, "Enter returns to the lesson, which did not ask for: ");
         command_print(&lesson->detour.first, out);
-    } else if (d->playhead.past && !lesson->look.past) {
+    } else if (d->playhead->past && !lesson->look.past) {
         text_add(out, "this is the past: Enter returns to the lesson");
     } else if (d->page != lesson->look.page || has_other_worlds(d)) {
         text_add(out, "the lesson is about another view: Enter returns to it");
@@ -93,7 +93,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
 
 static void restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
-    if (d->playhead.past && !lesson->look.past) key_now(d, CODE_NONE);
+    if (d->playhead->past && !lesson->look.past) key_now(d);
     d->page = lesson->look.page;
     story_cursor.picked = false;
     if (!has_other_worlds(d)) return;
@@ -129,8 +129,8 @@ bool lesson_key(struct dashboard *d, int *code) {
 
     if (d->session->player.detour) {
         struct lesson *lesson = &d->lesson;
-        d->branches.branch[lesson->detour.home].played = d->played;
-        d->played.scenario = NULL;
+        d->branches.branch[lesson->detour.home].played = d->branch->played;
+        d->branch->played.scenario = NULL;
         if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
         else actions_truncate(d, d->actions.before_detour);
         branch_show(d, lesson->detour.home);
@@ -149,8 +149,8 @@ void lesson_keyed(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     if (lesson->keyed) {
         lesson->look.page = d->page;
-        lesson->look.past = d->playhead.past;
-        lesson->look.paused = d->paused && !lesson->holds;
+        lesson->look.past = d->playhead->past;
+        lesson->look.paused = d->branch->paused && !lesson->holds;
         adopt_worlds(lesson, d->second);
     }
     take_events(d); /* the next key must find the scenario a step further */
@@ -160,7 +160,7 @@ void lesson_keyed(struct dashboard *d) {
 /* ---- following the pages ---------------------------------------------------------------- */
 
 static void hold_clock(struct dashboard *d, bool holds) {
-    if (holds ? !d->paused : d->lesson.holds) {
+    if (holds ? !d->branch->paused : d->lesson.holds) {
         set_paused(d, holds);
         d->changed = true;
     }
@@ -201,7 +201,7 @@ void lesson_follow(struct dashboard *d) {
     }
 
     if (lesson->page == NULL) {
-        *lesson = (struct lesson){ .look = { .page = d->page, .paused = d->paused } };
+        *lesson = (struct lesson){ .look = { .page = d->page, .paused = d->branch->paused } };
         adopt_worlds(lesson, d->second);
     } else if (lesson->page != &player->line[player->page]) {
         /* What a key has opened for the lesson stays for one more page. */
@@ -210,7 +210,7 @@ void lesson_follow(struct dashboard *d) {
             lesson->look.past = false;
             restore_look(d);
         }
-        if (d->paused && !lesson->look.paused && !lesson->holds) set_paused(d, false);
+        if (d->branch->paused && !lesson->look.paused && !lesson->holds) set_paused(d, false);
     }
     lesson->page = &player->line[player->page];
     hold_clock(

@@ -16,7 +16,7 @@ bool library_check_name(struct dashboard *d, const char *name) {
 bool library_play(struct dashboard *d, const char *name) {
     struct complaints wrong;
     if (!may_act(d)) return false;
-    playhead_now(&d->playhead);
+    playhead_now(d->playhead);
     if (!library_check_name(d, name)) return false;
     struct scenario *scenario = setup_load(name, &wrong);
     if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
@@ -25,9 +25,9 @@ bool library_play(struct dashboard *d, const char *name) {
     }
     actions_note_look(d);
     actions_note(d, text_temp("play %s", name));
-    free(d->played.scenario);
-    d->played.scenario = scenario;
-    text_copy(d->played.name, sizeof d->played.name, name);
+    free(d->branch->played.scenario);
+    d->branch->played.scenario = scenario;
+    text_copy(d->branch->played.name, sizeof d->branch->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
     d->answer_echo = true;
     take_events(d); /* the next key must find its first page */
@@ -107,8 +107,7 @@ static void fill(struct menu *menu, const char *search) {
     menu->at = at > 0 ? at : menu->count > 1;
 }
 
-void key_library(struct dashboard *d, int code) {
-    (void)code;
+void key_library(struct dashboard *d) {
     menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
@@ -120,10 +119,9 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     next_again(d, &over);
 }
 
-void key_elections(struct dashboard *d, int code) {
+void key_elections(struct dashboard *d) {
     struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
                                   choose_election, NULL);
-    (void)code;
     menu_add(menu, "ringleader",
              "The built-in election: a ring that chooses, and leases that protect.");
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)

@@ -5,23 +5,22 @@
 
 /* Real time. */
 enum {
-    FRAME_US = 66000,          /* between frames in slow motion, */
-    REST_US = 100000,          /* at full speed, */
-    STILL_FRAME_US = 150000,   /* and while only bars drain */
-    FRAME_MIN_US = 33000,      /* a key shows at once, but at most 30 times a second */
-    SCENARIO_US = 10000,       /* a scenario's lines are at most this late */
-    FIRST_READ_US = 300000,    /* a recording is read this long before it is shown */
-    FIRST_START_US = 25000000, /* the hint for newcomers stays this long, */
-    ANSWER_US = 8000000,       /* an answer, */
-    REFUSAL_US = 4000000,      /* a refusal, which may soon be out of date, */
-    ECHO_US = 1500000,         /* and an echo, which is in the log, too */
+    FRAME_US = 66000,        /* between frames in slow motion, */
+    REST_US = 100000,        /* at full speed, */
+    STILL_FRAME_US = 150000, /* and while only bars drain */
+    FRAME_MIN_US = 33000,    /* a key shows at once, but at most 30 times a second */
+    SCENARIO_US = 10000,     /* a scenario's lines are at most this late */
+    FIRST_READ_US = 300000,  /* a recording is read this long before it is shown */
+    ANSWER_US = 8000000,     /* an answer stays this long, */
+    REFUSAL_US = 4000000,    /* a refusal, which may soon be out of date, */
+    ECHO_US = 1500000,       /* and an echo, which is in the log, too */
 };
 enum { KEYS_PER_TURN = 512, EVENTS_PER_TURN = 5000 };
 
 static struct {
-    int64_t opened_us, drawn_us, taken_us; /* real time: the start, the last frame and events */
-    struct cast *cast;                     /* NULL: nothing is recorded */
-    bool unpainted;                        /* the terminal was not ready for the last frame */
+    int64_t drawn_us, taken_us; /* real time of the last frame and the last events */
+    struct cast *cast;          /* NULL: nothing is recorded */
+    bool unpainted;             /* the terminal was not ready for the last frame */
     int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
 } loop;
 
@@ -30,12 +29,12 @@ static struct {
 /* False: no more for now. */
 static bool take_event(struct dashboard *d) {
     struct event event;
-    const int64_t shown_us = d->playhead.t_us;
+    const int64_t shown_us = d->playhead->t_us;
     const enum engine_answer answer = session_next(d->session, false, &event);
-    if (d->playhead.t_us != shown_us) say_forgotten(d, shown_us);
+    if (d->playhead->t_us != shown_us) say_forgotten(d, shown_us);
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
-        recorder_event(d->recorder, &event, present_view(d));
+        recorder_event(d->branch->recorder, &event, present_view(d));
         d->changed = true;
         if (event.kind == EVENT_EXPECT && !d->reading) {
             if (!event.met) answer_refuse(d, "not met: %s", event.text);
@@ -65,12 +64,12 @@ void take_events(struct dashboard *d) {
     /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
     const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
-        d->changed |= d->paused || d->real_us - loop.drawn_us >= STILL_FRAME_US ||
+        d->changed |= d->branch->paused || d->real_us - loop.drawn_us >= STILL_FRAME_US ||
                       view_any_travels(present_view(d), d->present_us);
     d->present_us = time_max(now_us, present_view(d)->state->now_us);
 
     lesson_follow(d);
-    if (!d->ended && !d->playhead.recorded) pace_update(d);
+    if (!d->ended && !d->playhead->recorded) pace_update(d);
     show_moment(d);
     if (!d->ended) breakpoint_check(d, d->present_us);
 }
@@ -79,11 +78,11 @@ void take_events(struct dashboard *d) {
  * It tries again while that is not read yet. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
-        if (!playhead_before_violation(&d->playhead)) return;
+        if (!playhead_before_violation(d->playhead)) return;
         answer_with(d, "the step before things go wrong: . steps forward, Space plays");
     } else if (loop.opening_us > 0) {
-        playhead_to(&d->playhead, loop.opening_us);
-        if (d->reading && d->playhead.last_us <= loop.opening_us) return;
+        playhead_to(d->playhead, loop.opening_us);
+        if (d->reading && d->playhead->last_us <= loop.opening_us) return;
     }
     loop.opening_us = -1;
 }
@@ -98,7 +97,7 @@ static void end_by_signal(struct dashboard *d, int signal) {
 
 /* Gives the terminal back and stops until the shell continues the process. */
 static void suspend(struct dashboard *d) {
-    const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
+    const bool pauses = d->session->engine.own_clocks && !d->branch->paused; /* they would run on */
     if (pauses) set_paused(d, true);
     display_suspend();
     if (pauses) set_paused(d, false);
@@ -109,8 +108,7 @@ static void suspend(struct dashboard *d) {
     d->changed = true;
 }
 
-void key_suspend(struct dashboard *d, int code) {
-    (void)code;
+void key_suspend(struct dashboard *d) {
     if (display_has_terminal()) suspend(d);
     else answer_refuse(d, "--no-terminal: there is none to give back");
 }
@@ -162,11 +160,11 @@ static int wait_ms(const struct dashboard *d) {
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
     int64_t due_us = answer_ends_us(d);
     if (d->changed || loop.unpainted) due_us = time_min(due_us, loop.drawn_us + FRAME_MIN_US);
-    if (!d->ended && !d->playhead.recorded) { /* even paused: events of a step still come */
-        const bool plays = !d->paused && d->session->player.count > 0;
+    if (!d->ended && !d->playhead->recorded) { /* even paused: events of a step still come */
+        const bool plays = !d->branch->paused && d->session->player.count > 0;
         due_us = time_min(due_us, loop.taken_us + (plays ? SCENARIO_US : frame_us));
     }
-    if (d->playhead.playing) due_us = time_min(due_us, d->played_us + frame_us);
+    if (d->playhead->playing) due_us = time_min(due_us, d->played_us + frame_us);
     if (d->scripted) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
     due_us = time_min(due_us, paste_due_us());
     if (due_us == TIME_NEVER) return -1;
@@ -190,7 +188,7 @@ static void turn(struct dashboard *d) {
         show_moment(d);
     } else if (d->seek.active) {
         seek_continue(d);
-    } else if (!d->playhead.recorded) {
+    } else if (!d->playhead->recorded) {
         take_events(d);
     }
     play_past(d);
@@ -198,10 +196,6 @@ static void turn(struct dashboard *d) {
     playlist_follow(d);
 
     if (d->real_us >= answer_ends_us(d)) answer_begin(d, false);
-    if (d->first_start && d->real_us - loop.opened_us >= FIRST_START_US) {
-        d->first_start = false;
-        d->changed = true;
-    }
     paste_time(d);
     if (!d->over) draw(d);
     if (!d->seek.active) script_play(d);
@@ -213,7 +207,9 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     const struct options *options = &next->options;
     memset(d, 0, offsetof(struct dashboard, cells));
     memset(&loop, 0, sizeof loop);
-    d->session = d->branches.branch[0].session = session;
+    d->branch = &d->branches.branch[0];
+    d->session = d->branch->session = session;
+    d->playhead = &d->branch->playhead;
     d->branches.count = 1;
     d->next = next;
     if (next->number == 1) {
@@ -227,16 +223,17 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     d->scripted = options_has(options, "keys");
     d->live = !session->recorded || session_follows(session);
     d->reading = !d->live;
-    d->speed_permille = d->past_speed_permille = (uint32_t)options_number(options, "speed", 1000);
+    d->past_speed_permille = (uint32_t)options_number(options, "speed", 1000);
+    d->branch->speed_permille = d->past_speed_permille;
     pages_reset(d);
 
-    d->recorder = calloc(1, sizeof *d->recorder);
-    if (d->recorder == NULL || !playhead_open(&d->playhead, &session->header, !d->live)) {
-        free(d->recorder);
+    d->branch->recorder = calloc(1, sizeof *d->branch->recorder);
+    if (d->branch->recorder == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
+        free(d->branch->recorder);
         return false;
     }
-    d->playhead.history.bytes_max = (size_t)options_number(options, "memory", HISTORY_BYTES_MAX);
-    playhead_follow(&d->playhead, session);
+    d->playhead->history.bytes_max = (size_t)options_number(options, "memory", HISTORY_BYTES_MAX);
+    playhead_follow(d->playhead, session);
     pace_apply(d);
     show_moment(d);
     return true;
@@ -253,9 +250,9 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
     while (d->reading && clock_now_us() < until_us) take_events(d);
     loop.opening_us = at_us;
-    playhead_to(&d->playhead, 0);
+    playhead_to(d->playhead, 0);
     go_to_opening(d);
-    d->playhead.playing = loop.opening_us == 0; /* until something goes wrong */
+    d->playhead->playing = loop.opening_us == 0; /* until something goes wrong */
     show_moment(d);
 }
 
@@ -272,7 +269,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
 
     d->ascii |= !display_is_unicode();
     find_size(d);
-    d->real_us = d->answered_us = d->played_us = loop.opened_us = clock_now_us();
+    d->real_us = d->answered_us = d->played_us = clock_now_us();
     loop.drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;
@@ -282,7 +279,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
         answer_refuse(d, "%s", warning);
         d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
     }
-    if (d->next->two_worlds) key_worlds(d, CODE_NONE);
+    if (d->next->two_worlds) key_worlds(d);
     actions_begin(d);
     seek_begin(d);
     draw(d);

@@ -233,7 +233,7 @@ bool next_act(struct dashboard *d, int act) {
 
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
-    const bool plays = d->played.scenario != NULL && scenario_step(d, NULL);
+    const bool plays = d->branch->played.scenario != NULL && scenario_step(d, NULL);
     if (!may_begin(d)) return false;
     if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
         return answer_refuse(d, "the scenario came from stdin: it cannot be read again");
@@ -255,6 +255,6 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     next->again = true;
     next->two_worlds = d->second != NULL;
     if (next->two_worlds) next->second = d->second->over;
-    if (plays) choose_name(next, d->played.name);
+    if (plays) choose_name(next, d->branch->played.name);
     return begin(d, &before);
 }

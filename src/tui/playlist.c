@@ -68,7 +68,7 @@ static bool is_through(const struct player *player) {
 
 static bool is_on_last_page(const struct dashboard *d) {
     struct text ignored = text_local(ANSWER_BYTES);
-    return place_of(d).count > 0 && d->played.scenario == NULL && is_reading(d) &&
+    return place_of(d).count > 0 && d->branch->played.scenario == NULL && is_reading(d) &&
            is_through(&d->session->player) && !lesson_off_track(d, &ignored);
 }
 
@@ -119,34 +119,32 @@ bool playlist_enter(struct dashboard *d) {
     return false; /* the page is still to be turned */
 }
 
-/* Home goes to the first, [ to the previous one, any other key to the next. */
-void key_playlist(struct dashboard *d, int code) {
+/* Home goes to the first, ] to the next, any other key to the previous one. */
+void key_playlist(struct dashboard *d) {
     const struct place place = place_of(d);
-    int at = code == CODE_HOME ? 0 : place.at + 1;
-    if (code == '[') at = place.at == 0 || place.aside ? place.at : place.at - 1;
-    begin_at(d, at);
+    if (d->key == ']') begin_at(d, place.at + 1);
+    else if (d->key == CODE_HOME) begin_at(d, 0);
+    else begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
 }
 
 /* As on a music player: to the beginning of this one, and from there to the one before. */
-void key_act_again(struct dashboard *d, int code) {
+void key_act_again(struct dashboard *d) {
     const struct place place = place_of(d);
     const struct player *player = &d->session->player;
     const struct scenario *scenario = d->session->scenario;
     struct player_page page;
-    (void)code;
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
     if (player_page(player, d->present_us, &page)) under_way = page.line_count > 0 && page.step > 1;
 
     if (place.count > 0 && under_way) begin_at(d, place.at);
-    else if (place.count > 0 || !is_reading(d)) key_playlist(d, '[');
+    else if (place.count > 0 || !is_reading(d)) key_playlist(d);
     else next_again(d, NULL);
 }
 
 /* Enter, when no page has taken it. */
-void key_read_on(struct dashboard *d, int code) {
-    (void)code;
+void key_read_on(struct dashboard *d) {
     if (playlist_waits(d)) {
-        key_playlist(d, ']');
+        begin_at(d, place_of(d).at + 1);
         return;
     }
     answer_refuse(d, is_reading(d) ? "the lesson continues once this step is done"
@@ -188,8 +186,7 @@ void notes_say(const struct dashboard *d, struct text *out) {
     }
 }
 
-void key_notes(struct dashboard *d, int code) {
-    (void)code;
+void key_notes(struct dashboard *d) {
     d->rehearsal = !d->rehearsal;
 }
 
@@ -251,8 +248,9 @@ void playlist_follow(struct dashboard *d) {
     if (notes_fd >= 0 && !d->seek.active) write_notes(d, plays ? &page : NULL);
     if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps)) return;
 
-    const bool own = d->played.scenario == NULL;
-    const struct builtin *builtin = own ? place_of(d).builtin : builtin_find(d->played.name);
+    const bool own = d->branch->played.scenario == NULL;
+    const struct builtin *builtin =
+        own ? place_of(d).builtin : builtin_find(d->branch->played.name);
     if (builtin != NULL && !d->actions.borrowed) progress_add(builtin);
     d->finished |= own;
 }

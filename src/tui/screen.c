@@ -64,10 +64,10 @@ void page_home(struct dashboard *d) {
     while (d->on_top_count > 0) page_close(d);
 }
 
-void key_page(struct dashboard *d, int code) {
+void key_page(struct dashboard *d) {
     const struct page *const *at = pages_of(d);
     int codes[KEY_CODES_MAX];
-    if (code == CODE_F1) code = '?';
+    const int code = d->key == CODE_F1 ? '?' : d->key;
     while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code) at++;
     if (*at == d->page) d->page = pages_of(d)[0];
     else if (*at == page_on_top(d)) page_close(d);

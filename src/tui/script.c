@@ -297,7 +297,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
 
 void script_play(struct dashboard *d) {
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
-        const int64_t cluster_us = d->playhead.recorded ? d->playhead.t_us : d->present_us;
+        const int64_t cluster_us = d->playhead->recorded ? d->playhead->t_us : d->present_us;
         if (step.progress == STEP_DONE && !read_step()) {
             d->scripted = false;
             d->over = !display_has_terminal(); /* no key would ever come */

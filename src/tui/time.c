@@ -27,8 +27,8 @@ static struct pace automatic_pace(const struct dashboard *d, const struct state 
 static struct pace wanted_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
     if (runs_in_real_time(d)) return pace;
-    if (d->speed_permille != 0)
-        return (struct pace){ d->speed_permille, TIME_NEVER, d->speed_permille };
+    if (d->branch->speed_permille != 0)
+        return (struct pace){ d->branch->speed_permille, TIME_NEVER, d->branch->speed_permille };
 
     const bool simulated = d->session->header.engine == ENGINE_SIM;
     const bool adapts = !d->session->engine.own_clocks;
@@ -65,15 +65,15 @@ void pace_update(struct dashboard *d) {
 }
 
 void set_speed(struct dashboard *d, uint32_t permille) {
-    if (!d->playhead.past && !may_act(d)) return; /* even --readonly may play the past */
-    if (d->session->header.elect.system && (permille == 0 || !d->playhead.past)) {
+    if (!d->playhead->past && !may_act(d)) return; /* even --readonly may play the past */
+    if (d->session->header.elect.system && (permille == 0 || !d->playhead->past)) {
         answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
         return;
     }
-    if (d->playhead.past) {
+    if (d->playhead->past) {
         d->past_speed_permille = permille;
     } else {
-        d->speed_permille = permille;
+        d->branch->speed_permille = permille;
         pace_apply(d);
     }
     if (permille == 0 && !runs_in_real_time(d))
@@ -81,7 +81,7 @@ void set_speed(struct dashboard *d, uint32_t permille) {
 }
 
 uint32_t speed_now(const struct dashboard *d) {
-    if (!d->playhead.past) return d->pace.permille;
+    if (!d->playhead->past) return d->pace.permille;
     if (d->past_speed_permille != 0) return d->past_speed_permille;
     return runs_in_real_time(d) ? 1000
                                 : automatic_pace(d, d->view->state, d->now_us, true).permille;
@@ -95,7 +95,7 @@ void speed_say(const struct dashboard *d, struct text *out) {
 }
 
 /* + - = */
-void key_speed(struct dashboard *d, int code) {
+void key_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
                                        SPEED_MAX_PERMILLE };
     const uint32_t now = speed_now(d);
@@ -104,47 +104,47 @@ void key_speed(struct dashboard *d, int code) {
         if (speeds[i] < now) slower = speeds[i];
         if (speeds[i] > now && faster == 0) faster = speeds[i];
     }
-    const uint32_t next = code == '+' ? faster : slower;
-    if (code == '=') set_speed(d, 0);
+    const uint32_t next = d->key == '+' ? faster : slower;
+    if (d->key == '=') set_speed(d, 0);
     else if (next != 0) set_speed(d, next);
     else
-        answer_refuse(d, code == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
+        answer_refuse(d,
+                      d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
 }
 
 /* ---- the playhead ----------------------------------------------------------------------- */
 
 void say_forgotten(struct dashboard *d, int64_t t_us) {
-    if (d->playhead.past && t_us < history_from_us(&d->playhead.history))
+    if (d->playhead->past && t_us < history_from_us(&d->playhead->history))
         answer_with(d, "that moment is forgotten; this is the oldest that --memory keeps");
 }
 
 void go_to(struct dashboard *d, int64_t t_us) {
-    d->playhead.playing = false;
-    playhead_to(&d->playhead, t_us);
+    d->playhead->playing = false;
+    playhead_to(d->playhead, t_us);
     say_forgotten(d, t_us);
     show_moment(d);
 }
 
 /* , and . go by events; < and > or the arrows by marks. */
-void key_jump(struct dashboard *d, int code) {
-    const enum jump to = code == ',' || code == '.' ? JUMP_EVENT : JUMP_MARK;
-    const bool forward = code == '.' || code == '>' || code == CODE_RIGHT;
+void key_jump(struct dashboard *d) {
+    const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
+    const bool forward = d->key == '.' || d->key == '>' || d->key == CODE_RIGHT;
     const char *what = to == JUMP_MARK ? "mark" : "event";
-    if (playhead_jump(&d->playhead, to, forward, d->present_us)) show_moment(d);
+    if (playhead_jump(d->playhead, to, forward, d->present_us)) show_moment(d);
     else if (!forward) refuse_earlier(d, text_temp("no earlier %s", what));
-    else if (!d->playhead.past)
+    else if (!d->playhead->past)
         answer_refuse(d, "this is the present: nothing has happened after it; , goes back");
-    else if (!d->playhead.recorded) answer_refuse(d, "no later %s yet; n returns to now", what);
+    else if (!d->playhead->recorded) answer_refuse(d, "no later %s yet; n returns to now", what);
     else
         answer_refuse(d, "no later %s%s", what,
                       d->reading ? " so far: the file is still loading" : "");
 }
 
-void key_now(struct dashboard *d, int code) {
-    (void)code;
-    if (!d->playhead.past) answer_refuse(d, "this is the present; , goes back in time");
-    else if (playhead_now(&d->playhead)) show_moment(d);
-    else go_to(d, d->playhead.last_us);
+void key_now(struct dashboard *d) {
+    if (!d->playhead->past) answer_refuse(d, "this is the present; , goes back in time");
+    else if (playhead_now(d->playhead)) show_moment(d);
+    else go_to(d, d->playhead->last_us);
 }
 
 /* ---- pausing and stepping --------------------------------------------------------------- */
@@ -156,14 +156,13 @@ void set_paused(struct dashboard *d, bool paused) {
         go_to(d, d->present_us);
         return;
     }
-    d->paused = paused;
+    d->branch->paused = paused;
     engine_pause(&d->session->engine, paused);
     if (worlds_second(d) != NULL) engine_pause(&worlds_second(d)->session.engine, paused);
 }
 
-void key_pause(struct dashboard *d, int code) {
-    struct playhead *head = &d->playhead;
-    (void)code;
+void key_pause(struct dashboard *d) {
+    struct playhead *head = d->playhead;
     if (head->past) {
         head->playing = !head->playing;
         if (head->playing && head->recorded && head->t_us >= head->last_us) playhead_to(head, 0);
@@ -172,8 +171,8 @@ void key_pause(struct dashboard *d, int code) {
     } else if (d->lesson.holds) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (session_follows(d->session) || may_act(d)) {
-        set_paused(d, !d->paused);
-        if (d->paused && d->session->header.elect.system)
+        set_paused(d, !d->branch->paused);
+        if (d->branch->paused && d->session->header.elect.system)
             answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");
     }
 }
@@ -197,15 +196,15 @@ static int64_t step_us(const struct dashboard *d) {
     return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);
 }
 
-void key_step(struct dashboard *d, int code) {
-    if (d->playhead.past) {
-        key_jump(d, '.');
+void key_step(struct dashboard *d) {
+    if (d->playhead->past) {
+        key_jump(d);
     } else if (d->session->header.elect.system) {
         answer_refuse(d, "a real system has steps only in its past: , goes back");
-    } else if (d->lesson.holds && !player_page_has_key(&d->session->player, code_name(code))) {
+    } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (may_act(d)) {
-        if (d->paused) engine_run_for(&d->session->engine, step_us(d));
+        if (d->branch->paused) engine_run_for(&d->session->engine, step_us(d));
         else answer_refuse(d, "the clock runs: Space stops it, then . steps");
     }
 }
@@ -264,7 +263,7 @@ static struct text say_hit(struct dashboard *d) {
 }
 
 bool breakpoint_check(struct dashboard *d, int64_t now_us) {
-    if (d->playhead.past || !is_hit(&d->breakpoint, present_view(d)->state, now_us)) return false;
+    if (d->playhead->past || !is_hit(&d->breakpoint, present_view(d)->state, now_us)) return false;
     struct text answer = say_hit(d);
     set_paused(d, true);
     const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.true_us;
@@ -276,7 +275,7 @@ bool breakpoint_check(struct dashboard *d, int64_t now_us) {
 /* ---- playing the past ------------------------------------------------------------------- */
 
 static void advance_playhead(struct dashboard *d, int64_t us) {
-    struct playhead *head = &d->playhead;
+    struct playhead *head = d->playhead;
     const int64_t to_us = head->t_us + us;
     if (to_us >= head->last_us && playhead_now(head)) return;
     head->playing = to_us < head->last_us || d->reading;
@@ -287,7 +286,7 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
 void play_past(struct dashboard *d) {
     int64_t real_us = time_min(d->real_us - d->played_us, PLAY_TURN_MAX_US);
     d->played_us = d->real_us;
-    while (real_us > 0 && d->playhead.past && d->playhead.playing) {
+    while (real_us > 0 && d->playhead->past && d->playhead->playing) {
         /* A breakpoint needs steps of 1 ms; automatic speed needs a quarter of a hop. */
         const uint32_t permille = speed_now(d);
         const int64_t fine_us = d->breakpoint.active ? 0 : d->view->header.elect.timers.hop_us / 4;

@@ -169,16 +169,16 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
     int64_t at_us = TIME_NEVER;
     const enum err err = options_moment(options, "at", &session.header, &at_us, &session.info);
     if (err != ERR_NONE) return err;
-    d->playhead.history.bytes_max = SIZE_MAX;
+    d->playhead->history.bytes_max = SIZE_MAX;
     while (d->reading) take_events(d);
     if (session.err != ERR_NONE) return session.err;
-    if (d->playhead.folds.no_memory) return err_say(&session.info, ERR_NO_MEMORY, "out of memory");
+    if (d->playhead->folds.no_memory) return err_say(&session.info, ERR_NO_MEMORY, "out of memory");
     if (session.info.text[0] != '\0') print(errors, "ringleader: %s\n", session.info.text);
 
-    const int64_t last_us = d->playhead.last_us;
+    const int64_t last_us = d->playhead->last_us;
     if (at_us == TIME_NEVER) at_us = last_us;
     go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
-    d->playhead.past = false;
+    d->playhead->past = false;
     answer_begin(d, false);
     d->rows = (int)options_second(options, "size", 24);
     d->cols = (int)options_number(options, "size", 80);

@@ -14,7 +14,8 @@ void worlds_close(struct dashboard *d) {
 
 /* A real system cannot repeat what has happened already. */
 static bool is_too_late(const struct dashboard *d) {
-    return d->session->header.elect.system && (!d->live || d->paused || d->recorder->count > 0);
+    return d->session->header.elect.system &&
+           (!d->live || d->branch->paused || d->branch->recorder->count > 0);
 }
 
 bool worlds_open(struct dashboard *d, const struct settings *over) {
@@ -42,10 +43,10 @@ bool worlds_choose(struct dashboard *d, const struct settings *over) {
 
 bool worlds_follow(struct dashboard *d) {
     struct second_run *second = worlds_second(d);
-    const int64_t to_us = d->up_to_date ? d->present_us : d->playhead.last_us;
+    const int64_t to_us = d->up_to_date ? d->present_us : d->playhead->last_us;
     struct err_info why;
     if (second == NULL) return true;
-    if (second_follow(second, &d->playhead.history, to_us, &why)) return second->caught_up;
+    if (second_follow(second, &d->playhead->history, to_us, &why)) return second->caught_up;
     lesson_lose_world(d);
     worlds_close(d);
     answer_refuse(d, "no second world: %s", why.text);
@@ -62,7 +63,7 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
            over->quorum == first->elect.policy;
 }
 
-void key_worlds(struct dashboard *d, int code) {
+void key_worlds(struct dashboard *d) {
     const struct elect_config *first = &d->session->header.elect;
     struct second_run *shown = d->second;
     if (first->system && worlds_second(d) != NULL) { /* hide it: it could not be restarted */
@@ -75,7 +76,7 @@ void key_worlds(struct dashboard *d, int code) {
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         worlds_open(d, &d->next->second);
     } else if (first->system) {
-        key_worlds_choose(d, code);
+        key_worlds_choose(d);
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
         settings_init(&over);
@@ -100,10 +101,9 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
     else if (second_parse(&over, menu->row[menu->at].name, &error)) worlds_choose(d, &over);
 }
 
-void key_worlds_choose(struct dashboard *d, int code) {
+void key_worlds_choose(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
-    (void)code;
     if (d->session->header.elect.system) {
         for (int i = 0; i < system_count; i++) menu_add(menu, systems[i].name, systems[i].title);
         menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");

@@ -67,8 +67,8 @@ struct shown {
 static bool is_called_for(const struct dashboard *d, int code) {
     const struct state *state = d->view->state;
     if (page_on_top(d) != &main_page) return true;
-    if (code == '.') return d->lesson.holds && !d->playhead.past;
-    if (code == ' ') return d->paused || d->playhead.past;
+    if (code == '.') return d->lesson.holds && !d->playhead->past;
+    if (code == ' ') return d->branch->paused || d->playhead->past;
     if (code != 'r') return true;
     return state_leader(state, d->now_us) == NODE_NONE &&
            !state_is_quorum(state, state_connected(state));
@@ -158,10 +158,10 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     /* In the past a footer names only the keys of time.  But a finger has no other way to a fault
      * there, and so to a branch: they are asked for as if this moment were the present. */
     const bool acts = (key->flags & KEY_ACTS) != 0 || key == &prompt_page.key;
-    if (!d->playhead.past || !acts || why_not_act(d) != NULL) return false;
-    d->playhead.past = false;
+    if (!d->playhead->past || !acts || why_not_act(d) != NULL) return false;
+    d->playhead->past = false;
     const bool useful = key_if_useful(d, key) != CODE_NONE;
-    d->playhead.past = true;
+    d->playhead->past = true;
     return useful;
 }
 
@@ -260,8 +260,8 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     } else if (page == &help_page) {
         add_rows(&d->cells, 0, layout.message.row - layout.timeline.rows, out);
     } else if (page == &main_page) {
-        if (d->playhead.past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).at);
-        else if (d->paused) text_add(out, "The clock stands. ");
+        if (d->playhead->past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).at);
+        else if (d->branch->paused) text_add(out, "The clock stands. ");
         text_add(out, "Selected is ");
         say_node(d, d->selected, out);
     } else if (page == &beliefs_page) {

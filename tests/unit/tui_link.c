@@ -31,11 +31,12 @@ static void begin_run(void) {
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
     assert_true(dashboard_open(&d, &session, &next));
     ring_is_open = true;
-    d.speed_permille = d.past_speed_permille = (uint32_t)options_number(&options, "speed", 0);
+    d.branch->speed_permille = d.past_speed_permille =
+        (uint32_t)options_number(&options, "speed", 0);
     pace_apply(&d);
     d.rows = ROWS;
     d.cols = COLS;
-    if (next.two_worlds) key_worlds(&d, CODE_NONE);
+    if (next.two_worlds) key_worlds(&d);
     actions_begin(&d);
     seek_begin(&d);
     while (d.seek.active) seek_continue(&d);
@@ -171,17 +172,17 @@ struct seen {
 static void look(struct seen *out) {
     struct text line = text_in(out->line, sizeof out->line);
     assert_null(link_write(&d, &line));
-    d.paused = true;
-    d.playhead.playing = story_cursor.picked = false;
-    d.past_speed_permille = d.speed_permille;
+    d.branch->paused = true;
+    d.playhead->playing = story_cursor.picked = false;
+    d.past_speed_permille = d.branch->speed_permille;
     d.answer[0] = '\0';
     while (!worlds_follow(&d)) continue;
     pace_apply(&d);
     text_copy(out->screen, sizeof out->screen, screen());
-    out->count = d.playhead.history.count;
+    out->count = d.playhead->history.count;
     out->events = calloc(out->count, sizeof *out->events);
     assert_non_null(out->events);
-    for (size_t i = 0; i < out->count; i++) history_get(&d.playhead.history, i, &out->events[i]);
+    for (size_t i = 0; i < out->count; i++) history_get(&d.playhead->history, i, &out->events[i]);
 }
 
 /* Afterwards the dashboard is the one that the link has opened. */

@@ -8,7 +8,7 @@ static const char *written(void) {
     size_t length = 0;
     free(text);
     FILE *out = open_memstream(&text, &length);
-    recorder_write(d.recorder, present_view(&d)->state, &session.header, "mine", out);
+    recorder_write(d.branch->recorder, present_view(&d)->state, &session.header, "mine", out);
     fclose(out);
     return text;
 }
@@ -139,7 +139,7 @@ static void decide(const char *line, struct text *out) {
     struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
     text_copy(event.text, sizeof event.text, line);
     open_ring("nodes 3");
-    recorder_event(d.recorder, &event, present_view(&d));
+    recorder_event(d.branch->recorder, &event, present_view(&d));
     (void)parsed();
     const char *at = strstr(written(), "3s expect");
     while (at[-1] != '\n') at--;
@@ -156,7 +156,8 @@ TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
 TEST(a_full_record_says_that_more_was_done) {
     open_ring("nodes 3\n");
     const struct event event = { .kind = EVENT_COMMAND, .command = command_of(COMMAND_HEAL) };
-    for (int i = 0; i < RECORDED_MAX + 1; i++) recorder_event(d.recorder, &event, present_view(&d));
+    for (int i = 0; i < RECORDED_MAX + 1; i++)
+        recorder_event(d.branch->recorder, &event, present_view(&d));
     EXPECT_TEXT(written(), "[...]\n# more was done[...]");
     assert_int_equal(parsed()->count, RECORDED_MAX + 1);
 }
@@ -214,7 +215,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     type(text_temp(":until %s\n", condition));
     type(keys);
 
-    for (int i = 0; i < 6000 && !d.paused; i++) pass(0);
+    for (int i = 0; i < 6000 && !d.branch->paused; i++) pass(0);
     const int64_t true_us = d.breakpoint.true_us;
     type(" ");
     pass(5 * US_PER_S);

@@ -302,11 +302,11 @@ TEST(a_full_log_keeps_the_newest_lines) {
 }
 
 static void violate(int ms, enum property property, bool expected) {
-    history_add(&d.playhead.history, &(struct event){ .kind = EVENT_VIOLATION,
-                                                      .t_us = ms * US_PER_MS,
-                                                      .property = (uint8_t)property,
-                                                      .expected = expected,
-                                                      .text = "so it is" });
+    history_add(&d.playhead->history, &(struct event){ .kind = EVENT_VIOLATION,
+                                                       .t_us = ms * US_PER_MS,
+                                                       .property = (uint8_t)property,
+                                                       .expected = expected,
+                                                       .text = "so it is" });
 }
 
 TEST(the_first_violation_is_kept_and_expected_ones_do_not_count) {
@@ -330,7 +330,7 @@ TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
 
 TEST(after_a_day_the_times_in_the_log_are_not_cut) {
     open_ring("");
-    history_add(&d.playhead.history,
+    history_add(&d.playhead->history,
                 &(struct event){ .kind = EVENT_STAND, .t_us = 86372 * US_PER_S });
     press('e');
     EXPECT_ON_SCREEN("23:59:32 ");
@@ -342,7 +342,7 @@ TEST(after_a_day_the_times_in_the_log_are_not_cut) {
 static const struct view *second(void) {
     while (!worlds_follow(&d)) continue;
     assert_non_null(d.second);
-    if (!d.playhead.past) assert_int_equal(d.second->session.now_us, d.now_us);
+    if (!d.playhead->past) assert_int_equal(d.second->session.now_us, d.now_us);
     return second_view(d.second, d.now_us);
 }
 

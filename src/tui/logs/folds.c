@@ -63,7 +63,7 @@ const struct fold *folds_within(const struct folds *self, int64_t from_us, int64
 }
 
 void folds_skip(struct dashboard *d) {
-    struct playhead *head = &d->playhead;
+    struct playhead *head = d->playhead;
     const struct fold *fold = folds_before(&head->folds, head->t_us, false);
     if (fold == NULL || head->t_us >= fold->to_us) return;
     answer_with(d, "%s skipped, in which no leader changed",

@@ -12,7 +12,7 @@ struct old {
  * the logs, and the number of events of that same moment that follow it. */
 static size_t find_count(const struct dashboard *d, const struct old *old, size_t count) {
     static struct event event;
-    const struct history *was = &old->playhead.history, *is = &d->playhead.history;
+    const struct history *was = &old->playhead.history, *is = &d->playhead->history;
     if (!history_has(was, count - 1)) return is->first;
     const int64_t was_us = history_get(was, count - 1, &event)->t_us;
     const int64_t t_us = old->logs.began_us + was_us - d->session->header.logs.began_us;
@@ -24,12 +24,12 @@ static size_t find_count(const struct dashboard *d, const struct old *old, size_
 /* False: there is no such event any more. */
 static bool find_event(const struct dashboard *d, const struct old *old, size_t *number) {
     *number = find_count(d, old, *number + 1) - 1;
-    return history_has(&d->playhead.history, *number);
+    return history_has(&d->playhead->history, *number);
 }
 
 static void restore_view(struct dashboard *d, const struct old *old) {
     const struct playhead *was = &old->playhead;
-    struct playhead *is = &d->playhead;
+    struct playhead *is = d->playhead;
     const int64_t shift_us = old->logs.began_us - d->session->header.logs.began_us;
     const struct trace_header *header = &d->session->header;
     uint8_t named = 0;
@@ -53,9 +53,9 @@ static void restore_view(struct dashboard *d, const struct old *old) {
 /* Extends the timeline to the present, however old the last event is. */
 static void reach_present(struct dashboard *d) {
     const int64_t now_us = engine_now_us(&d->session->engine);
-    if (now_us <= d->playhead.last_us) return;
-    d->playhead.last_us = now_us;
-    folds_reach(&d->playhead.folds, now_us, false);
+    if (now_us <= d->playhead->last_us) return;
+    d->playhead->last_us = now_us;
+    folds_reach(&d->playhead->folds, now_us, false);
 }
 
 void follow_logs(struct dashboard *d) {
@@ -67,15 +67,15 @@ void follow_logs(struct dashboard *d) {
         reach_present(d);
         return;
     }
-    old.playhead = d->playhead;
-    if (!playhead_open(&d->playhead, &session->header, false)) {
-        d->playhead = old.playhead;
+    old.playhead = *d->playhead;
+    if (!playhead_open(d->playhead, &session->header, false)) {
+        *d->playhead = old.playhead;
         d->over = true;
         session->err = ERR_NO_MEMORY;
         return;
     }
-    d->playhead.history.bytes_max = old.playhead.history.bytes_max;
-    playhead_follow(&d->playhead, session);
+    d->playhead->history.bytes_max = old.playhead.history.bytes_max;
+    playhead_follow(d->playhead, session);
     while (session_next(session, false, &event) == ENGINE_EVENT) continue;
     reach_present(d);
     restore_view(d, &old);
@@ -87,7 +87,7 @@ void open_logs(struct dashboard *d, int64_t at_us) {
     const int64_t incident_us = d->session->header.logs.incident_us;
     const bool asked = options_has(d->next->given, "at");
     while (d->reading) take_events(d);
-    playhead_to(&d->playhead, asked ? time_max(at_us, 1) : incident_us);
+    playhead_to(d->playhead, asked ? time_max(at_us, 1) : incident_us);
     show_moment(d);
     if (asked) return;
     if (incident_us == TIME_NEVER)

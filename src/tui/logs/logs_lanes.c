@@ -29,7 +29,7 @@ static bool is_shown(const struct event *event) {
 
 /* The one before or after event `number`; the history's count: there is none. */
 static size_t neighbour(const struct dashboard *d, size_t number, bool forward, struct event *out) {
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     do {
         number = history_find(history, HISTORY_TURNS, number + forward, forward, out);
     } while (number < history->count && !is_shown(out));
@@ -38,7 +38,7 @@ static size_t neighbour(const struct dashboard *d, size_t number, bool forward, 
 
 static size_t cursor_of(const struct dashboard *d) {
     static struct event event;
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     if (shown.picked && history_has(history, shown.pick)) return shown.pick;
     const size_t last = neighbour(d, shown_events(d), false, &event);
     return last < history->count ? last : neighbour(d, history->first, true, &event);
@@ -53,7 +53,7 @@ static size_t picked_in_list(const struct dashboard *d) {
 
 size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     size_t number = logs_last_event(d, shown_events(d), &event);
     if (page_on_top(d) == &events_page) number = picked_in_list(d);
     else if (d->page == &logs_lanes_page) number = cursor_of(d);
@@ -69,10 +69,10 @@ static bool is_gap(const struct dashboard *d, int64_t from_us, int64_t to_us) {
 /* Moves *number by at most so many rows; returns how many it went. */
 static int walk(const struct dashboard *d, size_t *number, bool forward, int rows) {
     static struct event event;
-    int64_t t_us = history_get(&d->playhead.history, *number, &event)->t_us;
+    int64_t t_us = history_get(&d->playhead->history, *number, &event)->t_us;
     for (int gone = 0;; t_us = event.t_us) {
         const size_t next = neighbour(d, *number, forward, &event);
-        if (next == d->playhead.history.count) return gone;
+        if (next == d->playhead->history.count) return gone;
         const int step = 1 + (forward ? is_gap(d, t_us, event.t_us) : is_gap(d, event.t_us, t_us));
         if (gone + step > rows) return gone;
         gone += step;
@@ -157,7 +157,7 @@ static void draw_rows(const struct lanes *lanes, size_t cursor) {
     static struct moment moment;
     static struct event event;
     const struct dashboard *d = lanes->d;
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     const int rows = lanes->rect.rows;
     struct text above = text_local(LOGGED_TIME_COLS + 1);
     size_t number = cursor, last = cursor;
@@ -208,9 +208,9 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     static const char *const shows[] = { "who leads", "the story and its votes", "every line" };
     static struct event event;
     const size_t cursor = cursor_of(d);
-    const bool any = history_has(&d->playhead.history, cursor);
+    const bool any = history_has(&d->playhead->history, cursor);
     struct text heading = text_local(WORDS_BYTES);
-    if (any) history_get(&d->playhead.history, cursor, &event);
+    if (any) history_get(&d->playhead->history, cursor, &event);
     logs_add_date(&d->view->header.logs, any ? event.t_us : 0, &heading);
     text_addf(&heading, ", %s", shows[shown.zoom + 1]);
     const struct rect rect =
@@ -251,10 +251,10 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-static void key_lanes_move(struct dashboard *d, int code) {
+static void key_lanes_move(struct dashboard *d) {
     static struct event event;
-    const int lines = key_lines(d, code);
-    const size_t from = cursor_of(d), count = d->playhead.history.count;
+    const int lines = key_lines(d);
+    const size_t from = cursor_of(d), count = d->playhead->history.count;
     size_t at = from;
     for (int i = 0; at < count && i < (lines < 0 ? -lines : lines); i++) {
         const size_t next = neighbour(d, at, lines > 0, &event);
@@ -266,8 +266,8 @@ static void key_lanes_move(struct dashboard *d, int code) {
     shown.pick = at;
 }
 
-static void key_lanes_zoom(struct dashboard *d, int code) {
-    const int zoom = shown.zoom + (code == 'X' ? -1 : 1);
+static void key_lanes_zoom(struct dashboard *d) {
+    const int zoom = shown.zoom + (d->key == 'X' ? -1 : 1);
     if (zoom >= -1 && zoom <= 1) shown.zoom = zoom;
     else
         answer_refuse(d, zoom > 0 ? "every line is shown" : "only changes of the leader are shown");
@@ -275,27 +275,25 @@ static void key_lanes_zoom(struct dashboard *d, int code) {
 
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_EVENT) return false;
-    shown.picked = history_has(&d->playhead.history, what.number);
+    shown.picked = history_has(&d->playhead->history, what.number);
     shown.pick = what.number;
     return true;
 }
 
 static bool is_picked(const struct dashboard *d) {
-    return shown.picked && history_has(&d->playhead.history, shown.pick);
+    return shown.picked && history_has(&d->playhead->history, shown.pick);
 }
 
-static void key_follow(struct dashboard *d, int code) {
+static void key_follow(struct dashboard *d) {
     (void)d;
-    (void)code;
     shown.picked = false;
 }
 
-static void key_go_there(struct dashboard *d, int code) {
+static void key_go_there(struct dashboard *d) {
     static struct event event;
-    (void)code;
     if (!is_picked(d)) return;
     d->page = &logs_main_page;
-    go_to(d, history_get(&d->playhead.history, shown.pick, &event)->t_us);
+    go_to(d, history_get(&d->playhead->history, shown.pick, &event)->t_us);
 }
 
 static const struct key keys[] = {

@@ -60,7 +60,7 @@ void logs_draw_event(const struct dashboard *d, const struct event *event, bool 
 }
 
 size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     do {
         end = history_find(history, HISTORY_TURNS, end, false, out);
     } while (end < history->count && out->kind != EVENT_LOG);
@@ -216,7 +216,7 @@ struct story logs_story(const struct dashboard *d) {
     static struct story whole;
     static uint64_t run; /* `whole` is cached for this history, */
     static size_t end;   /* up to so many of its events */
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     const struct story *begun = &d->view->story;
     const size_t shown = shown_events(d);
     if (begun->count == 0) return *begun;
@@ -252,8 +252,8 @@ static void draw_story(const struct show *show, struct rect rect) {
     for (int row = 0; row < rect.rows && row < story.count; row++) {
         const int at = story_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
-        if (!history_has(&d->playhead.history, story.step[at].first)) continue;
-        history_get(&d->playhead.history, story.step[at].first, &event);
+        if (!history_has(&d->playhead->history, story.step[at].first)) continue;
+        history_get(&d->playhead->history, story.step[at].first, &event);
         cells_begin(show->cells, CLICK_STEP, (uint32_t)at);
         logs_draw_time(d, &event, line, show->cells);
         line.col += TIME_COLS + 1;
@@ -373,9 +373,9 @@ static void add_clock_items(const struct dashboard *d, struct strip *strip, enum
     const struct logs_header *logs = &d->view->header.logs;
     struct text words;
     strip->right = true;
-    if (d->playhead.past) {
+    if (d->playhead->past) {
         words = strip_begin(strip, d->live ? 18 : 7, STYLE_WARN);
-        text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead.playing ? "▸" : "‖");
+        text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead->playing ? "▸" : "‖");
         if (d->live) text_add(&words, " n now");
     } else if (d->live) {
         strip_add(strip, 7, style, "LIVE");
@@ -442,12 +442,12 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
                       d->answer);
         return;
     }
-    if (!IN_BROWSER && d->live && !d->playhead.past &&
+    if (!IN_BROWSER && d->live && !d->playhead->past &&
         follow_say(engine->follow, d->selected, &words)) {
         draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
         return;
     }
-    if (logs_last_event(d, shown_events(d), &event) == d->playhead.history.count) return;
+    if (logs_last_event(d, shown_events(d), &event) == d->playhead->history.count) return;
     if (!logs_same_day(&d->view->header.logs, event.t_us, d->now_us)) {
         logs_add_date(&d->view->header.logs, event.t_us, &words);
         text_add_char(&words, ' ');

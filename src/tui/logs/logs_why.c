@@ -23,13 +23,13 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
     }
 
     heading = text_in(state.event_heading, sizeof state.event_heading);
-    state.number = history_has(&d->playhead.history, number) ? number : SIZE_MAX;
+    state.number = history_has(&d->playhead->history, number) ? number : SIZE_MAX;
     if (state.number == SIZE_MAX) {
-        text_add(&heading, playhead_none_before(&d->playhead, none_yet));
+        text_add(&heading, playhead_none_before(d->playhead, none_yet));
         return;
     }
     const struct event event = event_at(d, number);
-    why_look(&d->playhead.history, number, &state.of_event);
+    why_look(&d->playhead->history, number, &state.of_event);
     text_addf(&heading, "event %" PRIu64 ", ", event.seq);
     logs_add_moment(logs, event.t_us, &heading);
 }
@@ -37,7 +37,7 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
 static bool open_why(struct dashboard *d) {
     const size_t number = logs_pointed_at(d);
     ask(d, number,
-        history_has(&d->playhead.history, number) ? event_at(d, number).node : d->selected);
+        history_has(&d->playhead->history, number) ? event_at(d, number).node : d->selected);
     return true;
 }
 
@@ -51,13 +51,14 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 }
 
 /* Enter goes to the event; the other keys ask about the one before or after it. */
-static void move(struct dashboard *d, int code) {
-    const struct history *history = &d->playhead.history;
-    const bool forward = code == CODE_RIGHT || code == '.';
-    const enum why_steps steps = code == ',' || code == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
+static void move(struct dashboard *d) {
+    const struct history *history = &d->playhead->history;
+    const bool forward = d->key == CODE_RIGHT || d->key == '.';
+    const enum why_steps steps =
+        d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
     if (!history_has(history, state.number)) {
         refuse_earlier(d, none_yet);
-    } else if (code == CODE_ENTER) {
+    } else if (d->key == CODE_ENTER) {
         page_home(d);
         go_to(d, event_at(d, state.number).t_us);
     } else {
@@ -69,12 +70,12 @@ static void move(struct dashboard *d, int code) {
 }
 
 /* With the last thing that happened to it. */
-static void other_member(struct dashboard *d, int code) {
+static void other_member(struct dashboard *d) {
     const size_t end = shown_events(d);
     uint8_t node = d->selected;
-    if (!key_to_node(d, code, &node)) return;
+    if (!key_to_node(d, &node)) return;
     const size_t last =
-        end == 0 ? end : why_find(&d->playhead.history, end, end, node, false, WHY_STEPS_TURNS);
+        end == 0 ? end : why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
     ask(d, last < end ? last : SIZE_MAX, node);
 }
 

@@ -110,7 +110,7 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     if (rect.rows == 0 || !scenario_step(d, &page)) return;
     if (rect.rows == lesson_rows(d)) { /* else the text needs this row */
         struct text title = text_local(TEXT_BYTES);
-        if (d->played.scenario == NULL && rect.cols >= 60) playlist_say_place(d, &title);
+        if (d->branch->played.scenario == NULL && rect.cols >= 60) playlist_say_place(d, &title);
         text_addf(&title, "%s%s", title.length > 0 ? ": " : "", current_scenario(d)->header.name);
         rect = draw_frame(cells, rect, false, STYLE_FRAME, title.at,
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));

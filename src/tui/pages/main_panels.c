@@ -190,7 +190,7 @@ static void put_report(const struct panel *panel) {
 /* A program's last line on stderr, or else what it has stored. */
 static void put_output(const struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
-    const bool present = !d->playhead.past && panel->scene->view == d->view;
+    const bool present = !d->playhead->past && panel->scene->view == d->view;
     const char *last = present ? output_last_line(d, panel->node) : "";
     if (last[0] != '\0') put_text(panel, STYLE_DIM, last);
     else if (panel->runs && panel->report->stored[0] != '\0')

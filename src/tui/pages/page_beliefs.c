@@ -156,7 +156,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     /* what is under the cursor, and the legend */
     if (from != beliefs_cursor) {
         beliefs_link(state, from, beliefs_cursor, &link);
-        if (!d->playhead.past && why_not_act(d) == NULL)
+        if (!d->playhead->past && why_not_act(d) == NULL)
             text_addf(&link, "; Enter %s %s > %s",
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
                       node_name(from), node_name(beliefs_cursor));
@@ -209,12 +209,11 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     draw_explanation(d, rect, cells);
 }
 
-static void move(struct dashboard *d, int code) {
-    key_to_node(d, code, code == CODE_UP || code == CODE_DOWN ? &d->selected : &beliefs_cursor);
+static void move(struct dashboard *d) {
+    key_to_node(d, d->key == CODE_UP || d->key == CODE_DOWN ? &d->selected : &beliefs_cursor);
 }
 
-static void toggle_link(struct dashboard *d, int code) {
-    (void)code;
+static void toggle_link(struct dashboard *d) {
     if (d->selected != beliefs_cursor) links_toggle(d, d->selected, beliefs_cursor);
     else answer_refuse(d, "a node always reaches itself: choose a link with the arrows");
 }

@@ -218,9 +218,9 @@ static bool open_events(struct dashboard *d) {
     return true;
 }
 
-static void scroll(struct dashboard *d, int code) {
+static void scroll(struct dashboard *d) {
     struct sheet_state *at = sheet_state(d, &events_page);
-    at->top = clamp(at->top - key_lines(d, code), 0, INT16_MAX);
+    at->top = clamp(at->top - key_lines(d), 0, INT16_MAX);
 }
 
 static const struct key keys[] = {

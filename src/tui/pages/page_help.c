@@ -211,14 +211,14 @@ static void close_help(void) {
     section = FIRST_SCREEN;
 }
 
-static void turn_section(struct dashboard *d, int code) {
-    section = (section + section_count(d) + key_lines(d, code)) % section_count(d);
+static void turn_section(struct dashboard *d) {
+    section = (section + section_count(d) + key_lines(d)) % section_count(d);
     search_for(d, "");
 }
 
 /* Esc ends the search first. */
-static void leave(struct dashboard *d, int code) {
-    if (sheet_state(d, &help_page)->search.length == 0 || code == CODE_ENTER) page_close(d);
+static void leave(struct dashboard *d) {
+    if (sheet_state(d, &help_page)->search.length == 0 || d->key == CODE_ENTER) page_close(d);
     else search_for(d, "");
 }
 

@@ -49,10 +49,9 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
     return cuts_any(&state->cuts) ? 1 : 0;
 }
 
-static void apply(struct dashboard *d, int code) {
+static void apply(struct dashboard *d) {
     struct command commands[LINK_COMMANDS_MAX];
     const int count = links_commands(d, commands);
-    (void)code;
     page_close(d);
     if (count == 0) answer_refuse(d, "all nodes are in one group: nothing to cut");
     else if (may_act(d)) act_on_ring(d, commands, count);
@@ -119,16 +118,16 @@ static bool open_partition(struct dashboard *d) {
     return true;
 }
 
-static void to_group(struct dashboard *d, int code) {
+static void to_group(struct dashboard *d) {
     uint8_t number = 0;
-    if (key_to_node(d, code, &number)) links_group[d->selected] = number;
+    if (key_to_node(d, &number)) links_group[d->selected] = number;
     else answer_refuse(d, "there cannot be more groups than nodes");
 }
 
 /* Cycles through the groups that exist, at least two. */
-static void to_next_group(struct dashboard *d, int code) {
+static void to_next_group(struct dashboard *d) {
     uint8_t last = 1;
-    if (code != ' ' && !key_to_node(d, code, &d->selected)) return;
+    if (d->key != ' ' && !key_to_node(d, &d->selected)) return;
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         if (links_group[node] > last) last = links_group[node];
     }
@@ -163,23 +162,23 @@ static bool open_cut(struct dashboard *d) {
     return true;
 }
 
-static void turn(struct dashboard *d, int code) {
+static void turn(struct dashboard *d) {
     (void)d;
-    (void)code;
     cut.direction = (cut.direction + 1) % DIRECTIONS;
 }
 
-static void choose_other(struct dashboard *d, int code) {
-    const bool is_step = code < '0' || code > 'j'; /* these pass over the selected node */
+static void choose_other(struct dashboard *d) {
+    const bool is_step = d->key < '0' || d->key > 'j'; /* these pass over the selected node */
     uint8_t other = cut.other;
-    if (!key_to_node(d, code, &other)) return;
-    if (other == d->selected && is_step) key_to_node(d, code, &other);
+    if (!key_to_node(d, &other)) return;
+    if (other == d->selected && is_step) key_to_node(d, &other);
     if (other != d->selected) cut.other = other;
     else answer_refuse(d, "a link has two ends: choose another node");
 }
 
 static bool click_other(struct dashboard *d, struct click click) {
-    if (click.on == CLICK_NODE) choose_other(d, 'a' + (int)click.number);
+    d->key = 'a' + (int)click.number; /* the node's letter does the same */
+    if (click.on == CLICK_NODE) choose_other(d);
     return click.on == CLICK_NODE;
 }
 

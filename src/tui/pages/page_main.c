@@ -377,7 +377,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     /* In the present, a story goes on under the cursor, and may lose some of its early steps. */
     struct story_cursor *cursor = &story_cursor;
-    if (cursor->picked && !d->playhead.past) {
+    if (cursor->picked && !d->playhead->past) {
         const struct story now = story_of(d, d->view, d->now_us);
         const uint64_t event = cursor->story.step[cursor->at].first;
         cursor->picked = now.count > cursor->at && now.began_us == cursor->story.began_us;
@@ -401,19 +401,19 @@ void story_pick(struct dashboard *d, int at) {
     else answer_refuse(d, "nothing has happened yet");
 }
 
-static void key_move(struct dashboard *d, int code) {
+static void key_move(struct dashboard *d) {
     const int from = story_cursor.picked ? story_cursor.at : story_shown(d).count;
-    story_pick(d, from + (code == CODE_UP ? -1 : 1));
+    story_pick(d, from + (d->key == CODE_UP ? -1 : 1));
 }
 
-static void key_go(struct dashboard *d, int code) {
+static void key_go(struct dashboard *d) {
     if (story_cursor.picked) go_to(d, story_cursor.story.step[story_cursor.at].t_us);
-    else key_read_on(d, code);
+    else key_read_on(d);
 }
 
 /* Leaves what was begun last. */
-static void key_leave(struct dashboard *d, int code) {
-    if (d->playhead.past && d->live) key_now(d, code);
+static void key_leave(struct dashboard *d) {
+    if (d->playhead->past && d->live) key_now(d);
     else if (story_cursor.picked) story_cursor.picked = false;
     else if (scenario_step(d, NULL)) library_stop(d);
     else answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
@@ -422,7 +422,7 @@ static void key_leave(struct dashboard *d, int code) {
 bool main_click(struct dashboard *d, struct click click) {
     if (click.on != CLICK_STEP) return false;
     story_pick(d, (int)click.number);
-    key_go(d, CODE_ENTER);
+    key_go(d);
     return true;
 }
 

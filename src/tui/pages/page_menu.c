@@ -134,8 +134,8 @@ static void speak(const struct dashboard *d, struct text *out) {
 }
 
 /* To the first choice that is far enough, or else to the last one in that direction. */
-static void move(struct dashboard *d, int code) {
-    const int rows = key_lines(d, code), step = rows < 0 ? -1 : 1, from = menu->at;
+static void move(struct dashboard *d) {
+    const int rows = key_lines(d), step = rows < 0 ? -1 : 1, from = menu->at;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
         if (menu->row[at].kind != MENU_CHOICE) continue;
         menu->at = at;
@@ -143,8 +143,7 @@ static void move(struct dashboard *d, int code) {
     }
 }
 
-static void choose_row(struct dashboard *d, int code) {
-    (void)code;
+static void choose_row(struct dashboard *d) {
     if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE) return;
     page_home(d);
     state.on_choice(d, menu);
@@ -153,7 +152,7 @@ static void choose_row(struct dashboard *d, int code) {
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_ROW) return false;
     menu->at = (int)what.number;
-    choose_row(d, CODE_ENTER);
+    choose_row(d);
     return true;
 }
 
@@ -162,8 +161,7 @@ static bool is_searchable(const struct dashboard *d) {
     return state.fill != NULL;
 }
 
-static void search(struct dashboard *d, int code) {
-    (void)code;
+static void search(struct dashboard *d) {
     if (is_searchable(d)) input_open(d, &search_page, &state.search, refill);
     else answer_refuse(d, "this menu is too short for a search");
 }

@@ -30,7 +30,7 @@ static bool run_beside(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
     if (text_equal(rest, "off")) worlds_close(d);
-    else if (*rest == '\0') key_worlds_choose(d, CODE_NONE);
+    else if (*rest == '\0') key_worlds_choose(d);
     else if (second_parse(&over, rest, &error)) return worlds_choose(d, &over);
     else return refuse(d, &error);
     return true;
@@ -81,7 +81,7 @@ const struct prompt_word prompt_words[] = {
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
-    { "link", "link", "the command line that shows this very moment", .key = key_link },
+    { "link", "link", "the command line that shows this very moment", .action = key_link },
     { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
       save_screen, .for_logs = true },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
@@ -92,10 +92,10 @@ const struct prompt_word prompt_words[] = {
       .action = toggle_projector },
     { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
       help_open, .for_logs = true },
-    { "pause", "pause", "stop the clock, or let it run", .key = key_pause, .for_logs = true },
-    { "undo", "undo", "undo the last fault", .key = key_undo },
-    { "quit", "quit", "quit; so does :q", .key = key_quit, .for_logs = true },
-    { "q", "q", .key = key_quit, .for_logs = true },
+    { "pause", "pause", "stop the clock, or let it run", .action = key_pause, .for_logs = true },
+    { "undo", "undo", "undo the last fault", .action = key_undo },
+    { "quit", "quit", "quit; so does :q", .action = key_quit, .for_logs = true },
+    { "q", "q", .action = key_quit, .for_logs = true },
     { 0 },
 };
 
@@ -168,10 +168,9 @@ static void changed(struct dashboard *d) {
 }
 
 /* As far as all candidates agree. */
-static void complete(struct dashboard *d, int code) {
+static void complete(struct dashboard *d) {
     struct line *line = &prompt.line;
     struct candidates candidates;
-    (void)code;
     find_candidates(d, &candidates);
     if (candidates.count == 0) return;
     size_t common = strlen(candidates.word[0]);
@@ -196,8 +195,8 @@ static void add_to_history(void) {
     prompt.history_at = prompt.history_count;
 }
 
-static void recall(struct dashboard *d, int code) {
-    const int at = prompt.history_at + (code == CODE_UP || code == CONTROL('P') ? -1 : 1);
+static void recall(struct dashboard *d) {
+    const int at = prompt.history_at + (d->key == CODE_UP || d->key == CONTROL('P') ? -1 : 1);
     if (at < 0 || at > prompt.history_count) return;
     if (prompt.history_at == prompt.history_count)
         memcpy(prompt.history[prompt.history_count], prompt.line.text, TYPED_BYTES);
@@ -228,9 +227,9 @@ const char *prompt_error(void) {
 bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     struct text printed = text_local(ACTION_BYTES);
     struct err_info why;
-    if (d->playhead.past)
+    if (d->playhead->past)
         return answer_refuse(d, "expect is about what comes: %s",
-                             d->playhead.recorded ? "act here first" : "n returns to now");
+                             d->playhead->recorded ? "act here first" : "n returns to now");
     if (!session_expect(d->session, statement, &why)) return answer_refuse(d, "%s", why.text);
     answer_with(d, "watching...");
     statement_print(statement, &printed);
@@ -302,8 +301,7 @@ static bool run_line(struct dashboard *d) {
         prompt.error_at = (int)(rest - line);
         if (own->run != NULL) return own->run(d, rest);
         if (*rest != '\0') return answer_refuse(d, "expected nothing more");
-        if (own->key != NULL) own->key(d, CODE_NONE);
-        else own->action(d);
+        own->action(d);
         return true;
     }
     if (statement_parse(prompt.line.text, (size_t)prompt.line.length, d->view->nodes, &statement,
@@ -318,8 +316,7 @@ static bool run_line(struct dashboard *d) {
 }
 
 /* A line with a mistake comes back to be corrected. */
-static void accept(struct dashboard *d, int code) {
-    (void)code;
+static void accept(struct dashboard *d) {
     page_close(d);
     if (run_line(d)) return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);

@@ -50,10 +50,10 @@ bool input_type(struct dashboard *d, int code) {
     return true;
 }
 
-static void edit(struct dashboard *d, int code) {
+static void edit(struct dashboard *d) {
     const bool at_end = line->cursor == line->length;
     int from = line->cursor;
-    switch (code) {
+    switch (d->key) {
     case CODE_LEFT:
     case CONTROL('B'): line->cursor -= from > 0; break;
     case CODE_RIGHT:
@@ -103,8 +103,7 @@ static void scroll_to_top(struct dashboard *d) {
     searched->top = 0;
 }
 
-void key_search(struct dashboard *d, int code) {
-    (void)code;
+void key_search(struct dashboard *d) {
     searched = sheet_state(d, page_on_top(d));
     input_open(d, &search_page, &searched->search, scroll_to_top);
 }
@@ -118,12 +117,12 @@ static bool is_on_menu(const struct dashboard *d) {
 }
 
 /* The key goes to the sheet below.  But Enter goes only to a menu; elsewhere it ends the typing. */
-static void pass_down(struct dashboard *d, int code) {
-    const bool ends = code == CODE_ENTER && !is_on_menu(d);
+static void pass_down(struct dashboard *d) {
+    const bool ends = d->key == CODE_ENTER && !is_on_menu(d);
     page_close(d);
     if (ends) return;
     const struct page *sheet = page_on_top(d);
-    key_find(d, code)->press(d, code);
+    key_find(d, d->key)->press(d);
     if (page_on_top(d) == sheet) page_open(d, &search_page);
 }
 

@@ -60,7 +60,7 @@ static int64_t last_row_us(const struct canvas *c) {
     const struct story *story = &d->view->story;
     const struct state *ring = d->view->state;
     const uint8_t leader = state_leader(ring, d->now_us);
-    const bool is_snapshot = !d->live && !d->playhead.past;
+    const bool is_snapshot = !d->live && !d->playhead->past;
     int64_t us = d->now_us;
     if (state.newest || is_snapshot || story->count == 0) return us;
     if (ring->elect.system) us = system_election_us(d, c->rect.rows, c->row_us);
@@ -77,7 +77,7 @@ static int64_t floor_to(int64_t t_us, int64_t step_us) {
 
 /* Also lets go of what belonged to another branch, or is forgotten. */
 static struct canvas lay_out(const struct dashboard *d) {
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     struct canvas c = { .d = d };
     struct layout layout;
     if (state.run != history->run) state.held = state.picked = false;
@@ -441,7 +441,7 @@ static void draw_event(const struct canvas *c, const struct event *event) {
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct moment cache;
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     const bool system = d->view->header.elect.system;
     struct canvas c = lay_out(d);
     struct text heading = text_local(TEXT_BYTES);
@@ -463,7 +463,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     else if (c.stays)
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || system ? "the last election" : "nothing since");
-    else if (d->playhead.past) text_add(&heading, ", up to the playhead");
+    else if (d->playhead->past) text_add(&heading, ", up to the playhead");
     draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
     if (c.rect.rows == 0) return;
 
@@ -500,24 +500,23 @@ static void hold(const struct canvas *c, int64_t top_us, bool may_follow) {
     state.top_us = time_min(top_us, last_us);
 }
 
-static void scroll(struct dashboard *d, int code) {
+static void scroll(struct dashboard *d) {
     const struct canvas c = lay_out(d);
     const int page_rows = c.rect.rows > 3 ? c.rect.rows - 2 : 1;
-    int rows = key_lines(d, code);
-    if (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) rows = rows < 0 ? -page_rows : page_rows;
-    hold(&c, code == CODE_HOME ? 0 : c.top_us + rows * c.row_us, rows > 0);
+    int rows = key_lines(d);
+    if (d->key == CODE_PAGE_UP || d->key == CODE_PAGE_DOWN)
+        rows = rows < 0 ? -page_rows : page_rows;
+    hold(&c, d->key == CODE_HOME ? 0 : c.top_us + rows * c.row_us, rows > 0);
 }
 
-static void follow(struct dashboard *d, int code) {
+static void follow(struct dashboard *d) {
     (void)d;
-    (void)code;
     state.held = state.picked = false;
     state.newest = true;
 }
 
-static void toggle_acks(struct dashboard *d, int code) {
+static void toggle_acks(struct dashboard *d) {
     const bool system = d->view->header.elect.system;
-    (void)code;
     if (d->view->header.elect.programs && !system) {
         answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
         return;
@@ -530,12 +529,12 @@ static void toggle_acks(struct dashboard *d, int code) {
 }
 
 /* The picked event, or else the middle, stays on the screen. */
-static void zoom(struct dashboard *d, int code) {
+static void zoom(struct dashboard *d) {
     struct canvas c = lay_out(d);
-    const int wanted = clamp(state.zoom + (code == 'X' ? -1 : 1), c.scale - SCALES + 1, c.scale);
+    const int wanted = clamp(state.zoom + (d->key == 'X' ? -1 : 1), c.scale - SCALES + 1, c.scale);
     int64_t middle_us = c.top_us + c.rect.rows * c.row_us / 2;
     if (wanted == state.zoom) {
-        answer_refuse(d, code == 'X' ? "as far as it goes" : "as near as it goes");
+        answer_refuse(d, d->key == 'X' ? "as far as it goes" : "as near as it goes");
         return;
     }
     state.zoom = wanted;
@@ -560,10 +559,10 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
 }
 
 /* It starts from the picked event, or else from the edge of the window. */
-static void pick_next(struct dashboard *d, int code) {
-    const struct history *history = &d->playhead.history;
+static void pick_next(struct dashboard *d) {
+    const struct history *history = &d->playhead->history;
     const struct canvas c = lay_out(d);
-    const bool forward = code == CODE_DOWN;
+    const bool forward = d->key == CODE_DOWN;
     const size_t end = shown_events(d);
     size_t at = history_until(history, c.top_us - 1 + (forward ? 0 : c.rect.rows * c.row_us));
     if (forward && at > history->first) at--;
@@ -575,7 +574,7 @@ static void pick_next(struct dashboard *d, int code) {
 }
 
 static bool click(struct dashboard *d, struct click what) {
-    if (what.on != CLICK_EVENT || !history_has(&d->playhead.history, what.number)) return false;
+    if (what.on != CLICK_EVENT || !history_has(&d->playhead->history, what.number)) return false;
     const struct event event = event_at(d, what.number);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
     if (node < d->view->nodes) d->selected = node;
@@ -588,9 +587,9 @@ static bool is_picked(const struct dashboard *d) {
     return state.picked;
 }
 
-static void go_there(struct dashboard *d, int code) {
+static void go_there(struct dashboard *d) {
     if (!is_picked(d)) {
-        key_read_on(d, code);
+        key_read_on(d);
         return;
     }
     page_open(d, &main_page);

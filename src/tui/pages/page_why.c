@@ -26,7 +26,7 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     sheet_state(d, &why_page)->top = state.of_event.count = 0;
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
-              playhead_none_before(&d->playhead, none_yet));
+              playhead_none_before(d->playhead, none_yet));
     if (d->view->header.elect.programs) text_addf(&question, "what does %s say?", node_name(node));
     else text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
@@ -35,7 +35,7 @@ static void ask_event(struct dashboard *d, size_t number) {
     const struct event event = event_at(d, number);
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
     struct text heading = text_in(state.event_heading, sizeof state.event_heading);
-    why_look(&d->playhead.history, number, &state.of_event);
+    why_look(&d->playhead->history, number, &state.of_event);
     sheet_state(d, &why_page)->top = 0;
     state.number = number;
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq, why_clock(event.t_us));
@@ -48,7 +48,7 @@ static void ask_node(struct dashboard *d, uint8_t node) {
     const size_t end = shown_events(d);
     ask_status(d, node);
     if (end == 0) return;
-    const size_t last = why_find(&d->playhead.history, end, end, node, false, WHY_STEPS_TURNS);
+    const size_t last = why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
     if (last < end) ask_event(d, last);
 }
 
@@ -61,7 +61,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     state.split = true;
     size_t at = end;
     do {
-        at = why_find(&d->playhead.history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
+        at = why_find(&d->playhead->history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
         if (at == end) return;
     } while (event_at(d, at).kind != EVENT_VIOLATION);
     ask_event(d, at);
@@ -93,7 +93,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     if (reader_more(in) && !actions_read_event(d, in, &number)) return false;
     page_open_named(d, word);
     if (node != NODE_NONE) ask_node(d, node);
-    if (history_has(&d->playhead.history, number)) ask_event(d, number);
+    if (history_has(&d->playhead->history, number)) ask_event(d, number);
     return true;
 }
 
@@ -134,13 +134,14 @@ void why_draw(struct dashboard *d, const struct layout *layout, struct cells *ce
 
 /* False: there is none, and the answer says so. */
 static bool has_event(struct dashboard *d) {
-    return history_has(&d->playhead.history, state.number) || refuse_earlier(d, none_yet);
+    return history_has(&d->playhead->history, state.number) || refuse_earlier(d, none_yet);
 }
 
-static void other_event(struct dashboard *d, int code) {
-    const struct history *history = &d->playhead.history;
-    const bool forward = code == CODE_RIGHT || code == '.';
-    const enum why_steps steps = code == ',' || code == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
+static void other_event(struct dashboard *d) {
+    const struct history *history = &d->playhead->history;
+    const bool forward = d->key == CODE_RIGHT || d->key == '.';
+    const enum why_steps steps =
+        d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
     if (!has_event(d)) return;
     const size_t found =
         why_find(history, state.number + forward, history->count, state.node, forward, steps);
@@ -149,13 +150,12 @@ static void other_event(struct dashboard *d, int code) {
     else refuse_earlier(d, "nothing earlier happened to this node");
 }
 
-static void other_node(struct dashboard *d, int code) {
+static void other_node(struct dashboard *d) {
     uint8_t node = d->selected;
-    if (key_to_node(d, code, &node)) ask_node(d, node);
+    if (key_to_node(d, &node)) ask_node(d, node);
 }
 
-static void go_there(struct dashboard *d, int code) {
-    (void)code;
+static void go_there(struct dashboard *d) {
     if (!has_event(d)) return;
     page_home(d);
     go_to(d, event_at(d, state.number).t_us);

@@ -170,7 +170,7 @@ void screen_draw(struct dashboard *d);
 /* Walks over the events up to the time that is shown, but not over messages and renewals of leases.
  * Begin with *at = 0.  False: there are no more.  (run.h has other ways to search the history.) */
 static inline bool next_event(const struct dashboard *d, size_t *at, struct event *out) {
-    *at = history_find(&d->playhead.history, HISTORY_TURNS, *at, true, out) + 1;
+    *at = history_find(&d->playhead->history, HISTORY_TURNS, *at, true, out) + 1;
     return *at <= shown_events(d);
 }
 
@@ -252,12 +252,12 @@ int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
 /* A code that presses it on the page on top; CODE_NONE: it is of no use there now. */
 int key_if_useful(const struct dashboard *d, const struct key *key);
 
-/* Lines that a key scrolls or moves a cursor; negative: up. */
-int key_lines(const struct dashboard *d, int code);
+/* Lines that d->key scrolls or moves a cursor; negative: up. */
+int key_lines(const struct dashboard *d);
 /* Selects the node of a digit, or the next or previous one (Tab, S-Tab, arrows). */
 key_function key_select;
 /* The same from any node.  False: there is no such node, and the answer says so. */
-bool key_to_node(struct dashboard *d, int code, uint8_t *node);
+bool key_to_node(struct dashboard *d, uint8_t *node);
 
 /* ==== Saving (save.c).  The path "" stands for a new name with date and time.  The answer gives
  * the name or, on false, the error. */
@@ -345,9 +345,7 @@ struct prompt_word {
     const char *word, *syntax, *help; /* help NULL: not listed */
     /* rest: what follows the word.  False: the answer says what is wrong with it. */
     bool (*run)(struct dashboard *d, const char *rest);
-    /* Instead of `run`, for a word that stands alone: one of these. */
-    void (*action)(struct dashboard *d);
-    key_function *key;
+    key_function *action;       /* instead of `run`, for a word that stands alone */
     const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
     bool for_logs;              /* it works on log files, too */
 };

@@ -13,8 +13,8 @@ static struct short_text exact_time(int64_t us, bool unit) {
 /* marked: another item says already that the clock is paused or in the past. */
 static void add_clock(const struct dashboard *d, bool marked, enum style style,
                       struct strip *strip) {
-    const char *sign = d->playhead.playing ? "▸" : "‖";
-    const bool past = d->playhead.past;
+    const char *sign = d->playhead->playing ? "▸" : "‖";
+    const bool past = d->playhead->past;
     strip->right = true;
     if (past && d->live) {
         strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s back, n now",
@@ -24,14 +24,14 @@ static void add_clock(const struct dashboard *d, bool marked, enum style style,
         strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s of %s",
                   marked ? "" : text_temp("REPLAY %s ", sign), exact_time(d->now_us, false).at,
                   exact_time(newest_us(d), true).at);
-    } else if (!marked && (d->ended || d->paused)) {
+    } else if (!marked && (d->ended || d->branch->paused)) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
     struct text text = strip_begin(strip, 5, style);
     speed_say(d, &text);
     if (past && why_not_act(d) == NULL) strip_add(strip, 1, style, "a fault here makes a branch");
     if (past && !d->live) return;
-    const bool exact = past || (d->paused && !d->ended);
+    const bool exact = past || (d->branch->paused && !d->ended);
     strip_add(strip, 6, style, "%s",
               (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).at);
 }
@@ -61,7 +61,7 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
     const bool details = !header->elect.system && !d->projector;
-    const bool behind = d->playhead.past && d->live; /* the cluster runs on: the whole bar warns */
+    const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
     struct strip strip = { .separator = "   " };
     if (rect.rows == 0) return;
@@ -203,7 +203,7 @@ void scene_draw_status(const struct scene *self, struct rect rect) {
 static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
     if (remedy == REMEDY_ASK_WHY) text_add(out, "; y says why");
     if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY) return;
-    if (!d->live || d->readonly || d->ended || d->playhead.past) return;
+    if (!d->live || d->readonly || d->ended || d->playhead->past) return;
     if (remedy == REMEDY_HEAL) {
         text_add(out, "; h heals the ring");
         return;
@@ -267,10 +267,10 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool no_title = layout->title.rows == 0;
     const int name_cols = text_columns(d->view->header.programs.system);
     if (no_title || (name_cols > 0 && d->cols < name_cols + 56)) { /* no clock in the title */
-        if (d->playhead.past)
-            strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead.playing ? "▸" : "‖",
+        if (d->playhead->past)
+            strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
                       d->live ? "PAST" : "REPLAY");
-        else if (d->ended || d->paused)
+        else if (d->ended || d->branch->paused)
             strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
     add_leader(d, &strip);

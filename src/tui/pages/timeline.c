@@ -36,8 +36,8 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         [MARK_OTHER] = { U'·', STYLE_PLAIN },
     };
     if (layout->timeline.rows == 0) return;
-    const struct folds *folds = &d->playhead.folds;
-    const int64_t first_us = folds_shown_us(folds, history_from_us(&d->playhead.history));
+    const struct folds *folds = &d->playhead->folds;
+    const int64_t first_us = folds_shown_us(folds, history_from_us(&d->playhead->history));
     const int64_t now_us = folds_shown_us(folds, d->now_us);
     const int64_t end_us = folds_shown_us(folds, newest_us(d));
     const struct rect rect = { layout->timeline.row, 1, 1, layout->timeline.cols - 1 - LABEL_COLS };
@@ -47,7 +47,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
         const enum mark mark =
-            marks_find(&d->playhead.marks, from_us, to_us + (col == rect.cols - 1));
+            marks_find(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
         if (to_us <= first_us) cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
@@ -60,7 +60,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     logs_label_folds(folds, rect, cells);
     if (forgotten > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
-    if (d->playhead.past) cells_mark(cells, rect, 0, playhead, 1, true);
+    if (d->playhead->past) cells_mark(cells, rect, 0, playhead, 1, true);
     for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
@@ -74,8 +74,8 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 
 void timeline_go(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
-    d->playhead.playing = false;
-    playhead_to_mark(&d->playhead, timeline_us((int)column), to_us);
-    say_forgotten(d, folds_real_us(&d->playhead.folds, to_us) - 1);
+    d->playhead->playing = false;
+    playhead_to_mark(d->playhead, timeline_us((int)column), to_us);
+    say_forgotten(d, folds_real_us(&d->playhead->folds, to_us) - 1);
     show_moment(d);
 }

@@ -42,7 +42,7 @@ bool exec_command(struct dashboard *d, const char *line) {
         why_not = "only the nodes of a real system can be entered";
     else if (worlds_second(d) != NULL) why_not = "two clusters are running: use :beside off first";
     else if (!d->live) why_not = "this is a recording: nothing runs";
-    else if (d->paused) why_not = "all members are frozen: resume the clock first";
+    else if (d->branch->paused) why_not = "all members are frozen: resume the clock first";
 
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);

@@ -16,7 +16,7 @@ struct short_text actions_time(int64_t t_us) {
 
 /* The moment at t_us after `count` events: "2.5s", or "2.5s -3" before the last 3 of that time. */
 static struct short_text moment(const struct dashboard *d, int64_t t_us, size_t count) {
-    const size_t all = history_until(&d->playhead.history, t_us);
+    const size_t all = history_until(&d->playhead->history, t_us);
     if (count >= all) return actions_time(t_us);
     return short_format("%s -%zu", actions_time(t_us).at, all - count);
 }
@@ -33,7 +33,7 @@ void actions_add(struct text *out, const char *line) {
 
 void actions_add_now(const struct dashboard *d, struct text *out) {
     actions_add(out, text_temp("%s ", actions_time(d->present_us).at));
-    if (d->playhead.past) text_addf(out, "back %s", moment(d, d->now_us, shown_events(d)).at);
+    if (d->playhead->past) text_addf(out, "back %s", moment(d, d->now_us, shown_events(d)).at);
 }
 
 /* As --beside takes them. */
@@ -94,12 +94,12 @@ void actions_truncate(struct dashboard *d, size_t length) {
 /* ---- links ------------------------------------------------------------------------------ */
 
 struct short_text link_mark(const struct dashboard *d) {
-    const uint32_t digest = digest_add(d->recorder->digest, d->now_us);
+    const uint32_t digest = digest_add(d->branch->recorder->digest, d->now_us);
     return short_format("%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
 }
 
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
-    if (history_has(&d->playhead.history, number))
+    if (history_has(&d->playhead->history, number))
         text_addf(out, " %s", moment(d, event_at(d, number).t_us, number + 1).at);
 }
 
@@ -121,7 +121,7 @@ static void add_do(const struct dashboard *d, struct text *out) {
         d->on_top[0]->write_link(d, &lines);
 
     /* The time of the present alone is left to --at. */
-    if (lines.length == timed && !d->playhead.past) lines.length = d->actions.text.length;
+    if (lines.length == timed && !d->playhead->past) lines.length = d->actions.text.length;
     if (lines.length > 0 && bytes[lines.length - 1] == ' ') lines.length--;
     bytes[lines.length] = '\0';
     if (lines.length > 0) add_option(out, "do", bytes);
@@ -147,15 +147,15 @@ const char *link_write(const struct dashboard *d, struct text *out) {
 
     if (d->page != &main_page || d->actions.looked) add_option(out, "view", d->page->name);
     if (d->selected != 0) add_option(out, "node", node_name(d->selected));
-    if (d->speed_permille != 0) {
+    if (d->branch->speed_permille != 0) {
         text_add(out, " --speed ");
-        text_add_decimal(out, d->speed_permille, 1000);
+        text_add_decimal(out, d->branch->speed_permille, 1000);
     }
     if (d->projector) text_add(out, " --projector");
     if (d->readonly) text_add(out, " --readonly");
 
     add_do(d, out);
-    if (!d->playhead.past) add_option(out, "at", actions_time(d->present_us).at);
+    if (!d->playhead->past) add_option(out, "at", actions_time(d->present_us).at);
     options_print_program(&settings, out);
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
         text_add(out, " -- none");
@@ -172,11 +172,10 @@ bool link_to_page(const struct dashboard *d) {
     return true;
 }
 
-void key_link(struct dashboard *d, int code) {
+void key_link(struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
     const char *why_not = link_write(d, &text);
     const bool exact = d->branches.branch[0].session->header.engine == ENGINE_SIM;
-    (void)code;
     if (why_not != NULL) {
         answer_refuse(d, "%s", why_not);
     } else if (IN_BROWSER) {

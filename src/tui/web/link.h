@@ -47,7 +47,7 @@ const char *link_write(const struct dashboard *d, struct text *out);
 /* Hands them to the browser.  False: this is not a browser, or there are none; no answer. */
 bool link_to_page(const struct dashboard *d);
 /* `:link`.  In a terminal, link_print() prints the last one when the program ends. */
-void key_link(struct dashboard *d, int code);
+void key_link(struct dashboard *d);
 void link_print(FILE *out);
 /* For --mark, "1-3fa2": a version, and a digest of the run and of the moment that is shown. */
 struct short_text link_mark(const struct dashboard *d);

@@ -17,7 +17,7 @@ static int batch_count;
 /* "2.5s" or "2.5s -3": a time, and the number of events up to it. */
 static bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us,
                         size_t *count) {
-    const struct history *history = &d->playhead.history;
+    const struct history *history = &d->playhead->history;
     int64_t less = 0;
     if (!reader_duration(in, t_us)) return reader_fail(in);
     if (*t_us > d->present_us) return reader_fail_with(in, "that time has not come yet");
@@ -32,8 +32,8 @@ static bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t
 
 static void look_back(struct dashboard *d, int64_t t_us, size_t count) {
     go_to(d, t_us);
-    d->playhead.t_us = time_max(d->playhead.t_us, t_us); /* it may be after the last event */
-    d->playhead.folded = count;
+    d->playhead->t_us = time_max(d->playhead->t_us, t_us); /* it may be after the last event */
+    d->playhead->folded = count;
     show_moment(d);
 }
 
@@ -171,7 +171,7 @@ void seek_stop(struct dashboard *d, bool pause) {
     take_events(d); /* the rest of this instant */
     d->seek.active = false;
     pace_apply(d);
-    set_paused(d, pause || d->playhead.past || d->lesson.holds);
+    set_paused(d, pause || d->playhead->past || d->lesson.holds);
     answer_begin(d, false);
     apply_view(d);
 }
@@ -197,7 +197,7 @@ static void do_instant(struct dashboard *d) {
 
 static void step(struct dashboard *d) {
     const struct options *given = d->next->given;
-    if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(&d->playhead);
+    if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(d->playhead);
     take_events(d);
     playlist_follow(d);
     if (d->ended) seek_stop(d, true);
@@ -210,7 +210,7 @@ static void step(struct dashboard *d) {
     } else if (at_us > d->present_us) {
         d->seek.to_us = at_us;
     } else {
-        if (at_us != d->now_us) look_back(d, at_us, history_until(&d->playhead.history, at_us));
+        if (at_us != d->now_us) look_back(d, at_us, history_until(&d->playhead->history, at_us));
         seek_stop(d, options_has(given, "at"));
         if (!options_has(given, "mark") || text_equal(options_text(given, "mark"), link_mark(d).at))
             return;
