@@ -132,6 +132,7 @@ struct text text_in(char *buffer, size_t bytes);
 void text_add(struct text *self, const char *string);
 void text_add_n(struct text *self, const char *string, size_t length);
 void text_add_char(struct text *self, char c);
+void text_add_code(struct text *self, uint32_t code); /* a code point, as UTF-8 */
 void text_copy(char *out, size_t bytes, const char *string);
 
 /* As printf, but %s and %c are made visible; their width counts columns, their precision
@@ -146,7 +147,6 @@ char *text_format(char *out, size_t bytes, const char *format, ...)
 #define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
 
 void text_add_int(struct text *self, int64_t value);
-void text_add_uint(struct text *self, uint64_t value);
 /* value / unit exactly: 1500 / 10000 is "0.15".  value >= 0, and unit is a power of ten. */
 void text_add_decimal(struct text *self, int64_t value, int64_t unit);
 /* What comes before item `index` of a list of `count`: nothing, ", ", or `last` (" and "). */
@@ -175,8 +175,7 @@ struct duration {
     enum duration_unit unit;
 };
 
-void text_add_duration(struct text *self, int64_t us); /* exact: "0s", "1500ms", "250us" */
-void text_add_counted(struct text *self, struct duration duration); /* the same, or "0.5H" */
+void text_add_counted(struct text *self, struct duration duration); /* "1500ms", "0.5H" */
 
 /* For use as arguments: text_addf(out, "for %s", short_time(us).at). */
 struct short_text {
@@ -187,7 +186,7 @@ struct short_text short_format(const char *format, ...) __attribute__((format(pr
 struct short_text short_time(int64_t us);
 struct short_text short_set(struct node_set set);   /* "A B C", "nobody" */
 struct short_text short_names(struct node_set set); /* "A, B and C", "nobody" */
-struct short_text short_duration(int64_t us);       /* as text_add_duration() */
+struct short_text short_duration(int64_t us);       /* exact: "0s", "1500ms", "250us" */
 const char *node_name(uint8_t node);                /* "A", "nobody"; static storage */
 
 /* ---- foreign text ---- */
@@ -362,6 +361,7 @@ enum json_type {
     JSON_OBJECT
 };
 enum json_type json_type_of(const char *value);
+extern const char *const json_type_words[]; /* for messages: "a list" */
 
 struct json_member {
     const char *name; /* a JSON string; NULL in a list */
@@ -370,7 +370,10 @@ struct json_member {
 /* Iterates over an object or a list, to which *at must point at first.  False: no more members. */
 bool json_next(const char **at, struct json_member *out);
 
-bool json_integer(const char *integer, int64_t *out); /* false: it does not fit */
+/* The value of an object's first member of this name, or NULL. */
+const char *json_find(const char *object, const char *name);
+/* False, and *out is untouched: the value is not an integer from min to max. */
+bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out);
 /* Decodes a string; U+0000 and lone surrogates become U+FFFD. */
 void json_string(const char *string, struct text *out);
 bool json_string_is(const char *string, const char *word);
@@ -393,36 +396,10 @@ struct statement_error {
     char message[STATEMENT_MESSAGE_BYTES];
 };
 
-/* What can be wanted: symbol, and its name in messages. */
-#define WANTS(X)                                                                                   \
-    X(WORD, "")                                                                                    \
-    X(NODE, "a node")                                                                              \
-    X(DURATION, "a duration such as 200ms or 1.5s")                                                \
-    X(COUNTED, "a duration such as 200ms, 1.5s or 2P")                                             \
-    X(TIME, "a time such as 2s, +200ms or +2P")                                                    \
-    X(PERCENT, "a percentage from 0 to 100")                                                       \
-    X(PPM, "a clock error from -900000 to 900000 ppm")                                             \
-    X(RHO, "a number of ppm from 0 to 500000")                                                     \
-    X(TERM, "a term from 1 to 4294967295")                                                         \
-    X(NODES, "a number from 2 to 10")                                                              \
-    X(CHOICE, "the number of a choice, from 1 to 4")                                               \
-    X(FACTOR, "a factor from 1 to 100")                                                            \
-    X(SEED, "a number, decimal or 0x...")                                                          \
-    X(NAME, "a word without `/` or `%`")                                                           \
-    X(TEXT, "a text")                                                                              \
-    X(OBJECT, "a message such as {\"type\":\"stand\"}")                                            \
-    X(QUOTED, "a text in \"...\"")                                                                 \
-    X(WRITES, "a number of writes")                                                                \
-    X(POINTS, "a number of points from 0 to 1000")                                                 \
-    X(ROW, "a row of the screen")                                                                  \
-    X(COLUMN, "a column of the screen")                                                            \
-    X(END, "the end of the line")
-
-enum want {
-#define X(symbol, words) WANT_##symbol,
-    WANTS(X)
-#undef X
-    WANT_COUNT
+/* What would have been accepted. */
+struct wanted {
+    enum want { WANT_WORD, WANT_NODE, WANT_DURATION, WANT_VALUE, WANT_END } kind;
+    const char *words; /* the word itself; for the others their name in messages */
 };
 
 struct reader {
@@ -433,10 +410,9 @@ struct reader {
     bool failed;
     struct statement_error error; /* once it has failed */
     int wanted_count;
-    enum want want[READER_WANTED_MAX];
-    const char *word[READER_WANTED_MAX]; /* for WANT_WORD */
-    struct node_set named;               /* these may not be named again */
-    uint16_t column[NODES_MAX];          /* where each node was first named; 0: nowhere */
+    struct wanted wanted[READER_WANTED_MAX];
+    struct node_set named;      /* these may not be named again */
+    uint16_t column[NODES_MAX]; /* where each node was first named; 0: nowhere */
 };
 
 /* Fails at once if the line is not UTF-8 or has control characters. */
@@ -456,7 +432,8 @@ bool reader_duration(struct reader *self, int64_t *out_us);
 bool reader_counted(struct reader *self, struct duration *out);
 bool reader_time(struct reader *self, struct duration *out, bool *relative); /* "2s", "+200ms" */
 bool reader_percent(struct reader *self, uint32_t *out_ppm);
-bool reader_int(struct reader *self, enum want want, int64_t min, int64_t max, int64_t *out);
+/* what: static storage, "a term from 1 to 9". */
+bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out);
 bool reader_seed(struct reader *self, uint64_t *out);
 bool reader_name(struct reader *self, char *out, size_t bytes);   /* safe in a file name */
 bool reader_quoted(struct reader *self, char *out, size_t bytes); /* "...", with \" and \\ in it */

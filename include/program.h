@@ -54,13 +54,6 @@ void launcher_close(struct launcher *self);
 
 enum { PROGRAM_LINE_BYTES = 64 * 1024, PROCESS_BACKLOG_BYTES = 8 << 20 };
 
-struct buffer {
-    char *at; /* owned; [begin, end) is in use */
-    size_t begin, end, room;
-};
-/* Makes room for so many more bytes.  False: no memory. */
-bool buffer_room(struct buffer *self, size_t bytes);
-
 struct process {
     struct launcher *launcher; /* borrowed; NULL: never started */
     pid_t pid;                 /* 0: not running */
@@ -107,9 +100,6 @@ enum process_read {
     PROCESS_ENDED,   /* and all its lines were taken */
 };
 enum process_read process_read_line(struct process *self, const char **line, size_t *length);
-static inline size_t process_buffered_bytes(const struct process *self) {
-    return self->output.end - self->output.begin;
-}
 
 void process_log(const struct process *self, struct text *path); /* the file with its stderr */
 void process_trim_log(struct process *self); /* call it now and then: stderr may fill the disk */

@@ -52,9 +52,6 @@ enum history_find history_kind(const struct event *event);
 /* False: no memory. */
 bool history_open(struct history *self, const struct trace_header *header);
 void history_close(struct history *self);
-/* Borrow this state instead of folding one.  Its owner folds each event right after history_add().
- */
-void history_follow(struct history *self, const struct state *state);
 /* Never fails: older events make room. */
 void history_add(struct history *self, const struct event *event);
 
@@ -74,8 +71,6 @@ const struct view *history_newest(const struct history *self);
  * Returns its number; `count` if there is none.  Blocks without one cost nothing. */
 size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
                     struct event *out);
-/* Blocks decompressed so far: the cost of looking back. */
-uint64_t history_unpacked(const struct history *self);
 
 /* Which events why_find() stops at. */
 enum why_steps {
@@ -91,14 +86,6 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
 void why_look(const struct history *history, size_t number, struct why *out);
 
 /* ==== Engine: commands go in, events come out. */
-
-enum engine_answer {
-    ENGINE_EVENT,  /* *out is the next event */
-    ENGINE_TIME,   /* no event up to until_us, and that time has come */
-    ENGINE_IDLE,   /* nothing yet */
-    ENGINE_END,    /* stopped, or the recording is over */
-    ENGINE_FAILED, /* see err and info */
-};
 
 /* What drives simulated time. */
 enum engine_clock {
@@ -127,8 +114,7 @@ struct engine {
     bool paced;
     struct pacer pacer;
     struct command retraced; /* the last one; some of its effects may still be to come */
-    struct event *queue;     /* owned; [first, end) have happened and are not yet taken */
-    size_t first, end, capacity;
+    struct buffer queue;     /* of events that have happened and are not yet taken */
 };
 
 /* On failure self->info says why.  engine_close() is due in any case. */

@@ -133,24 +133,39 @@ void settings_print(const struct settings *self, struct text *out);
 
 /* ==== Conditions: "leader in A B", "lease < 200ms".
  *
- * `expect`, `wait` and the dashboard's breakpoints share them.  A new one needs a value here, and a
- * row and a case in condition.c.
+ * `expect`, `wait` and the dashboard's breakpoints share them.  A new one needs a row here, and a
+ * case in holds() of condition.c.
  */
+
+/* symbol, words, what follows them, is it only for `expect`?, the syntax of the rest, help */
+#define CONDITIONS(X)                                                                              \
+    X(LEADER, "leader", LEADER, false, " [WHO] [in WHO...]",                                       \
+      "some node (of WHO; among WHO...) leads: holds an unexpired lease")                          \
+    X(NO_LEADER, "no leader", GROUP, false, " [in WHO...]", "nobody (among WHO...) leads")         \
+    X(AGREEMENT, "agreement", GROUP, false, " [in WHO...]",                                        \
+      "every live, un-stalled node (among WHO...) acknowledges the same leader, who leads")        \
+    X(STABLE, "stable", NOTHING, false, " for D",                                                  \
+      "someone leads, and keeps leading without its lease ever lapsing, for D")                    \
+    X(ROLE, "role", ROLE, false, " WHO ROLE",                                                      \
+      "each of WHO is follower, candidate (standing or elected), leader, down, stalled")           \
+    X(TERM, "term", TERM, false, " [WHO >=] K", "some node, or each of WHO, has reached term K")   \
+    X(LEASE, "lease", LIMIT, false, " < D", "a leader's lease lasts less than D")                  \
+    X(VIOLATION, "violation", PROPERTY, false, " [PROPERTY]",                                      \
+      "the property (or any) is violated; a run that expects it does not fail")                    \
+    X(WRITE_REFUSED, "write refused", NOTHING, false, "",                                          \
+      "a write is refused for its fencing token, after the line before was carried out")           \
+    X(OUTAGE, "outage below", DURATION, true, " D",                                                \
+      "nobody could act for less than D at a time, since the last such line or the start")         \
+    X(NEVER, "never leader", GROUP, true, " [in WHO...]",                                          \
+      "nobody (of WHO...) leads until the run ends, or `for D`; the lines below go on meanwhile")  \
+    X(KEPT, "nothing lost", NOTHING, true, "",                                                     \
+      "a real system's clients read back all that it has confirmed; by default within 20P")
 
 enum condition_kind {
     CONDITION_NONE, /* a statement without one */
-    CONDITION_LEADER,
-    CONDITION_NO_LEADER,
-    CONDITION_AGREEMENT,
-    CONDITION_STABLE,
-    CONDITION_ROLE,
-    CONDITION_TERM,
-    CONDITION_LEASE,
-    CONDITION_VIOLATION,
-    CONDITION_WRITE_REFUSED,
-    CONDITION_OUTAGE,
-    CONDITION_NEVER,
-    CONDITION_KEPT,
+#define X(symbol, ...) CONDITION_##symbol,
+    CONDITIONS(X)
+#undef X
     CONDITION_COUNT
 };
 
@@ -171,8 +186,6 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
                      struct statement_error *error);
 /* The canonical text, with `for D` but without `within`. */
 void condition_print(const struct condition *self, struct text *out);
-/* Help for condition number i, from 0.  False: there are no more. */
-bool condition_help(int i, const char **words, const char **syntax, const char **help);
 /* A bit for each property whose violation it asks for. */
 uint32_t condition_expected(const struct condition *self);
 /* The programs that may exit on their own, because it asks for them to be `down`. */
@@ -246,8 +259,8 @@ bool statement_suits(const struct statement *self, const struct elect_config *no
                      struct statement_error *error);
 /* The canonical text, which parses to the same statement. */
 void statement_print(const struct statement *self, struct text *out);
-/* Help for item number i of the language, from 0.  False: there are no more. */
-bool statement_help(int i, const char **syntax, const char **help);
+/* Syntax and help of each item of the language, except settings; then NULLs. */
+extern const char *const statement_help[][2];
 
 /* What is needed to resolve the words for nodes.  Either node may be NODE_NONE. */
 struct who_context {
@@ -278,8 +291,7 @@ struct candidates {
 /* Adds the word if it begins with text[start..cursor). */
 void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor);
 /* These look at the text before the cursor only. */
-void statement_complete(const char *text, size_t length, size_t cursor, uint8_t nodes,
-                        struct candidates *out);
+void statement_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out);
 void condition_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out);
 void settings_complete(const char *text, size_t cursor, struct candidates *out);
 
@@ -389,13 +401,11 @@ struct scenario_error {
     char message[STATEMENT_MESSAGE_BYTES];
 };
 
-/* These three store up to `max` (>= 1) errors and return how many.  scenario_parse() uses `name` if
- * the file gives none, and accepts all of A to J, because the size of the ring may be overridden.
- */
+/* These store up to `max` (>= 1) errors and return how many.  scenario_parse() uses `name` if the
+ * file gives none, and accepts all of A to J, because the size of the ring may be overridden.
+ * scenario_suits() checks the lines against the number and the kind of these nodes. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct scenario_error *errors, int max);
-int scenario_check(const struct scenario *self, uint8_t nodes, struct scenario_error *errors,
-                   int max);
 int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
                    struct scenario_error *errors, int max);
 

@@ -1,6 +1,7 @@
 /* threads.h - a ring in real time: its clock, its threads and its queue of events.
  *
  *   sys.c           the few system calls that need care
+ *   buffer.c        a queue of bytes that grows
  *   pacer.c         cluster time as a function of real time
  *   cluster.c       one lock, one clock and one order of events, for any kind of node
  *   node_threads.c  the built-in election: a thread for each node, a pipe for each receiver
@@ -27,14 +28,19 @@
 #define NS_PER_MS INT64_C(1000000)
 #define NS_PER_S INT64_C(1000000000)
 
-/* The monotonic clock; the same, but subject to sys_still() and sys_leap(); UTC since 1970. */
+/* The monotonic clock; the same, but subject to clock_still() and clock_pass(); UTC since 1970. */
 int64_t sys_real_ns(void);
 int64_t sys_now_ns(void);
 int64_t sys_day_us(void);
-/* For runs without a terminal: sys_now_ns() stays at 0, and only sys_leap() moves it.  Call it
- * before the clock is first read, and not with threads, which wait in real time. */
-void sys_still(void);
-void sys_leap(int64_t ns);
+static inline int64_t clock_now_us(void) {
+    return sys_now_ns() / 1000;
+}
+/* Without a terminal, sys_now_ns() can stay at 0 until clock_pass() moves it.  Then a simulated run
+ * shows the same screens on every machine.  Call it before the clock is first read, and not with
+ * threads, which wait in real time. */
+void clock_still(void);
+bool clock_is_still(void);
+void clock_pass(int64_t us);
 
 /* Both ends are non-blocking, closed on exec and never 0..2.  False: errno; both are -1. */
 bool sys_pipe(int fds[2]);
@@ -45,6 +51,22 @@ void sys_close(int *fd); /* and sets it to -1; no-op if it is -1 */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
 /* Starts a thread that leaves signals to the main thread.  False: errno. */
 bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument);
+
+/* ==== A queue of bytes that grows: lines, events or commands.  It begins as zeroes. */
+
+struct buffer {
+    char *at; /* owned; [begin, end) is in use */
+    size_t begin, end, room;
+};
+
+static inline size_t buffer_bytes(const struct buffer *self) {
+    return self->end - self->begin;
+}
+/* Room for so many more bytes at its end, and the same with their content.  False: no memory. */
+bool buffer_room(struct buffer *self, size_t bytes);
+bool buffer_add(struct buffer *self, const void *data, size_t bytes);
+/* Of a queue of events: takes the first, if that is not after until_us. */
+bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out);
 
 /* ==== Cluster time as a function of real time.
  *
@@ -65,7 +87,7 @@ struct pacer {
     int64_t cluster_us;  /* … it was this cluster time */
     int64_t read_ns;     /* when it was last read */
     int64_t limit_us;    /* it pauses by itself here, or TIME_NEVER */
-    int64_t left_out_ns; /* sum of the gaps; the caller reports and resets it */
+    int64_t left_out_ns; /* sum of the gaps that are not reported yet */
 };
 
 void pacer_init(struct pacer *self, int64_t real_ns); /* paused at 0 */
@@ -76,6 +98,8 @@ void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint3
                  int64_t real_ns);
 /* Runs for `us` more, then pauses.  No-op if the clock is running without a limit. */
 void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns);
+/* If a gap was left out since the last call, puts a CLOCK event into the sink. */
+void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink);
 /* Real time until cluster_us, rounded up, at most an hour; -1: it will not get there by itself. */
 int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns);
 
@@ -110,19 +134,17 @@ struct cluster {
     pthread_mutex_t lock;
     struct ring *ring; /* ring->err and ring->info belong to the owner */
     struct pacer pacer;
-    bool begun;          /* all nodes are ready, and time passes */
-    bool stopping;       /* no more steps */
-    bool broken;         /* out of memory: no more steps either */
-    int step_events;     /* queued by the current step */
-    struct event *queue; /* [first, end) has not been taken yet */
-    size_t first, end, room;
+    bool begun;                  /* all nodes are ready, and time passes */
+    bool stopping;               /* no more steps */
+    bool broken;                 /* out of memory: no more steps either */
+    int step_events;             /* queued by the current step */
+    struct buffer queue;         /* of events that have not been taken yet */
     int bell[2];                 /* a pipe, readable when cluster_take() may have something */
     bool idle;                   /* cluster_take() found nothing: the next event rings the bell */
     struct task housekeeper;     /* does all that no node's thread does */
     struct task node[NODES_MAX]; /* if each node has a thread */
     bool paused;                 /* as the owner wants it, also before time begins */
-    struct command *early;       /* owned: submitted before time began */
-    int early_count;
+    struct buffer early;         /* of commands submitted before time began */
 };
 
 /* ---- for the owner: one thread ---- */
@@ -132,13 +154,16 @@ struct cluster {
 enum err threads_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info);
 
-enum cluster_answer {
-    CLUSTER_EVENT,   /* *out is the next event */
-    CLUSTER_TIME,    /* all events up to until_us were taken, and it is at least that late */
-    CLUSTER_NOTHING, /* nothing yet; the bell will ring */
-    CLUSTER_END,     /* stopped, by the owner or by ring->err, and all events were taken */
+/* What a source of events answers when it is asked for the next one. */
+enum engine_answer {
+    ENGINE_EVENT,  /* *out is the next event */
+    ENGINE_TIME,   /* no event up to until_us, and that time has come */
+    ENGINE_IDLE,   /* nothing yet */
+    ENGINE_END,    /* stopped, or the recording is over; all events were taken */
+    ENGINE_FAILED, /* see its err and info */
 };
-enum cluster_answer cluster_take(struct cluster *self, int64_t until_us, struct event *out);
+/* After IDLE the bell will ring.  Never FAILED: ring->err says whether an error caused the END. */
+enum engine_answer cluster_take(struct cluster *self, int64_t until_us, struct event *out);
 /* Waits until cluster_take() may have something, at most 250 ms.  False: a signal came. */
 bool cluster_wait(struct cluster *self, int64_t until_us);
 int64_t cluster_now_us(struct cluster *self);
@@ -157,8 +182,8 @@ void cluster_close(struct cluster *self); /* and frees it */
 
 /* ---- for a kind of node ---- */
 
-/* *self is zeroed, the ring has its kind.  False: errno; call cluster_close() all the same. */
-bool cluster_init(struct cluster *self, struct ring *ring);
+/* *self is zeroed, the ring has its kind.  After ERR_NO_FD call cluster_close(), too. */
+enum err cluster_init(struct cluster *self, struct ring *ring, struct err_info *info);
 /* Fill *info; the second one reads errno.  what: "node A". */
 enum err cluster_no_memory(struct err_info *info);
 enum err cluster_no_descriptor(struct err_info *info, const char *what);

@@ -181,8 +181,6 @@ struct node_set cuts_mutual(const struct cuts *self, uint8_t x);
 struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t x);
 /* Splits all nodes into such groups, that of node A first.  Returns their number. */
 uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
-/* Is every link as in `from` or as in `to`? */
-bool cuts_are_between(const struct cuts *self, const struct cuts *from, const struct cuts *to);
 bool cuts_any(const struct cuts *self);
 /* Do all links within each group work, and none between groups?  If not, the ring is
  * half-connected. */

@@ -86,9 +86,9 @@ void story_event(struct story *self, const struct state *before, const struct ev
 /* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
 bool story_step_is_cause(const struct story_step *step);
-const char *story_step_sign(const struct story_step *step);                 /* one column */
-void story_step_say_short(const struct story_step *step, struct text *out); /* at most 18 columns */
-void story_step_say(const struct story_step *step, struct text *out);       /* at most 35 columns */
+const char *story_step_sign(const struct story_step *step); /* one column */
+/* At most 35 columns, or if `brief` 18. */
+void story_step_say(const struct story_step *step, bool brief, struct text *out);
 
 /* For view/logs/, which makes the story of log files.  A new step begins an incident, if need be.
  */

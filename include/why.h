@@ -33,8 +33,10 @@ enum why_kind {
     WHY_IS_COUNT
 };
 
-const char *why_kind_name(enum why_kind kind);
-const char *why_kind_label(enum why_kind kind);
+extern const struct why_kind_info {
+    int order;
+    const char *name, *label;
+} why_kind_info[WHY_IS_COUNT];
 
 enum { WHY_LINES_MAX = 32, WHY_TEXT_BYTES = 208 };
 
@@ -89,8 +91,7 @@ struct summary {
 void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out);
 
 enum beliefs_case {
-    BELIEFS_TWO_LEASES, /* split brain (S2) */
-    BELIEFS_ONE_TERM,   /* two call themselves leader of the same term (S1) */
+    BELIEFS_VIOLATED,   /* split brain (S2), or two leaders of the same term (S1) */
     BELIEFS_OLD_LEADER, /* one still calls itself leader after its lease has ended: legal */
     BELIEFS_AGREED,     /* one leader, and every running node acknowledges it */
     BELIEFS_DIVIDED,    /* one leader, and some do not */
@@ -101,7 +102,7 @@ enum beliefs_case {
 struct beliefs {
     enum beliefs_case is;
     char says[BELIEFS_TEXT_BYTES];   /* the situation */
-    char means[BELIEFS_TEXT_BYTES];  /* why it is legal or not, or what comes next */
+    char means[BELIEFS_TEXT_BYTES];  /* why it is legal or not; may be "" */
     char groups[BELIEFS_TEXT_BYTES]; /* who can reach whom, and whether that is a quorum */
 };
 

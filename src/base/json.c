@@ -7,10 +7,6 @@ static bool is_blank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 
-static bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-
 /* ---- checking: on failure `at` is at the offending byte, or at the end ---------------------- */
 
 struct scan {
@@ -34,7 +30,7 @@ static bool check_word(struct scan *s, const char *word) {
 
 static bool check_digits(struct scan *s) {
     const char *first = s->at;
-    while (s->at < s->end && is_digit(*s->at)) s->at++;
+    while (s->at < s->end && isdigit((unsigned char)*s->at)) s->at++;
     return s->at > first;
 }
 
@@ -130,9 +126,12 @@ static const char *after_blanks(const char *at) {
 
 static size_t integer_length(const char *number) {
     size_t length = *number == '-' ? 1 : 0;
-    while (is_digit(number[length])) length++;
+    while (isdigit((unsigned char)number[length])) length++;
     return length;
 }
+
+const char *const json_type_words[] = { "null",     "true or false", "an integer", "a fraction",
+                                        "a string", "a list",        "an object" };
 
 enum json_type json_type_of(const char *value) {
     switch (*value) {
@@ -190,24 +189,26 @@ bool json_next(const char **at, struct json_member *out) {
     return true;
 }
 
-bool json_integer(const char *integer, int64_t *out) {
-    return text_parse_int(integer, integer_length(integer), out);
+const char *json_find(const char *object, const char *name) {
+    struct json_member member;
+    while (json_next(&object, &member)) {
+        if (json_string_is(member.name, name)) return member.value;
+    }
+    return NULL;
+}
+
+bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
+    int64_t number;
+    if (json_type_of(value) != JSON_INTEGER ||
+        !text_parse_int(value, integer_length(value), &number) || number < min || number > max)
+        return false;
+    *out = number;
+    return true;
 }
 
 static uint32_t hex_number(const char *digits) {
     const char copy[5] = { digits[0], digits[1], digits[2], digits[3] };
     return (uint32_t)strtoul(copy, NULL, 16);
-}
-
-static size_t encode(uint32_t character, char out[4]) {
-    if (character < 0x80) {
-        out[0] = (char)character;
-        return 1;
-    }
-    const size_t size = character < 0x800 ? 2 : character < 0x10000 ? 3 : 4;
-    for (size_t i = size; i-- > 1; character >>= 6) out[i] = (char)(0x80 | (character & 0x3F));
-    out[0] = (char)((0xF00u >> size | character) & 0xFF);
-    return size;
 }
 
 /* *at follows "\u". */
@@ -225,42 +226,32 @@ static uint32_t take_character(const char **at) {
     return is_half || character == 0 ? 0xFFFD : character;
 }
 
-/* The next bytes that a string stands for, up to four. */
-static size_t take_bytes(const char **at, char out[4]) {
+/* The code point of the escape at *at, which is moved behind it. */
+static uint32_t take_escape(const char **at) {
     static const char escaped[] = "bfnrt", meant[] = "\b\f\n\r\t";
-    out[0] = *(*at)++;
-    if (out[0] != '\\') return 1;
-    out[0] = *(*at)++;
-    if (out[0] == 'u') return encode(take_character(at), out);
-    const char *letter = strchr(escaped, out[0]);
-    if (letter != NULL) out[0] = meant[letter - escaped];
-    return 1;
+    const char letter = (*at)[1], *control = strchr(escaped, letter);
+    *at += 2;
+    if (letter == 'u') return take_character(at);
+    return (uint32_t)(control != NULL ? meant[control - escaped] : letter);
 }
 
 void json_string(const char *string, struct text *out) {
     for (const char *at = string + 1; *at != '"';) {
-        char bytes[4];
         size_t plain = 0;
         while (at[plain] != '"' && at[plain] != '\\') plain++;
         text_add_n(out, at, plain);
         at += plain;
-        if (*at == '\\') text_add_n(out, bytes, take_bytes(&at, bytes));
+        if (*at == '\\') text_add_code(out, take_escape(&at));
     }
 }
 
 bool json_string_is(const char *string, const char *word) {
-    for (const char *at = string + 1; *at != '"';) {
-        if (*at != '\\') {
-            if (*at++ != *word++) return false; /* no string has a '\0' */
-            continue;
-        }
-        char bytes[4];
-        const size_t count = take_bytes(&at, bytes);
-        for (size_t i = 0; i < count; i++) {
-            if (*word++ != bytes[i]) return false;
-        }
-    }
-    return *word == '\0';
+    size_t same = 0;
+    while (string[same + 1] == word[same] && word[same] != '"' && word[same] != '\\') same++;
+    if (string[same + 1] != '\\') return string[same + 1] == '"' && word[same] == '\0';
+    struct text decoded = text_local(256); /* seldom needed */
+    json_string(string, &decoded);
+    return !decoded.cut && text_equal(decoded.at, word);
 }
 
 bool json_name_is(const char *string, const char *word) {

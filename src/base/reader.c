@@ -5,12 +5,6 @@
 
 enum { QUOTE_CHARACTERS_MAX = 40, WORD_MAX = 32, TIMERS_COUNTED_MAX = 1000 };
 
-static const char *const want_words[] = {
-#define X(symbol, words) [WANT_##symbol] = words,
-    WANTS(X)
-#undef X
-};
-
 static bool is_blank(char c) {
     return c == ' ' || c == '\t';
 }
@@ -29,19 +23,18 @@ uint32_t reader_column(const struct reader *self) {
     return column;
 }
 
-static bool wants(const struct reader *self, enum want want) {
+static bool wants(const struct reader *self, enum want kind) {
     for (int i = 0; i < self->wanted_count; i++) {
-        if (self->want[i] == want) return true;
+        if (self->wanted[i].kind == kind) return true;
     }
     return false;
 }
 
 /* Notes what would have been accepted here, and returns false. */
-static bool note_wanted(struct reader *self, enum want want, const char *word) {
-    if (self->failed || (want != WANT_WORD && wants(self, want))) return false;
+static bool note_wanted(struct reader *self, enum want kind, const char *words) {
+    if (self->failed || (kind != WANT_WORD && wants(self, kind))) return false;
     REQUIRE(self->wanted_count < READER_WANTED_MAX);
-    self->want[self->wanted_count] = want;
-    self->word[self->wanted_count++] = word;
+    self->wanted[self->wanted_count++] = (struct wanted){ kind, words };
     return false;
 }
 
@@ -79,9 +72,9 @@ void reader_say_wanted(const struct reader *self, struct text *out) {
     if (count > 2) text_add(out, "one of ");
     for (int i = 0; i < count; i++) {
         text_add_separator(out, i, count, " or ");
-        if (self->want[i] == WANT_WORD) text_addf(out, count > 2 ? "%s" : "`%s`", self->word[i]);
-        else text_add(out, want_words[self->want[i]]);
-        if (self->want[i] == WANT_NODE) text_addf(out, " (A to %c)", last_name(self));
+        const struct wanted *it = &self->wanted[i];
+        text_addf(out, it->kind == WANT_WORD && count <= 2 ? "`%s`" : "%s", it->words);
+        if (it->kind == WANT_NODE) text_addf(out, " (A to %c)", last_name(self));
     }
 }
 
@@ -95,7 +88,7 @@ static const char *guess_word(const struct reader *self) {
     size_t count = 0;
     for (size_t i = 0; i < length; i++) lower[i] = (char)tolower((unsigned char)word[i]);
     for (int i = 0; i < self->wanted_count; i++) {
-        if (self->want[i] == WANT_WORD) words[count++] = self->word[i];
+        if (self->wanted[i].kind == WANT_WORD) words[count++] = self->wanted[i].words;
     }
     return text_nearest(lower, words, count);
 }
@@ -128,13 +121,13 @@ bool reader_fail(struct reader *self) {
     if (!reader_more(self))
         return reader_failf(self, "the line ends here, but expected %s", wanted.at);
     quote(self, self->end, &word);
-    if (self->wanted_count == 1 && self->want[0] == WANT_END)
+    if (self->wanted_count == 1 && wants(self, WANT_END))
         return reader_failf(self, "unexpected %s: expected the end of the line", word.at);
 
     /* the first failure counts, so the most specific message comes first */
     if (wants(self, WANT_NODE)) check_names(self);
     int64_t number;
-    if ((wants(self, WANT_DURATION) || wants(self, WANT_COUNTED) || wants(self, WANT_TIME)) &&
+    if (wants(self, WANT_DURATION) &&
         text_parse_int(self->text + self->at, self->end - self->at, &number))
         return reader_failf(self, "%s %s", word.at,
                             number < 0 ? "is not a duration: it cannot be negative"
@@ -232,7 +225,7 @@ size_t reader_any(struct reader *self, const char **word) {
 }
 
 bool reader_end(struct reader *self) {
-    (void)note_wanted(self, WANT_END, NULL);
+    (void)note_wanted(self, WANT_END, "the end of the line");
     return !self->failed && (!reader_more(self) || reader_fail(self));
 }
 
@@ -242,7 +235,8 @@ bool reader_node(struct reader *self, uint8_t *out) {
     if (self->failed) return false;
     const char name = self->end - self->at == 1 ? self->text[self->at] : '\0';
     if (name < 'A' || name > last_name(self))
-        return !set_equal(self->named, set_all(self->nodes)) && note_wanted(self, WANT_NODE, NULL);
+        return !set_equal(self->named, set_all(self->nodes)) &&
+               note_wanted(self, WANT_NODE, "a node");
     const uint8_t node = (uint8_t)(name - 'A');
     if (set_has(self->named, node)) return reader_failf(self, "`%c` is named twice", name);
     self->named = set_with(self->named, node);
@@ -254,13 +248,14 @@ bool reader_node(struct reader *self, uint8_t *out) {
     return advance(self);
 }
 
-/* A duration that begins `skip` bytes into the word.  WANT_DURATION forbids timers as units. */
-static bool read_duration(struct reader *self, size_t skip, enum want want, struct duration *out) {
+/* A duration that begins `skip` bytes into the word.  counted: timers may be its unit. */
+static bool read_duration(struct reader *self, size_t skip, bool counted, const char *what,
+                          struct duration *out) {
     struct duration duration;
     if (self->failed ||
         !text_parse_counted(self->text + self->at + skip, self->end - self->at - skip, &duration) ||
-        (want == WANT_DURATION && duration.unit != DURATION_US))
-        return note_wanted(self, want, NULL);
+        (!counted && duration.unit != DURATION_US))
+        return note_wanted(self, WANT_DURATION, what);
     self->at += skip;
     if (duration.unit == DURATION_US && duration.amount > STATEMENT_DURATION_MAX_US)
         return reader_failf(self, "too long: expected at most 1000000s");
@@ -272,38 +267,38 @@ static bool read_duration(struct reader *self, size_t skip, enum want want, stru
 
 bool reader_duration(struct reader *self, int64_t *out_us) {
     struct duration duration = { 0 };
-    if (!read_duration(self, 0, WANT_DURATION, &duration)) return false;
+    if (!read_duration(self, 0, false, "a duration such as 200ms or 1.5s", &duration)) return false;
     *out_us = duration.amount;
     return true;
 }
 
 bool reader_counted(struct reader *self, struct duration *out) {
-    return read_duration(self, 0, WANT_COUNTED, out);
+    return read_duration(self, 0, true, "a duration such as 200ms, 1.5s or 2P", out);
 }
 
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts(self, "+");
-    return read_duration(self, *relative, WANT_TIME, out);
+    return read_duration(self, *relative, true, "a time such as 2s, +200ms or +2P", out);
 }
 
 bool reader_percent(struct reader *self, uint32_t *out_ppm) {
     if (self->failed || !text_parse_percent(self->text + self->at, self->end - self->at, out_ppm))
-        return note_wanted(self, WANT_PERCENT, NULL);
+        return note_wanted(self, WANT_VALUE, "a percentage from 0 to 100");
     return advance(self);
 }
 
-bool reader_int(struct reader *self, enum want want, int64_t min, int64_t max, int64_t *out) {
+bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out) {
     int64_t value;
     if (self->failed || !text_parse_int(self->text + self->at, self->end - self->at, &value) ||
         value < min || value > max)
-        return note_wanted(self, want, NULL);
+        return note_wanted(self, WANT_VALUE, what);
     *out = value;
     return advance(self);
 }
 
 bool reader_seed(struct reader *self, uint64_t *out) {
     if (self->failed || !text_parse_uint(self->text + self->at, self->end - self->at, out))
-        return note_wanted(self, WANT_SEED, NULL);
+        return note_wanted(self, WANT_VALUE, "a number, decimal or 0x...");
     return advance(self);
 }
 
@@ -311,10 +306,10 @@ bool reader_seed(struct reader *self, uint64_t *out) {
 bool reader_name(struct reader *self, char *out, size_t bytes) {
     const char *word = self->text + self->at;
     const size_t length = self->end - self->at;
-    if (self->failed || length == 0) return note_wanted(self, WANT_NAME, NULL);
-    for (size_t i = 0; i < length; i++) {
-        if (strchr("/\\%", word[i]) != NULL) return note_wanted(self, WANT_NAME, NULL);
-    }
+    size_t plain = 0;
+    while (plain < length && strchr("/\\%", word[plain]) == NULL) plain++;
+    if (self->failed || length == 0 || plain < length)
+        return note_wanted(self, WANT_VALUE, "a word without `/` or `%`");
     if (word[0] == '.') return reader_failf(self, "a name cannot begin with a dot");
     if (length >= bytes) return reader_failf(self, "the name is too long");
     memcpy(out, word, length);
@@ -325,7 +320,7 @@ bool reader_name(struct reader *self, char *out, size_t bytes) {
 bool reader_text(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     const size_t length = self->length - self->at;
-    if (self->failed || length == 0) return note_wanted(self, WANT_TEXT, NULL);
+    if (self->failed || length == 0) return note_wanted(self, WANT_VALUE, "a text");
     if (length >= bytes)
         return reader_failf(self, "the text is too long: expected at most %zu bytes, not %zu",
                             bytes - 1, length);
@@ -338,7 +333,8 @@ bool reader_text(struct reader *self, char *out, size_t bytes) {
 bool reader_object(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     size_t wrong;
-    if (self->failed || !reader_starts(self, "{")) return note_wanted(self, WANT_OBJECT, NULL);
+    if (self->failed || !reader_starts(self, "{"))
+        return note_wanted(self, WANT_VALUE, "a message such as {\"type\":\"stand\"}");
     if (!json_check(text, self->length - self->at, &wrong)) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
         self->at += wrong;
@@ -346,17 +342,15 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
         quote(self, self->length, &rest);
         return reader_failf(self, "this is not JSON: unexpected %s", rest.at);
     }
-    struct json_member member;
-    while (json_next(&text, &member)) {
-        if (!json_string_is(member.name, "type")) continue;
-        if (json_type_of(member.value) != JSON_STRING || json_string_is(member.value, "")) break;
+    const char *type = json_find(text, "type");
+    if (type != NULL && json_type_of(type) == JSON_STRING && !json_string_is(type, ""))
         return reader_text(self, out, bytes);
-    }
     return reader_failf(self, "the message needs a \"type\", such as {\"type\":\"stand\"}");
 }
 
 bool reader_quoted(struct reader *self, char *out, size_t bytes) {
-    if (self->failed || !reader_starts(self, "\"")) return note_wanted(self, WANT_QUOTED, NULL);
+    if (self->failed || !reader_starts(self, "\""))
+        return note_wanted(self, WANT_VALUE, "a text in \"...\"");
     const size_t end = closing_quote(self->text, self->length, self->at);
     if (end == self->length) return reader_failf(self, "the text has no closing \"");
     struct text text = text_in(out, bytes);

@@ -40,6 +40,14 @@ void text_add_char(struct text *self, char c) {
     self->cut = true;
 }
 
+void text_add_code(struct text *self, uint32_t code) {
+    static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
+    const int more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
+    text_add_char(self, (char)(lead[more] | code >> 6 * more));
+    for (int i = more - 1; i >= 0; i--)
+        text_add_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
+}
+
 void text_copy(char *out, size_t bytes, const char *string) {
     struct text text = text_in(out, bytes);
     text_add(&text, string);
@@ -236,20 +244,13 @@ void text_addf(struct text *self, const char *format, ...) {
 
 /* ---- numbers, times, names ------------------------------------------------------------- */
 
-void text_add_uint(struct text *self, uint64_t value) {
+void text_add_int(struct text *self, int64_t value) {
     char digits[20];
     size_t count = 0;
-    do {
-        digits[count++] = (char)('0' + value % 10);
-        value /= 10;
-    } while (value != 0);
-    while (count > 0) text_add_char(self, digits[--count]);
-}
-
-void text_add_int(struct text *self, int64_t value) {
     if (value < 0) text_add_char(self, '-');
-    /* -(value + 1) + 1 so that INT64_MIN does not overflow */
-    text_add_uint(self, value < 0 ? (uint64_t)(-(value + 1)) + 1 : (uint64_t)value);
+    do digits[count++] = (char)('0' + llabs(value % 10));
+    while ((value /= 10) != 0);
+    while (count > 0) text_add_char(self, digits[--count]);
 }
 
 void text_add_decimal(struct text *self, int64_t value, int64_t unit) {
@@ -261,6 +262,10 @@ void text_add_decimal(struct text *self, int64_t value, int64_t unit) {
     }
 }
 
+void text_add_separator(struct text *self, int index, int count, const char *last) {
+    if (index > 0) text_add(self, index + 1 == count ? last : ", ");
+}
+
 void text_add_set(struct text *self, struct node_set set, const char *separator) {
     bool first = true;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
@@ -269,10 +274,6 @@ void text_add_set(struct text *self, struct node_set set, const char *separator)
         text_add_char(self, node_letter(node));
         first = false;
     }
-}
-
-void text_add_separator(struct text *self, int index, int count, const char *last) {
-    if (index > 0) text_add(self, index + 1 == count ? last : ", ");
 }
 
 struct short_text short_set(struct node_set set) {
@@ -320,13 +321,9 @@ struct short_text short_duration(int64_t us) {
     return short_format("%lldus", (long long)us);
 }
 
-void text_add_duration(struct text *self, int64_t us) {
-    text_add(self, short_duration(us).at);
-}
-
 void text_add_counted(struct text *self, struct duration duration) {
     if (duration.unit == DURATION_US) {
-        text_add_duration(self, duration.amount);
+        text_add(self, short_duration(duration.amount).at);
         return;
     }
     text_add_decimal(self, duration.amount, 1000);

@@ -365,7 +365,6 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     /* a hop within its tick takes some time, though none that the model sees */
     if (header->elect.timers.hop_us == 0) header->elect.timers.hop_us = 1;
     if (!history_open(&self->history, header)) return err_say(info, ERR_NO_MEMORY, "out of memory");
-    history_follow(&self->history, &self->monitor.state);
 
     if (out != NULL) {
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,

@@ -193,7 +193,7 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
         const bool later = step->first > number && !(is_loss && story_step_is_cause(step));
         if (step->t_us > t_us || (step->t_us == t_us && later)) break;
         struct text words = text_local(120);
-        story_step_say(step, &words);
+        story_step_say(step, false, &words);
         draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.at);
     }
 }
@@ -286,7 +286,7 @@ static void draw_participants(struct text *out) {
 static void end_full_chart(struct chart *self, int64_t rest_us) {
     struct text rest = text_local(32);
     if (header->elect.logs) logs_add_exact_time(&header->logs, rest_us, &rest);
-    else text_add_duration(&rest, rest_us);
+    else text_add(&rest, short_duration(rest_us).at);
     self->full = false;
     self->reserve_bytes = 2;
     draw_note(self, SET_EMPTY, rest_us, "to be continued");

@@ -148,7 +148,7 @@ static const struct options *begin_line(const struct grading *self, const char *
     struct text command = text_in(out->command, sizeof out->command);
     text_addf(&command, "ringleader %s", words);
     if (operand != NULL) {
-        text_add(&command, operand[0] == '-' && operand[1] != '\0' ? " ./" : " ");
+        text_add_char(&command, ' ');
         text_add_shell_word(&command, operand);
     }
     options_print_program(&self->line->settings, &command);

@@ -4,7 +4,7 @@
 
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */
-    const struct elect_config programs = { .programs = true };
+    const struct elect_config programs = { .nodes = NODES_MAX, .programs = true };
     struct scenario_error error;
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
@@ -46,12 +46,12 @@ static void list_rules(struct manual *out) {
 }
 
 void list_statements(struct manual *out) {
-    const char *syntax, *help;
 #define X(symbol, member, type, word, letter, argument, help)                                      \
     manual_row(out, word " " argument, help);
     SETTINGS(X)
 #undef X
-    for (int i = 0; statement_help(i, &syntax, &help); i++) manual_row(out, syntax, help);
+    for (int i = 0; statement_help[i][0] != NULL; i++)
+        manual_row(out, statement_help[i][0], statement_help[i][1]);
 }
 
 void list_policies(struct manual *out) {

@@ -283,13 +283,9 @@ static void put_sum(const struct sweep_totals *sum, const struct options *line) 
 #define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_say(info, __VA_ARGS__) : (void)0)
 
 static const char *member(const char *object, const char *key, struct err_info *info) {
-    struct json_member found;
-    const bool is_object = json_type_of(object) == JSON_OBJECT;
-    while (is_object && json_next(&object, &found)) {
-        if (json_string_is(found.name, key)) return found.value;
-    }
-    refuse(info, "`%s` is missing", key);
-    return "null";
+    const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
+    if (value == NULL) refuse(info, "`%s` is missing", key);
+    return value != NULL ? value : "null";
 }
 
 static const char *read_list(const char *object, const char *key, struct err_info *info) {
@@ -300,11 +296,10 @@ static const char *read_list(const char *object, const char *key, struct err_inf
 }
 
 static uint64_t count_in(const char *value, const char *key, struct err_info *info) {
-    int64_t count = -1;
-    if (json_type_of(value) == JSON_INTEGER) (void)json_integer(value, &count);
-    if (count >= 0 && count <= COUNT_MAX) return (uint64_t)count;
-    refuse(info, "`%s`: expected a number from 0 to %" PRId64, key, COUNT_MAX);
-    return 0;
+    int64_t count = 0;
+    if (!json_integer(value, 0, COUNT_MAX, &count))
+        refuse(info, "`%s`: expected a number from 0 to %" PRId64, key, COUNT_MAX);
+    return (uint64_t)count;
 }
 
 static uint64_t read_count(const char *object, const char *key, struct err_info *info) {

@@ -27,9 +27,10 @@ static void put_answer(struct writer *out, const struct why *why, int64_t t_us) 
     /* The text has the lines in their order, the JSON has a list for each kind. */
     for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++)
         writer_text(out, "  %-8s %s\n",
-                    line->label != NULL ? line->label : why_kind_label(line->kind), line->text);
+                    line->label != NULL ? line->label : why_kind_info[line->kind].label,
+                    line->text);
     for (enum why_kind kind = WHY_IS_RULE; kind < WHY_IS_COUNT; kind++) {
-        writer_begin(out, why_kind_name(kind), '[');
+        writer_begin(out, why_kind_info[kind].name, '[');
         for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
             if (line->kind != kind) continue;
             writer_put(out, NULL,

@@ -86,7 +86,7 @@ static void put_failures(const struct report *self, const struct outcome *o) {
         for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
             text_addf(&line, "%10s  ", why_clock(story->step[k].t_us));
-            story_step_say(&story->step[k], &line);
+            story_step_say(&story->step[k], false, &line);
             put_line(self, line.at);
         }
     }
@@ -187,9 +187,7 @@ static void put_tap(struct report *self, const struct outcome *o) {
     FILE *out = self->out.out;
     const bool holds = o->verdict.exit == EXIT_HOLDS;
     print(out, "%s %d - ", holds ? "ok" : "not ok", self->passed + self->failed + 1);
-    for (const char *at = o->name; *at != '\0'; at += print_character(out, at)) {
-        if (*at == '#' || *at == '\\') fputc('\\', out); /* "x # TODO" would be a directive */
-    }
+    print_escaped(out, o->name, "#\\"); /* "x # TODO" would be a directive */
     fputc('\n', out);
     if (!holds) {
         fputs("  ---\n", out);

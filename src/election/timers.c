@@ -88,7 +88,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
     for (const struct shown *value = shown[inequality]; value->name != NULL; value++) {
         text_addf(out, "%s %s = ", value > shown[inequality] ? "," : "", value->name);
         if (tick_us == 0) {
-            text_add_duration(out, value->us);
+            text_add(out, short_duration(value->us).at);
             continue;
         }
         const int64_t tenths = value->us * 10 / tick_us;

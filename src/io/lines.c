@@ -30,44 +30,35 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
                         : open(path, O_RDONLY | O_CLOEXEC);
     if (self->fd < 0) return cannot_read(path, info);
     if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode)) self->file_bytes = about.st_size;
-    self->room = 2 * READ_BYTES;
-    self->buffer = malloc(self->room);
-    return self->buffer != NULL ? ERR_NONE : ERR_NO_MEMORY;
+    return buffer_room(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
 void lines_close(struct lines *self) {
     if (self->fd > STDIN_FILENO) close(self->fd);
     self->fd = -1;
-    free(self->buffer);
-    self->buffer = NULL;
+    free(self->unread.at);
+    self->unread.at = NULL;
 }
 
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
-    memmove(self->buffer, self->buffer + self->begin, self->end - self->begin);
-    self->end -= self->begin;
-    self->begin = 0;
-    if (self->room < self->end + READ_BYTES) {
-        char *more = realloc(self->buffer, 2 * self->room);
-        if (more == NULL) return ERR_NO_MEMORY;
-        self->buffer = more;
-        self->room *= 2;
-    }
-    do count = read(self->fd, self->buffer + self->end, READ_BYTES);
+    if (!buffer_room(&self->unread, READ_BYTES)) return ERR_NO_MEMORY;
+    do count = read(self->fd, self->unread.at + self->unread.end, READ_BYTES);
     while (count < 0 && errno == EINTR);
     *ended = count == 0;
     if (count < 0) return cannot_read(self->path, info);
-    self->end += (size_t)count;
+    self->unread.end += (size_t)count;
     return ERR_NONE;
 }
 
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info) {
+    struct buffer *unread = &self->unread;
     const char *newline = NULL;
     bool ended = false;
-    for (size_t seen = 0; newline == NULL && !ended;) {
-        newline = memchr(self->buffer + self->begin + seen, '\n', self->end - self->begin - seen);
+    for (size_t seen = 0; !ended;) {
+        newline = memchr(unread->at + unread->begin + seen, '\n', buffer_bytes(unread) - seen);
         if (newline != NULL) break;
-        seen = self->end - self->begin;
+        seen = buffer_bytes(unread);
         if (seen > self->bytes_max) {
             self->line_no++;
             return lines_refuse(
@@ -76,9 +67,9 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
         const enum err err = lines_read_more(self, &ended, info);
         if (err != ERR_NONE) return err;
     }
-    *line = self->buffer + self->begin;
-    *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : self->end - self->begin;
-    self->begin += *bytes;
+    *line = unread->at + unread->begin;
+    *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : buffer_bytes(unread);
+    unread->begin += *bytes;
     self->taken_bytes += (int64_t)*bytes;
     if (*bytes > 0) self->line_no++;
     return ERR_NONE;
@@ -89,8 +80,8 @@ bool lines_wait(struct lines *self) {
     struct err_info info;
     bool ended = false;
     for (;;) {
-        const size_t bytes = self->end - self->begin;
-        const bool has_line = memchr(self->buffer + self->begin, '\n', bytes) != NULL;
+        const size_t bytes = buffer_bytes(&self->unread);
+        const bool has_line = memchr(self->unread.at + self->unread.begin, '\n', bytes) != NULL;
         if (has_line || ended || bytes > self->bytes_max) return false;
         if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0) return true; /* a pipe */
         if (lines_read_more(self, &ended, &info) != ERR_NONE)

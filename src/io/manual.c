@@ -1,19 +1,13 @@
 #include "io.h"
 
-/* Prints the text so that Markdown takes none of it for markup. */
-static void put_markdown(FILE *out, const char *text) {
-    while (*text != '\0') {
-        if (strchr("\\`*_[]<>#|^~", *text) != NULL) fputc('\\', out);
-        text += print_character(out, text);
-    }
-}
+#define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
 
 void manual_head(struct manual *self, const char *title) {
     if (self->begun) fputc('\n', self->out);
     self->begun = self->indented = true;
     if (self->markdown) {
         fputs("## ", self->out);
-        put_markdown(self->out, title);
+        print_escaped(self->out, title, MARKUP);
     } else {
         print(self->out, title[strlen(title) - 1] == '?' ? "%s" : "%s:", title);
     }
@@ -28,7 +22,7 @@ void manual_row(struct manual *self, const char *name, const char *description) 
         return;
     }
     print(self->out, "\n`%s`\n: ", name + strspn(name, " "));
-    put_markdown(self->out, description);
+    print_escaped(self->out, description, MARKUP);
     fputc('\n', self->out);
 }
 
@@ -40,7 +34,7 @@ void manual_lines(struct manual *self, const char *text) {
         text_add_n(&line, text, (size_t)(end - text));
         if (!self->markdown) print(self->out, "%s", line.at);
         else if (*text == ' ') print(self->out, "  %s", line.at); /* four blanks begin code */
-        else put_markdown(self->out, line.at);
+        else print_escaped(self->out, line.at, MARKUP);
         fputc('\n', self->out);
     }
 }

@@ -35,12 +35,15 @@ void print_lines(FILE *out, const char *string) {
     }
 }
 
+void print_escaped(FILE *out, const char *string, const char *special) {
+    for (; *string != '\0'; string += print_character(out, string)) {
+        if (strchr(special, *string) != NULL) fputc('\\', out);
+    }
+}
+
 void print_quoted(FILE *out, const char *string) {
     fputc('"', out);
-    while (*string != '\0') {
-        if (*string == '"' || *string == '\\') fputc('\\', out);
-        string += print_character(out, string);
-    }
+    print_escaped(out, string, "\"\\");
     fputc('"', out);
 }
 

@@ -100,7 +100,7 @@ static void print_fact(const struct fact *fact) {
     print_row("{key}", fact->key);
     if (fact->term != FACT_NO_TERM) print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
     if (fact->count != 0) print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
-    if (fact->long_us >= 0) text_add_duration(&length, fact->long_us);
+    if (fact->long_us >= 0) text_add(&length, short_duration(fact->long_us).at);
     print_row("{long}", length.at);
 }
 

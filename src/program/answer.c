@@ -5,27 +5,9 @@
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
 enum { BUSY_FACTOR = 6 };
 
-bool buffer_room(struct buffer *self, size_t bytes) {
-    if (self->begin == self->end) self->begin = self->end = 0;
-    if (self->end + bytes <= self->room) return true;
-    if (self->at != NULL) memmove(self->at, self->at + self->begin, self->end - self->begin);
-    self->end -= self->begin;
-    self->begin = 0;
-    if (self->end + bytes <= self->room) return true;
-    const size_t room = 2 * (self->end + bytes);
-    char *at = realloc(self->at, room);
-    if (at == NULL) return false;
-    self->at = at;
-    self->room = room;
-    return true;
-}
-
 bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
-    if (!buffer_room(self, length + 1)) return false;
-    memcpy(self->at + self->end, line, length);
-    self->end += length;
-    self->at[self->end++] = '\n';
-    return true;
+    return buffer_room(self, length + 1) && buffer_add(self, line, length) &&
+           buffer_add(self, "\n", 1);
 }
 
 enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
@@ -130,12 +112,5 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
             answer_note_slow_init(process->launcher);
     } while (!silence_is_too_long(&silence, process, timeout_ns));
     if (process->launcher != NULL && !self->is_probe) process->launcher->timed_out = true;
-    if (timeout_ns < ANSWER_STEP_NS || process->in < 0) return ANSWER_SILENT;
-
-    /* Did it forget to flush?  Then it answers when its stdin ends. */
-    const int before = self->count;
-    sys_close(&process->in);
-    const enum answer_end end = read_lines(self, process, NS_PER_S, &skipped);
-    const bool whole = end == ANSWER_WHOLE || end == ANSWER_LACKS;
-    return whole || (before == 0 && self->count > 0) ? ANSWER_BUFFERED : ANSWER_SILENT;
+    return ANSWER_SILENT;
 }

@@ -287,7 +287,7 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
 
     write_input(self, local, step->input, with_memory);
     step->end = answer_read(&step->answer, process, init ? ANSWER_INIT_NS : ANSWER_STEP_NS);
-    if (step->end == ANSWER_WHOLE && process_buffered_bytes(process) > 0) step->end = ANSWER_EXTRA;
+    if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0) step->end = ANSWER_EXTRA;
     if (step->end == ANSWER_ENDED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);

@@ -437,7 +437,9 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
     node->process = self->cache.process[action.node];
     memset(&self->cache.process[action.node], 0, sizeof node->process);
     if (step->end == ANSWER_ENDED) host_ended(host, action.node, step->exit);
-    else host_report_answer(host, action.node, step->end, ANSWER_STEP_NS);
+    else
+        host_report_answer(host, action.node, step->end,
+                           node->lines == 0 ? ANSWER_INIT_NS : ANSWER_STEP_NS);
 }
 
 /* Everything but the node's answer. */

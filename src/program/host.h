@@ -53,12 +53,12 @@ struct answer {
 
 enum answer_end {
     ANSWER_WHOLE,
-    ANSWER_LACKS,    /* whole, but for a line that was too long */
-    ANSWER_EXTRA,    /* there is more after its `state`; for the caller to find out */
-    ANSWER_SILENT,   /* timed out */
-    ANSWER_BUFFERED, /* timed out, but it came when stdin was closed */
-    ANSWER_DEAF,     /* none was due, but the program does not even read */
-    ANSWER_ENDED,    /* the program has ended */
+    ANSWER_LACKS,   /* whole, but for a line that was too long */
+    ANSWER_EXTRA,   /* there is more after its `state`; for the caller to find out */
+    ANSWER_SILENT,  /* timed out */
+    ANSWER_UNREADY, /* in real time: no init_ok came */
+    ANSWER_DEAF,    /* none was due, but the program does not even read */
+    ANSWER_ENDED,   /* the program has ended */
     ANSWER_TOO_LONG,
     ANSWER_NO_MEMORY,
 };
@@ -69,7 +69,6 @@ enum answer_end {
 
 /* A program has written nothing for ANSWER_STEP_NS since its `init`. */
 void answer_note_slow_init(struct launcher *launcher);
-/* A program that times out may lose its stdin. */
 enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns);
 /* Returns WHOLE, TOO_LONG or NO_MEMORY. */
 enum answer_end answer_add(struct answer *self, const char *line, size_t length);

@@ -72,19 +72,11 @@ static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     return text.length > 0;
 }
 
-static bool read_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
-    int64_t number;
-    if (json_type_of(value) != JSON_INTEGER || !json_integer(value, &number)) return false;
-    if (number < min || number > max) return false;
-    *out = number;
-    return true;
-}
-
 /* 3 or [3, "B"]; [0, null] and [0, ""] before there is a name. */
 static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
     struct json_member first, name, more;
     int64_t number;
-    if (read_integer(value, 0, TERM_NAMED - 1, &number)) {
+    if (json_integer(value, 0, TERM_NAMED - 1, &number)) {
         *out = (uint32_t)number;
         return true;
     }
@@ -95,7 +87,7 @@ static bool read_term(const struct trace_header *header, const char *value, uint
     const bool unnamed =
         type == JSON_NULL || (type == JSON_STRING && json_string_is(name.value, ""));
     const uint8_t node = read_node(header, name.value);
-    if ((node == NODE_NONE && !unnamed) || !read_integer(first.value, 0, TERM_NUMBER_MAX, &number))
+    if ((node == NODE_NONE && !unnamed) || !json_integer(first.value, 0, TERM_NUMBER_MAX, &number))
         return false;
     *out = term_with_name((uint32_t)number, node);
     return true;
@@ -136,7 +128,7 @@ static const char *read_field(const struct trace_header *header, unsigned field,
                               struct parsed_line *out) {
     const enum json_type type = json_type_of(value);
     int64_t ms = 0;
-    const bool is_time = read_integer(value, 1, TIME_MAX_MS, &ms);
+    const bool is_time = json_integer(value, 1, TIME_MAX_MS, &ms);
     switch (field) {
     case STATE_HAS_ROLE:
         return read_word(value, out->role) ? NULL : "\"follower\", \"candidate\" or \"leader\"";
@@ -272,9 +264,9 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
         const char *name = member.name, *value = member.value;
         if (json_name_is(name, "type")) (void)read_word(value, out->type);
         if (json_name_is(name, "term")) (void)read_term(header, value, &out->term);
-        if (json_name_is(name, "msg_id")) (void)read_integer(value, 0, INT64_MAX, &out->msg_id);
+        if (json_name_is(name, "msg_id")) (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
         if (json_name_is(name, "in_reply_to"))
-            out->answers = read_integer(value, 1, INT64_MAX, &id);
+            out->answers = json_integer(value, 1, INT64_MAX, &id);
 
         /* For --leader-sends: the leader that it names, or else the node that sent it first. */
         const uint8_t node =

@@ -70,7 +70,7 @@ static bool run_probe(const struct probe *probe, struct process *process, struct
                 answer_add(out, one.lines.at, one.lines.end) == ANSWER_WHOLE;
     }
     answer_free(&one);
-    return whole && process_buffered_bytes(process) == 0;
+    return whole && buffer_bytes(&process->output) == 0;
 }
 
 static bool is_like_new(struct pool *self, struct process *process, uint8_t node) {
@@ -125,7 +125,7 @@ void pool_return(struct pool *self, struct host *host, bool records) {
     for (uint8_t node = 0; node < host->header.elect.nodes; node++) {
         struct host_node *n = &host->node[node];
         if (host->sim.ring.err != ERR_NONE || !n->has_memory || n->mistakes != 0 ||
-            n->process.pid == 0 || process_buffered_bytes(&n->process) > 0)
+            n->process.pid == 0 || buffer_bytes(&n->process.output) > 0)
             continue;
         struct process *idle = realloc(self->idle, (self->idle_count + 1) * sizeof *idle);
         if (idle == NULL) break;

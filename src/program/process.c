@@ -353,7 +353,7 @@ void process_close(struct process *self) {
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *input = &self->input;
     if (self->in < 0) return true; /* it closed its stdin: it will end, or does not care */
-    if (input->end - input->begin > PROCESS_BACKLOG_BYTES) return false;
+    if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES) return false;
     if (!buffer_add_line(input, line, length)) {
         self->no_memory = true;
         return false;
@@ -365,8 +365,7 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
 bool process_flush(struct process *self) {
     struct buffer *input = &self->input;
     while (self->in >= 0 && input->begin < input->end) {
-        const ssize_t written =
-            write(self->in, input->at + input->begin, input->end - input->begin);
+        const ssize_t written = write(self->in, input->at + input->begin, buffer_bytes(input));
         if (written > 0) {
             input->begin += (size_t)written;
             self->written += (uint64_t)written;
@@ -405,7 +404,7 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
     struct buffer *output = &self->output;
     for (;;) {
-        const size_t bytes = process_buffered_bytes(self);
+        const size_t bytes = buffer_bytes(output);
         if (bytes > self->searched) {
             const char *from = output->at + output->begin;
             const char *newline = memchr(from + self->searched, '\n', bytes - self->searched);

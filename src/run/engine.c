@@ -11,25 +11,8 @@ static bool has_cluster(const struct engine *self) {
 
 static void enqueue(struct event_sink *sink, const struct event *event) {
     struct engine *self = (struct engine *)sink; /* its first member */
-    if (self->end == self->capacity) {
-        const size_t capacity = self->capacity == 0 ? 256 : 2 * self->capacity;
-        struct event *queue = realloc(self->queue, capacity * sizeof *queue);
-        if (queue == NULL) {
-            self->err =
-                err_say(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
-            return;
-        }
-        self->queue = queue;
-        self->capacity = capacity;
-    }
-    self->queue[self->end++] = *event;
-}
-
-static bool dequeue(struct engine *self, int64_t until_us, struct event *out) {
-    if (self->first == self->end || self->queue[self->first].t_us > until_us) return false;
-    *out = self->queue[self->first++];
-    if (self->first == self->end) self->first = self->end = 0;
-    return true;
+    if (!buffer_add(&self->queue, event, sizeof *event))
+        self->err = err_say(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
 }
 
 /* Also takes over the ring's error, if it has one. */
@@ -45,13 +28,7 @@ static bool has_failed(struct engine *self) {
 static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
     int64_t to_us = until_us;
     if (self->paced) to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
-    if (self->pacer.left_out_ns != 0) { /* the process was suspended */
-        struct event event;
-        describe(&event, self->ring->now_us, EVENT_CLOCK, NODE_NONE);
-        event.until_us = self->pacer.left_out_ns / 1000;
-        self->pacer.left_out_ns = 0;
-        enqueue(&self->sink, &event);
-    }
+    pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
     to_us = time_max(to_us, self->ring->now_us);
     if (to_us == TIME_NEVER && sim_next_us(self->sim) == TIME_NEVER) return ENGINE_IDLE;
     if (self->paced) sim_rest(self->sim, &self->sink); /* a viewer wants to know why all is quiet */
@@ -62,13 +39,13 @@ static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
 static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, bool wait,
                                       struct event *out) {
     for (;;) {
-        if (dequeue(self, until_us, out)) return ENGINE_EVENT;
+        if (buffer_take_event(&self->queue, until_us, out)) return ENGINE_EVENT;
         if (has_failed(self)) return ENGINE_FAILED;
         if (self->stopped) return ENGINE_END;
-        if (self->first != self->end) return ENGINE_TIME; /* the next event is later */
+        if (buffer_bytes(&self->queue) > 0) return ENGINE_TIME; /* the next event is later */
 
         const enum engine_answer answer = step_sim(self, until_us);
-        if (answer == ENGINE_EVENT || self->first != self->end) continue;
+        if (answer == ENGINE_EVENT || buffer_bytes(&self->queue) > 0) continue;
         if (answer == ENGINE_TIME || !wait) return answer;
 
         const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
@@ -81,17 +58,19 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
 
 bool engine_retrace(struct engine *self, const struct event *was, struct event *out) {
     REQUIRE(self->sim != NULL && !self->paced);
-    const bool queued = self->first < self->end;
+    struct buffer *queue = &self->queue;
+    const struct event *next = buffer_bytes(queue) > 0 ? (void *)(queue->at + queue->begin) : NULL;
     if (was->kind == EVENT_COMMAND) self->retraced = was->command;
     /* A full pipe shows in the middle of a step's events: that drop jumps the queue. */
-    if (queued && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
-        self->queue[self->first].reason != DROP_FULL) {
+    if (next != NULL && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
+        next->reason != DROP_FULL) {
         if (!retrace_event(self->sim, was, &self->sink)) return false;
-        *out = self->queue[--self->end];
+        queue->end -= sizeof *out;
+        memcpy(out, queue->at + queue->end, sizeof *out);
         return true;
     }
-    if (!queued && !retrace_event(self->sim, was, &self->sink)) return false;
-    return dequeue(self, TIME_NEVER, out);
+    if (next == NULL && !retrace_event(self->sim, was, &self->sink)) return false;
+    return buffer_take_event(&self->queue, TIME_NEVER, out);
 }
 
 void engine_jump(struct engine *self, int64_t t_us) {
@@ -168,7 +147,7 @@ void engine_close(struct engine *self) {
     if (self->recording != NULL) recording_close(self->recording);
     if (!IN_BROWSER && self->follow != NULL) follow_close(self->follow);
     free(self->sim);
-    free(self->queue);
+    free(self->queue.at);
     free(self->recording);
     *self = (struct engine){ .stopped = true };
 }
@@ -178,12 +157,9 @@ void engine_close(struct engine *self) {
 static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us, bool wait,
                                           struct event *out) {
     for (;; wait = false) {
-        switch (cluster_take(self->cluster, until_us, out)) {
-        case CLUSTER_EVENT: return ENGINE_EVENT;
-        case CLUSTER_TIME: return ENGINE_TIME;
-        case CLUSTER_END: return has_failed(self) ? ENGINE_FAILED : ENGINE_END;
-        case CLUSTER_NOTHING: break;
-        }
+        const enum engine_answer answer = cluster_take(self->cluster, until_us, out);
+        if (answer == ENGINE_END && has_failed(self)) return ENGINE_FAILED;
+        if (answer != ENGINE_IDLE) return answer;
         self->own_clocks = cluster_has_own_clocks(self->cluster);
         if (!wait || !cluster_wait(self->cluster, until_us)) return ENGINE_IDLE;
     }

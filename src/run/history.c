@@ -18,9 +18,8 @@ struct block {
 };
 
 struct history_store {
-    uint64_t unpacked;
-    struct state state;   /* after all events, unless history_follow() names another */
-    struct view newest;   /* after all events */
+    struct state state;   /* after all events */
+    struct view newest;   /* likewise */
     struct block filling; /* the newest block, which is not packed but in `open` */
     struct contents open;
     struct block *full; /* from the block of `first` on */
@@ -90,7 +89,7 @@ static bool pack_block(struct history *self) {
 /* Of the newest state.  Unused slots are zeroed, which compresses well. */
 static void take_snapshot(const struct history *self) {
     struct moment *snapshot = &self->store->open.before;
-    const struct state *state = self->store->newest.state;
+    const struct state *state = &self->store->state;
     memset(&snapshot->state, 0, sizeof snapshot->state);
     snapshot->run = self->run;
     snapshot->number = self->count;
@@ -117,7 +116,6 @@ static const struct contents *contents_of(const struct history *self, size_t num
                                block->bytes) == sizeof cached->contents);
         subtract(cached->contents.event, true);
         cached->end = end;
-        store->unpacked++;
     }
     return &cached->contents;
 }
@@ -160,10 +158,6 @@ void history_close(struct history *self) {
     self->store = NULL;
 }
 
-void history_follow(struct history *self, const struct state *state) {
-    self->store->newest.state = state;
-}
-
 void history_add(struct history *self, const struct event *event) {
     struct history_store *store = self->store;
     const size_t at = self->count % HISTORY_BLOCK;
@@ -175,7 +169,7 @@ void history_add(struct history *self, const struct event *event) {
     store->filling.kinds |= history_kind(event);
     store->open.event[at] = *event;
     view_event(&store->newest, event);
-    if (store->newest.state == &store->state) state_event(&store->state, event);
+    state_event(&store->state, event);
     if (at < HISTORY_BLOCK - 1) return;
 
     subtract(store->open.event, false);
@@ -249,8 +243,4 @@ size_t history_find(const struct history *self, unsigned wanted, size_t number, 
         number = forward ? at + 1 : at;
     }
     return self->count;
-}
-
-uint64_t history_unpacked(const struct history *self) {
-    return self->store->unpacked;
 }

@@ -132,7 +132,6 @@ static bool restart(struct second_run *self, struct err_info *why) {
     *why = self->session.info;
     self->sink.put = on_event;
     self->session.to = &self->sink;
-    history_follow(&self->history, &self->session.monitor.state);
     return err == ERR_NONE;
 }
 

@@ -156,8 +156,7 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     struct scenario_error error;
     if (scenario != NULL && self->recorded)
         return err_say(why, false, "cannot play a scenario on a recording");
-    if (scenario != NULL && (scenario_check(scenario, self->header.elect.nodes, &error, 1) > 0 ||
-                             scenario_suits(scenario, &self->header.elect, &error, 1) > 0))
+    if (scenario != NULL && scenario_suits(scenario, &self->header.elect, &error, 1) > 0)
         return err_say(why, false, "%s:%u:%u: %s", scenario->header.name, error.line, error.column,
                        error.message);
     self->replaced_us = time_min(self->replaced_us, self->now_us);

@@ -239,12 +239,11 @@ static bool choose_nodes(const struct settings *over, struct settings *all,
 
     if (!settings_check(all, &error))
         setup_complain(wrong, EXIT_USAGE, all->line[SETTING_RING], error.column, error.message);
-    if (scenario != NULL)
-        complain_of_errors(wrong, scenario_check(scenario, all->nodes, errors, ERRORS_SHOWN_MAX));
     if (wrong->exit == EXIT_HOLDS && !options_suit(over, nodes, all->programs.command, &info))
         setup_complain(wrong, EXIT_USAGE, 0, 0, info.text);
     if (wrong->exit != EXIT_HOLDS) return false;
 
+    nodes->nodes = all->nodes;
     if (scenario != NULL)
         complain_of_errors(wrong, scenario_suits(scenario, nodes, errors, ERRORS_SHOWN_MAX));
     if (nodes->programs && !nodes->system &&

@@ -13,54 +13,15 @@ enum shape {
     TAKES_DURATION, /* D */
 };
 
-#define HELP "CONDITION: " /* for the list of statements; condition_help() skips it */
-
 static const struct {
-    const char *words, *syntax, *help;
+    const char *words;
     enum shape shape;
     bool expect_only;
 } rows[CONDITION_COUNT] = {
-    [CONDITION_LEADER] = { "leader", "leader [WHO] [in WHO...]",
-                           HELP "some node (of WHO; among WHO...) leads: holds an unexpired lease",
-                           TAKES_LEADER, false },
-    [CONDITION_NO_LEADER] = { "no leader", "no leader [in WHO...]",
-                              HELP "nobody (among WHO...) leads", TAKES_GROUP, false },
-    [CONDITION_AGREEMENT] = { "agreement", "agreement [in WHO...]",
-                              HELP "every live, un-stalled node (among WHO...) acknowledges the "
-                                   "same leader, who leads",
-                              TAKES_GROUP, false },
-    [CONDITION_STABLE] = { "stable", "stable for D",
-                           HELP
-                           "someone leads, and keeps leading without its lease ever lapsing, for D",
-                           TAKES_NOTHING, false },
-    [CONDITION_ROLE] = { "role", "role WHO ROLE",
-                         HELP "each of WHO is follower, candidate (standing or elected), leader, "
-                              "down, stalled",
-                         TAKES_ROLE, false },
-    [CONDITION_TERM] = { "term", "term [WHO >=] K",
-                         HELP "some node, or each of WHO, has reached term K", TAKES_TERM, false },
-    [CONDITION_LEASE] = { "lease", "lease < D", HELP "a leader's lease lasts less than D",
-                          TAKES_LIMIT, false },
-    [CONDITION_VIOLATION] = { "violation", "violation [PROPERTY]",
-                              HELP "the property (or any) is violated; a run that expects it does "
-                                   "not fail",
-                              TAKES_PROPERTY, false },
-    [CONDITION_WRITE_REFUSED] = { "write refused", "write refused",
-                                  HELP "a write is refused for its fencing token, after the line "
-                                       "before was carried out",
-                                  TAKES_NOTHING, false },
-    [CONDITION_OUTAGE] = { "outage below", "outage below D",
-                           HELP "nobody could act for less than D at a time, since the last such "
-                                "line or the start",
-                           TAKES_DURATION, true },
-    [CONDITION_NEVER] = { "never leader", "never leader [in WHO...]",
-                          HELP "nobody (of WHO...) leads until the run ends, or `for D`; the lines "
-                               "below go on meanwhile",
-                          TAKES_GROUP, true },
-    [CONDITION_KEPT] = { "nothing lost", "nothing lost",
-                         HELP "a real system's clients read back all that it has confirmed; by "
-                              "default within 20P",
-                         TAKES_NOTHING, true },
+#define X(symbol, words, shape, expect_only, syntax, help)                                         \
+    [CONDITION_##symbol] = { words, TAKES_##shape, expect_only },
+    CONDITIONS(X)
+#undef X
 };
 
 static const struct {
@@ -84,19 +45,6 @@ static bool is_given(const struct condition *self, int i) {
 
 static bool asks_for(const struct condition *self, enum node_status status) {
     return self->kind == CONDITION_ROLE && roles[self->role].statuses == 1u << status;
-}
-
-void condition_describe(enum condition_kind kind, const char **syntax, const char **help) {
-    *syntax = rows[kind].syntax;
-    *help = rows[kind].help;
-}
-
-bool condition_help(int i, const char **words, const char **syntax, const char **help) {
-    if (i + 1 >= CONDITION_COUNT) return false;
-    *words = rows[i + 1].words;
-    *syntax = rows[i + 1].syntax;
-    *help = rows[i + 1].help + strlen(HELP);
-    return true;
 }
 
 uint32_t condition_expected(const struct condition *self) {
@@ -158,7 +106,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
         return false;
     case TAKES_TERM:
         if (read_who(in, true, out) && !reader_word(in, ">=")) return false;
-        if (!reader_int(in, WANT_TERM, 1, UINT32_MAX, &term)) return false;
+        if (!reader_int(in, "a term from 1 to 4294967295", 1, UINT32_MAX, &term)) return false;
         out->term = (uint32_t)term;
         return true;
     case TAKES_LIMIT: return reader_word(in, "<") && reader_counted(in, &out->limit);

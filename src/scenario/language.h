@@ -15,8 +15,6 @@ bool condition_read(struct reader *in, bool within, struct condition *out);
 /* Does the next word begin a statement for the reader? */
 bool statement_needs_no_time(const struct reader *in);
 
-/* The syntax of a condition, and its help with "CONDITION: " in front. */
-void condition_describe(enum condition_kind kind, const char **syntax, const char **help);
 /* Why these nodes cannot be asked for it, or NULL. */
 const char *condition_unsuitable(const struct condition *self, const struct elect_config *nodes);
 /* Do the clients of a real system have to read back before it can be judged? */

@@ -511,6 +511,11 @@ bool player_allows(const struct player *self, const struct command *command) {
         part.who = set_and(part.who, command->who);
         if (!cuts_command(&wanted, &asked[i]) && is_same(&part, command)) return true;
     }
-    return count > 0 && cuts_command(&wanted, &asked[0]) && cuts_command(&given, command) &&
-           cuts_are_between(&given, &self->state->cuts, &wanted);
+    if (count == 0 || !cuts_command(&wanted, &asked[0]) || !cuts_command(&given, command))
+        return false;
+    for (uint8_t i = 0; i < given.nodes; i++) { /* it may change only links that are to change */
+        const unsigned now = self->state->cuts.blocked[i].bits;
+        if (((given.blocked[i].bits ^ now) & ~(wanted.blocked[i].bits ^ now)) != 0) return false;
+    }
+    return true;
 }

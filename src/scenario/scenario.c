@@ -51,7 +51,7 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
 
 static bool read_points(struct reader *in, uint32_t line, struct exercise *self) {
     int64_t count;
-    if (!reader_int(in, WANT_POINTS, 0, POINTS_MAX, &count)) return false;
+    if (!reader_int(in, "a number of points from 0 to 1000", 0, POINTS_MAX, &count)) return false;
     if (count == 0 && (reader_is(in, criterion_words[CRITERION_SWEEP]) ||
                        reader_is(in, criterion_words[CRITERION_RECOVERY])))
         return reader_fail_with(in,
@@ -215,18 +215,6 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
-int scenario_check(const struct scenario *self, uint8_t nodes, struct scenario_error *errors_out,
-                   int max) {
-    struct errors errors = { .at = errors_out, .max = max };
-    struct statement_error error;
-    REQUIRE(max >= 1 && nodes >= NODES_MIN && nodes <= NODES_MAX);
-    for (int i = 0; i < self->count; i++) {
-        if (!statement_check(&self->line[i].statement, nodes, &error))
-            add_error(&errors, self->line[i].line, error.column, error.message);
-    }
-    return errors.count;
-}
-
 int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
                    struct scenario_error *errors_out, int max) {
     struct errors errors = { .at = errors_out, .max = max };
@@ -241,8 +229,9 @@ int scenario_suits(const struct scenario *self, const struct elect_config *nodes
                   "only the built-in election has rules to break; the nodes run programs");
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
-        if (!(nodes->programs && line->built_in) &&
-            !statement_suits(&line->statement, nodes, &error))
+        const bool skipped = nodes->programs && line->built_in;
+        if (!statement_check(&line->statement, nodes->nodes, &error) ||
+            (!skipped && !statement_suits(&line->statement, nodes, &error)))
             add_error(&errors, line->line, line->column, error.message);
     }
     return errors.count;

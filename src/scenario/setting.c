@@ -75,11 +75,12 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     uint8_t node;
     switch ((int)setting) {
     case SETTING_NODES:
-        if (!reader_int(in, WANT_NODES, NODES_MIN, NODES_MAX, &number)) return false;
+        if (!reader_int(in, "a number from 2 to 10", NODES_MIN, NODES_MAX, &number)) return false;
         self->nodes = (uint8_t)number;
         return true;
     case SETTING_DRIFT:
-        if (!reader_int(in, WANT_RHO, 0, DRIFT_PPM_MAX, &number)) return false;
+        if (!reader_int(in, "a number of ppm from 0 to 500000", 0, DRIFT_PPM_MAX, &number))
+            return false;
         self->timers.drift_ppm = number;
         return true;
     case SETTING_RING:
@@ -91,7 +92,7 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     case SETTING_BREAK: return read_rules(in, self);
     case SETTING_UNSAFE: self->unsafe = true; return true;
     case SETTING_MAX_LOST:
-        return reader_int(in, WANT_WRITES, 0, UINT32_MAX, &self->programs.max_lost);
+        return reader_int(in, "a number of writes", 0, UINT32_MAX, &self->programs.max_lost);
     default: UNREACHABLE();
     }
 }
@@ -312,7 +313,8 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
         break;
     default:
         text_add_char(out, ' ');
-        if (rows[setting].type == TYPE_TIMER) text_add_duration(out, *(const int64_t *)member);
+        if (rows[setting].type == TYPE_TIMER)
+            text_add(out, short_duration(*(const int64_t *)member).at);
         else if (rows[setting].type == TYPE_COMMAND) text_add_shell_word(out, member);
         else text_addf(out, "%s", (const char *)member);
     }

@@ -8,12 +8,15 @@ static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_SLOW] = "slow",     [STATEMENT_END] = "end",
 };
 
-/* Syntax and help; the conditions are listed between these two tables. */
-static const char *const statements[][2] = {
+/* clang-format off */
+const char *const statement_help[][2] = {
+#define X(symbol, word, shape, cuts, syntax, help) { syntax, help },
+    COMMANDS(X)
+#undef X
 #define X(word, hangs, syntax, help) { syntax, help },
     DISK_VERBS(X)
 #undef X
-        { "expect CONDITION within D", "fails unless the condition becomes true within D" },
+    { "expect CONDITION within D", "fails unless the condition becomes true within D" },
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
     { "expect outage below D",
       "fails if nobody could act for D; while nobody can, it waits for the answer" },
@@ -30,12 +33,13 @@ static const char *const statements[][2] = {
     { "pause", "on this page the clock stops while it waits for the reader" },
     { "slow N", "on this page the clock runs at least N times slower" },
     { "end", "the scenario ends here; not needed after the last line" },
-};
-static const char *const other_syntax[][2] = {
+#define X(symbol, words, shape, expect_only, syntax, help) { words syntax, "CONDITION: " help },
+    CONDITIONS(X)
+#undef X
 #define X(symbol, word, help) { word, "WHO: " help },
     WHO_WORDS(X)
 #undef X
-        { "built-in STATEMENT", "programs are not held to this line" },
+    { "built-in STATEMENT", "programs are not held to this line" },
     { "needs WHAT", "only for the built-in election, which has it" },
     { "suits WHOM", "the programs that it is meant for; shown when one fails" },
     { "speaker TEXT", "a note on the page above it, which the audience does not see" },
@@ -45,27 +49,9 @@ static const char *const other_syntax[][2] = {
     { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
     { "2P, 0.5H, 1TH ...",
       "DUR, D: multiples of a timer: d TH H L P E (list timers), R (a round)" },
+    { NULL },
 };
-
-bool statement_help(int i, const char **syntax, const char **help) {
-    enum {
-        CONDITIONS_AT = COMMAND_COUNT + COUNT_OF(statements),
-        OTHERS_AT = CONDITIONS_AT + CONDITION_COUNT - 1,
-    };
-    if (i >= OTHERS_AT + (int)COUNT_OF(other_syntax)) return false;
-    if (i < COMMAND_COUNT) {
-        *syntax = command_info[i].syntax;
-        *help = command_info[i].help;
-    } else if (i >= CONDITIONS_AT && i < OTHERS_AT) {
-        condition_describe((enum condition_kind)(i - CONDITIONS_AT + 1), syntax, help);
-    } else {
-        const char *const *row =
-            i < CONDITIONS_AT ? statements[i - COMMAND_COUNT] : other_syntax[i - OTHERS_AT];
-        *syntax = row[0];
-        *help = row[1];
-    }
-    return true;
-}
+/* clang-format on */
 
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...) {
     struct text message = text_in(error->message, sizeof error->message);
@@ -95,8 +81,10 @@ static bool read_arguments(struct reader *in, struct statement *out) {
         return true;
     case STATEMENT_CHOICE: return reader_text(in, text, NOTE_BYTES);
     case STATEMENT_RIDDLE: return condition_read(in, false, &out->condition);
-    case STATEMENT_ANSWER: read = reader_int(in, WANT_CHOICE, 1, CHOICES_MAX, &number); break;
-    case STATEMENT_SLOW: read = reader_int(in, WANT_FACTOR, 1, 100, &number); break;
+    case STATEMENT_ANSWER:
+        read = reader_int(in, "the number of a choice, from 1 to 4", 1, CHOICES_MAX, &number);
+        break;
+    case STATEMENT_SLOW: read = reader_int(in, "a factor from 1 to 100", 1, 100, &number); break;
     default: break;
     }
     out->number = (int)number;
@@ -309,8 +297,9 @@ static void offer_wanted(const struct reader *in, const char *text, size_t curso
                          struct candidates *out) {
     if (reader_more(in) || (in->failed && in->wanted_count == 0)) return;
     for (int i = 0; i < in->wanted_count; i++) {
-        if (in->want[i] == WANT_WORD) candidates_offer(out, in->word[i], text, cursor);
-        for (uint8_t node = 0; node < in->nodes && in->want[i] == WANT_NODE; node++) {
+        if (in->wanted[i].kind == WANT_WORD)
+            candidates_offer(out, in->wanted[i].words, text, cursor);
+        for (uint8_t node = 0; node < in->nodes && in->wanted[i].kind == WANT_NODE; node++) {
             if (!set_has(in->named, node)) candidates_offer(out, node_name(node), text, cursor);
         }
     }
@@ -318,11 +307,9 @@ static void offer_wanted(const struct reader *in, const char *text, size_t curso
     reader_say_wanted(in, &hint);
 }
 
-void statement_complete(const char *text, size_t length, size_t cursor, uint8_t nodes,
-                        struct candidates *out) {
+void statement_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out) {
     struct reader in;
     struct statement statement;
-    REQUIRE(cursor <= length);
     *out = (struct candidates){ .start = word_start(text, cursor, " \t|>") };
     if (memchr(text, '#', out->start) != NULL) return;
     reader_init(&in, text, out->start, nodes);

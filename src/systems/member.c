@@ -260,9 +260,8 @@ static bool serve_job(struct member *self, enum member_job which) {
         on_output(self, which, line.at);
         if (count == LINES_AT_ONCE) return true;
     }
-    if (job->exited && process_buffered_bytes(&job->io) > 0) { /* the last line needs no newline */
-        text_add_n(&rest, job->io.output.at + job->io.output.begin,
-                   process_buffered_bytes(&job->io));
+    if (job->exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
+        text_add_n(&rest, job->io.output.at + job->io.output.begin, buffer_bytes(&job->io.output));
         on_output(self, which, rest.at);
     }
     const bool owes = which != JOB_WRITE || self->writes;

@@ -517,8 +517,7 @@ static void close_system(struct ring *ring) {
 
 static enum err open_all(struct system *self, struct err_info *info) {
     struct launcher *launcher = self->host.launcher;
-    if (!cluster_init(&self->base, &self->host.sim.ring))
-        return cluster_no_descriptor(info, "the cluster");
+    if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE) return ERR_NO_FD;
     if (!traffic_init(&self->traffic, self->config.ports))
         return err_say(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...", self->config.ports);
     snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,

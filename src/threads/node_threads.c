@@ -190,8 +190,7 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     self->ring.chooser = &self->chooser;
     self->ring.transport = send_frame;
 
-    enum err err = ERR_NONE;
-    if (!cluster_init(&self->base, &self->ring)) err = cluster_no_descriptor(info, "the cluster");
+    enum err err = cluster_init(&self->base, &self->ring, info);
     for (uint8_t node = 0; node < header->elect.nodes && err == ERR_NONE; node++) {
         if (sys_pipe(self->channel[node].pipe)) err = start_node(self, node, info);
         else err = cluster_no_descriptor(info, text_temp("node %c", node_letter(node)));

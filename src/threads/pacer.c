@@ -86,6 +86,15 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
     self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
 }
 
+void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
+    struct event event;
+    if (self->left_out_ns == 0) return;
+    describe(&event, now_us, EVENT_CLOCK, NODE_NONE);
+    event.until_us = self->left_out_ns / 1000;
+    self->left_out_ns = 0;
+    sink->put(sink, &event);
+}
+
 int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns) {
     if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us) return -1;
     struct pacer then = *self;

@@ -29,13 +29,16 @@ int64_t sys_day_us(void) {
     return now.tv_sec * US_PER_S + now.tv_nsec / 1000;
 }
 
-void sys_still(void) {
-    leap_ns = 0;
+void clock_still(void) {
     still = true;
 }
 
-void sys_leap(int64_t ns) {
-    leap_ns += ns;
+bool clock_is_still(void) {
+    return still;
+}
+
+void clock_pass(int64_t us) {
+    leap_ns += us * 1000;
 }
 
 void sys_close(int *fd) {

@@ -86,7 +86,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
     if (shape == SHAPE_DURATION || slow) {
         text_add(out, slow ? " slow " : " ");
         if (counted) text_add_counted(out, open->delay);
-        else text_add_duration(out, command->delay_us);
+        else text_add(out, short_duration(command->delay_us).at);
     } else if (shape == SHAPE_PERCENT) {
         text_add_char(out, ' ');
         text_add_decimal(out, command->ppm, PPM_PER_ONE / 100);
@@ -170,7 +170,8 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         return true;
     case SHAPE_DRIFT:
         if (!who_read(in, 0, open, &out->who) ||
-            !reader_int(in, WANT_PPM, -DRIFT_STATEMENT_PPM_MAX, DRIFT_STATEMENT_PPM_MAX, &ppm))
+            !reader_int(in, "a clock error from -900000 to 900000 ppm", -DRIFT_STATEMENT_PPM_MAX,
+                        DRIFT_STATEMENT_PPM_MAX, &ppm))
             return false;
         out->drift_ppm = (int32_t)ppm;
         return true;

@@ -26,11 +26,8 @@ enum role role_by_name(const char *word) {
 }
 
 struct short_text short_term(uint32_t term) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_uint(&text, term_number(term));
-    if (term_name(term) != NODE_NONE) text_addf(&text, "/%s", node_name(term_name(term)));
-    return out;
+    if (term_name(term) == NODE_NONE) return short_format("%u", term_number(term));
+    return short_format("%u/%s", term_number(term), node_name(term_name(term)));
 }
 
 /* ---- events in words ---- */

@@ -259,7 +259,7 @@ static void write_value(const struct field *field, const void *record, int64_t n
         break;
     case FIELD_TERM:
         if (term == TERM_NONE) text_add(out, "null");
-        else if (!term_is_named(term)) text_add_uint(out, term);
+        else if (!term_is_named(term)) text_add_int(out, term);
         else if (term_name(term) == NODE_NONE) text_addf(out, "[%u,null]", term_number(term));
         else text_addf(out, "[%u,\"%s\"]", term_number(term), node_name(term_name(term)));
         break;
@@ -369,28 +369,11 @@ static void fail_value(struct parser *p, const char *name, const char *value,
 
 /* Does the value have the JSON type that the field needs?  NULL, a missing value, has not. */
 static bool check_type(struct parser *p, const struct field *field, const char *value) {
-    static const struct {
-        enum json_type type;
-        const char *words;
-    } expected[] = {
-        [FIELD_NUMBER] = { JSON_INTEGER, "an integer" },
-        [FIELD_VERSION] = { JSON_INTEGER, "an integer" },
-        [FIELD_NUMBER_OR_NULL] = { JSON_INTEGER, "an integer or null" },
-        [FIELD_TERM] = { JSON_LIST, "an integer, null or [an integer, a node's name]" },
-        [FIELD_BOOL] = { JSON_BOOL, "true or false" },
-        [FIELD_NODE] = { JSON_STRING, "a node's name" },
-        [FIELD_NODE_OR_NULL] = { JSON_STRING, "a node's name" },
-        [FIELD_WORD] = { JSON_STRING, "a string" },
-        [FIELD_TEXT] = { JSON_STRING, "a string" },
-        [FIELD_COMMAND] = { JSON_STRING, "a string" },
-        [FIELD_SEED] = { JSON_STRING, "a string" },
-        [FIELD_OBJECT] = { JSON_OBJECT, "an object" },
-        [FIELD_TYPES] = { JSON_OBJECT, "an object" },
-        [FIELD_SET] = { JSON_LIST, "a list" }, /* and all other lists */
-    };
-    const enum field_type type = field->type < FIELD_SET ? field->type : FIELD_SET;
-    if (value != NULL && json_type_of(value) == expected[type].type) return true;
-    fail_value(p, field->name, value, expected[type].words);
+    enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
+    if (field->type <= FIELD_SEED) type = JSON_STRING;
+    if (field->type <= FIELD_BOOL) type = field->type == FIELD_BOOL ? JSON_BOOL : JSON_INTEGER;
+    if (value != NULL && json_type_of(value) == type) return true;
+    fail_value(p, field->name, value, json_type_words[type]);
     return false;
 }
 
@@ -402,7 +385,7 @@ static const char *read_string(struct parser *p, const char *value) {
 
 static int64_t read_integer(struct parser *p, const char *value, int64_t min, int64_t max) {
     int64_t number = 0;
-    if (json_integer(value, &number) && number >= min && number <= max) return number;
+    if (json_integer(value, min, max, &number)) return number;
     fail_value(p, p->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
     return 0;
 }
@@ -485,8 +468,7 @@ static void read_types(struct parser *p, const char *object, struct trace_verdic
     struct json_member member;
     while (!p->failed && json_next(&object, &member)) {
         int64_t count;
-        if (json_type_of(member.value) != JSON_INTEGER || !json_integer(member.value, &count) ||
-            count < 0) {
+        if (!json_integer(member.value, 0, INT64_MAX, &count)) {
             fail_value(p, p->field->name, member.value, "a number of messages");
         } else if (out->type_count == TYPES_MAX) {
             fail(p, "`%s` names more than %d types", p->field->name, (int)TYPES_MAX);
@@ -584,25 +566,17 @@ static void read_object(struct parser *p, const char *object, const struct field
     }
 }
 
-static const char *find_value(const char *object, const char *name) {
-    struct json_member member;
-    while (json_next(&object, &member)) {
-        if (json_string_is(member.name, name)) return member.value;
-    }
-    return NULL;
-}
-
 /* The string that decides what the rest of the record is; "" after a failure. */
 static const char *read_tag(struct parser *p, const char *object, const char *name) {
     const struct field field = { .name = name, .type = FIELD_TEXT };
-    const char *value = find_value(object, name);
+    const char *value = json_find(object, name);
     return check_type(p, &field, value) ? read_string(p, value) : "";
 }
 
 static void read_header(struct parser *p, const char *object, struct trace_header *out) {
     memset(out, 0, sizeof *out);
     p->nodes = NODES_MAX;
-    p->logs = find_value(object, "logs") != NULL;
+    p->logs = json_find(object, "logs") != NULL;
     read_object(p, object, p->logs ? log_header_fields : header_fields, out);
     if (p->logs) {
         if (p->members != p->nodes) fail(p, "`members` must name each node once");
@@ -627,12 +601,8 @@ static void read_event(struct parser *p, const char *object, bool programs, stru
     enum event_kind kind = 0;
     while (kind < EVENT_COUNT && !text_equal(name, event_name(kind))) kind++;
     if (kind == EVENT_COUNT) {
-        const char *names[EVENT_COUNT];
-        for (int i = 0; i < EVENT_COUNT; i++) names[i] = event_info[i].name;
-        const char *nearest = text_nearest(name, names, EVENT_COUNT);
         p->record = NULL;
-        if (nearest != NULL) fail(p, "unknown event `%.80s`; did you mean `%s`?", name, nearest);
-        else fail(p, "unknown event `%.80s`", name);
+        fail(p, "unknown event `%.80s` (ringleader list events)", name);
         return;
     }
 

@@ -17,6 +17,7 @@ enum field_when {
     WHEN_ACTIVE, /* only with the quorum `active` */
 };
 
+/* In the order of their JSON types: integers, bool, strings, objects, lists. */
 enum field_type {
     FIELD_NUMBER,         /* from min to max */
     FIELD_VERSION,        /* SCHEMA; not stored */
@@ -31,14 +32,13 @@ enum field_type {
     FIELD_SEED,         /* a 64-bit number in a string */
     FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
     FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
-    /* The rest are lists. */
-    FIELD_SET,     /* ["A","B"] */
-    FIELD_CHANGES, /* of the active list, ["+B","-C"] */
-    FIELD_NODES,   /* the number of nodes, as their names */
-    FIELD_RING,    /* the nodes in their order */
-    FIELD_RULES,   /* the names of broken rules */
-    FIELD_MEMBERS, /* the names that logs use, ["etcd-1","etcd-2"] */
-    FIELD_TIMES,   /* one for each node, [0,-2300,null] */
+    FIELD_SET,          /* ["A","B"] */
+    FIELD_CHANGES,      /* of the active list, ["+B","-C"] */
+    FIELD_NODES,        /* the number of nodes, as their names */
+    FIELD_RING,         /* the nodes in their order */
+    FIELD_RULES,        /* the names of broken rules */
+    FIELD_MEMBERS,      /* the names that logs use, ["etcd-1","etcd-2"] */
+    FIELD_TIMES,        /* one for each node, [0,-2300,null] */
 };
 
 struct field {

@@ -36,7 +36,8 @@ static struct settings with_visible_hops(const struct settings *given,
 static void fit_to_library(struct settings *settings, const struct scenario *scenario,
                            const struct builtin *builtin) {
     const struct settings *own = &scenario->header;
-    const struct elect_config nodes = { .programs = true,
+    const struct elect_config nodes = { .nodes = NODES_MAX,
+                                        .programs = true,
                                         .system = systems_meant(&settings->programs),
                                         .clients = true };
     const bool has_own_nodes =

@@ -80,7 +80,6 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 void playhead_follow(struct playhead *self, struct session *session) {
     self->sink.put = on_event;
     session->to = &self->sink;
-    history_follow(&self->history, &session->monitor.state);
 }
 
 void playhead_to(struct playhead *self, int64_t t_us) {

@@ -140,8 +140,8 @@ static bool read_statement(struct reader *in) {
     case PASTE: return read_typed(in);
     case CLICK:
         if (reader_starts(in, "\"")) return read_text(in, false);
-        if (!reader_int(in, WANT_ROW, 1, CELLS_ROWS_MAX, &row) ||
-            !reader_int(in, WANT_COLUMN, 1, CELLS_COLS_MAX, &col))
+        if (!reader_int(in, "a row of the screen", 1, CELLS_ROWS_MAX, &row) ||
+            !reader_int(in, "a column of the screen", 1, CELLS_COLS_MAX, &col))
             return reader_fail(in);
         step.row = (int)row - 1;
         step.col = (int)col - 1;

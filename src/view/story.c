@@ -527,38 +527,9 @@ static void say_fault(const struct story_step *step, struct text *out) {
     }
 }
 
-/* The sentence of the table, and what it cannot say. */
-static void say(const struct story_step *step, bool brief, struct text *out) {
-    const char *full = kinds[step->kind].full;
+/* What only the full sentence has room for. */
+static void say_details(const struct story_step *step, struct text *out) {
     const uint8_t count = set_count(step->who);
-    expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
-    switch ((int)step->kind) {
-    case STORY_CUT: say_cut(step, out); break;
-    case STORY_FAULT: say_fault(step, out); break;
-    case STORY_ASK:
-        if (step->need == 0) expand("@ {is a candidate|want to lead}", step, brief, out);
-        else expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
-        break;
-    case STORY_TWO_LEADERS:
-        if (brief) text_add(out, count > 2 ? "several leaders" : "two leaders");
-        break;
-    case STORY_LOST:
-        text_addf(out, "%s write%s gone", short_count((uint64_t)step->amount).at,
-                  plural((uint64_t)step->amount));
-        break;
-    case STORY_VIOLATION: text_add(out, property_info[step->property].breach); break;
-    case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)step->first + 1); break;
-    default: break;
-    }
-}
-
-void story_step_say_short(const struct story_step *step, struct text *out) {
-    say(step, true, out);
-}
-
-void story_step_say(const struct story_step *step, struct text *out) {
-    const uint8_t count = set_count(step->who);
-    say(step, false, out);
     switch ((int)step->kind) {
     case STORY_KILL:
     case STORY_STALL:
@@ -585,4 +556,30 @@ void story_step_say(const struct story_step *step, struct text *out) {
     case STORY_VIOLATION: text_addf(out, " (%s)", property_info[step->property].name); break;
     default: break;
     }
+}
+
+/* The sentence of the table, and what it cannot say. */
+void story_step_say(const struct story_step *step, bool brief, struct text *out) {
+    const char *full = kinds[step->kind].full;
+    const uint8_t count = set_count(step->who);
+    expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
+    switch ((int)step->kind) {
+    case STORY_CUT: say_cut(step, out); break;
+    case STORY_FAULT: say_fault(step, out); break;
+    case STORY_ASK:
+        if (step->need == 0) expand("@ {is a candidate|want to lead}", step, brief, out);
+        else expand(step->need > 1 ? "$ asks for votes" : "$ tells the others", step, brief, out);
+        break;
+    case STORY_TWO_LEADERS:
+        if (brief) text_add(out, count > 2 ? "several leaders" : "two leaders");
+        break;
+    case STORY_LOST:
+        text_addf(out, "%s write%s gone", short_count((uint64_t)step->amount).at,
+                  plural((uint64_t)step->amount));
+        break;
+    case STORY_VIOLATION: text_add(out, property_info[step->property].breach); break;
+    case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)step->first + 1); break;
+    default: break;
+    }
+    if (!brief) say_details(step, out);
 }

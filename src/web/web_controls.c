@@ -281,7 +281,7 @@ static void write_story(const struct story *story, const char *before, struct wr
         struct text words = text_local(ANSWER_BYTES);
         once.times = 1;
         text_add(&words, before);
-        story_step_say(&once, &words);
+        story_step_say(&once, false, &words);
         writer_put(json, NULL, words.at);
     }
 }

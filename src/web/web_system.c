@@ -36,7 +36,7 @@ void sys_close(int *fd) {
 }
 
 /* Only --no-terminal needs it. */
-void sys_still(void) {}
+void clock_still(void) {}
 
 int tcgetpgrp(int fd) {
 

@@ -8,7 +8,7 @@ static const char *verb(struct node_set subject, const char *one, const char *ma
 
 /* " term 3", or nothing for a program that reports none. */
 static void add_term(uint32_t term, struct text *out) {
-    if (term != TERM_NONE) text_addf(out, " term %s", why_term(term));
+    if (term != TERM_NONE) text_addf(out, " term %s", words_term(term).at);
 }
 
 /* "A (term 1) and B (term 2)" */
@@ -16,7 +16,8 @@ static void add_lease_terms(const struct state *state, struct node_set set, stru
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
         if (!set_has(set, node)) continue;
         text_add_separator(out, index++, set_count(set), " and ");
-        text_addf(out, "%s (term %s)", node_name(node), why_term(state->node[node].lease_term));
+        text_addf(out, "%s (term %s)", node_name(node),
+                  words_term(state->node[node].lease_term).at);
     }
 }
 
@@ -95,28 +96,21 @@ static bool votes_outlast_leases(const struct state *state) {
 
 static void summarize_split_brain(const struct state *state, struct node_set leaders,
                                   struct summary *out, struct text *says) {
-    const uint32_t term = state->node[set_first(leaders)].lease_term;
-    struct node_set in_term = SET_EMPTY, refused = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(leaders, node)) continue;
-        if (state->node[node].lease_term == term) in_term = set_with(in_term, node);
-        if (state->node[node].refused > 0) refused = set_with(refused, node);
-    }
+    uint8_t refused = 0; /* the first whose write the resource has refused */
+    while (refused < state->elect.nodes &&
+           (!set_has(leaders, refused) || state->node[refused].refused == 0))
+        refused++;
     out->tone = TONE_BAD;
     out->remedy = REMEDY_ASK_WHY;
     if (state->elect.policy == QUORUM_NONE) {
         text_add(says, "a leader needs no majority here, so two can lead");
-    } else if (set_equal(in_term, leaders)) {
-        text_addf(says, "%s hold valid leases at once, %s in term %s", why_names(leaders),
-                  set_count(leaders) > 2 ? "all" : "both", why_term(term));
-    } else if (set_is_empty(refused)) {
+    } else if (refused == state->elect.nodes || !set_is_empty(pair_in_one_term(state, leaders))) {
         add_lease_terms(state, leaders, says);
         text_add(says, " hold valid leases at once");
     } else {
         out->remedy = REMEDY_NONE;
         add_lease_terms(state, leaders, says);
-        text_addf(says, " lead; the resource has refused a write of %s",
-                  node_name(set_first(refused)));
+        text_addf(says, " lead; the resource has refused a write of %s", node_name(refused));
     }
 }
 
@@ -176,7 +170,7 @@ static bool summarize_trouble(const struct state *state, uint8_t leader, int64_t
         if (programs) text_addf(says, "%s is stalled, and led when it froze", name);
         else
             text_addf(says, "%s is stalled, yet its lease holds the others off for %s", name,
-                      why_countdown(time_minus(n->lease_us, now_us)));
+                      words_duration(time_minus(n->lease_us, now_us)).at);
     } else if (programs && split && !state_can_commit(state, leader)) {
         out->remedy = REMEDY_HEAL;
         text_addf(says, "%s leads, but reaches too few to commit", name);
@@ -207,7 +201,7 @@ static void summarize_leader(const struct state *state, uint8_t leader, int64_t 
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same) out->tone = TONE_BAD;
         text_addf(says, "%s still calls itself leader of term %s, but its lease is over: %s",
-                  node_name(old), why_term(state->node[old].term),
+                  node_name(old), words_term(state->node[old].term).at,
                   same ? "two leaders in one term" : "it cannot act");
     } else if (summarize_trouble(state, leader, now_us, out, says)) {
         return;
@@ -287,10 +281,12 @@ static void summarize_waiting(const struct state *state, struct node_set waiting
         text_addf(says, " %s to %s%s for %s",
                   revived ? verb(waiting, "keeps an old promise", "keep an old promise")
                           : verb(waiting, "has promised its vote", "have promised their votes"),
-                  node_name(whom), state->node[whom].live ? "" : " (down)", why_countdown(free_us));
+                  node_name(whom), state->node[whom].live ? "" : " (down)",
+                  words_duration(free_us).at);
     } else if (stands_us > 0) {
         text_addf(says, "%s %s in %s", node_name(first),
-                  free_us > 0 ? "may vote again" : "stands for election", why_countdown(stands_us));
+                  free_us > 0 ? "may vote again" : "stands for election",
+                  words_duration(stands_us).at);
     } else {
         text_addf(says, "%s stands for election in a moment", node_name(first));
     }
@@ -414,29 +410,13 @@ static void describe_groups(const struct state *state, struct text *out) {
         text_addf(out, "%sstalled: %s", out->length > 0 ? "; " : "", short_set(stalled).at);
 }
 
-static enum beliefs_case describe_programs(const struct state *state, int64_t now_us,
-                                           struct text *says, struct text *means) {
-    const struct node_set leaders = beliefs_leaders(state, now_us);
-    struct summary summary;
-    beliefs_summary(state, now_us, &summary);
-    if (set_is_empty(leaders)) {
-        text_add(says, "nobody leads");
-        if (!set_is_empty(with_status(state, STATUS_ELECTED, now_us)))
-            text_add(means, summary.says);
-        return BELIEFS_NOBODY;
-    }
-    if (set_count(leaders) > 1) {
-        text_addf(says, "%s lead at once", why_names(leaders));
-        text_add(means, summary.says);
-        if (summary.tone == TONE_WARN && !state->elect.system) text_add(means, "; that is legal");
-        return beliefs_old_leaders_linger(state, leaders) ? BELIEFS_OLD_LEADER : BELIEFS_TWO_LEASES;
-    }
-    const bool agreed = set_is_empty(unaware(state, set_first(leaders), now_us));
-    text_addf(says, "%s leads", why_names(leaders));
-    add_term(state->node[set_first(leaders)].term, says);
-    if (agreed && summary.tone == TONE_CALM) text_add(says, ", and nobody says otherwise");
-    else text_add(means, summary.says);
-    return agreed ? BELIEFS_AGREED : BELIEFS_DIVIDED;
+static enum beliefs_case describe_rival_programs(const struct state *state, struct node_set leaders,
+                                                 struct text *says, struct text *means) {
+    const bool lingers = beliefs_old_leaders_linger(state, leaders);
+    text_addf(says, "%s lead at once", why_names(leaders));
+    if (lingers && !state->elect.system && set_count(state->availability.able) < 2)
+        text_add(means, "legal: an old leader goes on until it hears of the new term");
+    return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
 }
 
 /* Two nodes of the built-in election hold a lease, or claim the same term. */
@@ -447,12 +427,12 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
     const uint8_t other = set_count(leaders) > 1 ? set_first(set_without(leaders, one)) : NODE_NONE;
     if (other == NODE_NONE) {
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
-                  why_names(pair), why_term(state->node[set_first(pair)].term));
+                  why_names(pair), words_term(state->node[set_first(pair)].term).at);
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
     } else if (state->node[one].lease_term == state->node[other].lease_term) {
         text_addf(says,
                   "SPLIT BRAIN IN ONE TERM: %s hold valid leases at once, both in term %s (S1, S2)",
-                  why_names(leaders), why_term(state->node[one].lease_term));
+                  why_names(leaders), words_term(state->node[one].lease_term).at);
         text_add(means, "each may act as the leader, and with one fencing token for both not even "
                         "the fence tells their writes apart");
     } else {
@@ -473,21 +453,24 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
     else if (rule < RULE_COUNT)
         text_addf(means, "; this run breaks the rule %s", rule_table[rule].name);
     else if (drifted) text_add(means, "; clocks drift in this run");
-    return other == NODE_NONE ? BELIEFS_ONE_TERM : BELIEFS_TWO_LEASES;
+    return BELIEFS_VIOLATED;
 }
 
 static enum beliefs_case describe_leader(const struct state *state, uint8_t leader, int64_t now_us,
                                          struct text *says, struct text *means) {
     const struct node_set others = unaware(state, leader, now_us);
     const char *left = why_time(time_minus(state->node[leader].lease_us, now_us));
-    text_addf(says, "%s leads term %s", node_name(leader),
-              why_term(state->node[leader].lease_term));
-    if (!set_is_empty(others))
+    const enum beliefs_case is = set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
+    const char *agreed =
+        state->elect.programs ? ", and nobody says otherwise" : ", and all who run acknowledge it";
+    text_addf(says, "%s leads", node_name(leader));
+    add_term(state->node[leader].lease_term, says);
+    if (is == BELIEFS_AGREED)
+        text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
+    else
         text_addf(says, "; %s %s not acknowledge it", why_names(others),
                   verb(others, "does", "do"));
-    else
-        text_add(says, verb(state_awake(state), ", alone: nobody else runs",
-                            ", and all who run acknowledge it"));
+    if (state->elect.programs) return is;
 
     if (!state_reaches_quorum(state, leader))
         text_addf(means, "yet it cannot renew, it reaches no quorum: its lease runs out in %s",
@@ -497,47 +480,35 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     else if (set_is_empty(set_minus(others, state_component(state, leader))))
         text_add(means, "legal: its next heartbeat tells them");
     else text_add(means, "legal: it does not reach them, and without a quorum they elect nobody");
-    return set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
+    return is;
 }
 
-static enum beliefs_case describe_election(const struct state *state, int64_t now_us,
-                                           struct text *says, struct text *means) {
-    const struct node_set leaders = state_leaders(state, now_us);
+static enum beliefs_case describe(const struct state *state, int64_t now_us, struct text *says,
+                                  struct text *means) {
+    const bool programs = state->elect.programs;
+    const struct node_set leaders =
+        programs ? beliefs_leaders(state, now_us) : state_leaders(state, now_us);
     const struct node_set pair = pair_in_one_term(state, state_claimants(state));
     const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
-    if (set_count(leaders) > 1 || !set_is_empty(pair))
+    if (programs && set_count(leaders) > 1)
+        return describe_rival_programs(state, leaders, says, means);
+    if (!programs && (set_count(leaders) > 1 || !set_is_empty(pair)))
         return describe_violation(state, leaders, pair, says, means);
-    if (old != NODE_NONE) {
+    if (!programs && old != NODE_NONE) {
         text_addf(says,
                   "%s still calls itself leader of term %s, but its lease is over: it cannot act",
-                  node_name(old), why_term(state->node[old].term));
+                  node_name(old), words_term(state->node[old].term).at);
         if (leader == NODE_NONE)
             text_add(means, "legal: a lease ends by the clock alone, and nobody else leads yet");
         else
             text_addf(means, "legal: %s leads term %s with the only valid lease", node_name(leader),
-                      why_term(state->node[leader].lease_term));
+                      words_term(state->node[leader].lease_term).at);
         text_addf(means, "; %s steps down %s", node_name(old),
                   state->node[old].stalled ? "when it wakes" : "in its next step");
         return BELIEFS_OLD_LEADER;
     }
     if (leader != NODE_NONE) return describe_leader(state, leader, now_us, says, means);
-
-    /* Explain the node that is closest to leading. */
-    const struct node_set group = state_connected(state);
-    uint8_t best = set_first(group);
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(group, node)) continue;
-        const bool asks =
-            state->node[node].role == ROLE_ELECTED || state_lease_pending(state, node);
-        if (asks || state->node[node].promise_us < state->node[best].promise_us) best = node;
-        if (asks) break;
-    }
-    text_add(says, best == NODE_NONE ? "nobody leads: no node runs" : "nobody leads");
-    if (best != NODE_NONE) {
-        struct why why;
-        why_election_node(state, best, now_us, &why);
-        text_add(means, why.line[0].text);
-    }
+    text_add(says, "nobody leads"); /* the status line says why */
     return BELIEFS_NOBODY;
 }
 
@@ -546,6 +517,5 @@ void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *
     struct text means = text_in(out->means, sizeof out->means);
     struct text groups = text_in(out->groups, sizeof out->groups);
     describe_groups(state, &groups);
-    out->is = state->elect.programs ? describe_programs(state, now_us, &says, &means)
-                                    : describe_election(state, now_us, &says, &means);
+    out->is = describe(state, now_us, &says, &means);
 }

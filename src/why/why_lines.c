@@ -1,22 +1,9 @@
 /* The lines of an answer, and the short strings that go into them. */
 #include "why/why_lines.h"
 
-static const struct {
-    int order;
-    const char *name, *label;
-} kinds[] = {
-#define X(symbol, order, name, label) [WHY_IS_##symbol] = { order, name, label },
-    WHY_KINDS(X)
+#define X(symbol, ...) { __VA_ARGS__ },
+const struct why_kind_info why_kind_info[] = { WHY_KINDS(X) };
 #undef X
-};
-
-const char *why_kind_name(enum why_kind kind) {
-    return kinds[kind].name;
-}
-
-const char *why_kind_label(enum why_kind kind) {
-    return kinds[kind].label;
-}
 
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...) {
     if (out->count == WHY_LINES_MAX) return;
@@ -52,7 +39,9 @@ void why_sort(struct why *out) {
     for (int i = 1; i < out->count; i++) {
         const struct why_line line = out->line[i];
         int at = i;
-        for (; at > 0 && kinds[out->line[at - 1].kind].order > kinds[line.kind].order; at--)
+        for (;
+             at > 0 && why_kind_info[out->line[at - 1].kind].order > why_kind_info[line.kind].order;
+             at--)
             out->line[at] = out->line[at - 1];
         out->line[at] = line;
     }
@@ -133,14 +122,6 @@ const char *why_clock(int64_t us) {
 const char *why_votes(const struct state *state, struct node_set set) {
     return text_format(scratch(), SCRATCH_BYTES, "%u of %u", state_votes(state, set),
                        set_count(state_voters(state)));
-}
-
-const char *why_countdown(int64_t us) {
-    return text_format(scratch(), SCRATCH_BYTES, "%s", words_duration(us).at);
-}
-
-const char *why_term(uint32_t term) {
-    return text_format(scratch(), SCRATCH_BYTES, "%s", words_term(term).at);
 }
 
 const char *why_names(struct node_set set) {

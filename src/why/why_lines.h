@@ -23,10 +23,8 @@ bool why_broken(const struct state *state, enum rule rule, struct why *out);
 void why_sort(struct why *out);
 
 /* Like why_names(). */
-const char *why_time(int64_t us);      /* "120 ms" */
-const char *why_ago(int64_t us);       /* "120 ms ago", "just now" */
-const char *why_countdown(int64_t us); /* as words_duration() */
-const char *why_term(uint32_t term);   /* as words_term() */
+const char *why_time(int64_t us); /* "120 ms" */
+const char *why_ago(int64_t us);  /* "120 ms ago", "just now" */
 /* "2 of 5": how many of the voters are in the set. */
 const char *why_votes(const struct state *state, struct node_set set);
 
@@ -38,7 +36,5 @@ void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, boo
 void why_guard_quorum(const struct state *state, enum message_kind kind, struct node_set votes,
                       bool held, struct why *out);
 
-/* why_node() for the built-in election. */
-void why_election_node(const struct state *state, uint8_t node, int64_t now_us, struct why *out);
 /* What an event of a real system means, or how it is known; NULL: nothing special. */
 const char *why_in_system(const struct event *event);

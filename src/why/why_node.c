@@ -175,7 +175,8 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     else why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
 }
 
-void why_election_node(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
+static void why_election_node(const struct state *state, uint8_t node, int64_t now_us,
+                              struct why *out) {
     *out = (struct why){ .rule = -1 };
     switch (state_status(state, node, now_us)) {
     case STATUS_DOWN: explain_down(state, node, now_us, out); break;
@@ -208,7 +209,7 @@ static void why_program_node(const struct state *state, const struct view_report
     }
     *out = (struct why){ .rule = -1 };
     if (n->term == TERM_NONE) why_answer(out, "%s %s", node_name(node), status);
-    else why_answer(out, "%s %s, term %s", node_name(node), status, why_term(n->term));
+    else why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).at);
     if (!n->started) return;
 
     if (report->role[0] != '\0')

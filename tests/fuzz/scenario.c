@@ -61,7 +61,7 @@ static void try_statement(const char *text, size_t size, uint8_t nodes) {
 static void try_completion(const char *text, size_t size, uint8_t nodes) {
     struct candidates candidates;
     const size_t cursor = size / 2;
-    statement_complete(text, size, cursor, nodes, &candidates);
+    statement_complete(text, cursor, nodes, &candidates);
     must(candidates.start <= cursor, "completion begins behind the cursor");
     for (int i = 0; i < candidates.count; i++) {
         const size_t typed = cursor - candidates.start;
@@ -84,7 +84,8 @@ static void try_scenario(const char *text, size_t size) {
     }
     if (count > 0) return;
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
-        (void)scenario_check(&scenario, nodes, errors, ERRORS_MAX);
+        (void)scenario_suits(&scenario, &(struct elect_config){ .nodes = nodes }, errors,
+                             ERRORS_MAX);
     }
     out = text_in(first, sizeof first);
     scenario_print(&scenario, &out);

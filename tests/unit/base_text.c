@@ -83,7 +83,7 @@ enum { UNTOUCHED = 77 };
 
 static void read_unsigned(const char *string, struct text *out) {
     uint64_t value = UNTOUCHED;
-    if (text_parse_uint(string, strlen(string), &value)) text_add_uint(out, value);
+    if (text_parse_uint(string, strlen(string), &value)) text_addf(out, "%" PRIu64, value);
     else assert_int_equal(value, UNTOUCHED);
 }
 
@@ -95,7 +95,7 @@ static void read_signed(const char *string, struct text *out) {
 
 static void read_duration(const char *string, struct text *out) {
     int64_t us = UNTOUCHED;
-    if (text_parse_duration(string, strlen(string), &us)) text_add_duration(out, us);
+    if (text_parse_duration(string, strlen(string), &us)) text_add(out, short_duration(us).at);
     else assert_int_equal(us, UNTOUCHED);
 }
 
@@ -265,7 +265,8 @@ static void list_members(const char *json, struct text *out) {
         text_add(out, type == JSON_LIST ? " list " : type == JSON_OBJECT ? " object " : " ");
         if (type == JSON_FRACTION) text_add(out, "fraction");
         else if (type != JSON_INTEGER) json_quote(member.value, out);
-        else if (json_integer(member.value, &integer)) text_add_int(out, integer);
+        else if (json_integer(member.value, INT64_MIN, INT64_MAX, &integer))
+            text_add_int(out, integer);
         else text_add(out, "too big");
         text_add(out, ")");
     }

@@ -51,7 +51,7 @@ static void number(const char *line, struct text *out) {
     const char *name = text_temp("%.*s", (int)strcspn(line, ":"), line);
     accept(strchr(line, ':') + 1);
     assert_true(options_has(&options, name));
-    text_add_uint(out, options_number(&options, name, 0xbad));
+    text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
     if (strstr("size seeds shard", name) != NULL)
         text_addf(out, " %d", (int)options_second(&options, name, 0xbad));
 }

@@ -121,7 +121,7 @@ static void continue_branch(struct session *session, const struct history *paren
                               property_name((enum property)event.property), event.text);
             if (parent != NULL && !matches_parent(parent, number++)) parent = NULL;
         }
-        sys_leap(50 * US_PER_MS * 1000);
+        clock_pass(50 * US_PER_MS);
     }
 }
 
@@ -164,7 +164,7 @@ static void record_sim(struct run *run) {
 
 TEST(a_run_on_threads_branches_anywhere) {
     for (int i = 0; i < THREAD_RUNS; i++) record_threads(&threads[i], (uint64_t)i + 1);
-    sys_still(); /* for this test and the later ones */
+    clock_still(); /* for this test and the later ones */
     for (int i = 0; i < THREAD_RUNS; i++) {
         if (i % 2 == 0) write_and_read(&threads[i]);
         fork_anywhere(&threads[i], (uint64_t)i + 1, false);

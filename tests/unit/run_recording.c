@@ -155,14 +155,24 @@ TEST(a_moment_includes_all_events_of_its_instant) {
     assert_int_equal(history_until(&history, INT64_MAX), MANY);
 }
 
+/* The cost of looking back, in blocks.  The Makefile lets the linker wrap this call. */
+static uint64_t unpacked;
+size_t __real_ZSTD_decompress(void *, size_t, const void *, size_t);
+__typeof__(__real_ZSTD_decompress) __wrap_ZSTD_decompress;
+
+size_t __wrap_ZSTD_decompress(void *out, size_t room, const void *packed, size_t bytes) {
+    unpacked++;
+    return __real_ZSTD_decompress(out, room, packed, bytes);
+}
+
 TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {
     static struct state ring;
     static struct view expected;
     fill(HISTORY_BYTES_MAX);
     for (size_t number = MANY; number > 3000; number = number * 2 / 3) {
-        const uint64_t before = history_unpacked(&history);
+        const uint64_t before = unpacked;
         const struct view *view = history_view(&history, &moment, number);
-        assert_in_range(history_unpacked(&history) - before, 0, 2);
+        assert_in_range(unpacked - before, 0, 2);
         state_init(&ring, &header.elect);
         view_init(&expected, &header, &ring);
         for (size_t i = 0; i < number; i++) {
@@ -177,14 +187,14 @@ TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {
 TEST(a_search_does_not_unpack_blocks_of_routine_events) {
     const size_t from = 2 * START_EVERY, next = 3 * START_EVERY;
     fill(HISTORY_BYTES_MAX);
-    const uint64_t before = history_unpacked(&history);
+    const uint64_t before = unpacked;
     assert_int_equal(history_find(&history, HISTORY_LOSSES, 5, true, &event), MANY);
     assert_int_equal(history_find(&history, HISTORY_LOSSES, MANY, false, &event), MANY);
-    assert_int_equal(history_unpacked(&history), before);
+    assert_int_equal(unpacked, before);
     assert_int_equal(history_find(&history, HISTORY_TURNS, from, true, &event), from);
     assert_int_equal(history_find(&history, HISTORY_TURNS, from + 1, true, &event), next);
     assert_int_equal(history_find(&history, HISTORY_TURNS, next, false, &event), from);
-    assert_in_range(history_unpacked(&history) - before, 1, 4);
+    assert_in_range(unpacked - before, 1, 4);
 }
 
 TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {

@@ -126,7 +126,7 @@ TEST(without_a_terminal_time_passes_only_on_request) {
 TEST(a_paced_engine_leaves_out_a_suspension_and_traces_it) {
     open_engine(CLOCK_PACED);
     take_until(TIME_NEVER);
-    sys_leap(3600 * NS_PER_S);
+    clock_pass(3600 * US_PER_S);
     assert_int_equal(engine_next(&engine, TIME_NEVER, false, &event), ENGINE_EVENT);
     assert_true(event.kind == EVENT_CLOCK && event.until_us == 3600 * US_PER_S);
     EXPECT_TEXT(take_until(TIME_NEVER), "0 events, idle");
@@ -135,10 +135,10 @@ TEST(a_paced_engine_leaves_out_a_suspension_and_traces_it) {
 
 TEST(a_command_to_a_paced_engine_has_the_time_that_was_last_seen) {
     open_engine(CLOCK_PACED);
-    sys_leap(100 * NS_PER_MS);
+    clock_pass(100 * US_PER_MS);
     take_until(TIME_NEVER);
     const int64_t seen_us = engine_now_us(&engine);
-    sys_leap(100 * NS_PER_MS);
+    clock_pass(100 * US_PER_MS);
     submit("kill C");
     assert_int_equal(engine_next(&engine, TIME_NEVER, false, &event), ENGINE_EVENT);
     assert_true(event.kind == EVENT_COMMAND && event.t_us == seen_us);

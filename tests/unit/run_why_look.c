@@ -53,7 +53,7 @@ static void fail_about(const struct event *event, const char *what) {
     print_error("seed %llu, event %llu at %lld us: %s: %s\n", (unsigned long long)plan.seed,
                 (unsigned long long)event->seq, (long long)event->t_us, words, what);
     for (int i = 0; i < why.count; i++) {
-        print_error("  %-8s %s\n", why_kind_label(why.line[i].kind), why.line[i].text);
+        print_error("  %-8s %s\n", why_kind_info[why.line[i].kind].label, why.line[i].text);
     }
     fail();
 }

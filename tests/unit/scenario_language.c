@@ -103,7 +103,7 @@ TEST(blanks_comments_and_order_do_not_matter) {
     COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, pause, slow or end"
 #define NODE_WORDS "a node (A to E), leader, next, others, minority, majority"
 #define WHO "one of " NODE_WORDS " or all"
-#define CONDITIONS "leader, no leader, agreement, stable, role, term, lease, violation"
+#define CONDITION_LIST "leader, no leader, agreement, stable, role, term, lease, violation"
 #define ENDS "the line ends here, but expected "
 
 TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
@@ -163,9 +163,9 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
 
 TEST(a_wrong_expectation_is_reported_at_its_column) {
     STORY(reprint,
-          "expect => 7: " ENDS "one of " CONDITIONS
+          "expect => 7: " ENDS "one of " CONDITION_LIST
           ", write refused, outage below, never leader or nothing lost\n"
-          "wait => 5: " ENDS "one of key, " CONDITIONS " or write refused\n"
+          "wait => 5: " ENDS "one of key, " CONDITION_LIST " or write refused\n"
           "wait stable => 12: " ENDS "`for`\n"
           "expect no => 10: " ENDS "`leader`\n"
           "expect leader A => 16: " ENDS "one of in, within or for\n"
@@ -338,7 +338,7 @@ TEST(a_node_is_in_the_group_that_names_it_first) {
 static struct candidates offered;
 
 static void complete(const char *line, struct text *out) {
-    statement_complete(line, strlen(line), strcspn(line, "_"), 3, &offered);
+    statement_complete(line, strcspn(line, "_"), 3, &offered);
     for (int i = 0; i < offered.count; i++) text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
 }
 
@@ -564,10 +564,12 @@ TEST(several_errors_are_reported_at_once_up_to_a_limit) {
 TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     struct text out = text_local(400);
     STORY(file, "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
-    add_errors(scenario_check(&scenario, 4, errors, ERRORS_MAX), &out);
+    add_errors(scenario_suits(&scenario, &(struct elect_config){ .nodes = 4 }, errors, ERRORS_MAX),
+               &out);
     EXPECT_TEXT(out.at, "3:13: there is no node `E`: the nodes are A to D / "
                         "4:24: there is no node `F`: the nodes are A to D");
-    assert_int_equal(scenario_check(&scenario, 6, errors, ERRORS_MAX), 0);
+    assert_int_equal(
+        scenario_suits(&scenario, &(struct elect_config){ .nodes = 6 }, errors, ERRORS_MAX), 0);
 }
 
 TEST(too_many_lines_are_refused_with_the_limit) {

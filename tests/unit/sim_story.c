@@ -18,7 +18,7 @@ static void then(const char *text, struct text *out) {
     story_time(&now, &seen, sim.ring.now_us);
     for (int i = 0; i < now.count; i++) {
         if (i > 0) text_add(out, "; ");
-        story_step_say_short(&now.step[i], out);
+        story_step_say(&now.step[i], true, out);
     }
     if (!now.over) text_add(out, " ...");
 }
@@ -131,8 +131,8 @@ static void check_story(const struct story *whole) {
     for (int i = 0; i < whole->count; i++) {
         const struct story_step *step = &whole->step[i];
         struct text brief = text_local(200), full = text_local(200);
-        story_step_say_short(step, &brief);
-        story_step_say(step, &full);
+        story_step_say(step, true, &brief);
+        story_step_say(step, false, &full);
         assert_in_range(text_columns(brief.at), 1, 18);
         assert_in_range(text_columns(full.at), 1, 35);
         assert_int_equal(text_columns(story_step_sign(step)), 1);

@@ -28,7 +28,7 @@ static void pace(const char *line, struct text *out) {
         const bool changes = take(&line, "from") && take_duration(&line, &us);
         pacer_speed(&pacer, speed, us, changes ? (uint32_t)take_number(&line) : 0, real_ns);
     }
-    text_add_duration(out, pacer_read(&pacer, real_ns));
+    text_add(out, short_duration(pacer_read(&pacer, real_ns)).at);
     if (pacer.left_out_ns > 0)
         text_addf(out, ", %s left out", short_duration(pacer.left_out_ns / 1000).at);
 }
@@ -142,7 +142,7 @@ TEST(the_nodes_do_not_notice_a_pause_of_an_hour) {
     start_and_agree();
     cluster_pause(cluster, true);
     const int64_t paused_us = cluster_now_us(cluster);
-    sys_leap(HOUR_NS);
+    clock_pass(HOUR_NS / 1000);
     sleep_ms(50);
     assert_int_equal(cluster_now_us(cluster), paused_us);
     cluster_pause(cluster, false);
@@ -153,7 +153,7 @@ TEST(the_nodes_do_not_notice_a_pause_of_an_hour) {
 TEST(a_suspension_of_an_hour_is_left_out_and_traced_and_causes_no_election) {
     start_and_agree();
     const int64_t before_us = cluster_now_us(cluster);
-    sys_leap(HOUR_NS);
+    clock_pass(HOUR_NS / 1000);
     wait_for("nobody clock");
     assert_true(event.until_us >= HOUR_NS / 1000 && event.t_us < before_us + 60 * US_PER_S);
     assert_no_election();

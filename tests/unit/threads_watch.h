@@ -67,13 +67,13 @@ static inline const char *last_event(void) {
 /* Takes the next event before that time.  False: there is none, or the cluster has stopped. */
 static inline bool next_before(int64_t until_us) {
     const int64_t deadline_ns = sys_real_ns() + SILENCE_NS;
-    enum cluster_answer answer;
+    enum engine_answer answer;
     struct event taken;
-    while ((answer = cluster_take(cluster, until_us, &taken)) == CLUSTER_NOTHING) {
+    while ((answer = cluster_take(cluster, until_us, &taken)) == ENGINE_IDLE) {
         if (sys_real_ns() > deadline_ns) fail_msg("nothing happens after %s", last_event());
         (void)cluster_wait(cluster, until_us);
     }
-    if (answer != CLUSTER_EVENT) return false;
+    if (answer != ENGINE_EVENT) return false;
 
     assert_true(taken.t_us >= event.t_us);
     event = taken;

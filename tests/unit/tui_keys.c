@@ -141,7 +141,6 @@ static void is_in_help(const char *text) {
 }
 
 TEST(the_help_finds_every_key_word_and_statement) {
-    const char *word, *syntax, *text;
     open_ring("");
     for (const struct page *const *page = pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
@@ -152,7 +151,9 @@ TEST(the_help_finds_every_key_word_and_statement) {
     }
     for (int i = 0; prompt_words[i].help != NULL; i++) is_in_help(prompt_words[i].help);
     for (int i = 0; i < COMMAND_COUNT; i++) is_in_help(command_info[i].syntax);
-    for (int i = 0; condition_help(i, &word, &syntax, &text); i++) is_in_help(syntax);
+#define X(symbol, words, shape, expect_only, rest, help) is_in_help(words rest);
+    CONDITIONS(X)
+#undef X
 }
 
 TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {

@@ -41,7 +41,7 @@ static bool has(enum why_kind kind) {
 
 static void fail_with_answer(const char *problem) {
     for (int i = 0; i < why.count; i++) {
-        print_error("%-8s %s\n", why_kind_name(why.line[i].kind), why.line[i].text);
+        print_error("%-8s %s\n", why_kind_info[why.line[i].kind].name, why.line[i].text);
     }
     fail_msg("%s", problem);
 }
@@ -50,7 +50,7 @@ static void says(enum why_kind kind, const char *text) {
     for (int i = 0; i < why.count; i++) {
         if (why.line[i].kind == kind && text_matches(why.line[i].text, text)) return;
     }
-    fail_with_answer(text_temp("no line `%s %s`", why_kind_name(kind), text));
+    fail_with_answer(text_temp("no line `%s %s`", why_kind_info[kind].name, text));
 }
 
 /* ---- why a node does not lead ---- */
@@ -62,7 +62,9 @@ static void step(const char *line, struct text *out) {
         put_line(line);
         return;
     }
-    why_election_node(&ring, node_of(line), trace.now_us, &why);
+    static struct view view; /* large */
+    view_init(&view, &trace.header, &ring);
+    why_node(&view, node_of(line), trace.now_us, &why);
     assert_true((has(WHY_IS_HELD) || has(WHY_IS_FAILED)) && has(WHY_IS_WHAT_IF));
     text_add(out, why.line[0].text);
 }

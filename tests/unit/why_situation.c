@@ -32,7 +32,7 @@ static void show_story(struct text *out) {
     story_time(&story, &ring, trace.now_us);
     for (int i = 0; i < story.count; i++) {
         if (i > 0) text_add(out, "; ");
-        story_step_say_short(&story.step[i], out);
+        story_step_say(&story.step[i], true, out);
     }
 }
 
@@ -42,8 +42,8 @@ static void step(const char *line, struct text *out) {
         [REMEDY_NONE] = "",        [REMEDY_HEAL] = " (heal)",     [REMEDY_FREE] = " (free)",
         [REMEDY_WAKE] = " (wake)", [REMEDY_REVIVE] = " (revive)", [REMEDY_ASK_WHY] = " (why)",
     };
-    static const char *const cases[BELIEFS_CASES] = { "two leases", "one term", "old leader",
-                                                      "agreed",     "divided",  "no leader" };
+    static const char *const cases[BELIEFS_CASES] = { "violated", "old leader", "agreed", "divided",
+                                                      "no leader" };
     line = take_time(line);
     if (take(&line, "summary")) {
         struct summary summary;
@@ -143,9 +143,10 @@ TEST(the_summary_of_a_split_brain_has_its_terms) {
                 "200 C wins term 2 by CDE\n"
                 "200 summary => A (term 1) and C (term 2) hold valid leases at once (why)\n"
                 "300 A wins term 2 by AB\n"
-                "300 summary => A and C hold valid leases at once, both in term 2 (why)\n"
+                "300 summary => A (term 2) and C (term 2) hold valid leases at once (why)\n"
                 "400 D wins term 2 by DE\n"
-                "400 summary => A, C and D hold valid leases at once, all in term 2 (why)\n");
+                "400 summary => A (term 2), C (term 2) and D (term 2) hold valid "
+                "leases at once (why)\n");
 }
 
 TEST(an_old_leader_two_leaders_of_a_term_and_two_leases_are_told_apart) {
@@ -165,26 +166,24 @@ TEST(an_old_leader_two_leaders_of_a_term_and_two_leases_are_told_apart) {
                 "3000 groups => C D E: 3 of 5, a quorum; A B: 2 of 5, no quorum\n"
                 "3000 A is leader in term 2\n"
                 "3000 beliefs "
-                "=> (one term) TWO LEADERS IN ONE TERM: A and C both call themselves leader of "
+                "=> (violated) TWO LEADERS IN ONE TERM: A and C both call themselves leader of "
                 "term 2 (S1)\n"
                 "3000 A leases term 1\n"
                 "3000 beliefs "
-                "=> (two leases) SPLIT BRAIN: A (term 1) and C (term 2) hold valid leases at "
+                "=> (violated) SPLIT BRAIN: A (term 1) and C (term 2) hold valid leases at "
                 "once, in different terms (S2)\n"
                 "3000 A leases term 2\n"
                 "3000 beliefs "
-                "=> (two leases) SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, "
+                "=> (violated) SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, "
                 "both in term 2 (S1, S2)\n"
                 "3000 meaning => [...]not even the fence[...]\n");
 }
 
-TEST(if_no_node_leads_the_nearest_says_why) {
+TEST(if_no_node_leads_the_groups_are_still_listed) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(step, "beliefs => (no leader) nobody leads\n"
-                "meaning => A does not lead yet: it is free to vote, and stands in a moment "
-                "(rule 1)\n"
                 "ABC stop\n"
-                "beliefs => (no leader) nobody leads: no node runs\n"
+                "beliefs => (no leader) nobody leads\n"
                 "groups => down: A B C\n");
 }
 

@@ -38,7 +38,7 @@ static enum err read_log(struct recording *self, const struct options *line, int
         fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
     struct text name = text_local(16);
     err = log_reader_descriptor(self->reader, recording_name_pipe(path, at + 1, &name), file->fd,
-                                file->buffer, file->end, info);
+                                file->unread.at, file->unread.end, info);
     lines_close(file);
     return err;
 }

@@ -28,11 +28,11 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
     bool ended = false, begun = false;
     for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
-        if (at == self->end) {
+        if (at == self->unread.end) {
             err = lines_read_more(self, &ended, info);
             continue;
         }
-        const char c = self->buffer[at++];
+        const char c = self->unread.at[at++];
         if (begun && c == '\n') break;
         begun |= c != '\n' && c != '\r';
     }
@@ -46,8 +46,8 @@ enum err operands_peek(struct lines *file, const char *path, enum content *out,
     *out = CONTENT_NOTHING;
     if (err != ERR_NONE) return err;
 
-    const char *at = file->buffer, *end = at + file->end;
-    if (file->end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0) at += 3;
+    const char *at = file->unread.at, *end = at + file->unread.end;
+    if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0) at += 3;
     for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
@@ -111,7 +111,7 @@ enum err recording_take(struct recording *self, const struct options *line, stru
                       line->command, trace);
     } else if (err == ERR_NONE) {
         operands_close_logs(self);
-        if (self->lines.buffer == NULL) return recording_open(self, line->operands[0], info);
+        if (self->lines.unread.at == NULL) return recording_open(self, line->operands[0], info);
         err = recording_read_header(self, info); /* of a pipe that is open already */
     }
     if (err != ERR_NONE) recording_close(self);

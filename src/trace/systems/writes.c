@@ -124,7 +124,7 @@ void writes_event(struct writes *self, const struct event *event) {
 struct short_text short_count(uint64_t count) {
     struct short_text out;
     struct text digits = text_local(24), text = text_in(out.at, sizeof out.at);
-    text_add_uint(&digits, count);
+    text_addf(&digits, "%" PRIu64, count);
     for (size_t i = 0; i < digits.length; i++) {
         if (i > 0 && (digits.length - i) % 3 == 0) text_add_char(&text, ',');
         text_add_char(&text, digits.at[i]);

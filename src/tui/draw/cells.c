@@ -7,17 +7,11 @@ bool cell_is_foreign(const struct cell *cell) {
     return cell->mark[0] != 0 || !(latin || symbol);
 }
 
-static void add_utf8(struct text *out, uint32_t rune) {
-    static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
-    const int more = (rune >= 0x80) + (rune >= 0x800) + (rune >= 0x10000);
-    text_add_char(out, (char)(lead[more] | rune >> 6 * more));
-    for (int i = more - 1; i >= 0; i--) text_add_char(out, (char)(0x80u | (rune >> 6 * i & 0x3fu)));
-}
-
 void cell_add_text(const struct cell *cell, struct text *out) {
     if (cell->rune == RUNE_RIGHT_HALF) return;
-    add_utf8(out, cell->rune);
-    for (int i = 0; i < CELL_MARKS_MAX && cell->mark[i] != 0; i++) add_utf8(out, cell->mark[i]);
+    text_add_code(out, cell->rune);
+    for (int i = 0; i < CELL_MARKS_MAX && cell->mark[i] != 0; i++)
+        text_add_code(out, cell->mark[i]);
 }
 
 /* ---- the grid ---- */

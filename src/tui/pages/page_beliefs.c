@@ -137,9 +137,9 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
 
 static void draw_explanation(const struct dashboard *d, struct rect rect, struct cells *cells) {
     static const enum style styles[BELIEFS_CASES] = {
-        [BELIEFS_TWO_LEASES] = STYLE_BAD,  [BELIEFS_ONE_TERM] = STYLE_BAD,
-        [BELIEFS_OLD_LEADER] = STYLE_WARN, [BELIEFS_NOBODY] = STYLE_WARN,
-        [BELIEFS_AGREED] = STYLE_GOOD,     [BELIEFS_DIVIDED] = STYLE_PLAIN,
+        [BELIEFS_VIOLATED] = STYLE_BAD,  [BELIEFS_OLD_LEADER] = STYLE_WARN,
+        [BELIEFS_NOBODY] = STYLE_WARN,   [BELIEFS_AGREED] = STYLE_GOOD,
+        [BELIEFS_DIVIDED] = STYLE_PLAIN,
     };
     static struct why why;
     const struct state *state = d->view->state;

@@ -110,19 +110,20 @@ static void add_properties(const struct dashboard *d, struct help *help) {
 }
 
 static void add_statements(struct help *help) {
-    const char *word, *syntax, *text;
     help->heading = "After : and in scenarios";
     for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
         add_syntax(help, command_word(i), command_info[i].syntax, command_info[i].help);
 #define X(verb, hangs, usage, what) add_syntax(help, verb, usage, what);
     DISK_VERBS(X)
 #undef X
-    for (int i = 0; statement_help(i, &syntax, &text); i++) {
-        if (text_starts(syntax, "expect")) add_syntax(help, "expect", syntax, text);
+    for (int i = 0; statement_help[i][0] != NULL; i++) {
+        const char *syntax = statement_help[i][0];
+        if (text_starts(syntax, "expect")) add_syntax(help, "expect", syntax, statement_help[i][1]);
     }
     help->heading = "Conditions: of expect, wait and until";
-    for (int i = 0; condition_help(i, &word, &syntax, &text); i++)
-        add_syntax(help, word, syntax, text);
+#define X(symbol, words, shape, expect_only, rest, what) add_syntax(help, words, words rest, what);
+    CONDITIONS(X)
+#undef X
 }
 
 /* Logs have no statements. */

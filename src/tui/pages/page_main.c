@@ -185,8 +185,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
         if (tenths < 100) text_addf(&time, "+%lld.%lld", tenths / 10, tenths % 10);
         else if (tenths < 100000) text_addf(&time, "+%lld", tenths / 10);
         else text_addf(&time, "+%lldh", tenths / 36000);
-        if (rect.cols >= SENTENCE_COLS) story_step_say(step, &text);
-        else story_step_say_short(step, &text);
+        story_step_say(step, rect.cols < SENTENCE_COLS, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.at);
         cells_text(self->cells, rect, row, SIGN_COL, ahead ? STYLE_DIM : step_style(step),

@@ -148,7 +148,7 @@ static void find_candidates(const struct dashboard *d, struct candidates *out) {
         return;
     }
     if (logs) out->start = begin < cursor ? begin : cursor;
-    else statement_complete(text, (size_t)line->length, cursor, d->view->nodes, out);
+    else statement_complete(text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
         if (out->count == 0) settings_complete(text, cursor, out);
         return;

@@ -617,7 +617,7 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
         state.held = reader_duration(in, &state.top_us);
     } else if (text_equal(word, "pick")) {
         return state.picked = actions_read_event(d, in, &state.pick);
-    } else if (reader_int(in, WANT_END, -ZOOM_MAX, ZOOM_MAX, &steps)) {
+    } else if (reader_int(in, "a number of steps", -ZOOM_MAX, ZOOM_MAX, &steps)) {
         state.zoom = (int)steps;
     } else {
         return reader_fail_with(in, "expected steps nearer, such as 2, or farther, such as -1");

@@ -106,7 +106,7 @@ void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *h
     };
     if (heading != NULL) sheet_line(sheet, STYLE_DIM, heading);
     for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
-        const char *label = why_kind_label(line->kind);
+        const char *label = why_kind_info[line->kind].label;
         if (!d->ascii && line->kind == WHY_IS_HELD) label = "✓";
         if (!d->ascii && line->kind == WHY_IS_FAILED) label = "✗";
         if (line->kind == WHY_IS_SAYS) sheet_line(sheet, STYLE_TITLE, line->text);

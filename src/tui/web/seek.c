@@ -24,7 +24,7 @@ static bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t
     if (*t_us < history_from_us(history)) return reader_fail_with(in, "that time is forgotten");
     *count = history_until(history, *t_us);
     const int64_t most = (int64_t)(*count - history_until(history, *t_us - 1));
-    if (reader_starts(in, "-") && !reader_int(in, WANT_END, -most, 0, &less))
+    if (reader_starts(in, "-") && !reader_int(in, "a number of events", -most, 0, &less))
         return reader_fail_with(in, "fewer events happened at that time");
     *count -= (size_t)-less;
     return reader_end(in);
@@ -60,7 +60,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         return reader_fail(in);
     } else if (text_equal(word, "branch")) {
         int64_t number;
-        if (d->session->player.detour || !reader_int(in, WANT_END, 1, d->branches.count, &number))
+        if (d->session->player.detour || !reader_int(in, "a branch", 1, d->branches.count, &number))
             return reader_fail_with(in, "there is no such branch");
         branch_choose(d, (int)number - 1);
     } else if (text_equal(word, "press")) {
