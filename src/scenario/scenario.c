@@ -230,8 +230,9 @@ int scenario_suits(const struct scenario *self, const struct elect_config *nodes
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         const bool skipped = nodes->programs && line->built_in;
-        if (!statement_check(&line->statement, nodes->nodes, &error) ||
-            (!skipped && !statement_suits(&line->statement, nodes, &error)))
+        if (!statement_check(&line->statement, nodes->nodes, &error))
+            add_error(&errors, line->line, error.column, error.message);
+        else if (!skipped && !statement_suits(&line->statement, nodes, &error))
             add_error(&errors, line->line, line->column, error.message);
     }
     return errors.count;

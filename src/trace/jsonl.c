@@ -373,7 +373,8 @@ static bool check_type(struct parser *p, const struct field *field, const char *
     if (field->type <= FIELD_SEED) type = JSON_STRING;
     if (field->type <= FIELD_BOOL) type = field->type == FIELD_BOOL ? JSON_BOOL : JSON_INTEGER;
     if (value != NULL && json_type_of(value) == type) return true;
-    fail_value(p, field->name, value, json_type_words[type]);
+    const bool is_node = field->type == FIELD_NODE || field->type == FIELD_NODE_OR_NULL;
+    fail_value(p, field->name, value, is_node ? "a node's name" : json_type_words[type]);
     return false;
 }
 

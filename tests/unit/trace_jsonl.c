@@ -246,16 +246,17 @@ TEST(a_line_that_is_cut_anywhere_is_refused) {
     EXPECT_TEXT(info.text, "the record ends in the middle; expected one JSON object per line");
 }
 
-TEST(an_unknown_type_or_event_is_refused_with_the_nearest) {
-    STORY(parse, "{'type':'evnt'} => `type` is `evnt`; expected header, event or verdict\n"
-                 "{'typ':'event'} => line: field `type` is missing; expected a string\n"
-                 "{'type':'event','t_us':5,'seq':1,'event':'sgin'} "
-                 "=> unknown event `sgin`; did you mean `sign`?\n"
-                 "{'type':'event','t_us':5,'seq':1,'event':'delver'} "
-                 "=> unknown event `delver`; did you mean `deliver`?\n"
-                 "{'type':'event','t_us':5,'seq':1,'event':'zzzzzz'} => unknown event `zzzzzz`\n"
-                 "{'type':'event','t_us':5,'seq':1,'event':7} "
-                 "=> event: field `event` is 7; expected a string\n");
+TEST(an_unknown_type_or_event_is_refused) {
+    STORY(parse,
+          "{'type':'evnt'} => `type` is `evnt`; expected header, event or verdict\n"
+          "{'typ':'event'} => line: field `type` is missing; expected a string\n"
+          "{'type':'event','t_us':5,'seq':1,'event':'sgin'} "
+          "=> unknown event `sgin` (ringleader list events)\n"
+          "{'type':'event','t_us':5,'seq':1,'event':'delver'} "
+          "=> unknown event `delver`[...]\n"
+          "{'type':'event','t_us':5,'seq':1,'event':'zzzzzz'} => unknown event `zzzzzz`[...]\n"
+          "{'type':'event','t_us':5,'seq':1,'event':7} "
+          "=> event: field `event` is 7; expected a string\n");
     assert_int_equal(column, 1);
 }
 
