@@ -1,0 +1,678 @@
+/* See lib_plain.h: written from the descriptions only, and with no code of src/explore. */
+#include "lib_plain.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum { N = PLAIN_NODES_MAX, TERMS = PLAIN_TERM_MAX + 1, LETTERS_MAX = 64 };
+enum { LONG_AGO = -30000, NO_HOP = 255 };
+
+enum status { UP, STALLED, DOWN };
+enum place { AT_STALLED_NODE, ON_LINK, HELD_BACK };
+
+struct letter {
+    struct message message;
+    uint8_t to, place, age_ticks;
+};
+
+/* What the judges remember. */
+struct history {
+    uint8_t leaders[TERMS];   /* S1: who has led in it, one bit each */
+    uint8_t term[N];          /* S3: of its last vote */
+    uint8_t granted, grantee; /* S3: the highest term of a lease, and whose */
+    uint8_t votes[N][TERMS];  /* S3, S4: for whom it has voted in it, one bit each */
+    uint8_t promised_to[N];   /* S5: one bit, or 0 once that promise is over */
+    uint8_t voters[N];        /* S5: the active list when its lease was granted */
+    uint8_t announced[N];     /* S6: terms in which it has sent a heartbeat, one bit each */
+    uint8_t written, writer;  /* S8: the last write that was accepted */
+};
+
+/* Every clock shows 0: all times count from now. */
+struct world {
+    struct node {
+        struct elect elect; /* of a dead node: zeros, but for `stable` */
+        uint8_t status, rate;
+        uint8_t unwritten; /* the term of the write before which it stalled, or 0 */
+        int64_t promised;  /* S5: the end of its last promise, which a crash does not end */
+    } node[N];
+    struct node_set blocked[NODES_MAX];
+    struct active active;
+    struct fence fence;
+    struct history history;
+    uint8_t left[PLAIN_FAULT_COUNT];
+    uint8_t letter_count;
+    struct letter letter[LETTERS_MAX];
+};
+
+static const struct plain_question *question;
+static const struct timers *timers;
+static uint8_t nodes;
+static struct plain_answer answer;
+static bool is_beyond; /* the move that is being made has led above the highest term */
+
+#define EACH_NODE(i) for (uint8_t i = 0; i < nodes; i++)
+
+static void *resized(void *memory, size_t bytes) {
+    memory = realloc(memory, bytes);
+    if (memory == NULL) abort();
+    return memory;
+}
+
+/* ---- decisions ------------------------------------------------------------------ */
+
+static int compare_decisions(const void *a, const void *b) {
+    return strcmp(a, b);
+}
+
+bool decisions_have(const struct decisions *self, struct decision decision) {
+    return self->count > 0 &&
+           bsearch(&decision, self->v, self->count, sizeof decision, compare_decisions) != NULL;
+}
+
+void decisions_add(struct decisions *self, struct decision decision) {
+    if (decisions_have(self, decision)) return;
+    self->v = resized(self->v, (self->count + 1) * sizeof decision);
+    size_t at = self->count++;
+    for (; at > 0 && compare_decisions(&self->v[at - 1], &decision) > 0; at--)
+        self->v[at] = self->v[at - 1];
+    self->v[at] = decision;
+}
+
+static bool leads(const struct world *w, uint8_t i) {
+    return w->node[i].status != DOWN && elect_leads(&w->node[i].elect, 0);
+}
+
+static struct decision decision_of(const struct world *w) {
+    struct decision decision = { 0 };
+    EACH_NODE(i) {
+        const struct node *node = &w->node[i];
+        char stands = '-';
+        EACH_NODE(other) {
+            if (other != i && node->status != DOWN && elect_acknowledges(&node->elect, other, 0))
+                stands = (char)('A' + other);
+        }
+        if (node->elect.role == ROLE_ELECTED) stands = '?';
+        if (leads(w, i)) stands = '*';
+        decision.text[2 * i] = " ~x"[node->status];
+        decision.text[2 * i + 1] = stands;
+    }
+    return decision;
+}
+
+/* ---- the judges ----------------------------------------------------------------- */
+
+static bool judges(int property) {
+    return (question->judged >> property & 1) != 0;
+}
+
+static void demand(int property, bool holds) {
+    if (!holds && judges(property) && answer.violated == 0) answer.violated = property;
+}
+
+static bool is_majority(unsigned some, unsigned all) {
+    return question->config.policy == QUORUM_NONE ||
+           2 * __builtin_popcount(some & all) > __builtin_popcount(all);
+}
+
+static void judge_vote(struct world *w, uint8_t voter, struct stable vote) {
+    struct history *h = &w->history;
+    demand(3, vote.term >= h->term[voter]);
+    if (judges(3)) h->term[voter] = (uint8_t)vote.term;
+    if (vote.voted == NODE_NONE || !(judges(3) || judges(4))) return;
+    h->votes[voter][vote.term] |= 1u << vote.voted;
+    demand(3, h->votes[voter][vote.term] == 1u << vote.voted);
+}
+
+static void judge_lease(struct world *w, uint8_t leader, uint32_t term) {
+    struct history *h = &w->history;
+    if (judges(1)) h->leaders[term] |= 1u << leader;
+    demand(1, h->leaders[term] == 1u << leader);
+
+    demand(3, term > h->granted || (term == h->granted && leader == h->grantee));
+    if (judges(3)) h->granted = (uint8_t)term, h->grantee = leader;
+
+    unsigned voters = 0;
+    EACH_NODE(i) voters |= (h->votes[i][term] >> leader & 1u) << i;
+    demand(4, is_majority(voters, w->active.members.bits));
+    if (judges(5)) h->voters[leader] = (uint8_t)w->active.members.bits;
+}
+
+static void judge_effect(struct world *w, uint8_t i, const struct effect *effect) {
+    struct history *h = &w->history;
+    const struct message *message = &effect->message;
+    if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_SIGN)
+        judge_vote(w, i, effect->stable);
+    if (effect->kind == EFFECT_SIGN && judges(5)) {
+        h->promised_to[i] = (uint8_t)(1u << effect->stable.voted);
+        w->node[i].promised = effect->until_us;
+    }
+    if (effect->kind == EFFECT_RELEASE) w->node[i].promised = 0;
+    if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term);
+    if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_LEADER && message->origin == i &&
+        judges(6))
+        h->announced[i] |= 1u << message->term;
+    if (effect->kind == EFFECT_FOLLOW)
+        demand(6, h->announced[effect->stable.voted] >> effect->stable.term & 1);
+}
+
+static void judge_instant(struct world *w) {
+    int leaders = 0;
+    EACH_NODE(i) if (w->node[i].promised <= 0) w->history.promised_to[i] = 0;
+    EACH_NODE(leader) {
+        if (!leads(w, leader)) {
+            w->history.voters[leader] = 0;
+            continue;
+        }
+        demand(2, ++leaders == 1);
+        unsigned bound = 0;
+        EACH_NODE(i) bound |= (w->history.promised_to[i] >> leader & 1u) << i;
+        demand(5, is_majority(bound, w->history.voters[leader]));
+    }
+}
+
+static void write_to_fence(struct world *w, uint8_t writer, uint32_t term) {
+    struct history *h = &w->history;
+    if (!judges(8) || !fence_accepts(&w->fence, term)) return;
+    demand(8, term > h->written || (term == h->written && writer == h->writer));
+    h->written = (uint8_t)term;
+    h->writer = writer;
+}
+
+static bool are_connected(const struct world *w, uint8_t a, uint8_t b) {
+    return w->node[a].status == UP && w->node[b].status == UP && !set_has(w->blocked[a], b) &&
+           !set_has(w->blocked[b], a);
+}
+
+/* L1: do the running nodes of a quorum all reach each other?  The active list will come to hold
+ * the nodes that are not dead. */
+static bool needs_leader(const struct world *w) {
+    unsigned voters = 0;
+    EACH_NODE(i) {
+        if (question->config.policy != QUORUM_ACTIVE || w->node[i].status != DOWN)
+            voters |= 1u << i;
+    }
+    for (unsigned group = 1; group < 1u << nodes; group++) {
+        bool is_connected = true;
+        EACH_NODE(a) EACH_NODE(b) {
+            if (group >> a & group >> b & 1) is_connected &= are_connected(w, a, b);
+        }
+        if (is_connected && is_majority(group, voters)) return true;
+    }
+    return false;
+}
+
+/* L1: does a running node lead, acknowledged by all with which it is connected both ways? */
+static bool is_agreed(const struct world *w) {
+    EACH_NODE(leader) {
+        bool agreed = w->node[leader].status == UP && leads(w, leader);
+        EACH_NODE(i) {
+            if (are_connected(w, leader, i))
+                agreed &= elect_acknowledges(&w->node[i].elect, leader, 0);
+        }
+        if (agreed) return true;
+    }
+    return false;
+}
+
+/* ---- what can happen ------------------------------------------------------------ */
+
+static void post(struct world *w, struct letter letter) {
+    if (w->letter_count == LETTERS_MAX) abort();
+    w->letter[w->letter_count++] = letter;
+}
+
+static struct letter take(struct world *w, int at) {
+    const struct letter letter = w->letter[at];
+    w->letter_count--;
+    memmove(&w->letter[at], &w->letter[at + 1], (w->letter_count - at) * sizeof letter);
+    return letter;
+}
+
+/* Returns the term of the lease that was granted, or 0. */
+static uint32_t perform(struct world *w, uint8_t i, const struct effects *effects) {
+    uint32_t granted = 0;
+    is_beyond = w->node[i].elect.stable.term > PLAIN_TERM_MAX;
+    for (int k = 0; k < effects->count && !is_beyond; k++) {
+        const struct effect *effect = &effects->v[k];
+        judge_effect(w, i, effect);
+        if (effect->kind == EFFECT_SEND)
+            post(w, (struct letter){ effect->message, effect->to, ON_LINK, 0 });
+        if (effect->kind == EFFECT_LEASE) granted = effect->term;
+    }
+    if (question->config.policy == QUORUM_ACTIVE) active_granted(&w->active, granted);
+    return granted;
+}
+
+static void start(struct world *w, uint8_t i) {
+    struct effects effects;
+    struct node *node = &w->node[i];
+    node->status = UP;
+    elect_start(&node->elect, &question->config, i, node->elect.stable, 0, 0, &effects);
+    perform(w, i, &effects);
+}
+
+static int64_t aged(int64_t time, int64_t by, int64_t oldest) {
+    return time == TIME_PAST ? time : time_max(time - by, oldest);
+}
+
+/* A heartbeat that is this old gives no lease, and no later heartbeat is due H after it. */
+static int64_t too_old(void) {
+    return -time_max(timers->lease_us, timers->heartbeat_us + 1);
+}
+
+/* To be called before the nodes age.  `trier` has made the attempt that `tried_us` tells of. */
+static void age_message(const struct world *w, struct message *m, uint8_t trier) {
+    const int64_t slowest = time_max(timers->hop_timeout_us, timers->heartbeat_us) + 1;
+    if (!m->direct) m->tried_us = aged(m->tried_us, w->node[trier].rate, -slowest);
+    if (m->kind != MESSAGE_LEADER) return;
+    /* Its origin knows its last heartbeat by this equation, however old it is. */
+    const struct node *origin = &w->node[m->origin];
+    if (origin->status != DOWN && m->sent_us + timers->heartbeat_us == origin->elect.beat_us)
+        m->sent_us = aged(origin->elect.beat_us, origin->rate, too_old()) - timers->heartbeat_us;
+    else if ((m->sent_us -= origin->rate) <= too_old()) m->sent_us = LONG_AGO;
+}
+
+/* A time in the past stops ageing once every deadline that elect.c counts from it is over. */
+static void let_a_tick_pass(struct world *w) {
+    for (int k = 0; k < w->letter_count; k++) {
+        struct letter *letter = &w->letter[k];
+        struct message *message = &letter->message;
+        age_message(w, message, message->kind == MESSAGE_HOPACK ? letter->to : message->from);
+        if (letter->place == ON_LINK) letter->age_ticks++;
+    }
+    EACH_NODE(i) {
+        struct elect *e = &w->node[i].elect;
+        for (int k = 0; k < e->waiting_count; k++) age_message(w, &e->waiting[k].message, i);
+    }
+    EACH_NODE(i) {
+        struct elect *e = &w->node[i].elect;
+        const int64_t by = w->node[i].rate, slot = i * timers->hop_timeout_us;
+        w->node[i].promised = aged(w->node[i].promised, by, 0);
+        if (w->node[i].status == DOWN) continue;
+        e->promise_us = aged(e->promise_us, by, -slot);
+        e->stood_us = aged(e->stood_us, by, -slot - timers->stand_us);
+        e->lease_us = aged(e->lease_us, by, 0);
+        e->elected_at_us = aged(e->elected_at_us, by, -timers->lease_us);
+        e->beat_us = aged(e->beat_us, by, too_old());
+        for (int k = 0; k < e->waiting_count; k++)
+            e->waiting[k].deadline_us = aged(e->waiting[k].deadline_us, by, 0);
+    }
+    struct active *active = &w->active;
+    active->changed_us = aged(active->changed_us, question->tick, -active->hold_off_us);
+    for (int k = 0; k < active->pending_count; k++)
+        active->pending[k].ready_us = aged(active->pending[k].ready_us, question->tick, 0);
+}
+
+/* A hop's number only serves to find the entry that waits for it: let it be that entry's place. */
+static void renumber_hops(struct world *w) {
+    for (int k = 0; k < w->letter_count; k++) {
+        struct message *message = &w->letter[k].message;
+        if (message->direct) continue;
+        const uint8_t trier = message->kind == MESSAGE_HOPACK ? w->letter[k].to : message->from;
+        const struct elect *e = &w->node[trier].elect;
+        uint32_t hop = NO_HOP;
+        for (uint32_t at = 0; at < e->waiting_count; at++) {
+            if (e->waiting[at].message.hop == message->hop) hop = at + 1;
+        }
+        message->hop = hop;
+    }
+    EACH_NODE(i) {
+        struct elect *e = &w->node[i].elect;
+        for (e->hop = 0; e->hop < e->waiting_count; e->hop++)
+            e->waiting[e->hop].message.hop = e->hop + 1;
+    }
+}
+
+static int link_of(const struct letter *letter) {
+    return letter->message.from * N + letter->to;
+}
+
+static int rank_of(const struct letter *letter) {
+    return link_of(letter) * 3 + letter->place;
+}
+
+/* Drops what cannot arrive, and sorts the rest by link, each link in its order. */
+static void sort_letters(struct world *w) {
+    for (int k = w->letter_count; k-- > 0;) {
+        const uint8_t from = w->letter[k].message.from, to = w->letter[k].to;
+        const bool is_cut = set_has(w->blocked[from], to) && w->letter[k].place != AT_STALLED_NODE;
+        if (is_cut || w->node[to].status == DOWN) take(w, k);
+    }
+    for (int k = 1; k < w->letter_count; k++) {
+        const struct letter letter = w->letter[k];
+        int at = k;
+        for (; at > 0 && rank_of(&w->letter[at - 1]) > rank_of(&letter); at--)
+            w->letter[at] = w->letter[at - 1];
+        w->letter[at] = letter;
+    }
+}
+
+/* ---- states as bytes, and all that have been seen ------------------------------- */
+
+/* One walk over the fields both writes and reads them. */
+static struct {
+    uint8_t *at;
+    bool reads;
+} tape;
+
+#define SMALL(field) (tape.reads ? (void)((field) = *tape.at++) : (void)(*tape.at++ = (field)))
+
+static void walk_time(int64_t *time) {
+    int16_t few = *time == TIME_PAST ? INT16_MIN : (int16_t)*time;
+    if (tape.reads) memcpy(&few, tape.at, sizeof few);
+    else memcpy(tape.at, &few, sizeof few);
+    *time = few == INT16_MIN ? TIME_PAST : few;
+    tape.at += sizeof few;
+}
+
+/* No node reads `why`. */
+static void walk_message(struct message *m) {
+    SMALL(m->kind), SMALL(m->from), SMALL(m->origin), SMALL(m->signatures.bits);
+    SMALL(m->direct), SMALL(m->term), SMALL(m->need), SMALL(m->hop);
+    walk_time(&m->sent_us), walk_time(&m->tried_us);
+}
+
+static void walk_node(struct node *node) {
+    struct elect *e = &node->elect;
+    SMALL(node->status), SMALL(node->rate), SMALL(node->unwritten), walk_time(&node->promised);
+    SMALL(e->me), SMALL(e->role), SMALL(e->stable.term), SMALL(e->stable.voted), SMALL(e->follows);
+    SMALL(e->lease_term), SMALL(e->resigned), SMALL(e->answers.bits), SMALL(e->hop);
+    SMALL(e->backoff), SMALL(e->waiting_count);
+    walk_time(&e->promise_us), walk_time(&e->lease_us), walk_time(&e->stood_us);
+    walk_time(&e->elected_at_us), walk_time(&e->beat_us);
+    for (int k = 0; k < e->waiting_count; k++) {
+        walk_message(&e->waiting[k].message);
+        SMALL(e->waiting[k].to), walk_time(&e->waiting[k].deadline_us);
+    }
+}
+
+/* No node reads the version of the active list. */
+static void walk_world(struct world *w) {
+    EACH_NODE(i) walk_node(&w->node[i]), SMALL(w->blocked[i].bits);
+    struct active *active = &w->active;
+    SMALL(active->members.bits), SMALL(active->granted), SMALL(active->pending_count);
+    walk_time(&active->changed_us);
+    for (int k = 0; k < active->pending_count; k++) {
+        SMALL(active->pending[k].node), SMALL(active->pending[k].join);
+        walk_time(&active->pending[k].ready_us);
+    }
+    SMALL(w->fence.highest), SMALL(w->letter_count);
+    for (size_t k = 0; k < sizeof w->history; k++) SMALL(((uint8_t *)&w->history)[k]);
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) SMALL(w->left[k]);
+    for (int k = 0; k < w->letter_count; k++) {
+        walk_message(&w->letter[k].message);
+        SMALL(w->letter[k].to), SMALL(w->letter[k].place), SMALL(w->letter[k].age_ticks);
+    }
+}
+
+static struct {
+    struct state_seen {
+        uint8_t *bytes;
+        uint32_t length, next; /* the next in its bucket, plus one */
+        int16_t recovery_ticks;
+    } * v;
+    uint32_t *bucket; /* the first in it, plus one */
+    struct edge {
+        uint32_t from, to;
+        bool is_tick;
+    } * edge; /* the moves that are neither a fault nor the end of one */
+    size_t edge_count, edge_capacity;
+    uint32_t current; /* whose moves are being made */
+} seen;
+
+static uint32_t find_or_add(struct world *w) {
+    static uint8_t bytes[sizeof *w];
+    tape.at = bytes, tape.reads = false;
+    walk_world(w);
+    const uint32_t length = (uint32_t)(tape.at - bytes);
+    uint64_t hash = 0, word;
+    memset(tape.at, 0, sizeof word);
+    for (uint32_t k = 0; k < length; k += sizeof word) {
+        memcpy(&word, bytes + k, sizeof word);
+        hash = (hash ^ hash >> 29 ^ word) * UINT64_C(0x9e3779b97f4a7c15);
+    }
+    uint32_t *first = &seen.bucket[(hash >> 32) % question->states_max];
+    for (uint32_t at = *first; at != 0; at = seen.v[at - 1].next) {
+        if (seen.v[at - 1].length == length && memcmp(seen.v[at - 1].bytes, bytes, length) == 0)
+            return at - 1;
+    }
+    answer.is_stopped = answer.states == question->states_max;
+    if (answer.is_stopped) return 0;
+    seen.v[answer.states] =
+        (struct state_seen){ memcpy(resized(NULL, length), bytes, length), length, *first,
+                             needs_leader(w) && !is_agreed(w) ? 0 : -1 };
+    *first = (uint32_t)++answer.states;
+    return *first - 1;
+}
+
+enum cause { BY_ITSELF, BY_TIME, BY_FAULT };
+
+static void reach(struct world *w, enum cause cause) {
+    if (is_beyond) {
+        answer.beyond++;
+        is_beyond = false;
+        return;
+    }
+    sort_letters(w);
+    renumber_hops(w);
+    judge_instant(w);
+    const uint32_t to = find_or_add(w);
+    if (cause == BY_FAULT || !question->liveness) return;
+    if (seen.edge_count == seen.edge_capacity) {
+        seen.edge_capacity = 2 * seen.edge_capacity + 1024;
+        seen.edge = resized(seen.edge, seen.edge_capacity * sizeof *seen.edge);
+    }
+    seen.edge[seen.edge_count++] = (struct edge){ seen.current, to, cause == BY_TIME };
+}
+
+/* ---- all moves from a state ----------------------------------------------------- */
+
+static struct world now, next;
+
+/* Begins a move: `next` is as `now`. */
+static struct world *anew(void) {
+    return memcpy(&next, &now,
+                  offsetof(struct world, letter) + now.letter_count * sizeof(struct letter));
+}
+
+static struct world *spend(enum plain_fault fault) {
+    anew()->left[fault]--;
+    return &next;
+}
+
+static void step(struct world *w, uint8_t i, struct input input, enum cause cause) {
+    struct effects effects;
+    input.roster = active_roster(&w->active);
+    elect_step(&w->node[i].elect, &question->config, &input, &effects);
+    const uint32_t granted = perform(w, i, &effects);
+    if (granted != 0 && w->left[PLAIN_STALL] > 0) {
+        struct world stalled = *w;
+        stalled.left[PLAIN_STALL]--;
+        stalled.node[i].status = STALLED;
+        stalled.node[i].unwritten = (uint8_t)granted;
+        reach(&stalled, BY_FAULT);
+    }
+    if (granted != 0) write_to_fence(w, i, granted);
+    reach(w, cause);
+}
+
+static void arrive(int k, enum cause cause) {
+    struct world *w = anew();
+    const struct letter letter = take(w, k);
+    if (w->node[letter.to].status == UP) {
+        step(w, letter.to, (struct input){ INPUT_MESSAGE, .message = letter.message }, cause);
+        return;
+    }
+    int kept = 0;
+    for (int at = 0; at < w->letter_count; at++)
+        kept += w->letter[at].to == letter.to && w->letter[at].place == AT_STALLED_NODE;
+    if (kept < question->channel)
+        post(w, (struct letter){ letter.message, letter.to, AT_STALLED_NODE, 0 });
+    reach(w, cause);
+}
+
+/* True: time must wait for this letter. */
+static bool move_letter(int k) {
+    const struct letter *letter = &now.letter[k];
+    if (letter->place == HELD_BACK) {
+        arrive(k, BY_FAULT);
+        return false;
+    }
+    const bool is_read = now.node[letter->to].status == UP;
+    if (letter->place == AT_STALLED_NODE && !is_read) return false;
+    const bool is_first = k == 0 || link_of(letter - 1) != link_of(letter) ||
+                          (letter[-1].place == AT_STALLED_NODE && !is_read);
+    if (is_first) arrive(k, BY_ITSELF);
+    if (letter->place == AT_STALLED_NODE) return true;
+
+    if (now.left[PLAIN_LOSS] > 0) {
+        take(spend(PLAIN_LOSS), k);
+        reach(&next, BY_FAULT);
+    }
+    if (now.left[PLAIN_DUPLICATE] > 0) {
+        post(spend(PLAIN_DUPLICATE), *letter);
+        memcpy(&next.letter[k + 1], letter, (now.letter_count - k) * sizeof *letter);
+        reach(&next, BY_FAULT);
+    }
+    if (now.left[PLAIN_LATE] > 0) {
+        spend(PLAIN_LATE)->letter[k] = (struct letter){ letter->message, letter->to, HELD_BACK, 0 };
+        reach(&next, BY_FAULT);
+    }
+    return letter->age_ticks >= question->hop_ticks;
+}
+
+/* True: time must wait for this node's timer. */
+static bool move_node(uint8_t i) {
+    const struct node *node = &now.node[i];
+    const bool is_listed = question->config.policy == QUORUM_ACTIVE;
+    if (node->status == DOWN) {
+        start(anew(), i);
+        if (is_listed) active_revived(&next.active, i, 0);
+        reach(&next, BY_FAULT);
+        return false;
+    }
+    if (now.left[PLAIN_KILL] > 0) {
+        spend(PLAIN_KILL)->node[i] = (struct node){ .elect.stable = node->elect.stable,
+                                                    .status = DOWN,
+                                                    .rate = node->rate,
+                                                    .promised = node->promised };
+        if (is_listed) active_killed(&next.active, i, 0);
+        reach(&next, BY_FAULT);
+    }
+    if (node->status == STALLED) {
+        anew()->node[i].status = UP;
+        next.node[i].unwritten = 0;
+        if (node->unwritten != 0) write_to_fence(&next, i, node->unwritten);
+        reach(&next, BY_FAULT);
+        return false;
+    }
+    if (now.left[PLAIN_STALL] > 0) {
+        spend(PLAIN_STALL)->node[i].status = STALLED;
+        reach(&next, BY_FAULT);
+    }
+    if (now.left[PLAIN_RESIGN] > 0 && node->elect.role == ROLE_LEADER)
+        step(spend(PLAIN_RESIGN), i, (struct input){ .kind = INPUT_RESIGN }, BY_FAULT);
+    const bool is_due = elect_deadline(&node->elect, &question->config) <= 0;
+    if (is_due) step(anew(), i, (struct input){ .kind = INPUT_TIME }, BY_ITSELF);
+    return is_due;
+}
+
+static void move_links(void) {
+    memset(anew()->blocked, 0, sizeof next.blocked);
+    if (memcmp(now.blocked, next.blocked, sizeof next.blocked) != 0) reach(&next, BY_FAULT);
+    EACH_NODE(from) EACH_NODE(to) {
+        if (now.left[PLAIN_CUT] == 0 || from == to) continue;
+        spend(PLAIN_CUT)->blocked[from] = set_with(now.blocked[from], to);
+        reach(&next, BY_FAULT);
+    }
+    /* The last node is never in `group`, so each split comes once. */
+    for (unsigned group = 1; group < 1u << (nodes - 1) && now.left[PLAIN_PARTITION] > 0; group++) {
+        spend(PLAIN_PARTITION);
+        EACH_NODE(from) EACH_NODE(to) {
+            if ((group >> from ^ group >> to) & 1)
+                next.blocked[from] = set_with(next.blocked[from], to);
+        }
+        reach(&next, BY_FAULT);
+    }
+}
+
+static void make_all_moves(void) {
+    bool must_wait = active_advance(&anew()->active, 0);
+    if (must_wait) reach(&next, BY_ITSELF);
+    for (int k = 0; k < now.letter_count; k++) must_wait |= move_letter(k);
+    EACH_NODE(i) must_wait |= move_node(i);
+    move_links();
+    if (must_wait) return;
+    decisions_add(&answer.decisions, decision_of(&now));
+    let_a_tick_pass(anew());
+    reach(&next, BY_TIME);
+}
+
+/* ---- the search ----------------------------------------------------------------- */
+
+static void begin(unsigned fast_clocks) {
+    memset(&now, 0, sizeof now);
+    active_init(&now.active, nodes, timers, question->config.broken);
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) now.left[k] = (uint8_t)question->faults[k];
+    EACH_NODE(i) {
+        const int fifths = !question->drift ? 5 : fast_clocks >> i & 1 ? 6 : 4;
+        now.node[i].rate = (uint8_t)(question->tick * fifths / 5);
+        now.node[i].elect.stable.voted = NODE_NONE;
+        start(&now, i);
+    }
+    reach(anew(), BY_FAULT);
+}
+
+/* For each state, the most ticks to one that lacks a leader (-1: there is no way to such a state).
+ * The numbers are raised until nothing changes. */
+static int longest_recovery(void) {
+    int longest = 0;
+    for (bool has_changed = true; has_changed && longest < PLAIN_NEVER;) {
+        has_changed = false;
+        for (size_t k = seen.edge_count; k-- > 0;) {
+            const struct edge edge = seen.edge[k];
+            const int ticks = seen.v[edge.to].recovery_ticks + edge.is_tick;
+            if (seen.v[edge.to].recovery_ticks < 0 || ticks > PLAIN_NEVER) continue;
+            if (ticks <= seen.v[edge.from].recovery_ticks) continue;
+            seen.v[edge.from].recovery_ticks = (int16_t)ticks;
+            if (ticks > longest) longest = ticks;
+            has_changed = true;
+        }
+    }
+    return longest;
+}
+
+struct plain_answer plain_search(const struct plain_question *asked) {
+    question = asked;
+    timers = &asked->config.timers;
+    nodes = asked->config.nodes;
+    if (nodes > N || timers->stagger_us != 0) abort();
+    answer = (struct plain_answer){ 0 };
+    memset(&seen, 0, sizeof seen);
+    seen.v = resized(NULL, asked->states_max * sizeof *seen.v);
+    seen.bucket = calloc(asked->states_max, sizeof *seen.bucket);
+    if (seen.bucket == NULL) abort();
+
+    for (unsigned fast = 0; fast < (asked->drift ? 1u << nodes : 1); fast++) begin(fast);
+    for (; seen.current < answer.states && !answer.violated && !answer.is_stopped; seen.current++) {
+        tape.at = seen.v[seen.current].bytes, tape.reads = true;
+        walk_world(&now);
+        make_all_moves();
+    }
+    if (!answer.violated && !answer.is_stopped) answer.recovery_ticks = longest_recovery();
+
+    for (size_t k = 0; k < answer.states; k++) free(seen.v[k].bytes);
+    free(seen.v), free(seen.bucket), free(seen.edge);
+    return answer;
+}
+
+void plain_print(const struct plain_answer *self, FILE *out) {
+    if (self->violated != 0) fprintf(out, "S%d is violated", self->violated);
+    else if (self->is_stopped) fprintf(out, "no violation up to the limit");
+    else fprintf(out, "holds; recovery within %d ticks", self->recovery_ticks);
+    fprintf(out, "; %zu states, %zu moves beyond term %d; %zu decisions:", self->states,
+            self->beyond, PLAIN_TERM_MAX, self->decisions.count);
+    for (size_t k = 0; k < self->decisions.count; k++)
+        fprintf(out, " [%s]", self->decisions.v[k].text);
+    fprintf(out, "\n");
+}

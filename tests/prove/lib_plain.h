@@ -1,0 +1,74 @@
+/* A plain search of the built-in election: a second opinion on `ringleader check`.
+ *
+ * It was written from the manual and from election.h alone, without a look at src/explore.  It
+ * shares no code with that search or with src/judge: it needs src/election and nothing else.  It
+ * is slow on purpose.  Every order is tried, time passes tick by tick, and whole states are
+ * compared.
+ *
+ * The model.  Links are FIFO, and a message arrives within `hop` ticks.  All that is due in a tick
+ * (arrivals, timers, changes of the active list) happens in any order, and time passes only when
+ * nothing more must happen.  Faults strike between any two steps, and are counted.  Their ends are
+ * free, and come at any time or never: a revival, a waking, the healing of all links, the arrival
+ * of a late message.  A leader writes to the fence whenever it is granted a lease.
+ */
+#pragma once
+
+#include <stdio.h>
+
+#include "election.h"
+
+enum plain_fault {
+    PLAIN_KILL,      /* messages to a dead node are dropped */
+    PLAIN_STALL,     /* also between a leader's test of its lease and its write */
+    PLAIN_LOSS,      /* of any message */
+    PLAIN_DUPLICATE, /* the copy comes right behind it */
+    PLAIN_LATE,      /* a message leaves its link's order and time limit */
+    PLAIN_PARTITION, /* into two groups; messages on a cut link are dropped */
+    PLAIN_CUT,       /* of one direction of one link */
+    PLAIN_RESIGN,
+    PLAIN_FAULT_COUNT
+};
+
+enum { PLAIN_NODES_MAX = 4, PLAIN_TERM_MAX = 7, PLAIN_NEVER = 250 };
+
+struct plain_question {
+    struct elect_config config; /* no stagger; the timers in any unit */
+    int tick;                   /* in that unit */
+    int hop_ticks;
+    bool drift;  /* each clock is a fifth fast or a fifth slow */
+    int channel; /* messages that wait for a stalled node; more are lost */
+    int faults[PLAIN_FAULT_COUNT];
+    unsigned judged; /* bit i: the property Si, of S1-S6 and S8 */
+    bool liveness;
+    size_t states_max;
+};
+
+/* What the nodes have decided, in a state in which time may pass.  Two characters for each:
+ *   ' ' up, '~' stalled, 'x' down;
+ *   '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' acknowledges nobody. */
+struct decision {
+    char text[2 * PLAIN_NODES_MAX + 1];
+};
+
+/* Sorted, each once.  Starts as { 0 }; free `v` at the end. */
+struct decisions {
+    size_t count;
+    struct decision *v;
+};
+
+void decisions_add(struct decisions *self, struct decision decision);
+bool decisions_have(const struct decisions *self, struct decision decision);
+
+struct plain_answer {
+    int violated; /* i of the first Si that was found violated, which ends the search; or 0 */
+    size_t states;
+    bool is_stopped; /* at states_max */
+    size_t beyond;   /* moves that were not followed, for they lead above PLAIN_TERM_MAX */
+    /* With `liveness`: the most ticks that can pass without a further fault, and without the end of
+     * one, before an agreement on a leader lasts.  PLAIN_NEVER: that many, or for ever. */
+    int recovery_ticks;
+    struct decisions decisions; /* the caller's */
+};
+
+struct plain_answer plain_search(const struct plain_question *question);
+void plain_print(const struct plain_answer *answer, FILE *out);
