@@ -8,11 +8,11 @@ enum { N = PLAIN_NODES_MAX, TERMS = PLAIN_TERM_MAX + 1, LETTERS_MAX = 64 };
 enum { LONG_AGO = -30000, NO_HOP = 255 };
 
 enum status { UP, STALLED, DOWN };
-enum place { AT_STALLED_NODE, ON_LINK, HELD_BACK };
 
 struct letter {
     struct message message;
-    uint8_t to, place, age_ticks;
+    uint8_t to, age_ticks;
+    bool is_late;
 };
 
 /* What the judges remember. */
@@ -61,7 +61,7 @@ static void *resized(void *memory, size_t bytes) {
 /* ---- decisions ------------------------------------------------------------------ */
 
 static int compare_decisions(const void *a, const void *b) {
-    return strcmp(a, b);
+    return memcmp(a, b, sizeof(struct decision));
 }
 
 bool decisions_have(const struct decisions *self, struct decision decision) {
@@ -84,19 +84,35 @@ static bool leads(const struct world *w, uint8_t i) {
 
 static struct decision decision_of(const struct world *w) {
     struct decision decision = { 0 };
+    memcpy(decision.left, w->left, sizeof decision.left);
     EACH_NODE(i) {
         const struct node *node = &w->node[i];
         char stands = '-';
+        int64_t lasts = 0;
         EACH_NODE(other) {
             if (other != i && node->status != DOWN && elect_acknowledges(&node->elect, other, 0))
-                stands = (char)('A' + other);
+                stands = (char)('A' + other), lasts = node->elect.promise_us;
         }
         if (node->elect.role == ROLE_ELECTED) stands = '?';
-        if (leads(w, i)) stands = '*';
-        decision.text[2 * i] = " ~x"[node->status];
-        decision.text[2 * i + 1] = stands;
+        if (leads(w, i)) stands = '*', lasts = node->elect.lease_us;
+        decision.node[i].status = " ~x"[node->status];
+        decision.node[i].stands = stands;
+        decision.node[i].lasts = (uint8_t)lasts;
+        decision.node[i].blocked = (uint8_t)w->blocked[i].bits;
     }
     return decision;
+}
+
+void decision_print(struct decision decision, FILE *out) {
+    for (int i = 0; i < N && decision.node[i].status != 0; i++) {
+        fprintf(out, "%c%c:%c%-2d", decision.node[i].status, 'A' + i, decision.node[i].stands,
+                decision.node[i].lasts);
+        for (int to = 0; to < N; to++) {
+            if (decision.node[i].blocked >> to & 1) fprintf(out, " (cut to %c)", 'A' + to);
+        }
+    }
+    fprintf(out, " faults left:");
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) fprintf(out, " %d", decision.left[k]);
 }
 
 /* ---- the judges ----------------------------------------------------------------- */
@@ -109,9 +125,13 @@ static void demand(int property, bool holds) {
     if (!holds && judges(property) && answer.violated == 0) answer.violated = property;
 }
 
+/* The textbook ring does not promise that terms tell leaders apart. */
+static bool has_quorum(void) {
+    return question->config.policy != QUORUM_NONE;
+}
+
 static bool is_majority(unsigned some, unsigned all) {
-    return question->config.policy == QUORUM_NONE ||
-           2 * __builtin_popcount(some & all) > __builtin_popcount(all);
+    return !has_quorum() || 2 * __builtin_popcount(some & all) > __builtin_popcount(all);
 }
 
 static void judge_vote(struct world *w, uint8_t voter, struct stable vote) {
@@ -128,7 +148,7 @@ static void judge_lease(struct world *w, uint8_t leader, uint32_t term) {
     if (judges(1)) h->leaders[term] |= 1u << leader;
     demand(1, h->leaders[term] == 1u << leader);
 
-    demand(3, term > h->granted || (term == h->granted && leader == h->grantee));
+    demand(3, term > h->granted || (term == h->granted && leader == h->grantee) || !has_quorum());
     if (judges(3)) h->granted = (uint8_t)term, h->grantee = leader;
 
     unsigned voters = 0;
@@ -137,15 +157,25 @@ static void judge_lease(struct world *w, uint8_t leader, uint32_t term) {
     if (judges(5)) h->voters[leader] = (uint8_t)w->active.members.bits;
 }
 
+static void judge_promise(struct world *w, uint8_t i, uint8_t to, int64_t until) {
+    if (!judges(5)) return;
+    w->history.promised_to[i] = to == NODE_NONE ? 0 : (uint8_t)(1u << to);
+    w->node[i].promised = until;
+}
+
+/* A node that starts keeps only the promise that it knows of. */
+static void judge_start(struct world *w, uint8_t i) {
+    const struct elect *elect = &w->node[i].elect;
+    judge_vote(w, i, elect->stable);
+    judge_promise(w, i, elect->stable.voted, elect->promise_us);
+}
+
 static void judge_effect(struct world *w, uint8_t i, const struct effect *effect) {
     struct history *h = &w->history;
     const struct message *message = &effect->message;
     if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_SIGN)
         judge_vote(w, i, effect->stable);
-    if (effect->kind == EFFECT_SIGN && judges(5)) {
-        h->promised_to[i] = (uint8_t)(1u << effect->stable.voted);
-        w->node[i].promised = effect->until_us;
-    }
+    if (effect->kind == EFFECT_SIGN) judge_promise(w, i, effect->stable.voted, effect->until_us);
     if (effect->kind == EFFECT_RELEASE) w->node[i].promised = 0;
     if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term);
     if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_LEADER && message->origin == i &&
@@ -165,7 +195,11 @@ static void judge_instant(struct world *w) {
         }
         demand(2, ++leaders == 1);
         unsigned bound = 0;
-        EACH_NODE(i) bound |= (w->history.promised_to[i] >> leader & 1u) << i;
+        EACH_NODE(i) { /* for the rest of the lease, since no renewal is sure to come */
+            const struct node *voter = &w->node[i], *holder = &w->node[leader];
+            if (voter->promised * holder->rate >= holder->elect.lease_us * voter->rate)
+                bound |= (w->history.promised_to[i] >> leader & 1u) << i;
+        }
         demand(5, is_majority(bound, w->history.voters[leader]));
     }
 }
@@ -173,48 +207,52 @@ static void judge_instant(struct world *w) {
 static void write_to_fence(struct world *w, uint8_t writer, uint32_t term) {
     struct history *h = &w->history;
     if (!judges(8) || !fence_accepts(&w->fence, term)) return;
-    demand(8, term > h->written || (term == h->written && writer == h->writer));
+    demand(8, term > h->written || (term == h->written && (writer == h->writer || !has_quorum())));
     h->written = (uint8_t)term;
     h->writer = writer;
 }
 
-static bool are_connected(const struct world *w, uint8_t a, uint8_t b) {
-    return w->node[a].status == UP && w->node[b].status == UP && !set_has(w->blocked[a], b) &&
-           !set_has(w->blocked[b], a);
+static bool reaches(const struct world *w, uint8_t from, uint8_t to) {
+    return w->node[from].status == UP && w->node[to].status == UP && !set_has(w->blocked[from], to);
 }
 
-/* L1: do the running nodes of a quorum all reach each other?  The active list will come to hold
- * the nodes that are not dead. */
-static bool needs_leader(const struct world *w) {
+/* L1: if the running nodes of a quorum all reach each other, one node must lead.  And if they have
+ * no link to or from another running node, they must all acknowledge one of them.  The active list
+ * will come to hold the nodes that are not dead. */
+static bool lacks_leader(const struct world *w) {
     unsigned voters = 0;
+    bool is_led = false;
     EACH_NODE(i) {
         if (question->config.policy != QUORUM_ACTIVE || w->node[i].status != DOWN)
             voters |= 1u << i;
+        is_led |= leads(w, i);
     }
     for (unsigned group = 1; group < 1u << nodes; group++) {
-        bool is_connected = true;
-        EACH_NODE(a) EACH_NODE(b) {
-            if (group >> a & group >> b & 1) is_connected &= are_connected(w, a, b);
+        if (!is_majority(group, voters)) continue;
+        bool is_connected = true, is_apart = true, is_agreed = false;
+        EACH_NODE(a) {
+            if ((group >> a & 1) == 0) continue;
+            bool is_acknowledged = leads(w, a);
+            EACH_NODE(b) {
+                if ((group >> b & 1) == 0) {
+                    is_apart &= !reaches(w, a, b) && !reaches(w, b, a);
+                    continue;
+                }
+                is_connected &= reaches(w, a, b);
+                is_acknowledged &= elect_acknowledges(&w->node[b].elect, a, 0);
+            }
+            is_agreed |= is_acknowledged;
         }
-        if (is_connected && is_majority(group, voters)) return true;
-    }
-    return false;
-}
-
-/* L1: does a running node lead, acknowledged by all with which it is connected both ways? */
-static bool is_agreed(const struct world *w) {
-    EACH_NODE(leader) {
-        bool agreed = w->node[leader].status == UP && leads(w, leader);
-        EACH_NODE(i) {
-            if (are_connected(w, leader, i))
-                agreed &= elect_acknowledges(&w->node[i].elect, leader, 0);
-        }
-        if (agreed) return true;
+        if (is_connected && !(is_apart ? is_agreed : is_led)) return true;
     }
     return false;
 }
 
 /* ---- what can happen ------------------------------------------------------------ */
+
+static bool is_cut(const struct world *w, const struct letter *letter) {
+    return set_has(w->blocked[letter->message.from], letter->to);
+}
 
 static void post(struct world *w, struct letter letter) {
     if (w->letter_count == LETTERS_MAX) abort();
@@ -228,6 +266,15 @@ static struct letter take(struct world *w, int at) {
     return letter;
 }
 
+static bool has_room(const struct world *w, uint8_t to) {
+    int waiting = 0;
+    for (int k = 0; k < w->letter_count; k++) {
+        const struct letter *letter = &w->letter[k];
+        waiting += letter->to == to && !letter->is_late && !is_cut(w, letter);
+    }
+    return w->node[to].status != STALLED || waiting < question->channel;
+}
+
 /* Returns the term of the lease that was granted, or 0. */
 static uint32_t perform(struct world *w, uint8_t i, const struct effects *effects) {
     uint32_t granted = 0;
@@ -235,8 +282,8 @@ static uint32_t perform(struct world *w, uint8_t i, const struct effects *effect
     for (int k = 0; k < effects->count && !is_beyond; k++) {
         const struct effect *effect = &effects->v[k];
         judge_effect(w, i, effect);
-        if (effect->kind == EFFECT_SEND)
-            post(w, (struct letter){ effect->message, effect->to, ON_LINK, 0 });
+        if (effect->kind == EFFECT_SEND && has_room(w, effect->to))
+            post(w, (struct letter){ .message = effect->message, .to = effect->to });
         if (effect->kind == EFFECT_LEASE) granted = effect->term;
     }
     if (question->config.policy == QUORUM_ACTIVE) active_granted(&w->active, granted);
@@ -248,7 +295,7 @@ static void start(struct world *w, uint8_t i) {
     struct node *node = &w->node[i];
     node->status = UP;
     elect_start(&node->elect, &question->config, i, node->elect.stable, 0, 0, &effects);
-    perform(w, i, &effects);
+    judge_start(w, i);
 }
 
 static int64_t aged(int64_t time, int64_t by, int64_t oldest) {
@@ -278,7 +325,7 @@ static void let_a_tick_pass(struct world *w) {
         struct letter *letter = &w->letter[k];
         struct message *message = &letter->message;
         age_message(w, message, message->kind == MESSAGE_HOPACK ? letter->to : message->from);
-        if (letter->place == ON_LINK) letter->age_ticks++;
+        if (!letter->is_late && letter->age_ticks < question->hop_ticks) letter->age_ticks++;
     }
     EACH_NODE(i) {
         struct elect *e = &w->node[i].elect;
@@ -323,25 +370,21 @@ static void renumber_hops(struct world *w) {
     }
 }
 
-static int link_of(const struct letter *letter) {
-    return letter->message.from * N + letter->to;
-}
-
-static int rank_of(const struct letter *letter) {
-    return link_of(letter) * 3 + letter->place;
+static int queue_of(const struct letter *letter) {
+    return (letter->is_late * N + letter->message.from) * N + letter->to;
 }
 
 /* Drops what cannot arrive, and sorts the rest by link, each link in its order. */
 static void sort_letters(struct world *w) {
     for (int k = w->letter_count; k-- > 0;) {
-        const uint8_t from = w->letter[k].message.from, to = w->letter[k].to;
-        const bool is_cut = set_has(w->blocked[from], to) && w->letter[k].place != AT_STALLED_NODE;
-        if (is_cut || w->node[to].status == DOWN) take(w, k);
+        const struct letter *letter = &w->letter[k];
+        if (is_cut(w, letter) || (w->node[letter->to].status == DOWN && !letter->is_late))
+            take(w, k);
     }
     for (int k = 1; k < w->letter_count; k++) {
         const struct letter letter = w->letter[k];
         int at = k;
-        for (; at > 0 && rank_of(&w->letter[at - 1]) > rank_of(&letter); at--)
+        for (; at > 0 && queue_of(&w->letter[at - 1]) > queue_of(&letter); at--)
             w->letter[at] = w->letter[at - 1];
         w->letter[at] = letter;
     }
@@ -349,7 +392,7 @@ static void sort_letters(struct world *w) {
 
 /* ---- states as bytes, and all that have been seen ------------------------------- */
 
-/* One walk over the fields both writes and reads them. */
+/* One pass over the fields both writes and reads them. */
 static struct {
     uint8_t *at;
     bool reads;
@@ -357,7 +400,7 @@ static struct {
 
 #define SMALL(field) (tape.reads ? (void)((field) = *tape.at++) : (void)(*tape.at++ = (field)))
 
-static void walk_time(int64_t *time) {
+static void tape_time(int64_t *time) {
     int16_t few = *time == TIME_PAST ? INT16_MIN : (int16_t)*time;
     if (tape.reads) memcpy(&few, tape.at, sizeof few);
     else memcpy(tape.at, &few, sizeof few);
@@ -366,42 +409,42 @@ static void walk_time(int64_t *time) {
 }
 
 /* No node reads `why`. */
-static void walk_message(struct message *m) {
+static void tape_message(struct message *m) {
     SMALL(m->kind), SMALL(m->from), SMALL(m->origin), SMALL(m->signatures.bits);
     SMALL(m->direct), SMALL(m->term), SMALL(m->need), SMALL(m->hop);
-    walk_time(&m->sent_us), walk_time(&m->tried_us);
+    tape_time(&m->sent_us), tape_time(&m->tried_us);
 }
 
-static void walk_node(struct node *node) {
+static void tape_node(struct node *node) {
     struct elect *e = &node->elect;
-    SMALL(node->status), SMALL(node->rate), SMALL(node->unwritten), walk_time(&node->promised);
+    SMALL(node->status), SMALL(node->rate), SMALL(node->unwritten), tape_time(&node->promised);
     SMALL(e->me), SMALL(e->role), SMALL(e->stable.term), SMALL(e->stable.voted), SMALL(e->follows);
     SMALL(e->lease_term), SMALL(e->resigned), SMALL(e->answers.bits), SMALL(e->hop);
     SMALL(e->backoff), SMALL(e->waiting_count);
-    walk_time(&e->promise_us), walk_time(&e->lease_us), walk_time(&e->stood_us);
-    walk_time(&e->elected_at_us), walk_time(&e->beat_us);
+    tape_time(&e->promise_us), tape_time(&e->lease_us), tape_time(&e->stood_us);
+    tape_time(&e->elected_at_us), tape_time(&e->beat_us);
     for (int k = 0; k < e->waiting_count; k++) {
-        walk_message(&e->waiting[k].message);
-        SMALL(e->waiting[k].to), walk_time(&e->waiting[k].deadline_us);
+        tape_message(&e->waiting[k].message);
+        SMALL(e->waiting[k].to), tape_time(&e->waiting[k].deadline_us);
     }
 }
 
 /* No node reads the version of the active list. */
-static void walk_world(struct world *w) {
-    EACH_NODE(i) walk_node(&w->node[i]), SMALL(w->blocked[i].bits);
+static void tape_world(struct world *w) {
+    EACH_NODE(i) tape_node(&w->node[i]), SMALL(w->blocked[i].bits);
     struct active *active = &w->active;
     SMALL(active->members.bits), SMALL(active->granted), SMALL(active->pending_count);
-    walk_time(&active->changed_us);
+    tape_time(&active->changed_us);
     for (int k = 0; k < active->pending_count; k++) {
         SMALL(active->pending[k].node), SMALL(active->pending[k].join);
-        walk_time(&active->pending[k].ready_us);
+        tape_time(&active->pending[k].ready_us);
     }
     SMALL(w->fence.highest), SMALL(w->letter_count);
     for (size_t k = 0; k < sizeof w->history; k++) SMALL(((uint8_t *)&w->history)[k]);
     for (int k = 0; k < PLAIN_FAULT_COUNT; k++) SMALL(w->left[k]);
     for (int k = 0; k < w->letter_count; k++) {
-        walk_message(&w->letter[k].message);
-        SMALL(w->letter[k].to), SMALL(w->letter[k].place), SMALL(w->letter[k].age_ticks);
+        tape_message(&w->letter[k].message);
+        SMALL(w->letter[k].to), SMALL(w->letter[k].is_late), SMALL(w->letter[k].age_ticks);
     }
 }
 
@@ -423,7 +466,7 @@ static struct {
 static uint32_t find_or_add(struct world *w) {
     static uint8_t bytes[sizeof *w];
     tape.at = bytes, tape.reads = false;
-    walk_world(w);
+    tape_world(w);
     const uint32_t length = (uint32_t)(tape.at - bytes);
     uint64_t hash = 0, word;
     memset(tape.at, 0, sizeof word);
@@ -438,14 +481,21 @@ static uint32_t find_or_add(struct world *w) {
     }
     answer.is_stopped = answer.states == question->states_max;
     if (answer.is_stopped) return 0;
-    seen.v[answer.states] =
-        (struct state_seen){ memcpy(resized(NULL, length), bytes, length), length, *first,
-                             needs_leader(w) && !is_agreed(w) ? 0 : -1 };
+    seen.v[answer.states] = (struct state_seen){ memcpy(resized(NULL, length), bytes, length),
+                                                 length, *first, lacks_leader(w) ? 0 : -1 };
     *first = (uint32_t)++answer.states;
     return *first - 1;
 }
 
 enum cause { BY_ITSELF, BY_TIME, BY_FAULT };
+
+/* A random walk keeps one of the states that it can reach, each with the same chance. */
+static struct {
+    struct chooser chooser;
+    bool wants_fault;
+    uint32_t choices;
+    uint8_t chosen[sizeof(struct world)];
+} walk;
 
 static void reach(struct world *w, enum cause cause) {
     if (is_beyond) {
@@ -456,6 +506,11 @@ static void reach(struct world *w, enum cause cause) {
     sort_letters(w);
     renumber_hops(w);
     judge_instant(w);
+    if (question->walks > 0) {
+        tape.at = walk.chosen, tape.reads = false;
+        if (choose(&walk.chooser, ++walk.choices) == 0) tape_world(w);
+        return;
+    }
     const uint32_t to = find_or_add(w);
     if (cause == BY_FAULT || !question->liveness) return;
     if (seen.edge_count == seen.edge_capacity) {
@@ -475,6 +530,14 @@ static struct world *anew(void) {
                   offsetof(struct world, letter) + now.letter_count * sizeof(struct letter));
 }
 
+static bool may_fail(void) {
+    return question->walks == 0 || walk.wants_fault;
+}
+
+static bool may(enum plain_fault fault) {
+    return now.left[fault] > 0 && may_fail();
+}
+
 static struct world *spend(enum plain_fault fault) {
     anew()->left[fault]--;
     return &next;
@@ -485,7 +548,7 @@ static void step(struct world *w, uint8_t i, struct input input, enum cause caus
     input.roster = active_roster(&w->active);
     elect_step(&w->node[i].elect, &question->config, &input, &effects);
     const uint32_t granted = perform(w, i, &effects);
-    if (granted != 0 && w->left[PLAIN_STALL] > 0) {
+    if (granted != 0 && w->left[PLAIN_STALL] > 0 && may_fail()) {
         struct world stalled = *w;
         stalled.left[PLAIN_STALL]--;
         stalled.node[i].status = STALLED;
@@ -496,67 +559,57 @@ static void step(struct world *w, uint8_t i, struct input input, enum cause caus
     reach(w, cause);
 }
 
-static void arrive(int k, enum cause cause) {
-    struct world *w = anew();
-    const struct letter letter = take(w, k);
-    if (w->node[letter.to].status == UP) {
-        step(w, letter.to, (struct input){ INPUT_MESSAGE, .message = letter.message }, cause);
-        return;
-    }
-    int kept = 0;
-    for (int at = 0; at < w->letter_count; at++)
-        kept += w->letter[at].to == letter.to && w->letter[at].place == AT_STALLED_NODE;
-    if (kept < question->channel)
-        post(w, (struct letter){ letter.message, letter.to, AT_STALLED_NODE, 0 });
-    reach(w, cause);
+static bool may_arrive(int k) {
+    const struct letter *letter = &now.letter[k];
+    const bool is_first = k == 0 || queue_of(letter - 1) != queue_of(letter);
+    return now.node[letter->to].status == UP && (letter->is_late ? may_fail() : is_first);
 }
 
-/* True: time must wait for this letter. */
+/* Requires that it may arrive.  True: time must wait for it. */
 static bool move_letter(int k) {
     const struct letter *letter = &now.letter[k];
-    if (letter->place == HELD_BACK) {
-        arrive(k, BY_FAULT);
-        return false;
-    }
-    const bool is_read = now.node[letter->to].status == UP;
-    if (letter->place == AT_STALLED_NODE && !is_read) return false;
-    const bool is_first = k == 0 || link_of(letter - 1) != link_of(letter) ||
-                          (letter[-1].place == AT_STALLED_NODE && !is_read);
-    if (is_first) arrive(k, BY_ITSELF);
-    if (letter->place == AT_STALLED_NODE) return true;
-
-    if (now.left[PLAIN_LOSS] > 0) {
+    take(anew(), k);
+    step(&next, letter->to, (struct input){ INPUT_MESSAGE, .message = letter->message }, BY_ITSELF);
+    if (letter->is_late) return false;
+    if (may(PLAIN_LOSS)) {
         take(spend(PLAIN_LOSS), k);
         reach(&next, BY_FAULT);
     }
-    if (now.left[PLAIN_DUPLICATE] > 0) {
+    if (may(PLAIN_DUPLICATE)) {
         post(spend(PLAIN_DUPLICATE), *letter);
         memcpy(&next.letter[k + 1], letter, (now.letter_count - k) * sizeof *letter);
         reach(&next, BY_FAULT);
     }
-    if (now.left[PLAIN_LATE] > 0) {
-        spend(PLAIN_LATE)->letter[k] = (struct letter){ letter->message, letter->to, HELD_BACK, 0 };
+    if (may(PLAIN_LATE)) {
+        spend(PLAIN_LATE)->letter[k] =
+            (struct letter){ letter->message, letter->to, .is_late = true };
         reach(&next, BY_FAULT);
     }
     return letter->age_ticks >= question->hop_ticks;
+}
+
+/* election.h: the first change is made at once, later ones queue. */
+static void change_list(struct world *w) {
+    while (active_advance(&w->active, 0)) continue;
 }
 
 /* True: time must wait for this node's timer. */
 static bool move_node(uint8_t i) {
     const struct node *node = &now.node[i];
     const bool is_listed = question->config.policy == QUORUM_ACTIVE;
+    if (node->status != UP && !may_fail()) return false;
     if (node->status == DOWN) {
         start(anew(), i);
-        if (is_listed) active_revived(&next.active, i, 0);
+        if (is_listed) active_revived(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
         return false;
     }
-    if (now.left[PLAIN_KILL] > 0) {
+    if (may(PLAIN_KILL)) {
         spend(PLAIN_KILL)->node[i] = (struct node){ .elect.stable = node->elect.stable,
                                                     .status = DOWN,
                                                     .rate = node->rate,
                                                     .promised = node->promised };
-        if (is_listed) active_killed(&next.active, i, 0);
+        if (is_listed) active_killed(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
     }
     if (node->status == STALLED) {
@@ -566,11 +619,11 @@ static bool move_node(uint8_t i) {
         reach(&next, BY_FAULT);
         return false;
     }
-    if (now.left[PLAIN_STALL] > 0) {
+    if (may(PLAIN_STALL)) {
         spend(PLAIN_STALL)->node[i].status = STALLED;
         reach(&next, BY_FAULT);
     }
-    if (now.left[PLAIN_RESIGN] > 0 && node->elect.role == ROLE_LEADER)
+    if (may(PLAIN_RESIGN) && leads(&now, i))
         step(spend(PLAIN_RESIGN), i, (struct input){ .kind = INPUT_RESIGN }, BY_FAULT);
     const bool is_due = elect_deadline(&node->elect, &question->config) <= 0;
     if (is_due) step(anew(), i, (struct input){ .kind = INPUT_TIME }, BY_ITSELF);
@@ -581,12 +634,12 @@ static void move_links(void) {
     memset(anew()->blocked, 0, sizeof next.blocked);
     if (memcmp(now.blocked, next.blocked, sizeof next.blocked) != 0) reach(&next, BY_FAULT);
     EACH_NODE(from) EACH_NODE(to) {
-        if (now.left[PLAIN_CUT] == 0 || from == to) continue;
+        if (!may(PLAIN_CUT) || from == to) continue;
         spend(PLAIN_CUT)->blocked[from] = set_with(now.blocked[from], to);
         reach(&next, BY_FAULT);
     }
     /* The last node is never in `group`, so each split comes once. */
-    for (unsigned group = 1; group < 1u << (nodes - 1) && now.left[PLAIN_PARTITION] > 0; group++) {
+    for (unsigned group = 1; group < 1u << (nodes - 1) && may(PLAIN_PARTITION); group++) {
         spend(PLAIN_PARTITION);
         EACH_NODE(from) EACH_NODE(to) {
             if ((group >> from ^ group >> to) & 1)
@@ -599,18 +652,20 @@ static void move_links(void) {
 static void make_all_moves(void) {
     bool must_wait = active_advance(&anew()->active, 0);
     if (must_wait) reach(&next, BY_ITSELF);
-    for (int k = 0; k < now.letter_count; k++) must_wait |= move_letter(k);
+    for (int k = 0; k < now.letter_count; k++) must_wait |= may_arrive(k) && move_letter(k);
     EACH_NODE(i) must_wait |= move_node(i);
-    move_links();
+    if (may_fail()) move_links();
     if (must_wait) return;
     decisions_add(&answer.decisions, decision_of(&now));
+    bool is_fault = false; /* to hold a message back any longer */
+    for (int k = 0; k < now.letter_count; k++) is_fault |= now.letter[k].is_late && may_arrive(k);
     let_a_tick_pass(anew());
-    reach(&next, BY_TIME);
+    reach(&next, is_fault ? BY_FAULT : BY_TIME);
 }
 
 /* ---- the search ----------------------------------------------------------------- */
 
-static void begin(unsigned fast_clocks) {
+static void begin(unsigned fast_clocks, uint64_t number) {
     memset(&now, 0, sizeof now);
     active_init(&now.active, nodes, timers, question->config.broken);
     for (int k = 0; k < PLAIN_FAULT_COUNT; k++) now.left[k] = (uint8_t)question->faults[k];
@@ -619,6 +674,12 @@ static void begin(unsigned fast_clocks) {
         now.node[i].rate = (uint8_t)(question->tick * fifths / 5);
         now.node[i].elect.stable.voted = NODE_NONE;
         start(&now, i);
+    }
+    if (question->begin_with != NULL) {
+        struct elect chosen[N];
+        EACH_NODE(i) chosen[i] = now.node[i].elect;
+        question->begin_with(number, chosen);
+        EACH_NODE(i) now.node[i].elect = chosen[i], judge_start(&now, i);
     }
     reach(anew(), BY_FAULT);
 }
@@ -642,6 +703,36 @@ static int longest_recovery(void) {
     return longest;
 }
 
+static void search(uint64_t clocks, uint64_t starts) {
+    seen.v = resized(NULL, question->states_max * sizeof *seen.v);
+    seen.bucket = calloc(question->states_max, sizeof *seen.bucket);
+    if (seen.bucket == NULL) abort();
+    for (uint64_t k = 0; k < clocks * starts; k++) begin((unsigned)(k % clocks), k / clocks);
+    for (; seen.current < answer.states && !answer.violated && !answer.is_stopped; seen.current++) {
+        tape.at = seen.v[seen.current].bytes, tape.reads = true;
+        tape_world(&now);
+        make_all_moves();
+    }
+    if (!answer.violated && !answer.is_stopped) answer.recovery_ticks = longest_recovery();
+
+    for (size_t k = 0; k < answer.states; k++) free(seen.v[k].bytes);
+    free(seen.v), free(seen.bucket), free(seen.edge);
+}
+
+/* Faults and their ends come more often on some walks than on others. */
+static void take_a_walk(uint32_t clocks, uint32_t starts) {
+    const uint32_t steps_per_fault = 2u << choose(&walk.chooser, 5);
+    walk.choices = 0;
+    begin(choose(&walk.chooser, clocks), choose(&walk.chooser, starts));
+    for (uint32_t k = 0; k < 60 + 8 * steps_per_fault && walk.choices > 0; k++) {
+        tape.at = walk.chosen, tape.reads = true;
+        tape_world(&now);
+        walk.choices = 0;
+        walk.wants_fault = choose(&walk.chooser, steps_per_fault) == 0;
+        make_all_moves();
+    }
+}
+
 struct plain_answer plain_search(const struct plain_question *asked) {
     question = asked;
     timers = &asked->config.timers;
@@ -649,30 +740,10 @@ struct plain_answer plain_search(const struct plain_question *asked) {
     if (nodes > N || timers->stagger_us != 0) abort();
     answer = (struct plain_answer){ 0 };
     memset(&seen, 0, sizeof seen);
-    seen.v = resized(NULL, asked->states_max * sizeof *seen.v);
-    seen.bucket = calloc(asked->states_max, sizeof *seen.bucket);
-    if (seen.bucket == NULL) abort();
-
-    for (unsigned fast = 0; fast < (asked->drift ? 1u << nodes : 1); fast++) begin(fast);
-    for (; seen.current < answer.states && !answer.violated && !answer.is_stopped; seen.current++) {
-        tape.at = seen.v[seen.current].bytes, tape.reads = true;
-        walk_world(&now);
-        make_all_moves();
-    }
-    if (!answer.violated && !answer.is_stopped) answer.recovery_ticks = longest_recovery();
-
-    for (size_t k = 0; k < answer.states; k++) free(seen.v[k].bytes);
-    free(seen.v), free(seen.bucket), free(seen.edge);
+    chooser_init(&walk.chooser, 1);
+    const uint32_t clocks = asked->drift ? 1u << nodes : 1;
+    const uint32_t starts = asked->begin_with != NULL ? (uint32_t)asked->starts : 1;
+    if (asked->walks == 0) search(clocks, starts);
+    for (int k = 0; k < asked->walks && !answer.violated; k++) take_a_walk(clocks, starts);
     return answer;
-}
-
-void plain_print(const struct plain_answer *self, FILE *out) {
-    if (self->violated != 0) fprintf(out, "S%d is violated", self->violated);
-    else if (self->is_stopped) fprintf(out, "no violation up to the limit");
-    else fprintf(out, "holds; recovery within %d ticks", self->recovery_ticks);
-    fprintf(out, "; %zu states, %zu moves beyond term %d; %zu decisions:", self->states,
-            self->beyond, PLAIN_TERM_MAX, self->decisions.count);
-    for (size_t k = 0; k < self->decisions.count; k++)
-        fprintf(out, " [%s]", self->decisions.v[k].text);
-    fprintf(out, "\n");
 }

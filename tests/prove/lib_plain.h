@@ -1,9 +1,9 @@
 /* A plain search of the built-in election: a second opinion on `ringleader check`.
  *
  * It was written from the manual and from election.h alone, without a look at src/explore.  It
- * shares no code with that search or with src/judge: it needs src/election and nothing else.  It
- * is slow on purpose.  Every order is tried, time passes tick by tick, and whole states are
- * compared.
+ * shares no code with that search or with src/judge: it needs src/election and nothing else.  It is
+ * slow on purpose.  Every order is tried, time passes tick by tick, and whole states are compared.
+ * Where the descriptions had left a choice it has since been told ours: README.md lists these.
  *
  * The model.  Links are FIFO, and a message arrives within `hop` ticks.  All that is due in a tick
  * (arrivals, timers, changes of the active list) happens in any order, and time passes only when
@@ -41,13 +41,21 @@ struct plain_question {
     unsigned judged; /* bit i: the property Si, of S1-S6 and S8 */
     bool liveness;
     size_t states_max;
+    int walks; /* not 0: no search, but so many random walks, for rings that are too large */
+    /* Optional: for each of `starts` numbers, changes the nodes that have just started. */
+    void (*begin_with)(uint64_t start, struct elect nodes[]);
+    uint64_t starts;
 };
 
-/* What the nodes have decided, in a state in which time may pass.  Two characters for each:
- *   ' ' up, '~' stalled, 'x' down;
- *   '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' acknowledges nobody. */
+/* What the nodes have decided, in a state in which time may pass, and what it took to get there. */
 struct decision {
-    char text[2 * PLAIN_NODES_MAX + 1];
+    struct {
+        char status;     /* ' ' up, '~' stalled, 'x' down */
+        char stands;     /* '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' nobody */
+        uint8_t lasts;   /* how long the lease or the promise still runs, on its clock */
+        uint8_t blocked; /* whom it does not reach, one bit each */
+    } node[PLAIN_NODES_MAX];
+    uint8_t left[PLAIN_FAULT_COUNT];
 };
 
 /* Sorted, each once.  Starts as { 0 }; free `v` at the end. */
@@ -58,6 +66,8 @@ struct decisions {
 
 void decisions_add(struct decisions *self, struct decision decision);
 bool decisions_have(const struct decisions *self, struct decision decision);
+void decision_print(struct decision decision,
+                    FILE *out); /* "A* 3, ~BA 2, xC-; faults left 0100…" */
 
 struct plain_answer {
     int violated; /* i of the first Si that was found violated, which ends the search; or 0 */
@@ -71,4 +81,3 @@ struct plain_answer {
 };
 
 struct plain_answer plain_search(const struct plain_question *question);
-void plain_print(const struct plain_answer *answer, FILE *out);

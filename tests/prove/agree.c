@@ -1,0 +1,458 @@
+/* Three searches must give the same answer: `check` with all reductions, `check --no-reduction`,
+ * and the plain search of lib_plain.c.  An answer is the verdict and, where all holds, the set of
+ * decisions and the longest recovery.  They are asked about chosen rings and about random broken
+ * elections.  Where a ring is too large for the other two, random walks of the plain model must
+ * reach no decision that `check` lacks.
+ *
+ *     agree                       a sample; ALL=1: more
+ *     agree '-n 2 --stalls 1'     this ring, in the options of `check`, with all three answers
+ *     AGREE_SEEDS=1..5000 agree   these random elections
+ *     AGREE_STATES=1000000        with either: the most states of one search
+ */
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include "explore/election_model.h"
+#include "lib_plain.h"
+
+/* Besides these, two nodes with every fault and every pair of faults.  `+`: only with ALL=1. */
+static const char *const small_rings[] = {
+    "-n 3 --quorum majority --kills 1",
+    "-n 3 --quorum majority --partitions 1",
+    "-n 3 --quorum majority --cuts 1",
+    "-n 3 --quorum majority --late 1",
+    "-n 3 --quorum majority --losses 2",
+    "-n 3 --quorum majority --duplicates 1",
+    "-n 3 --quorum active --resigns 1",
+    "-n 3 --quorum none --losses 1",
+    "-n 3 --quorum majority --hop 1",
+    "-n 4 --quorum majority",
+    "-n 2 --quorum none --kills 1",
+    "-n 2 --quorum active --kills 1",
+    "-n 2 --quorum active --stalls 1 --hop 1",
+    "-n 2 --quorum active --cuts 1 --clocks drift",
+    "-n 2 --quorum majority --start any",
+    "-n 2 --kills 2 --break granted-term --property S8",
+    "-n 3 --quorum majority --kills 1 --losses 1 --break vote-once --property S1",
+    "+-n 2 --quorum active --kills 2",
+    "+-n 2 --quorum active --kills 1 --late 1",
+    "+-n 2 --quorum active --kills 1 --hop 1",
+    "+-n 2 --quorum active --kills 1 --clocks drift",
+    "+-n 2 --quorum majority --losses 1 --start any",
+    "+-n 3 --quorum active --kills 1",
+    "+-n 3 --quorum none --kills 1",
+    "+-n 3 --quorum majority --kills 1 --losses 1",
+    "+-n 3 --quorum majority --cuts 2",
+    "+-n 3 --quorum majority --losses 1 --resigns 1",
+    "+-n 4 --quorum majority --losses 1",
+};
+
+static const char *const large_rings[] = {
+    "-n 3 --quorum majority --stalls 1",
+    "-n 4 --quorum majority --kills 1",
+    "-n 4 --quorum majority --cuts 1",
+    "+-n 3 --quorum active --stalls 1",
+    "+-n 3 --quorum majority --kills 1 --cuts 1",
+    "+-n 3 --quorum active --kills 2",
+    "+-n 4 --quorum majority --stalls 1",
+};
+
+/* ---- a ring, from the options of `check` ---- */
+
+static bool set_option(struct explore_config *config, const char *name, const char *value) {
+    const struct {
+        const char *name;
+        uint8_t *value;
+    } numbers[] = {
+        { "-n", &config->elect.nodes },      { "--channel", &config->channel },
+        { "--hop", &config->ticks.hop },     { "--hop-timeout", &config->ticks.hop_timeout },
+        { "--lease", &config->ticks.lease }, { "--heartbeat", &config->ticks.heartbeat },
+        { "--stand", &config->ticks.stand }, { "--promise", &config->ticks.promise },
+    };
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) {
+        if (text_equal(name, numbers[i].name)) return *numbers[i].value = atoi(value), true;
+    }
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        if (text_equal(name + 2, bound_names[i])) return config->bound[i] = atoi(value), true;
+    }
+    for (int i = 0; i < QUORUM_COUNT && text_equal(name, "--quorum"); i++) {
+        if (text_equal(value, quorum_table[i].name)) return config->elect.policy = i, true;
+    }
+    for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "--property"); i++) {
+        if (text_equal(value, property_name(i))) return config->properties = 1u << i, true;
+    }
+    if (text_equal(name, "--clocks")) return config->drift = text_equal(value, "drift");
+    if (text_equal(name, "--start")) return config->any = text_equal(value, "any");
+    if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT) return false;
+    config->elect.broken = rule_break(config->elect.broken, rule_by_name(value));
+    return true;
+}
+
+/* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: times too long.
+ */
+static bool configure(struct explore_config *config, const char *options, unsigned reductions) {
+    *config = (struct explore_config){ .elect = { .nodes = 3, .policy = QUORUM_ACTIVE },
+                                       .channel = 2,
+                                       .terms = EXPLORE_TERMS_MAX,
+                                       .properties = UINT32_MAX,
+                                       .reductions = reductions };
+    char name[32], value[32];
+    for (int used; sscanf(options, "%31s %31s%n", name, value, &used) == 2; options += used) {
+        if (set_option(config, name, value)) continue;
+        printf("Bail out! %s %s: no such option\n", name, value);
+        exit(2);
+    }
+    config->liveness = config->elect.policy != QUORUM_NONE && config->properties >> PROPERTY_L1 & 1;
+    return explore_configure(config, EXPLORE_UNIT_US);
+}
+
+/* ---- the three answers ---- */
+
+struct answer {
+    const char *name;
+    uint64_t states;
+    bool is_stopped;        /* at the limit of states */
+    bool is_partial;        /* it has not followed all moves */
+    enum property violated; /* PROPERTY_COUNT: none */
+    int recovery_ticks;     /* PLAIN_NEVER: a leader may never come */
+    struct decisions decisions;
+};
+
+static const enum plain_fault fault_of[BOUND_COUNT] = {
+    [BOUND_KILLS] = PLAIN_KILL,  [BOUND_STALLS] = PLAIN_STALL,
+    [BOUND_LOSSES] = PLAIN_LOSS, [BOUND_DUPLICATES] = PLAIN_DUPLICATE,
+    [BOUND_LATE] = PLAIN_LATE,   [BOUND_PARTITIONS] = PLAIN_PARTITION,
+    [BOUND_CUTS] = PLAIN_CUT,    [BOUND_RESIGNS] = PLAIN_RESIGN,
+};
+static const enum property safety[] = { PROPERTY_S1, PROPERTY_S2, PROPERTY_S3, PROPERTY_S4,
+                                        PROPERTY_S5, PROPERTY_S6, PROPERTY_S8 };
+
+static uint64_t states_max;
+static struct explore_config asked;
+static struct decisions collected;
+
+static struct decision decision_after(const struct explore_state *state, int ticks) {
+    struct decision decision = { 0 };
+    for (int k = 0; k < BOUND_COUNT; k++) decision.left[fault_of[k]] = state->left[k];
+    for (uint8_t i = 0; i < asked.elect.nodes; i++) {
+        const struct explore_node *node = &state->node[i];
+        const struct elect *elect = &node->elect;
+        const int64_t now_us =
+            node_clock_local(&node->clock, state->now_us + ticks * asked.tick_us);
+        int64_t until_us = now_us;
+        char stands = elect->role == ROLE_ELECTED ? '?' : '-';
+        for (uint8_t other = 0; other < asked.elect.nodes && node->life != LIFE_DOWN; other++) {
+            if (other != i && elect_acknowledges(elect, other, now_us))
+                stands = (char)('A' + other), until_us = elect->promise_us;
+        }
+        if (elect_leads(elect, now_us)) stands = '*', until_us = elect->lease_us;
+        decision.node[i].status = node->life == LIFE_UP ? ' ' : node->life == LIFE_DOWN ? 'x' : '~';
+        decision.node[i].stands = stands;
+        decision.node[i].lasts = (uint8_t)((until_us - now_us) / asked.unit_us);
+        decision.node[i].blocked = (uint8_t)state->blocked[i].bits;
+    }
+    return decision;
+}
+
+/* Where time jumps, the ticks in between count, too. */
+static enum expansion collect(void *context, const uint8_t *packed, size_t bytes, bool alone,
+                              struct successors *out) {
+    struct explore_state state;
+    struct move moves[MOVES_MAX];
+    unpack_state(packed, bytes, &asked, &state);
+    for (int k = explore_moves(&state, moves); k-- > 0;) {
+        if (moves[k].kind != MOVE_TICK && moves[k].kind != MOVE_TICK_LATE) continue;
+        for (int ticks = 0; ticks < moves[k].a; ticks++)
+            decisions_add(&collected, decision_after(&state, ticks));
+    }
+    return election_model(&asked).expand(context, packed, bytes, alone, out);
+}
+
+static struct answer ask_check(const char *name, const char *options, unsigned reductions) {
+    static struct explore_result result;
+    const struct search_limits limits = { .jobs = 1,
+                                          .states_max = states_max,
+                                          .memory_max = 1 << 30 };
+    REQUIRE(configure(&asked, options, reductions) && explore_run(&asked, &limits, &result));
+    const bool is_endless = result.violated && (result.path.loop >= 0 || result.path.race);
+    struct answer answer = {
+        .name = name,
+        .states = result.stats.states,
+        .is_stopped = !result.violated && result.stats.limit != LIMIT_NONE,
+        .is_partial = result.stats.beyond_terms + result.stats.no_room > 0,
+        .violated = result.violated ? result.path.violation.property : PROPERTY_COUNT,
+        .recovery_ticks = is_endless ? PLAIN_NEVER : result.liveness.ticks_max,
+    };
+    if (answer.is_stopped || (result.violated && answer.violated != PROPERTY_L1)) return answer;
+
+    asked.liveness = false;
+    struct model model = election_model(&asked);
+    model.expand = collect;
+    collected = (struct decisions){ 0 };
+    search_close(search_run(&model, &limits, &result.stats));
+    answer.is_stopped = result.stats.limit != LIMIT_NONE;
+    answer.decisions = collected;
+    return answer;
+}
+
+static void to_units(int64_t *time_us) {
+    if (*time_us != TIME_PAST) *time_us /= EXPLORE_UNIT_US;
+}
+
+/* What `--start any` stands for is not documented in detail, so the plain search is told. */
+static void begin_anywhere(uint64_t start, struct elect nodes[]) {
+    for (struct elect *e = nodes; e < nodes + asked.elect.nodes; e++) {
+        explore_any_state(&asked, &start, e);
+        to_units(&e->promise_us), to_units(&e->elected_at_us);
+    }
+}
+
+static struct answer ask_plain(const char *options, int walks) {
+    REQUIRE(configure(&asked, options, 0));
+    struct plain_question question = { .config = asked.elect,
+                                       .tick = (int)(asked.tick_us / asked.unit_us),
+                                       .hop_ticks = asked.ticks.hop,
+                                       .drift = asked.drift,
+                                       .channel = asked.channel,
+                                       .liveness = asked.liveness,
+                                       .walks = walks,
+                                       .states_max = 4 * states_max,
+                                       .begin_with = asked.any ? begin_anywhere : NULL };
+    question.starts = explore_starts(&asked) >> (asked.drift ? asked.elect.nodes : 0);
+#define X(symbol, field, word, help) to_units(&question.config.timers.field);
+    TIMERS(X)
+#undef X
+    to_units(&question.config.timers.ring_us);
+    for (int k = 0; k < BOUND_COUNT; k++) question.faults[fault_of[k]] = asked.bound[k];
+    for (size_t k = 0; k < COUNT_OF(safety); k++) {
+        if (asked.properties >> safety[k] & 1 && property_applies(safety[k], &asked.elect))
+            question.judged |= 1u << atoi(property_name(safety[k]) + 1);
+    }
+
+    const struct plain_answer plain = plain_search(&question);
+    struct answer answer = { "the plain search",
+                             plain.states,
+                             plain.is_stopped && !plain.violated,
+                             plain.is_stopped || plain.beyond > 0 || walks > 0,
+                             PROPERTY_COUNT,
+                             plain.recovery_ticks,
+                             plain.decisions };
+    for (size_t k = 0; k < COUNT_OF(safety); k++) {
+        if (plain.violated == atoi(property_name(safety[k]) + 1)) answer.violated = safety[k];
+    }
+    return answer;
+}
+
+/* ---- comparing them ---- */
+
+static int tests, failures;
+
+static void claim(bool holds, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void claim(bool holds, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    printf("%s %d - ", holds ? "ok" : "not ok", ++tests);
+    vprintf(format, arguments);
+    printf("\n");
+    va_end(arguments);
+    failures += !holds;
+}
+
+static bool is_unsafe(const struct answer *answer) {
+    return answer->violated != PROPERTY_COUNT && answer->violated != PROPERTY_L1;
+}
+
+static void print_answer(const struct answer *self) {
+    printf("# %s: %s%s, %" PRIu64 " states, %zu decisions, recovery %d\n", self->name,
+           self->is_stopped                   ? "stopped"
+           : self->violated == PROPERTY_COUNT ? "holds"
+                                              : property_name(self->violated),
+           self->is_partial ? " (in part)" : "", self->states, self->decisions.count,
+           self->recovery_ticks);
+}
+
+/* Does `other` find all that `self` finds? */
+static bool is_within(const struct answer *self, const struct answer *other) {
+    if (is_unsafe(self) || is_unsafe(other)) return is_unsafe(other);
+    int missing = 0;
+    for (size_t k = 0; k < self->decisions.count; k++) {
+        if (decisions_have(&other->decisions, self->decisions.v[k]) || ++missing > 4) continue;
+        printf("# in %s, but not in %s: ", self->name, other->name);
+        decision_print(self->decisions.v[k], stdout);
+        printf("\n");
+    }
+    return missing == 0 && self->recovery_ticks <= other->recovery_ticks;
+}
+
+/* The plain search finds the longest recovery, but does not know what L1 allows.  And where terms
+ * rise without end, each follows them to another height. */
+static bool agrees_with_plain(const struct answer *reduced, const struct answer *plain) {
+    const bool misses_nothing = is_within(plain, reduced) || reduced->is_partial;
+    return (plain->is_partial || is_within(reduced, plain)) && misses_nothing;
+}
+
+struct outcome {
+    enum { TOO_LARGE, DIFFER, AGREE } kind;
+    bool is_plain_stopped;
+    enum property violated;
+};
+
+static bool prints_answers;
+
+static struct outcome compare(const char *options) {
+    struct answer full = ask_check("check --no-reduction", options, 1 << REDUCE_TERMS);
+    if (full.is_stopped) {
+        free(full.decisions.v);
+        return (struct outcome){ .kind = TOO_LARGE };
+    }
+    struct answer reduced = ask_check("check", options, REDUCE_ALL), plain = ask_plain(options, 0);
+    /* of several violated properties each search may meet another one first */
+    bool agree = !reduced.is_stopped &&
+                 (reduced.violated == PROPERTY_COUNT) == (full.violated == PROPERTY_COUNT);
+    agree &= is_within(&full, &reduced);
+    agree &= is_within(&reduced, &full);
+    agree &= agrees_with_plain(&reduced, &plain);
+    if (!agree || prints_answers) print_answer(&reduced), print_answer(&full), print_answer(&plain);
+    free(reduced.decisions.v), free(full.decisions.v), free(plain.decisions.v);
+    return (struct outcome){ agree ? AGREE : DIFFER, plain.is_stopped, reduced.violated };
+}
+
+static void compare_small(const char *options) {
+    const struct outcome outcome = compare(options);
+    const bool is_large = outcome.kind == TOO_LARGE || outcome.is_plain_stopped;
+    claim(outcome.kind == AGREE && !is_large, "%s%s", options, is_large ? ": too many states" : "");
+}
+
+static void compare_large(const char *options, int walks) {
+    struct answer reduced = ask_check("check", options, REDUCE_ALL);
+    struct answer plain = ask_plain(options, walks);
+    const bool agree = !reduced.is_stopped && agrees_with_plain(&reduced, &plain);
+    if (!agree || prints_answers) print_answer(&reduced), print_answer(&plain);
+    claim(agree, "%s, %d walks", options, walks);
+    free(reduced.decisions.v), free(plain.decisions.v);
+}
+
+/* Stalls and late messages have the most states: the sample has no two of them. */
+static void compare_pairs(bool all) {
+    const unsigned slow = 1u << BOUND_STALLS | 1u << BOUND_LATE;
+    for (int a = 0; a < BOUND_COUNT; a++) {
+        for (int b = a; b < BOUND_COUNT; b++) {
+            if (!all && (slow >> a & slow >> b & 1) != 0) continue;
+            const char *second = a == b ? "2" : text_temp("1 --%s 1", bound_names[b]);
+            compare_small(text_temp("-n 2 --quorum majority --%s %s", bound_names[a], second));
+        }
+    }
+}
+
+/* ---- random broken elections ---- */
+
+/* Mostly one that the rule is there for. */
+static const char *random_property(struct chooser *c, const char *caught, bool has_quorum) {
+    static const char *const names[] = { "S1", "S2", "S3", "S8", "S6", "S4", "S5", "L1" };
+    const uint32_t count = has_quorum ? COUNT_OF(names) : 5;
+    if (strchr(caught, 'S') == NULL) caught = "L1";
+    const char *name = names[choose(c, count)];
+    for (int tries = 0; tries < 10 && strstr(caught, name) == NULL; tries++)
+        name = names[choose(c, count)];
+    return name;
+}
+
+static void add_random_election(struct chooser *c, uint32_t nodes, struct text *out) {
+    static const enum quorum_policy policies[] = { QUORUM_MAJORITY, QUORUM_MAJORITY, QUORUM_ACTIVE,
+                                                   QUORUM_ACTIVE, QUORUM_NONE };
+    const enum quorum_policy policy = policies[choose(c, COUNT_OF(policies))];
+    text_addf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
+    uint8_t bound[BOUND_COUNT] = { 0 };
+    for (uint32_t left = 1 + choose(c, 5 - nodes); left > 0; left--)
+        bound[choose(c, 4) == 0 ? BOUND_KILLS : choose(c, BOUND_COUNT)]++;
+    for (int k = 0; k < BOUND_COUNT; k++) {
+        if (bound[k] > 0) text_addf(out, " --%s %d", bound_names[k], bound[k]);
+    }
+    const char *caught = "S1/S2/S3/S5/S8/L1";
+    for (uint32_t left = choose(c, 6); left > 0; left--) {
+        const struct rule_row *rule = &rule_table[choose(c, RULE_COUNT)];
+        text_addf(out, " --break %s", rule->name);
+        caught = rule->caught;
+    }
+    if (choose(c, 3) == 0) text_addf(out, " --lease %u", 2 + choose(c, 5));
+    if (choose(c, 3) == 0) text_addf(out, " --promise %u", 1 + choose(c, 5));
+    if (choose(c, 5) == 0) text_addf(out, " --heartbeat %u", 1 + choose(c, 4));
+    if (choose(c, 5) == 0) text_addf(out, " --stand %u", 1 + choose(c, 4));
+    if (choose(c, 8) == 0) text_addf(out, " --hop-timeout %u", 1 + choose(c, 3));
+    if (choose(c, 8) == 0) text_add(out, " --hop 1");
+    if (choose(c, 12) == 0) text_add(out, " --clocks drift");
+    if (choose(c, 12) == 0 && nodes == 2) text_add(out, " --start any");
+    text_addf(out, " --property %s", random_property(c, caught, policy != QUORUM_NONE));
+}
+
+/* The first of this seed that is small enough. */
+static struct outcome compare_random_election(uint64_t seed) {
+    struct chooser chooser;
+    chooser_init(&chooser, seed);
+    for (;;) {
+        struct text options = text_local(400);
+        add_random_election(&chooser, 2 + choose(&chooser, 9) / 4, &options);
+        if (!configure(&asked, options.at, 0) || explore_starts(&asked) > states_max) continue;
+        const struct outcome outcome = compare(options.at);
+        if (outcome.kind == TOO_LARGE) continue;
+        claim(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.at);
+        return outcome;
+    }
+}
+
+static void compare_random_elections(uint64_t first, uint64_t last) {
+    uint64_t verdicts[PROPERTY_COUNT + 1] = { 0 }, kinds = 0;
+    for (uint64_t seed = first; seed <= last; seed++)
+        verdicts[compare_random_election(seed).violated]++;
+    struct text told = text_local(200);
+    for (int k = 0; k < PROPERTY_COUNT; k++) {
+        if (verdicts[k] > 0)
+            text_addf(&told, ", %" PRIu64 " break %s", verdicts[k], property_name(k));
+        kinds += verdicts[k] > 0;
+    }
+    const uint64_t count = last - first + 1, holding = verdicts[PROPERTY_COUNT];
+    claim(count < 100 || (holding > count / 4 && holding < count * 3 / 4 && kinds >= 5),
+          "the verdicts are mixed: %" PRIu64 " hold%s", holding, told.at);
+}
+
+/* ---- what is compared ---- */
+
+static void limit_states(uint64_t usual) {
+    const char *wanted = getenv("AGREE_STATES");
+    states_max = wanted != NULL ? strtoull(wanted, NULL, 10) : usual;
+}
+
+static void compare_all(bool all) {
+    limit_states(400000);
+    compare_pairs(all);
+    for (size_t k = 0; k < COUNT_OF(small_rings); k++) {
+        const bool is_long = small_rings[k][0] == '+';
+        if (all || !is_long) compare_small(small_rings[k] + is_long);
+    }
+    for (size_t k = 0; k < COUNT_OF(large_rings); k++) {
+        const bool is_long = large_rings[k][0] == '+';
+        if (all || !is_long) compare_large(large_rings[k] + is_long, all ? 4000 : 1000);
+    }
+    limit_states(4000);
+    compare_random_elections(1, all ? 200 : 100);
+}
+
+int main(int count, char **arguments) {
+    const char *seeds = getenv("AGREE_SEEDS"), *all = getenv("ALL");
+    uint64_t first, last;
+    setvbuf(stdout, NULL, _IOLBF, 0);
+    if (count > 1) {
+        prints_answers = true;
+        limit_states(2000000);
+        for (int k = 1; k < count; k++) compare_small(arguments[k]);
+    } else if (seeds == NULL) {
+        compare_all(all != NULL && *all != '\0');
+    } else if (sscanf(seeds, "%" SCNu64 "..%" SCNu64, &first, &last) == 2) {
+        limit_states(4000);
+        compare_random_elections(first, last);
+    } else {
+        claim(false, "AGREE_SEEDS=%s: expected FIRST..LAST", seeds);
+    }
+    printf("1..%d\n", tests);
+    return failures > 0;
+}
