@@ -29,9 +29,6 @@ void dashboard_close(struct dashboard *d);
 int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast);
 /* Takes what has happened, as much as one turn of the loop allows. */
 void take_events(struct dashboard *d);
-/* Ends a paste whose end has not come by paste_due_us(), in real time (keys.c). */
-void paste_time(struct dashboard *d);
-int64_t paste_due_us(void);
 /* Reads logs to their end, and goes to --at or to the first incident (logs/follow.c). */
 void open_logs(struct dashboard *d, int64_t at_us);
 /* Of logs that grow: takes new lines, which rebuilds the whole history (logs/follow.c). */
@@ -363,7 +360,6 @@ struct dashboard {
     /* ---- the screen; times are real time */
     int rows, cols;
     bool ascii;
-    enum depth depth;
     bool first_start;  /* no key was pressed yet: suggest some */
     bool changed;      /* the screen must be drawn again */
     int64_t real_us;   /* now */

@@ -418,50 +418,27 @@ int key_if_useful(const struct dashboard *d, const struct key *key) {
 /* Real time after which a paste is over, even if its end never came. */
 enum { PASTE_TIMEOUT_US = 400000 };
 
-static struct paste {
-    bool active;
-    bool blank;      /* a line break is waiting to become a blank */
-    int ignored;     /* characters */
-    int64_t last_us; /* when the last one came */
-} paste;
-
 static bool is_text(int code) {
     return (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
 }
 
-static void end_paste(struct dashboard *d) {
-    paste.active = false;
-    if (paste.ignored == 0) return;
-    answer_refuse(d, "pasted text is not taken as keys (%d characters); : takes a statement",
-                  paste.ignored);
-}
-
-int64_t paste_due_us(void) {
-    return paste.active ? paste.last_us + PASTE_TIMEOUT_US : TIME_NEVER;
-}
-
-void paste_time(struct dashboard *d) {
-    if (d->real_us >= paste_due_us()) end_paste(d);
-}
-
 /* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
 static bool paste_takes(struct dashboard *d, int code) {
-    paste_time(d);
-    if (code == CODE_PASTE_BEGIN) paste = (struct paste){ .active = true, .last_us = d->real_us };
-    else if (paste.active && code == CODE_PASTE_END) end_paste(d);
-    else if (!paste.active || !is_text(code)) return false;
-    if (!is_text(code)) return true;
+    static int64_t until_us = TIME_PAST;
+    static bool blank; /* a line break is waiting to become a blank */
+    const bool breaks = code == CODE_ENTER || code == CODE_TAB;
+    const bool goes_on = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
+    if (code != CODE_PASTE_BEGIN && !goes_on) return false;
+    until_us = code == CODE_PASTE_END ? TIME_PAST : d->real_us + PASTE_TIMEOUT_US;
 
     /* Text goes into an open input as one line, which waits for a real Enter. */
-    const bool breaks = code == CODE_ENTER || code == CODE_TAB;
     if (page_on_top(d)->kind != PAGE_INPUT) {
-        paste.ignored++;
-    } else if (!breaks) {
-        if (paste.blank) input_type(d, ' ');
+        answer_refuse(d, "pasted text is not taken as keys; : takes a statement");
+    } else if (is_text(code) && !breaks) {
+        if (blank) input_type(d, ' ');
         input_type(d, code);
     }
-    paste.blank = breaks;
-    paste.last_us = d->real_us;
+    blank = breaks;
     return true;
 }
 

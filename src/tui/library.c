@@ -71,16 +71,13 @@ static void add_own_files(struct menu *menu, const char *search) {
     if (glob("*.ring", 0, NULL, &files) != 0) return;
     for (size_t i = 0; i < files.gl_pathc; i++) {
         const char *path = files.gl_pathv[i];
-        char line[sizeof(struct menu_row)];
+        char line[sizeof(struct menu_row)] = "";
         struct stat status;
-        FILE *file = NULL;
-        if (strlen(path) < TYPED_BYTES && stat(path, &status) == 0 && S_ISREG(status.st_mode))
-            file = fopen(path, "re");
-        if (file == NULL) continue;
-        if (fgets(line, sizeof line, file) == NULL || line[0] != '#') line[0] = '\0';
-        fclose(file);
-
-        line[strcspn(line, "\r\n")] = '\0';
+        size_t length;
+        if (strlen(path) >= TYPED_BYTES || stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||
+            setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
+            continue;
+        line[line[0] == '#' ? strcspn(line, "\r\n") : 0] = '\0';
         const struct builtin it = { path, text_temp("%s", line + strspn(line, "# ")),
                                     .section = "your files" };
         if (add_row(menu, search, &it, " ", &section)) continue;

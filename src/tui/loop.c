@@ -144,7 +144,7 @@ static void draw(struct dashboard *d) {
     screen_draw(d);
     loop.unpainted = !display_draw(&d->cells, d->theme);
     loop.drawn_us = clock_now_us();
-    if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, d->depth, loop.drawn_us);
+    if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, loop.drawn_us);
     d->changed = !caught_up;
 }
 
@@ -166,7 +166,6 @@ static int wait_ms(const struct dashboard *d) {
     }
     if (d->playhead->playing) due_us = time_min(due_us, d->played_us + frame_us);
     if (d->scripted) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
-    due_us = time_min(due_us, paste_due_us());
     if (due_us == TIME_NEVER) return -1;
     return (int)((time_max(due_us - d->real_us, 0) + US_PER_MS - 1) / US_PER_MS);
 }
@@ -196,7 +195,6 @@ static void turn(struct dashboard *d) {
     playlist_follow(d);
 
     if (d->real_us >= answer_ends_us(d)) answer_begin(d, false);
-    paste_time(d);
     if (!d->over) draw(d);
     if (!d->seek.active) script_play(d);
 }
@@ -214,10 +212,10 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     d->next = next;
     if (next->number == 1) {
         d->theme = (enum theme)options_number(options, "theme", THEME_DARK);
-        d->theme_chosen = options_has(options, "theme");
+        if (options_has(options, "no-color")) d->theme = THEME_MONO;
+        d->theme_chosen = options_has(options, "theme") || d->theme == THEME_MONO;
         d->projector = options_has(options, "projector");
     }
-    d->depth = options_has(options, "no-color") ? DEPTH_MONO : DEPTH_256;
     d->ascii = options_has(options, "ascii");
     d->readonly = options_has(options, "readonly");
     d->scripted = options_has(options, "keys");
@@ -263,7 +261,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
     else if (!d->live) open_trace(d, at_us);
     if (d->session->err != ERR_NONE) return EXIT_HOLDS;
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
-    const enum err err = display_open(!options_has(d->next->given, "no-terminal"), d->depth, &info);
+    const enum err err = display_open(!options_has(d->next->given, "no-terminal"), &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
 

@@ -78,15 +78,8 @@ void recorder_event(struct recorder *self, const struct event *event, const stru
 static int64_t strength(const struct recorded *row) {
     const struct command *command = &row->command;
     if (row->kind != RECORDED_COMMAND) return 0;
-    switch ((int)command->kind) {
-    case COMMAND_DELAY: return command->delay_us;
-    case COMMAND_LOSS:
-    case COMMAND_DUPLICATE:
-    case COMMAND_REORDER: return command->ppm;
-    case COMMAND_DRIFT: return command->drift_ppm;
-    case COMMAND_DISK: return command->fails || command->hangs ? 1 : command->delay_us;
-    default: return 0;
-    }
+    if (command->kind != COMMAND_DISK) return command_amount(command);
+    return command->fails || command->hangs ? 1 : command->delay_us;
 }
 
 /* Has a row before `end` repaired such a fault? */

@@ -170,30 +170,6 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     }
 }
 
-/* Three lines, each in as many words as there is room for. */
-static void draw_too_small(const struct dashboard *d, const struct layout *layout,
-                           struct cells *cells) {
-    const struct rect rect = { 0, 0, cells->rows, cells->cols };
-    const bool refused = d->answer_bad && d->answer[0] != '\0';
-    const struct short_text has =
-        short_format("%s is %dx%d,", IN_BROWSER ? "the page" : "terminal", rect.cols, rect.rows);
-    const struct short_text needs =
-        short_format("needs at least %dx%d", layout->cols_needed, layout->rows_needed);
-    const char *lines[] = { has.at, needs.at, IN_BROWSER ? "" : "q quits" };
-    if (text_columns(needs.at) > rect.cols) {
-        lines[0] = "needs";
-        lines[1] = strrchr(needs.at, ' ') + 1;
-    }
-    if (refused) lines[2] = d->answer;
-    const int top = rect.rows > 3 ? (rect.rows - 3) / 2 : -(rect.rows == 1);
-    for (int i = 0; i < 3; i++) {
-        const int spare = rect.cols - text_columns(lines[i]);
-        const enum style last = refused ? STYLE_ERROR : STYLE_DIM;
-        cells_text(cells, rect, top + i, spare > 0 ? spare / 2 : 0, i < 2 ? STYLE_PLAIN : last,
-                   lines[i]);
-    }
-}
-
 /* Done here for all pages, so that none can forget it: a projector loses grey, so every style
  * moves up by one; and with --ascii every cell ends up in 0x20..0x7e. */
 static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
@@ -218,7 +194,12 @@ void screen_draw(struct dashboard *d) {
     cells_clear(cells, d->rows, d->cols);
     layout_of(d, &layout);
     if (layout.too_small) {
-        draw_too_small(d, &layout, cells);
+        const char *needs =
+            text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
+                      d->rows, IN_BROWSER ? "" : "; q quits");
+        const bool refused = d->answer_bad && d->answer[0] != '\0';
+        draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
+                   refused ? STYLE_ERROR : STYLE_PLAIN, refused ? d->answer : needs);
     } else {
         if (d->view->header.elect.logs) {
             logs_status_draw(d, &layout, cells);

@@ -53,7 +53,7 @@ static struct step {
     int64_t us, timeout_us; /* to let pass; real time after which it fails */
     char text[TEXT_BYTES_MAX];
     int keys, pressed; /* of `codes` */
-    enum { STEP_DONE, STEP_READ, STEP_BEGUN } progress;
+    bool playing;
     int64_t real_us, cluster_us; /* when it began */
 } step;
 static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least two bytes */
@@ -131,8 +131,7 @@ static bool read_size(struct reader *in) {
 
 static bool read_statement(struct reader *in) {
     int64_t row = 0, col = 0;
-    step = (struct step){ 0, reader_column(in), .timeout_us = script.timeout_us,
-                          .progress = STEP_READ };
+    step = (struct step){ 0, reader_column(in), .timeout_us = script.timeout_us };
     while (step.kind < KINDS && !reader_word(in, statements[step.kind].word)) step.kind++;
     switch (step.kind) {
     case KEY: return read_keys(in);
@@ -179,7 +178,6 @@ static void go_to_start(const char *bytes, size_t length) {
     script.line = 0;
     script.timeout_us = TIMEOUT_S * US_PER_S;
     script.in.failed = false;
-    step.progress = STEP_DONE;
 }
 
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
@@ -235,16 +233,9 @@ static bool find_on_screen(const struct cells *cells, const char *text, struct t
     return false;
 }
 
-/* Ends the dashboard; script_report() says why.  Returns false. */
-static bool fail(struct dashboard *d, int code) {
-    d->over = true;
-    d->code = code;
-    return false;
-}
-
 static bool write_screen(struct dashboard *d, const char *path) {
     if (text_equal(path, "-")) {
-        picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, stdout);
+        picture_write(&d->cells, PICTURE_TEXT, d->theme, stdout);
         (void)fflush(stdout);
         output_note(stdout);
         d->over = ferror(stdout) != 0; /* output_end() says why */
@@ -253,8 +244,8 @@ static bool write_screen(struct dashboard *d, const char *path) {
     enum picture_format format = PICTURE_TEXT;
     picture_format(path, &format);
     FILE *file = output_new(path, true, &script.failure);
-    if (file != NULL) picture_write(&d->cells, format, d->theme, d->depth, file);
-    return output_close_new(file, path, &script.failure) || fail(d, EXIT_ENVIRONMENT);
+    if (file != NULL) picture_write(&d->cells, format, d->theme, file);
+    return output_close_new(file, path, &script.failure);
 }
 
 /* Returns whether the step, or one key of it, is done.  The times are those since it began.  Steps
@@ -274,14 +265,14 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         err_info_say(&script.failure, "\"%.300s\" did not %s within %s", step.text,
                      step.kind == WAIT_NOT ? "go away" : "appear",
                      short_duration(step.timeout_us).at);
-        return fail(d, EXIT_VIOLATED);
+        return false;
     case SLEEP: return real_us >= step.us;
     case PASS:
         if (cluster_us >= step.us) return true;
         if ((real_us - step.timeout_us) / 20 < step.us) return false; /* it may just run slowly */
         err_info_say(&script.failure, "the cluster's clock did not move on by %s (is it paused?)",
                      short_duration(step.us).at);
-        return fail(d, EXIT_VIOLATED);
+        return false;
     case SCREEN: return !d->changed && write_screen(d, step.text);
     case RESIZE:
         d->resized = key;
@@ -298,24 +289,27 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
 void script_play(struct dashboard *d) {
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
         const int64_t cluster_us = d->playhead->recorded ? d->playhead->t_us : d->present_us;
-        if (step.progress == STEP_DONE && !read_step()) {
+        if (!step.playing && !read_step()) {
             d->scripted = false;
             d->over = !display_has_terminal(); /* no key would ever come */
             return;
         }
-        if (step.progress == STEP_READ) {
-            step.progress = STEP_BEGUN;
+        if (!step.playing) {
+            step.playing = true;
             step.real_us = d->real_us;
             step.cluster_us = cluster_us;
         }
-        if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us)) return;
-        if (step.pressed == step.keys) step.progress = STEP_DONE;
+        if (!try_step(d, d->real_us - step.real_us, cluster_us - step.cluster_us)) break;
+        step.playing = step.pressed < step.keys;
     }
+    if (script.failure.text[0] == '\0') return;
+    d->over = true; /* script_report() says why */
+    d->code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 
 void script_report(const struct dashboard *d) {
     if (script.failure.text[0] == '\0') return;
     print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,
           step.kind == SCREEN ? "" : "; the screen shows:");
-    if (step.kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, d->depth, stderr);
+    if (step.kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, stderr);
 }

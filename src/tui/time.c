@@ -133,12 +133,9 @@ void key_jump(struct dashboard *d) {
     const char *what = to == JUMP_MARK ? "mark" : "event";
     if (playhead_jump(d->playhead, to, forward, d->present_us)) show_moment(d);
     else if (!forward) refuse_earlier(d, text_temp("no earlier %s", what));
-    else if (!d->playhead->past)
-        answer_refuse(d, "this is the present: nothing has happened after it; , goes back");
-    else if (!d->playhead->recorded) answer_refuse(d, "no later %s yet; n returns to now", what);
-    else
-        answer_refuse(d, "no later %s%s", what,
-                      d->reading ? " so far: the file is still loading" : "");
+    else if (!d->playhead->past) answer_refuse(d, "this is the present; , goes back in time");
+    else if (d->live) answer_refuse(d, "no later %s yet; n returns to now", what);
+    else answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
 }
 
 void key_now(struct dashboard *d) {

@@ -155,9 +155,9 @@ int tui_main(const struct options *options) {
     }
     free(next.scenario);
     link_print(stdout);
-    if (code != EXIT_ENVIRONMENT) {
+    if (cast.file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
-        const enum err err = cast_close(&cast, options_text(options, "record"), &info);
+        const enum err err = output_close(cast.file, options_text(options, "record"), &info);
         code = exit_code_worse(code, setup_fail(err, &info));
     }
     return no_terminal ? output_end(code) : code;
@@ -185,7 +185,7 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
     if (options_has(options, "view")) page_open_named(d, options_text(options, "view"));
     screen_draw(d);
     picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
-                  d->theme, d->depth, out);
+                  d->theme, out);
     return ERR_NONE;
 }
 

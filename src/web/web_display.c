@@ -73,7 +73,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     if (themed) {
         writer_begin(&json, "looks", '[');
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
-            const struct theme_look look = theme_look(d->theme, d->depth, (enum style)(i / 2));
+            const struct theme_look look = theme_look(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
             writer_put(&json, NULL, theme_ink(d->theme, look));
             writer_put(&json, NULL, theme_paper(d->theme, look));
@@ -116,7 +116,7 @@ static bool prefers(const char *what) {
     return page_prefers(what, strlen(what));
 }
 
-enum err display_open(bool terminal, enum depth most, struct err_info *info) {
+enum err display_open(bool terminal, struct err_info *info) {
     return ERR_NONE;
 }
 

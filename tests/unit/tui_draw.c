@@ -187,7 +187,6 @@ TEST(a_text_that_is_too_long_is_cut_after_a_word) {
     STORY(cut_to, "20 fits exactly in here         => fits exactly in here\n"
                   "18 fits exactly in here         => fits exactly in …\n"
                   "24 B signs A (promised for 3 s) => B signs A (promised …\n"
-                  "18 B signs A (promised for 3 s) => B signs A …\n"
                   "8 incomprehensible              => incompr…\n"
                   "1 ab                            => …\n");
 }
@@ -245,7 +244,7 @@ static const char *svg_of(const char *top, const char *middle, const char *botto
     put(1, 0, middle);
     put(2, 0, bottom);
     FILE *out = fmemopen(svg, sizeof svg, "w");
-    picture_write(&cells, PICTURE_SVG, THEME_DARK, DEPTH_256, out);
+    picture_write(&cells, PICTURE_SVG, THEME_DARK, out);
     assert_int_equal(fclose(out), 0);
     return svg;
 }

@@ -64,8 +64,10 @@ static void panels_on(const char *line, struct text *out) {
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         compute(nodes, cols, rows);
         assert_true(stage.fits);
+        const struct rect top = stage.panel[0];
+        const int below = stage.panel[stage.panel[1].row > top.row ? 1 : 2].row;
         const struct short_text size =
-            short_format("%dx%d+%d", stage.panel[0].cols, stage.panel[0].rows, stage.gap);
+            short_format("%dx%d+%d", top.cols, top.rows, below - top.row - top.rows);
         if (!text_equal(size.at, last.at))
             text_addf(out, "%s%d: %s", nodes > NODES_MIN ? ", " : "", nodes, size.at);
         last = size;

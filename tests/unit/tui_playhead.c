@@ -192,12 +192,12 @@ static void look(const char **line) {
     diagram_fill(&diagram, history, history_until(history, diagram.now_us), &cache);
 }
 
-/* Those in a window, or the one that event number N is about. */
+/* Those in a window, or of those in the last one what event number N is about. */
 static void arrows(const char *line, struct text *out) {
-    struct arrow picked;
     if (take(&line, "pick")) {
-        if (diagram_message(history, history->count, (size_t)take_number(&line), &picked))
-            add_arrow(&picked, out);
+        history_get(history, (size_t)take_number(&line), &event);
+        const struct arrow *picked = diagram_arrow(&diagram, &event);
+        if (picked != NULL) add_arrow(picked, out);
         return;
     }
     look(&line);

@@ -4,10 +4,7 @@
  * signals and the trace.  It also writes a fifth more. */
 #include "tui/draw/draw.h"
 
-enum {
-    GAP_MAX = 4,            /* rewriting so few unchanged cells is shorter than skipping them */
-    CAST_FRAME_US = 100000, /* between two frames of a recording, at least */
-};
+enum { GAP_MAX = 4 }; /* rewriting so few unchanged cells is shorter than skipping them */
 _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
 _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 
@@ -25,7 +22,7 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme,
     text_add_char(out, 'm');
 }
 
-void ansi_write(const struct cells *cells, enum theme theme, enum depth depth, FILE *out) {
+void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
     for (int row = 0; row < cells->rows; row++) {
         const struct cell *line = cells->cell[row];
         struct text text = text_local(CELLS_COLS_MAX * 64);
@@ -33,7 +30,7 @@ void ansi_write(const struct cells *cells, enum theme theme, enum depth depth, F
         while (used > 0 && line[used - 1].rune == ' ' && !line[used - 1].reverse) used--;
         for (int col = 0; col < used; col++) {
             if (col == 0 || cell_look(&line[col]) != cell_look(&line[col - 1]))
-                add_sgr(&text, &line[col], theme, depth);
+                add_sgr(&text, &line[col], theme, DEPTH_256);
             cell_add_text(&line[col], &text);
         }
         fprintf(out, "%s\033[0m\n", text.at);
@@ -113,17 +110,16 @@ void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, 
 
 /* ---- recordings ---- */
 
-static void write_event(struct cast *self, char kind, const char *data) {
-    const long long us = self->last_us - self->start_us;
+static void write_event(const struct cast *self, int64_t now_us, char kind, const char *data) {
+    const long long us = now_us - self->start_us;
     fprintf(self->file, "[%lld.%06lld, \"%c\", ", us / US_PER_S, us % US_PER_S, kind);
     print_quoted(self->file, data);
     fputs("]\n", self->file);
 }
 
-static void write_frame(struct cast *self, const struct cells *cells, int64_t now_us) {
+void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, int64_t now_us) {
     static char bytes[ANSI_FRAME_BYTES];
     struct text text = text_in(bytes, sizeof bytes);
-    self->last_us = now_us;
     if (self->shown.rows == 0) {
         self->start_us = now_us;
         fprintf(self->file,
@@ -132,37 +128,10 @@ static void write_frame(struct cast *self, const struct cells *cells, int64_t no
                 cells->cols, cells->rows);
         text_add(&text, "\033[?25l"); /* hide the cursor */
     } else if (self->shown.rows != cells->rows || self->shown.cols != cells->cols) {
-        char size[24];
-        snprintf(size, sizeof size, "%dx%d", cells->cols, cells->rows);
-        write_event(self, 'r', size);
+        write_event(self, now_us, 'r', text_temp("%dx%d", cells->cols, cells->rows));
     }
-    ansi_update(&self->shown, cells, cells->rows, cells->cols, self->theme, self->depth, &text);
-    if (text.length > 0) write_event(self, 'o', bytes);
+    ansi_update(&self->shown, cells, cells->rows, cells->cols, theme, DEPTH_256, &text);
+    if (text.length > 0) write_event(self, now_us, 'o', bytes);
     fflush(self->file);
     output_note(self->file);
-}
-
-void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, enum depth depth,
-                int64_t now_us) {
-    const bool too_soon = self->shown.rows > 0 && now_us - self->last_us < CAST_FRAME_US;
-    /* A held frame that was on the screen for a while is recorded at its own time. */
-    if (!too_soon && self->held.rows > 0 && now_us - self->held_us >= CAST_FRAME_US)
-        write_frame(self, &self->held, self->held_us);
-    self->theme = theme;
-    self->depth = depth;
-    if (too_soon) {
-        self->held = *cells;
-        self->held_us = now_us;
-    } else {
-        self->held.rows = 0;
-        write_frame(self, cells, now_us);
-    }
-}
-
-enum err cast_close(struct cast *self, const char *path, struct err_info *info) {
-    FILE *file = self->file;
-    if (file == NULL) return ERR_NONE;
-    if (self->held.rows > 0) write_frame(self, &self->held, self->held_us);
-    self->file = NULL;
-    return output_close(file, path, info);
 }

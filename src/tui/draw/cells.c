@@ -156,18 +156,10 @@ struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum s
         put(cells, rect, 0, 0, U'╭', style);
         put(cells, rect, 0, last, U'╮', style);
     }
-    int used = 2;
-    if (title[0] != '\0') {
-        used = 5 + cells_text(cells, rect, 0, 3, STYLE_TITLE, title);
-        put(cells, rect, 0, 2, ' ', style);
-        put(cells, rect, 0, used - 2, ' ', style);
-    }
-    const int width = text_columns(right);
-    if (width > 0 && used + width + 4 <= rect.cols) {
-        put(cells, rect, 0, last - width - 3, ' ', style);
-        cells_text(cells, rect, 0, last - width - 2, STYLE_DIM, right);
-        put(cells, rect, 0, last - 2, ' ', style);
-    }
+    const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
+                                    *title != '\0' ? text_temp(" %s ", title) : "");
+    if (*right != '\0' && used + text_columns(right) + 4 <= rect.cols)
+        draw_text_right(cells, rect, 0, last - 1, STYLE_DIM, text_temp(" %s ", right));
     if (!boxed) return (struct rect){ rect.row + 1, rect.col, rect.rows - 1, rect.cols };
     return (struct rect){ rect.row + 1, rect.col + 1, rect.rows - 2, rect.cols - 2 };
 }
@@ -204,27 +196,16 @@ void draw_text_right(struct cells *cells, struct rect clip, int row, int end, en
     cells_text(cells, clip, row, end - text_columns(text), style, text);
 }
 
-/* How many columns to keep of a text that is wider than `room`.  It is cut before an open
- * parenthesis or after a word, unless too little would be left. */
-static int columns_to_keep(const char *text, int room) {
-    const int width = text_columns(text);
-    const char *end = text + text_fit(text, room - 1), *word = text, *open = text;
-    for (const char *at = text; at <= end; at++) {
-        if (*at == ' ' && at < end) word = at + 1;
-        if (*at == '(') open = at;
-        if (*at == ')') open = text;
-    }
-    if (width - text_columns(open) > room / 2) return width - text_columns(open);
-    if (width - text_columns(word) > room * 2 / 3) return width - text_columns(word);
-    return width - text_columns(end);
-}
-
 void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
                    enum style style, const char *text) {
     const int room = clip.cols - col < cols ? clip.cols - col : cols;
     if (room <= 0) return;
     if (text[text_fit(text, room)] != '\0') {
-        const int end = col + columns_to_keep(text, room);
+        /* It is cut after a word, unless too little would be left. */
+        const char *cut = text + text_fit(text, room - 1), *word = cut;
+        while (word > text && word[-1] != ' ') word--;
+        if (text_columns(text) - text_columns(word) > room * 2 / 3) cut = word;
+        const int end = col + text_columns(text) - text_columns(cut);
         put(cells, clip, row, end, U'…', style);
         clip.cols = end;
     }
@@ -242,6 +223,12 @@ int draw_wrap(const char *text, int cols, const char **rest) {
     }
     *rest = text + end + strspn(text + end, " ");
     return (int)end;
+}
+
+int draw_wrapped_rows(const char *text, int cols) {
+    int rows = 0;
+    for (; *text != '\0'; rows++) draw_wrap(text, cols, &text);
+    return rows > 0 ? rows : 1;
 }
 
 int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text) {

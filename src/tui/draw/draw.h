@@ -39,7 +39,6 @@ enum { CELLS_ROW_BYTES = CELLS_COLS_MAX * CELL_BYTES + 1 };
     X(BAR, 0, 0, { 6, 6 }, 0, { 73, 67, 123, 73, 67 })                                             \
     X(BAR_EMPTY, D, D, { NONE, NONE }, 0, { 238, 251, 242, 238, 251 })                             \
     X(FRAME, D, D, { NONE, NONE }, 0, { 239, 249, 246, 239, 249 })                                 \
-    X(PROMPT, 0, 0, { NONE, NONE }, 0, { 252, 236, 231, 252, 236 })                                \
     X(ERROR, B, B, { 1, 1 }, B, { 203, 160, 208, 208, 52 })                                        \
     X(STATUS, R, R, { NONE, NONE }, 0, { 252, 238, 231, 252, 238 })                                \
     X(LINK, 0, 0, { NONE, NONE }, 0, { 243, 246, 250, 243, 246 })                                  \
@@ -154,6 +153,8 @@ void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int 
                    enum style style, const char *text);
 /* Wraps at a blank if there is one.  Returns the bytes of the first line; *rest is the next. */
 int draw_wrap(const char *text, int cols, const char **rest);
+/* The rows that a wrapped text takes; at least 1. */
+int draw_wrapped_rows(const char *text, int cols);
 /* A wrapped text from `row` on, with a margin of one column on each side.  The last row of `rect`
  * is cut if needed.  Returns the next free row. */
 int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text);
@@ -237,12 +238,22 @@ uint32_t theme_paper(enum theme theme, struct theme_look look);
 /* The ASCII replacement of a glyph that pages draw; '?' for other characters beyond ASCII. */
 char theme_ascii(uint32_t rune);
 
-/* How a node's status looks on every page. */
-extern const struct status_look {
+/* How a node's status, and a token of the built-in election, look on every page. */
+extern const struct look {
     enum style style;
     const char *glyph;
-    uint32_t lane; /* in the space-time diagram */
-} status_looks[STATUS_COUNT];
+    uint32_t line; /* in the space-time diagram */
+} status_looks[STATUS_COUNT], token_looks[MESSAGE_COUNT];
+
+/* How an event looks in the list of events and in the space-time diagram. */
+enum { SIGN_WEIGHT_MAX = 9 };
+struct sign {
+    enum style style;
+    const char *glyph;
+    int weight;       /* on a node's lane the heaviest is on top; 0: it is not there */
+    const char *word; /* beside the lane; may be NULL */
+};
+struct sign sign_of(const struct event *event);
 
 /* ---- escape sequences for terminals (ansi.c) ---- */
 
@@ -261,32 +272,25 @@ struct ansi_screen {
 void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, int cols,
                  enum theme theme, enum depth depth, struct text *out);
 /* The screen as coloured lines, for `cat`. */
-void ansi_write(const struct cells *cells, enum theme theme, enum depth depth, FILE *out);
+void ansi_write(const struct cells *cells, enum theme theme, FILE *out);
 
 /* ---- recordings: asciicast version 2, https://docs.asciinema.org/manual/asciicast/v2/ ---- */
 
-/* Over 1 MB: keep it static.  To begin, zero it and set `file`, which it then owns. */
+/* Keep it static.  To begin, zero it and set `file`, which is borrowed. */
 struct cast {
     FILE *file;
     struct ansi_screen shown;
-    int64_t start_us, last_us; /* real time of the first and the last frame in the file */
-    enum theme theme;          /* of the held frame */
-    enum depth depth;
-    int64_t held_us;
-    struct cells held; /* the newest frame, if it came too soon to be written; else no rows */
+    int64_t start_us; /* real time of the first frame */
 };
 
-/* Records at most ten frames a second.  `now_us` never decreases. */
-void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, enum depth depth,
-                int64_t now_us);
-/* Writes the last frame and closes the file, if there is one.  Fails with ERR_WRITE. */
-enum err cast_close(struct cast *self, const char *path, struct err_info *info);
+/* Records what has changed.  `now_us` never decreases. */
+void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, int64_t now_us);
 
 /* ---- pictures (picture.c) ---- */
 
 /* Every format but PICTURE_SVG and PICTURE_ANSI is plain text. */
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
-                   enum depth depth, FILE *out);
+                   FILE *out);
 /* The format that a file name's .txt, .ans or .svg stands for; false for other names. */
 bool picture_format(const char *path, enum picture_format *out);
 

@@ -14,10 +14,6 @@ static const struct picture_stroke strokes[] = {
     { U'┛', 3, "m4.5 0v9.5h-4.5" },
     { U'┗', 3, "m4.5 0v9.5h4.5" },
     { U'╸', 3, "m0 9.5h4.5" },
-    { U'┬', 1, "m0 9.5h9m-4.5 0v9.5" },
-    { U'┴', 1, "m0 9.5h9m-4.5 0v-9.5" },
-    { U'├', 1, "m4.5 0v19m0-9.5h4.5" },
-    { U'┤', 1, "m4.5 0v19m0-9.5h-4.5" },
     { U'┼', 1, "m4.5 0v19m-4.5-9.5h9" },
     { U'╭', 1, "m4.5 19v-5q0-4.5 4.5-4.5" },
     { U'╮', 1, "m4.5 19v-5q0-4.5-4.5-4.5" },
@@ -42,7 +38,6 @@ struct svg_piece {
     const struct cell *cell;
     int count, x, y;
     uint32_t ink;
-    bool own_ink; /* not the picture's default */
     uint8_t attributes;
 };
 
@@ -77,7 +72,7 @@ static bool is_text(const struct cell *cell) {
 }
 
 /* The text is stretched to its cells, so that columns line up in any font. */
-static void write_text(const struct svg_piece *piece, FILE *out) {
+static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE *out) {
     const struct cell *cell = piece->cell;
     int from = 0, end = piece->count;
     while (from < end && !is_text(&cell[from])) from++;
@@ -96,7 +91,7 @@ static void write_text(const struct svg_piece *piece, FILE *out) {
     if (end - from > 1) fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
     /* Spacing alone would tear apart the letters of a joined script. */
     if (cell_is_foreign(&cell[from])) fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
-    if (piece->own_ink) fprintf(out, " fill=\"#%06x\"", piece->ink);
+    if (piece->ink != default_ink) fprintf(out, " fill=\"#%06x\"", piece->ink);
     if (piece->attributes & THEME_BOLD) fputs(" font-weight=\"bold\"", out);
     if (piece->attributes & THEME_DIM) fputs(" opacity=\"0.6\"", out);
     fprintf(out, ">%s</text>\n", text.at);
@@ -119,7 +114,7 @@ static int piece_length(const struct cell *cell, int most) {
     return count;
 }
 
-static void write_svg(const struct cells *cells, enum theme theme, enum depth depth, FILE *out) {
+static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
     const struct theme_look plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
     const int width = 2 * MARGIN + cells->cols * CELL_WIDTH;
     const int height = 2 * MARGIN + cells->rows * CELL_HEIGHT;
@@ -134,7 +129,7 @@ static void write_svg(const struct cells *cells, enum theme theme, enum depth de
     for (int at = 0; at < cells->rows * cells->cols; at++) {
         const int row = at / cells->cols, col = at % cells->cols;
         const struct cell *cell = &cells->cell[row][col];
-        const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
+        const struct theme_look look = theme_look(theme, DEPTH_256, (enum style)cell->style);
         const bool reverse = ((look.attributes & THEME_REVERSE) != 0) != cell->reverse;
         const uint32_t ink = theme_ink(theme, look), paper = theme_paper(theme, look);
         struct svg_piece piece = {
@@ -146,7 +141,6 @@ static void write_svg(const struct cells *cells, enum theme theme, enum depth de
             .attributes = look.attributes,
         };
         if (piece.count == 0) continue;
-        piece.own_ink = piece.ink != theme_ink(theme, plain);
         if (reverse || look.bg != THEME_DEFAULT) {
             fprintf(out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n",
                     piece.x, piece.y, piece.count * CELL_WIDTH, CELL_HEIGHT, reverse ? ink : paper);
@@ -154,18 +148,18 @@ static void write_svg(const struct cells *cells, enum theme theme, enum depth de
         write_strokes(&piece, 1, out);
         write_strokes(&piece, 3, out);
         write_strokes(&piece, CELL_WIDTH, out);
-        write_text(&piece, out);
+        write_text(&piece, theme_ink(theme, plain), out);
         at += piece.count - 1;
     }
     fputs("</svg>\n", out);
 }
 
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
-                   enum depth depth, FILE *out) {
+                   FILE *out) {
     if (format == PICTURE_SVG) {
-        write_svg(cells, theme, depth, out);
+        write_svg(cells, theme, out);
     } else if (format == PICTURE_ANSI) {
-        ansi_write(cells, theme, depth, out);
+        ansi_write(cells, theme, out);
     } else {
         for (int row = 0; row < cells->rows; row++) {
             char line[CELLS_ROW_BYTES];

@@ -74,29 +74,15 @@ bool stage_is_panel(const struct stage *self, int row, int col) {
 static void place_path(struct rect ring, struct stage *out) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
-    bool corner = false;
     out->first[0] = 0;
     for (int place = 0; place < out->nodes; row += down[edge], col += right[edge]) {
-        corner = !is_in(ring, row + down[edge], col + right[edge]);
+        const bool corner = !is_in(ring, row + down[edge], col + right[edge]);
         if (corner) edge = (edge + 1) % 4;
         ENSURE(count < STAGE_PATH_MAX);
         if (!stage_is_panel(out, row, col))
             out->path[count++] = (struct stage_cell){ row, col, edge, corner };
         else if (count > out->first[place]) out->first[++place] = count;
     }
-}
-
-/* The cell nearest to the middle of a link that has a straight line on both sides. */
-static int find_cut(const struct stage *self, int place) {
-    const int first = self->first[place], end = self->first[place + 1], middle = (first + end) / 2;
-    for (int i = 1; i <= end - first + 1; i++) {
-        const int at = middle + (i % 2 == 0 ? i / 2 : -i / 2);
-        if (at <= first || at >= end - 1 || self->path[at].corner) continue;
-        const struct stage_cell *cell = &self->path[at];
-        if (cell->edge == EDGE_LEFT || cell->edge == EDGE_RIGHT) return at;
-        if (at > first + 1 && at < end - 2 && !cell[-1].corner && !cell[1].corner) return at;
-    }
-    return middle;
 }
 
 /* ---- between the panels ---- */
@@ -144,7 +130,6 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, cols, rows, true, &shape)) ||
                 shape_fits(nodes, cols, rows, false, &shape);
     if (!out->fits) return;
-    out->gap = shape.gap;
     out->inset = shape.slim ? SLIM_INSET : shape.cols / 2;
 
     const int step = shape.rows + shape.gap, drop = (shape.tiers - 1) * step;
@@ -160,7 +145,8 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
     const int line = top + (shape.rows - 1) / 2;
     place_path((struct rect){ line, out->inset, drop + 1, cols - 2 * out->inset }, out);
-    for (int place = 0; place < nodes; place++) out->cut[place] = find_cut(out, place);
+    for (int place = 0; place < nodes; place++)
+        out->cut[place] = (out->first[place] + out->first[place + 1]) / 2;
 
     const int first = top + shape.rows + 1, end = (shape.bottom ? top : line) + drop - 1;
     const struct rect middle = { first, shape.cols + 1, end - first, cols - 2 * shape.cols - 2 };

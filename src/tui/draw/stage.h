@@ -21,7 +21,6 @@ struct stage_cell {
 struct stage {
     uint8_t nodes;
     bool fits;                           /* if not, nothing else is valid: show a list */
-    int gap;                             /* rows between two panels */
     int inset;                           /* columns left and right of the ring */
     struct rect panel[NODES_MAX];        /* by place */
     struct rect headline, story, events; /* between the panels; no rows if there is no room */

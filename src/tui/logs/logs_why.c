@@ -94,7 +94,6 @@ const struct page logs_why_page = {
     .key = { "y", key_page, .word = NULL },
     .keys = keys,
     .fill = fill,
-    .draw = why_draw,
     .open = open_why,
     .event = &state.number,
 };

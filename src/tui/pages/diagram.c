@@ -5,12 +5,18 @@ enum {
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */
 };
 
-/* If the event is the DELIVER or DROP of one of these, ends that one. */
-static void end_arrow(struct arrow *arrows, int count, const struct event *event) {
-    if (event->kind != EVENT_DELIVER && event->kind != EVENT_DROP) return;
-    while (count > 0 && arrows[count - 1].sent.id != event->id) count--;
-    if (count == 0) return;
-    struct arrow *arrow = &arrows[count - 1];
+struct arrow *diagram_arrow(struct diagram *self, const struct event *event) {
+    if (event->kind != EVENT_SEND && event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
+        return NULL;
+    int count = self->arrow_count;
+    while (count > 0 && self->arrow[count - 1].sent.id != event->id) count--;
+    return count > 0 ? &self->arrow[count - 1] : NULL;
+}
+
+/* If the event is the DELIVER or DROP of an arrow, ends that one. */
+static void end_arrow(struct diagram *self, const struct event *event) {
+    struct arrow *arrow = event->kind != EVENT_SEND ? diagram_arrow(self, event) : NULL;
+    if (arrow == NULL) return;
     if (event->kind == EVENT_DELIVER) {
         arrow->end_us = event->t_us;
         arrow->fate = FATE_ARRIVED;
@@ -27,34 +33,21 @@ static void add_arrow(struct diagram *self, struct state_flight sent) {
     else self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
+/* Is it drawn across all lanes? */
+static bool is_across(const struct event *event) {
+    return event->kind == EVENT_COMMAND || event->kind == EVENT_VIOLATION ||
+           (event->kind == EVENT_EXPECT && !event->met);
+}
+
 /* An event that is not a message, with the state before it. */
 static void add_mark(struct diagram *self, const struct state *state, const struct event *event,
                      size_t number) {
-    static const struct diagram_sign of_kind[EVENT_COUNT] = {
-        [EVENT_STOP] = { U'✖', STYLE_BAD, 9, "killed" },
-        [EVENT_START] = { U'●', STYLE_GOOD, 9, "starts" },
-        [EVENT_LOST] = { U'✗', STYLE_BAD, 9, "writes gone" },
-        [EVENT_ERROR] = { U'✗', STYLE_BAD, 9, "error" },
-        [EVENT_STALL] = { U'‖', STYLE_STALLED, 8, "stalls" },
-        [EVENT_HANG] = { U'‖', STYLE_STALLED, 8, "disk" },
-        [EVENT_WAKE] = { U'●', STYLE_GOOD, 8, "wakes" },
-        [EVENT_LEASE] = { U'★', STYLE_LEADER, 7, NULL },
-        [EVENT_ROLE] = { U'●', STYLE_FOLLOWER, 5, NULL },
-        [EVENT_STAND] = { U'▲', STYLE_STANDING, 4, NULL },
-        [EVENT_SIGN] = { U'✓', STYLE_GOOD, 3, NULL },
-        [EVENT_RELEASE] = { U'○', STYLE_FOLLOWER, 3, "free" },
-        [EVENT_SKIP] = { U'»', STYLE_WARN, 2, NULL },
-    };
-    const bool across = event->kind == EVENT_COMMAND || event->kind == EVENT_VIOLATION ||
-                        (event->kind == EVENT_EXPECT && !event->met);
-    const uint8_t node = !across && event->node < state->elect.nodes ? event->node : NODE_NONE;
-    struct diagram_sign sign = of_kind[event->kind];
-    if (!across && sign.weight == 0) return;
+    const uint8_t node =
+        !is_across(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
+    struct sign sign = sign_of(event);
+    if (!is_across(event) && sign.weight == 0) return;
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
         sign.weight = 1; /* a renewal */
-    if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) sign = of_kind[EVENT_LEASE];
-    if (event->kind == EVENT_ROLE && event->role == ROLE_ELECTED)
-        sign = (struct diagram_sign){ U'◆', STYLE_ELECTED, 6, NULL };
     if (self->mark_count == DIAGRAM_ITEMS_MAX) self->crowded = true;
     else self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, sign };
 }
@@ -87,7 +80,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     for (; at < end && history_get(history, at, &event)->t_us < bottom_us; at++) {
         row = fill_rows(self, &state, row, event.t_us);
         if (event.kind == EVENT_SEND) add_arrow(self, flight_of(&event, at));
-        end_arrow(self->arrow, self->arrow_count, &event);
+        end_arrow(self, &event);
         add_mark(self, &state, &event, at);
         state_event(&state, &event);
     }
@@ -97,7 +90,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     bool pending = false;
     for (int i = 0; i < self->arrow_count; i++) pending |= self->arrow[i].fate == FATE_UNDER_WAY;
     for (const size_t from = at; pending && at < end && at < from + BELOW_MAX; at++)
-        end_arrow(self->arrow, self->arrow_count, history_get(history, at, &event));
+        end_arrow(self, history_get(history, at, &event));
     for (struct arrow *arrow = self->arrow; arrow < self->arrow + self->arrow_count; arrow++) {
         if (arrow->fate != FATE_UNDER_WAY) continue;
         arrow->end_us = time_max(arrow->sent.sent_us + state.elect.timers.hop_us, self->now_us + 1);
@@ -106,63 +99,23 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 
 /* A message is picked where it is sent, and again where it is dropped. */
 static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
-    switch ((int)event->kind) {
-    case EVENT_DELIVER:
-    case EVENT_DUTY:
-    case EVENT_WRITE:
-    case EVENT_CONFIRM:
-    case EVENT_ALARM:
-    case EVENT_CLOCK:
-    case EVENT_LOG: return false;
-    case EVENT_COMMAND:
-    case EVENT_EXPECT:
-    case EVENT_VIOLATION:
-    case EVENT_LIST: return true;
-    case EVENT_SEND:
-    case EVENT_DROP:
-        if ((event->message == MESSAGE_HOPACK || event->routine) && !acks) return false;
-        if (event->kind == EVENT_DROP && drop_table[event->reason].arrived) break;
-        return event->from == node;
-    default: break;
-    }
-    return event->node == node;
+    if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
+        return is_across(event) || (event->node == node && sign_of(event).weight > 0);
+    if ((event->message == MESSAGE_HOPACK || event->routine) && !acks) return false;
+    const bool arrived = event->kind == EVENT_DROP && drop_table[event->reason].arrived;
+    return node == (arrived ? event->node : event->from);
 }
 
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
                   size_t *number) {
-    /* the active list matters only where the quorum is counted by it */
-    const bool lists = history_newest(history)->header.elect.policy == QUORUM_ACTIVE;
     struct event event;
     size_t at = *number;
     for (int looked = 0; looked < SCAN_MAX; looked++) {
         if (forward ? at + 1 >= end : at <= history->first || at > end) break;
         at = forward ? at + 1 : at - 1;
-        history_get(history, at, &event);
-        if (!is_on_lane(&event, node, acks) || (event.kind == EVENT_LIST && !lists)) continue;
+        if (!is_on_lane(history_get(history, at, &event), node, acks)) continue;
         *number = at;
         return true;
     }
     return false;
-}
-
-bool diagram_message(const struct history *history, size_t end, size_t number, struct arrow *out) {
-    struct event event;
-    if (number < history->first || number >= end) return false;
-    history_get(history, number, &event);
-    if (event.kind != EVENT_SEND && event.kind != EVENT_DELIVER && event.kind != EVENT_DROP)
-        return false;
-    const uint64_t id = event.id;
-    for (int looked = 0; event.kind != EVENT_SEND || event.id != id; looked++) {
-        if (number == history->first || looked == SCAN_MAX) return false;
-        history_get(history, --number, &event);
-    }
-    *out = (struct arrow){ .sent = flight_of(&event, number) };
-
-    /* It may be discarded as it arrives, or arrive after its sender has given up. */
-    for (size_t at = number + 1; at < end && at < number + SCAN_MAX; at++) {
-        history_get(history, at, &event);
-        if (out->fate == FATE_ARRIVED && event.t_us > out->end_us) break;
-        end_arrow(out, 1, &event);
-    }
-    return true;
 }

@@ -5,7 +5,7 @@
 
 #include "tui/draw/draw.h"
 
-enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX, DIAGRAM_WEIGHT_MAX = 9 };
+enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX };
 
 enum fate {
     FATE_UNDER_WAY, /* end_us is a guess */
@@ -26,12 +26,7 @@ struct diagram_mark {
     size_t number; /* in the history */
     int64_t t_us;
     uint8_t node; /* NODE_NONE: it concerns the whole ring */
-    struct diagram_sign {
-        uint32_t rune;
-        enum style style;
-        int weight;       /* from 1; the heaviest is on top */
-        const char *word; /* may be NULL */
-    } sign;
+    struct sign sign;
 };
 
 /* A window of time. */
@@ -53,10 +48,9 @@ struct diagram {
 /* Fills in the second half of *self from the first.  `cache` is for history_view(). */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct moment *cache);
+/* The message that the event sends, delivers or drops; NULL: none in the window. */
+struct arrow *diagram_arrow(struct diagram *self, const struct event *event);
 
-/* Moves *number to the previous or next event on the node's lane.  False: there is none nearby. */
+/* Moves *number to the previous or next event drawn on the node's lane.  False: none is near. */
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
                   size_t *number);
-
-/* The message that event `number` sends, delivers or drops.  False: it is about no message. */
-bool diagram_message(const struct history *history, size_t end, size_t number, struct arrow *out);

@@ -137,8 +137,7 @@ void notes_draw(struct dashboard *d, const struct layout *layout, struct cells *
     if (notes.length == 0) text_add(&notes, "none here: `speaker TEXT` below a page is one");
     struct rect rect = layout->body;
     for (char *end = notes.at; (end = strchr(end, '\n')) != NULL;) *end = ' ';
-    int rows = 2;
-    for (const char *at = notes.at; *at != '\0'; rows++) draw_wrap(at, rect.cols - 4, &at);
+    const int rows = 2 + draw_wrapped_rows(notes.at, rect.cols - 4);
     if (rows < rect.rows) rect.rows = rows;
     rect = draw_sheet(cells, rect, "speaker's notes", "N hides them");
     draw_lines(cells, rect, 0, STYLE_PLAIN, notes.at);

@@ -152,9 +152,8 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     if (system && panel->state->silent) return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
         return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
-    if (brief) return text_format(buffer, 32, "\"I follow %s.\"", node_name(leader));
-    return text_format(buffer, 32, "\"%s%s is the leader.\"",
-                       panel->line.cols < QUOTE_COLS ? "" : "Node ", node_name(leader));
+    return text_format(buffer, 32, brief ? "\"I follow %s.\"" : "\"%s is the leader.\"",
+                       node_name(leader));
 }
 
 /* The end of an error message, which is the part that a panel does not show anyway. */
@@ -197,30 +196,13 @@ static void put_output(const struct panel *panel) {
         put_text(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
 }
 
-/* Whom a program is cut off from; or whom tokens go to, and whom they skip. */
 static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
-    const struct node_set reached = cuts_mutual(&scene->cuts, panel->node);
-    if (!panel->runs) return;
-    if (scene->programs) {
-        const struct node_set away =
-            set_without(set_minus(set_all(scene->view->nodes), reached), panel->node);
-        if (!set_is_empty(away))
-            put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).at));
-        return;
-    }
-    if (panel->line.cols < QUOTE_COLS) return; /* the quote needs this row */
-    const uint8_t *after = scene->view->header.elect.next;
-    const struct node_set answering = set_and(state_awake(scene->state), reached);
-    struct node_set skipped = SET_EMPTY;
-    uint8_t next = after[panel->node];
-    for (; next != panel->node && !set_has(answering, next); next = after[next])
-        skipped = set_with(skipped, next);
-    struct text text = text_local(40);
-    text_addf(&text, next == panel->node ? "reaches nobody" : "sends to %s", node_name(next));
-    if (next != panel->node && !set_is_empty(skipped))
-        text_addf(&text, ", not %s", short_set(skipped).at);
-    put_text(panel, STYLE_DIM, text.at);
+    const struct node_set away =
+        set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->cuts, panel->node));
+    if (!scene->programs && panel->line.cols < QUOTE_COLS) return; /* the quote needs this row */
+    if (panel->runs && !set_is_empty(away))
+        put_text(panel, STYLE_DIM, text_temp("cut off from %s", short_set(away).at));
 }
 
 /* Draws one of the PANEL_LINES, which are in the order of their importance. */
@@ -282,20 +264,13 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
                         set_count(voters));
 }
 
-/* Red if several lead; the colour of a token that it has just sent; else that of its side. */
+/* Red if several lead; else the colour of its side. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     const struct node_set leaders = scene->availability.leaders;
     if (set_count(leaders) > 1 && set_has(leaders, panel->node) &&
         writes_ready(&scene->state->writes))
         return STYLE_BAD;
-    for (int i = scene->state->flight_count - 1; i >= 0 && !scene->programs; i--) {
-        const struct state_flight *flight = &scene->state->flight[i];
-        const int64_t gone_us = scene->now_us - flight->sent_us;
-        if (flight->from == panel->node && flight->message != MESSAGE_HOPACK && gone_us >= 0 &&
-            gone_us < (flight->due_us - flight->sent_us) / 3)
-            return scene_token_style(flight);
-    }
     if (panel->status == STATUS_DOWN) return STYLE_DOWN;
     if (scene->sides > 1) return (enum style)(STYLE_SIDE_1 + side % 4);
     return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;

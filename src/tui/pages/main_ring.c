@@ -5,15 +5,10 @@
 #include "tui/pages/scene.h"
 
 enum {
-    MESSAGES_MAX = 32,
     TRAIL_CELLS = 4,
     LINGER_US = 600000,   /* real time for which a dead message is shown */
     READABLE_US = 100000, /* real time; a faster message would only flicker */
 };
-
-static uint32_t rune_at(const struct scene *self, int row, int col) {
-    return cells_at(self->cells, self->rect, row, col);
-}
 
 static void put(const struct scene *self, struct stage_cell at, uint32_t rune, enum style style) {
     cells_put(self->cells, self->rect, at.row, at.col, rune, style);
@@ -58,11 +53,9 @@ void scene_draw_links(const struct scene *self) {
 /* ---- where a message is ---- */
 
 struct moving {
-    const struct state_flight *flight;
-    bool dead, routine;
+    bool routine, dead;
     enum style style;
-    int at;       /* index in the route */
-    int permille; /* of its way; 0 once it is dead */
+    int at; /* index in the route */
     struct stage_route route;
 };
 
@@ -91,11 +84,6 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
     if (whole == back_whole ? back.links < out->links : back_whole) *out = back;
 }
 
-enum style scene_token_style(const struct state_flight *flight) {
-    if (flight->message == MESSAGE_RELEASE) return STYLE_FOLLOWER;
-    return flight->message == MESSAGE_LEADER ? STYLE_TOKEN_LEADER : STYLE_TOKEN_ELECTION;
-}
-
 /* reason: why it was dropped, or DROP_COUNT while it is under way.  False: it is not shown. */
 static bool place_message(const struct scene *self, const struct state_flight *flight,
                           enum drop_reason reason, struct moving *out) {
@@ -107,10 +95,6 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
         return false;
     if (gone_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000) return false;
-    out->flight = flight;
-    out->routine = self->programs &&
-                   (flight->routine ||
-                    view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
     if (out->routine && too_fast) return false;
 
     /* Where it stops: at the receiver, before a cut, or half way. */
@@ -125,11 +109,10 @@ static bool place_message(const struct scene *self, const struct state_flight *f
 
     const bool held = self->state->node[flight->to].stalled && gone_us >= whole_us;
     out->at = (int)(time_min(gone_us, whole_us) * end / whole_us);
-    out->permille = (int)(time_min(gone_us, whole_us) * 1000 / whole_us);
     out->dead = out->at >= stop && (stop < end || reason != DROP_COUNT || held);
     if (out->routine) out->style = STYLE_DIM;
     else if (out->dead) out->style = STYLE_BAD;
-    else if (!self->programs) out->style = scene_token_style(flight);
+    else if (!self->programs) out->style = token_looks[flight->message].style;
     else out->style = status_looks[self->status[flight->from]].style;
     if (!out->dead) {
         /* A token may arrive although both ways round are cut; it is hidden between the cuts. */
@@ -138,7 +121,6 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     }
     if (out->routine && reason == DROP_DOWN) return false; /* the panel says enough */
     out->at = stop;
-    out->permille = 0;
     int64_t linger_us = LINGER_US / 1000 * speed;
     if (self->programs && !too_fast) linger_us = time_min(linger_us, 2 * hop_us);
     return gone_us - whole_us * stop / (end > 0 ? end : 1) < linger_us;
@@ -146,184 +128,107 @@ static bool place_message(const struct scene *self, const struct state_flight *f
 
 /* ---- how it looks ---- */
 
-/* For each row of the stage, the columns [from, to) that the texts take, with a margin of one. */
-static struct { int from, to; } text_span[CELLS_ROWS_MAX];
-
-/* A label may cover these, but no other label. */
-static bool is_blank_or_line(uint32_t rune) {
-    return rune == ' ' || rune == U'✂' || (rune >= U'─' && rune < U'▀');
-}
-
-static void find_texts(const struct scene *self, struct rect rect) {
-    for (int row = rect.row; row < rect.row + rect.rows && row < CELLS_ROWS_MAX; row++) {
-        for (int col = rect.col; col < rect.col + rect.cols; col++) {
-            const uint32_t rune = rune_at(self, row, col);
-            if (rune == 0 || is_blank_or_line(rune)) continue;
-            if (text_span[row].to == 0) text_span[row].from = col - 1;
-            text_span[row].to = col + 2;
-        }
+/* Are there only blanks, lines and trails in these cells, and in one more on each side?  Two texts
+ * that touch would be read as one. */
+static bool is_clear(const struct scene *self, int row, int col, int cols) {
+    for (int i = col - 1; i <= col + cols; i++) {
+        const uint32_t rune = cells_at(self->cells, self->rect, row, i);
+        if (rune != ' ' && rune != U'·' && (rune < U'─' || rune >= U'▀')) return false;
     }
-}
-
-/* What a program's message finds in a cell.  FIXED is a panel, a text or the edge of the stage. */
-static enum occupant { FREE, LABEL, FIXED } occupant(const struct scene *self, int row, int col) {
-    const uint32_t rune = rune_at(self, row, col);
-    if (rune == 0 || stage_is_panel(&self->stage, row, col)) return FIXED;
-    if (col >= text_span[row].from && col < text_span[row].to) return FIXED;
-    return is_blank_or_line(rune) || rune == U'·' ? FREE : LABEL;
+    return true;
 }
 
 /* On the ring a short heavy line; across the middle, dots back to the sender. */
 static void draw_trail(const struct scene *self, const struct moving *message) {
     struct stage_cell last = message->route.cell[message->at];
-    for (int i = message->at - 1; i >= 0 && !message->routine && !message->dead; i--) {
+    for (int i = message->at - 1; i >= 0; i--) {
         const struct stage_cell at = message->route.cell[i];
-        const uint32_t rune = rune_at(self, at.row, at.col);
         if (at.edge != EDGE_NONE) {
-            if (message->at - i > TRAIL_CELLS || rune == U'✂') return;
+            if (message->at - i > TRAIL_CELLS || !is_clear(self, at.row, at.col, 1)) return;
             put(self, at, (at.corner ? U"┏┓┛┗" : U"━┃━┃")[at.edge], message->style);
-        } else if (at.row != last.row || at.col <= last.col - 3 || at.col >= last.col + 3) {
+        } else if (at.row != last.row || abs(at.col - last.col) >= 3) {
             last = at;
-            if (rune == ' ' && occupant(self, at.row, at.col) == FREE &&
-                at.col != text_span[at.row].from - 1 && at.col != text_span[at.row].to)
+            if (cells_at(self->cells, self->rect, at.row, at.col) == ' ' &&
+                is_clear(self, at.row, at.col - 1, 3))
                 put(self, at, U'·', message->style);
         }
     }
 }
 
-/* For a projector, a label that is drawn becomes a solid block of up to three rows.  The parts
- * around it cover only lines and trails. */
-static void enlarge(const struct scene *self, int row, int col, int cols, enum style style) {
-    const struct rect parts[] = { { row, col - 1, 1, 1 },
-                                  { row, col + cols, 1, 1 },
-                                  { row - 1, col - 1, 1, cols + 2 },
-                                  { row + 1, col - 1, 1, cols + 2 } };
-    cells_mark(self->cells, self->rect, row, col, cols, true);
-    for (const struct rect *part = parts; part < parts + COUNT_OF(parts); part++) {
-        bool clear = true;
-        for (int i = part->col; i < part->col + part->cols; i++) {
-            const uint32_t rune = rune_at(self, part->row, i);
-            clear &= (is_blank_or_line(rune) && rune != U'✂') || rune == U'·' ||
-                     stage_is_panel(&self->stage, part->row, i);
-        }
-        for (int i = part->col; clear && i < part->col + part->cols; i++) {
-            if (stage_is_panel(&self->stage, part->row, i)) continue;
-            cells_put(self->cells, self->rect, part->row, i, ' ', style);
-            cells_mark(self->cells, self->rect, part->row, i, 1, true);
-        }
-    }
-}
-
-/* Two labels that touch would be read as one. */
-static bool has_room(const struct scene *self, int row, int col, int cols) {
-    for (int i = 0; i < cols; i++) {
-        if (occupant(self, row, col + i) != FREE) return false;
-    }
-    return occupant(self, row, col - 1) != LABEL && occupant(self, row, col + cols) != LABEL;
-}
-
-/* A program's message: its type, as near to its place as there is room, else just a sign. */
-static void draw_type(const struct scene *self, const struct moving *message) {
+/* Draws it as near to the message as there is room; false: there is none.  A dead one must not slip
+ * past the scissors.  `large` makes it a solid block of up to three rows, for a projector. */
+static bool draw_label(const struct scene *self, const struct moving *message, const char *label,
+                       bool large) {
     const struct stage_cell at = message->route.cell[message->at];
-    char label[17];
-    text_format(label, sizeof label, "%s%s", message->dead ? "✗ " : "", message->flight->word);
-    const int cols = text_columns(label);
-    for (int margin = 1; margin >= 0; margin--) {
-        for (int i = 0; i <= 2 * (cols / 2 + 3); i++) {
-            const int col = at.col - cols / 2 + (i % 2 == 0 ? i / 2 : -(i + 1) / 2);
-            if (!has_room(self, at.row, col - margin, cols + 2 * margin)) continue;
-            cells_text(self->cells, self->rect, at.row, col, message->style, label);
-            if (self->d->projector && !message->dead && !message->routine)
-                enlarge(self, at.row, col, cols, message->style);
-            return;
+    const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
+    const int margin = self->programs; /* a token may touch a panel: it comes out of it */
+    for (int i = 0; i <= 2 * reach; i++) {
+        const int col = at.col - cols / 2 + (i % 2 == 0 ? i / 2 : -(i + 1) / 2);
+        if (!is_clear(self, at.row, col, cols) ||
+            stage_is_panel(&self->stage, at.row, col - margin) ||
+            stage_is_panel(&self->stage, at.row, col + cols - 1 + margin))
+            continue;
+        for (int row = at.row - large; row <= at.row + large; row++) {
+            if (!is_clear(self, row, col, cols)) continue;
+            const char *text =
+                text_temp(large ? " %-*s " : "%-*s", cols, row == at.row ? label : "");
+            const int width =
+                cells_text(self->cells, self->rect, row, col - large, message->style, text);
+            cells_mark(self->cells, self->rect, row, col - large, width, large);
         }
+        return true;
     }
-    if (has_room(self, at.row, at.col - 1, 3))
-        put(self, at, message->dead ? U'✗' : U'•', message->style);
+    return false;
 }
 
 /* A heartbeat was sent by a leader, even if that has died since; a request for votes stays one. */
 static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
+    if (self->programs || flight->message != MESSAGE_LEADER) return false;
     const struct state_node *origin = &self->state->node[flight->origin];
-    if (flight->message != MESSAGE_LEADER) return false;
     return state_leads(self->state, flight->origin, self->now_us) ||
            (origin->role != ROLE_ELECTED && origin->leased_us != TIME_PAST &&
             flight->left_us >= origin->leased_us);
 }
 
-/* A token, "◉ B ●●○", between the panels of its row.  It is left out where another label is. */
-static void draw_token(const struct scene *self, const struct moving *message) {
-    const struct state_flight *flight = message->flight;
-    const struct stage_cell at = message->route.cell[message->at];
-    int from = at.col, to = at.col;
-    while (from > 0 && !stage_is_panel(&self->stage, at.row, from - 1)) from--;
-    while (to < self->rect.cols && !stage_is_panel(&self->stage, at.row, to)) to++;
+/* A token, "◉ B ●●○", or the type of a program's message; without room for that, only its sign.
+ * Nothing is drawn unless it is as `routine` as asked for. */
+static void draw_message(const struct scene *self, const struct state_flight *flight,
+                         enum drop_reason reason, bool routine) {
+    static struct moving message;
+    message.routine = self->programs &&
+                      (flight->routine ||
+                       view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
+    if (message.routine != routine || !place_message(self, flight, reason, &message)) return;
 
-    const bool heartbeat = is_heartbeat(self, flight);
-    const char *sign = flight->message == MESSAGE_RELEASE ? "○" : "◇";
-    if (flight->message == MESSAGE_LEADER) sign = heartbeat ? "♥" : "◉";
-    struct text label = text_local(48);
-    text_addf(&label, "%s %s", message->dead ? "✗" : sign, node_name(flight->origin));
-    if (flight->message == MESSAGE_LEADER && self->need > 0) {
-        const uint8_t votes = set_count(flight->signatures);
-        if (self->stage.nodes > 5 && to - from < self->need + 7)
-            text_addf(&label, " %u/%u", votes, set_count(state_voters(self->state)));
-        else text_addf(&label, " %s", figure_dots(votes, self->need).at);
-    }
+    const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
+    const uint8_t votes = set_count(flight->signatures);
+    const char *sign = self->programs ? "•" : token_looks[flight->message].glyph;
+    if (heartbeat) sign = "♥";
+    if (message.dead) sign = "✗";
+    if (news) draw_trail(self, &message);
 
-    /* A token that died at a cut leaves the scissors and their gap in sight, if it can. */
-    const int cols = text_columns(label.at);
-    for (int i = 1; message->dead && i <= cols; i++) {
-        const int left = at.col - i, right = at.col + i;
-        if (rune_at(self, at.row, left) == U'✂' && to - left - 2 >= cols) from = left + 2;
-        if (rune_at(self, at.row, right) == U'✂' && right - 1 - from >= cols) to = right - 1;
+    const bool large = self->d->projector && news && !heartbeat;
+    const char *label = self->programs
+                            ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
+                            : text_temp("%s %s", sign, node_name(flight->origin));
+    if (!self->programs && flight->message == MESSAGE_LEADER && self->need > 0) {
+        const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).at);
+        const char *digits =
+            text_temp("%s %u/%u", label, votes, set_count(state_voters(self->state)));
+        if (draw_label(self, &message, dots, large) || draw_label(self, &message, digits, large))
+            return;
     }
-    const int col = to - from < cols ? from : clamp(at.col - cols / 2, from, to - cols);
-    for (int i = col - 1; i <= col + cols; i++) {
-        const uint32_t rune = rune_at(self, at.row, i);
-        if (rune != 0 && !is_blank_or_line(rune)) return;
-    }
-    struct rect clip = self->rect;
-    clip.cols = to;
-    cells_text(self->cells, clip, at.row, col, message->style, label.at);
-    if (self->d->projector && !message->dead && !heartbeat)
-        enlarge(self, at.row, col, cols, message->style);
+    if (!draw_label(self, &message, label, large)) draw_label(self, &message, sign, false);
 }
 
-/* Who gets the room where labels meet: news before routine, then the one that has come further. */
-static bool comes_first(const struct scene *self, const struct moving *later,
-                        const struct moving *earlier) {
-    if (later->routine != earlier->routine) return earlier->routine;
-    if (later->permille == earlier->permille) return !self->programs;
-    return later->permille > earlier->permille;
-}
-
+/* Who gets the room where labels meet: news before routine; then the oldest that still travels,
+ * then the last that died. */
 void scene_draw_messages(const struct scene *self) {
-    static struct moving pool[MESSAGES_MAX + 1];
-    struct moving *shown[MESSAGES_MAX + 1]; /* sorted; shown[count] is a spare */
     const struct view *view = self->view;
-    int count = 0;
-    for (int i = 0; i <= MESSAGES_MAX; i++) shown[i] = &pool[i];
-    for (int i = 0, ended = view->end_count; i < ended + self->state->flight_count; i++) {
-        const struct state_flight *flight =
-            i < ended ? &view->end[i].flight : &self->state->flight[i - ended];
-        struct moving *message = shown[count];
-        if (!place_message(self, flight, i < ended ? view->end[i].reason : DROP_COUNT, message))
-            continue;
-        int at = count;
-        for (; at > 0 && comes_first(self, message, shown[at - 1]); at--) shown[at] = shown[at - 1];
-        shown[at] = message;
-        if (count < MESSAGES_MAX) count++;
-    }
-    memset(text_span, 0, sizeof text_span);
-    if (self->programs) {
-        find_texts(self, self->stage.headline);
-        find_texts(self, self->stage.story);
-        find_texts(self, self->stage.events);
-    }
-    for (int i = count - 1; i >= 0; i--) draw_trail(self, shown[i]);
-    for (int i = 0; i < count; i++) {
-        if (self->programs) draw_type(self, shown[i]);
-        else draw_token(self, shown[i]);
+    for (int routine = 0; routine <= 1; routine++) {
+        for (int i = 0; i < self->state->flight_count; i++)
+            draw_message(self, &self->state->flight[i], DROP_COUNT, routine);
+        for (int i = view->end_count; i-- > 0;)
+            draw_message(self, &view->end[i].flight, view->end[i].reason, routine);
     }
 }

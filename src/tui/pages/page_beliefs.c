@@ -112,7 +112,7 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
                      struct cells *cells) {
     const struct rect rect = { t->rect.row + 1 + node, t->rect.col, 1, t->rect.cols };
     const enum node_status status = state_status(d->view->state, node, d->now_us);
-    const struct status_look look = status_looks[status];
+    const struct look look = status_looks[status];
     const bool here = node == d->selected;
     if (here) cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
@@ -153,16 +153,13 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     row = draw_lines(cells, rect, row, STYLE_PLAIN, text_temp("groups: %s", beliefs.groups));
     if (airy && row < rect.rows - 2) row++;
 
-    /* what is under the cursor, and the legend */
+    /* the link under the cursor, and the legend */
     if (from != beliefs_cursor) {
         beliefs_link(state, from, beliefs_cursor, &link);
         if (!d->playhead->past && why_not_act(d) == NULL)
             text_addf(&link, "; Enter %s %s > %s",
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
                       node_name(from), node_name(beliefs_cursor));
-    } else if (row + 1 + nodes > rect.rows) { /* else the list below has this sentence */
-        why_node(d->view, from, d->now_us, &why);
-        text_add(&link, why.line[0].text);
     }
     row = draw_lines(cells, rect, row, STYLE_TITLE, link.at);
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
@@ -170,11 +167,10 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
                             programs ? "★ follows  ☆ follows, though that leads no more"
                                      : "★ acknowledges  ☆ its lease is over  v vote"));
 
-    /* why each node leads, or does not */
+    /* why each node leads, or does not; if not all fit, from the selected one on */
     if (row + nodes < rect.rows) row++;
-    const bool listed = row + nodes <= rect.rows;
-    for (uint8_t i = 0; listed && i < nodes; i++, row++) {
-        const struct status_look look = status_looks[state_status(state, i, d->now_us)];
+    for (uint8_t i = row + nodes <= rect.rows ? 0 : from; i < nodes; i++, row++) {
+        const struct look look = status_looks[state_status(state, i, d->now_us)];
         why_node(d->view, i, d->now_us, &why);
         cells_text(cells, rect, row, 1, look.style, look.glyph);
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,

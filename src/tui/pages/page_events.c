@@ -1,15 +1,7 @@
 /* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
-#include <ctype.h>
-
 #include "tui/logs/logs_pages.h"
 
-enum {
-    TIME_COLS = 8,
-    TEXT_COL = 11,
-    LINE_BYTES = 320,
-    WRAP_COLS = 56, /* lines are wrapped in a list that is narrower than this ... */
-    WRAP_ROWS = 12, /* ... and at least so high */
-};
+enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 
 static uint64_t seen; /* the view's count of lines at the last frame */
 
@@ -30,21 +22,13 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     }
 }
 
-/* A filter matches any part of a line, in any case; but a single capital matches only where it
- * names a node, alone or in a set such as "ABC". */
+/* A filter matches any part of a line, in any case; but a single capital names a node. */
 static bool matches(const struct view *view, const struct view_line *line, const char *filter) {
-    const int letters = view->header.elect.logs ? 26 : view->nodes;
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
-    if (filter[0] < 'A' || filter[0] >= 'A' + letters || filter[1] != '\0')
-        return text_find(text.at, text.length, filter) >= 0;
-    for (const char *at = text.at; (at = strchr(at, filter[0])) != NULL; at++) {
-        const char *before = at > text.at ? at - 1 : " ";
-        if ((!isalnum((unsigned char)*before) || (*before >= 'A' && *before <= 'J')) &&
-            (!isalnum((unsigned char)at[1]) || (at[1] >= 'A' && at[1] <= 'J')))
-            return true;
-    }
-    return false;
+    if (filter[0] >= 'A' && filter[0] <= 'Z' && filter[1] == '\0')
+        return strchr(text.at, filter[0]) != NULL;
+    return text_find(text.at, text.length, filter) >= 0;
 }
 
 const struct event_list *events_matching(const struct view *view, const char *filter) {
@@ -64,51 +48,6 @@ static bool is_in_picked_step(const struct view_line *line) {
     return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
 }
 
-struct sign {
-    const char *glyph;
-    enum style style, text_style;
-};
-
-static struct sign sign_of(const struct event *event) {
-    switch ((int)event->kind) {
-    case EVENT_ROLE:
-        if (event->role == ROLE_LEADER) return (struct sign){ "★", STYLE_LEADER, STYLE_LEADER };
-        if (event->role == ROLE_ELECTED) return (struct sign){ "◆", STYLE_ELECTED, STYLE_PLAIN };
-        return (struct sign){ "●", STYLE_FOLLOWER, STYLE_PLAIN };
-    case EVENT_START:
-    case EVENT_RELEASE:
-    case EVENT_FOLLOW: return (struct sign){ "●", STYLE_FOLLOWER, STYLE_PLAIN };
-    case EVENT_STOP: return (struct sign){ "✖", STYLE_DOWN, STYLE_PLAIN };
-    case EVENT_HANG:
-    case EVENT_STALL: return (struct sign){ "‖", STYLE_STALLED, STYLE_PLAIN };
-    case EVENT_WAKE: return (struct sign){ "▸", STYLE_STALLED, STYLE_PLAIN };
-    case EVENT_STAND: return (struct sign){ "◇", STYLE_STANDING, STYLE_PLAIN };
-    case EVENT_LEASE: return (struct sign){ "★", STYLE_LEADER, STYLE_PLAIN };
-    case EVENT_WRITE:
-        if (event->accepted) break;
-        return (struct sign){ "!", STYLE_WARN, STYLE_PLAIN };
-    case EVENT_LOST:
-    case EVENT_ERROR: return (struct sign){ "✗", STYLE_BAD, STYLE_BAD };
-    case EVENT_SEND:
-        if (event->word[0] != '\0') return (struct sign){ "•", STYLE_TOKEN_ELECTION, STYLE_PLAIN };
-        if (event->message == MESSAGE_LEADER)
-            return (struct sign){ "◉", STYLE_TOKEN_LEADER, STYLE_DIM };
-        return (struct sign){ "◇", STYLE_TOKEN_ELECTION, STYLE_DIM };
-    case EVENT_SKIP: return (struct sign){ "·", STYLE_WARN, STYLE_PLAIN };
-    case EVENT_COMMAND: return (struct sign){ "»", STYLE_KEY, STYLE_TITLE };
-    case EVENT_EXPECT:
-        if (event->met) return (struct sign){ "+", STYLE_GOOD, STYLE_PLAIN };
-        return (struct sign){ "!", STYLE_BAD, STYLE_BAD };
-    case EVENT_VIOLATION:
-        if (event->expected) return (struct sign){ "!", STYLE_WARN, STYLE_WARN };
-        return (struct sign){ "!", STYLE_BAD, STYLE_BAD };
-    case EVENT_LIST:
-    case EVENT_CLOCK: return (struct sign){ "·", STYLE_DIM, STYLE_PLAIN };
-    default: break;
-    }
-    return (struct sign){ "·", STYLE_DIM, STYLE_DIM };
-}
-
 /* "12.345", or "2:46:40" where that would be too long. */
 static struct short_text time_of(int64_t t_us) {
     const int64_t ms = time_max(t_us, 0) / US_PER_MS;
@@ -119,29 +58,21 @@ static struct short_text time_of(int64_t t_us) {
 /* Returns the rows it takes.  With cells NULL it only counts them. */
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
                       int row, struct cells *cells) {
-    const bool wraps = rect.cols < WRAP_COLS && rect.rows >= WRAP_ROWS;
+    const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
+                                rect.cols - TEXT_COL + 1 };
     const struct sign sign = sign_of(&line->event);
-    struct text text = text_local(LINE_BYTES), repeats = text_local(56);
-    int rows = wraps ? 0 : 1, room = rect.cols - TEXT_COL - 1;
-    if (wraps || cells != NULL) add_line(view, line, &text);
-    if (wraps && line->times > 1) text_addf(&text, " ×%u", line->times);
-    for (const char *at = text.at; wraps && *at != '\0'; rows++) draw_wrap(at, room, &at);
-    if (cells == NULL) return rows;
-
-    draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).at);
-    cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
-    if (wraps) {
-        const struct rect right = { rect.row, rect.col + TEXT_COL - 1, rect.rows, room + 2 };
-        draw_lines(cells, right, row, sign.text_style, text.at);
-        return rows;
+    const bool whole = sign.style == STYLE_BAD || sign.style == STYLE_TITLE ||
+                       sign.style == STYLE_LEADER ||
+                       sign.style == STYLE_DIM; /* these also colour the words */
+    struct text text = text_local(LINE_BYTES);
+    add_line(view, line, &text);
+    if (line->times > 1) text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).at);
+    if (cells != NULL) {
+        draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).at);
+        cells_text(cells, rect, row, TEXT_COL - 2, sign.style, sign.glyph);
+        draw_lines(cells, words, row, whole ? sign.style : STYLE_PLAIN, text.at);
     }
-    if (line->times > 1) /* this part is never cut off */
-        text_addf(&repeats, "  ×%u, last %s", line->times, time_of(line->last_us).at);
-    room -= text_columns(repeats.at);
-    if (room > text_columns(text.at)) room = text_columns(text.at);
-    draw_text_cut(cells, rect, row, TEXT_COL, room, sign.text_style, text.at);
-    cells_text(cells, rect, row, TEXT_COL + room, STYLE_DIM, repeats.at);
-    return rows;
+    return draw_wrapped_rows(text.at, words.cols - 2);
 }
 
 /* All but the `back` newest lines, from the bottom up; if there are few, they start at the top. */

@@ -5,8 +5,6 @@
 enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and labels narrower */ };
 enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STATEMENTS, SECTIONS };
 
-static int section; /* shown while nothing is searched for */
-
 const char *help_section(const struct dashboard *d, const char *name) {
     const struct elect_config *elect = &d->view->header.elect;
     const char *run = elect->programs ? "programs" : "ring";
@@ -162,12 +160,15 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
 
 /* A search leaves out the first screen, which says nothing that the others do not. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
+    const int section = sheet_state(d, &help_page)->section;
     struct help help = { .sheet = sheet };
     for (int i = 0; i < section_count(d); i++) {
         if (sheet->highlight != NULL ? i != FIRST_SCREEN : i == section) add_section(d, &help, i);
     }
-    if (sheet->highlight != NULL)
-        sheet->note = short_format("%d of %d match", help.found, help.entries);
+    if (sheet->highlight == NULL) return;
+    sheet->note = short_format("%d of %d match", help.found, help.entries);
+    if (help.found == 0)
+        sheet_line(sheet, STYLE_WARN, text_temp("nothing here contains \"%s\"", sheet->highlight));
 }
 
 /* ---- the page ---- */
@@ -175,6 +176,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 /* It covers everything but the footer. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct line *search = &sheet_state(d, &help_page)->search;
+    const int section = sheet_state(d, &help_page)->section;
     const bool typing = page_on_top(d) == &search_page, searching = search->length > 0;
     const char *prompt = typing ? "search the help /" : "help /";
     struct sheet sheet = { .outer = { 0, 0, layout->footer.row, cells->cols }, .margin = 2 };
@@ -188,9 +190,6 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     sheet_draw(d, &help_page, &sheet);
     if (typing)
         cells_mark(cells, sheet.outer, 0, 3 + (int)strlen(prompt) + search->cursor, 1, true);
-    if (sheet.row == 0)
-        draw_text_cut(cells, sheet.inner, 1, 2, sheet.inner.cols - 3, STYLE_WARN,
-                      text_temp("nothing here contains \"%s\"", search->text));
     if (d->answer[0] != '\0') /* its row is covered, so it goes on the frame */
         draw_text_cut(cells, sheet.outer, sheet.outer.rows - 1, 2, sheet.outer.cols - 4,
                       d->answer_bad ? STYLE_ERROR : STYLE_KEY, text_temp(" %s ", d->answer));
@@ -208,12 +207,9 @@ bool help_open(struct dashboard *d, const char *search) {
     return true;
 }
 
-static void close_help(void) {
-    section = FIRST_SCREEN;
-}
-
 static void turn_section(struct dashboard *d) {
-    section = (section + section_count(d) + key_lines(d)) % section_count(d);
+    struct sheet_state *at = sheet_state(d, &help_page);
+    at->section = (at->section + section_count(d) + key_lines(d)) % section_count(d);
     search_for(d, "");
 }
 
@@ -238,7 +234,4 @@ const struct page help_page = {
     .keys = keys,
     .fill = fill,
     .draw = draw,
-    .close = close_help,
-    .state = &section,
-    .state_bytes = sizeof section,
 };

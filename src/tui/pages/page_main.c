@@ -108,13 +108,8 @@ enum style scene_say_leaders(const struct scene *self, struct text *out) {
     const uint8_t leader = set_first(leaders);
     const struct state_node *node = &state->node[leader];
     if (lingers) {
-        text_addf(out, "★ %s lead", words_names(leaders).at);
-        for (uint8_t i = 0; i < self->view->nodes; i++) {
-            if (set_has(leaders, i))
-                text_addf(out, i == leader ? "\n%s in term %s" : ", %s in term %s", node_name(i),
-                          words_term(state->node[i].term).at);
-        }
-        text_addf(out, "\nfor %s\n", since.at);
+        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).at,
+                  since.at);
         return STYLE_WARN;
     }
     if (set_count(leaders) > 1) {
@@ -290,11 +285,11 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     if (!draw_first_steps(self, story)) draw_story(self, story);
     if (stage->events.rows > 0 && !d->projector)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
+    if (!IN_BROWSER || !display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
     for (uint8_t node = 0; node < self->view->nodes; node++) scene_draw_panel(self, node);
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
     system_draw_writes(self, rect);
-    if (!IN_BROWSER || !display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
 }
 
 /* ---- two worlds ---- */

@@ -5,8 +5,6 @@ enum {
     MENU_COLS = 116,
     HELP_COLS_MIN = 24, /* with less room beside the names, only names are listed */
     LIST_ROWS_MIN = 2,
-    RULE_ROWS_MIN = 6, /* with fewer rows, no line separates the list from the detail */
-    DETAIL_ROWS_MAX = 4,
 };
 
 static struct {
@@ -46,8 +44,8 @@ struct menu_row *menu_add(struct menu *self, const char *name, const char *help)
 
 struct menu_layout {
     struct rect outer;
-    int name_cols, help_cols;              /* help_cols 0: no room beside the names */
-    int list_rows, rule_rows, detail_rows; /* detail: the whole help of the row under the cursor */
+    int name_cols, help_cols;   /* help_cols 0: no room beside the names */
+    int list_rows, detail_rows; /* detail: a line, and the whole help of the row under the cursor */
 };
 
 static struct menu_layout lay_out(const struct layout *layout) {
@@ -70,21 +68,19 @@ static struct menu_layout lay_out(const struct layout *layout) {
     /* the detail is as high as the longest help that is cut off in the list */
     for (int i = 0; i < menu->count; i++) {
         const char *help = menu->row[i].help;
-        if (menu->row[i].kind != MENU_CHOICE || text_columns(help) <= out.help_cols) continue;
-        int rows = 0;
-        for (; *help != '\0' && rows < DETAIL_ROWS_MAX; rows++) draw_wrap(help, cols - 2, &help);
-        if (rows > out.detail_rows) out.detail_rows = rows;
+        const int rows =
+            text_columns(help) > out.help_cols ? 1 + draw_wrapped_rows(help, cols - 2) : 0;
+        if (menu->row[i].kind == MENU_CHOICE && rows > out.detail_rows) out.detail_rows = rows;
     }
-    out.rule_rows = out.detail_rows > 0 && out.outer.rows - 2 >= RULE_ROWS_MIN;
-    const int wanted = menu->count + out.rule_rows + out.detail_rows + 2;
+    const int wanted = menu->count + out.detail_rows + 2;
     if (out.outer.rows > wanted && state.fill == NULL) {
         out.outer.row += (out.outer.rows - wanted) / 2;
         out.outer.rows = wanted;
     }
-    const int left = out.outer.rows - 2 - out.rule_rows;
-    if (out.detail_rows > left - LIST_ROWS_MIN)
-        out.detail_rows = left > LIST_ROWS_MIN ? left - LIST_ROWS_MIN : 0;
-    out.list_rows = left - out.detail_rows;
+    const int rows = out.outer.rows - 2;
+    out.list_rows =
+        clamp(rows - out.detail_rows, rows < LIST_ROWS_MIN ? rows : LIST_ROWS_MIN, rows);
+    out.detail_rows = rows - out.list_rows;
     return out;
 }
 
@@ -116,15 +112,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     cells_end(cells);
 
     if (at.detail_rows == 0 || menu->at >= menu->count) return;
-    const int top = at.list_rows + at.rule_rows, indent = 1 - at.rule_rows;
-    if (at.rule_rows > 0) {
-        for (int col = 0; col < rect.cols; col++)
-            cells_put(cells, rect, top - 1, col, U'─', STYLE_KEY);
-        cells_put(cells, at.outer, top, 0, U'├', STYLE_KEY);
-        cells_put(cells, at.outer, top, rect.cols + 1, U'┤', STYLE_KEY);
-    }
-    const struct rect detail = { rect.row, rect.col + indent, rect.rows, rect.cols - indent };
-    draw_lines(cells, detail, top, STYLE_PLAIN, menu->row[menu->at].help);
+    const struct rect detail = { rect.row + at.list_rows, rect.col, at.detail_rows, rect.cols };
+    draw_lines(cells, draw_frame(cells, detail, false, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
+               menu->row[menu->at].help);
 }
 
 static void speak(const struct dashboard *d, struct text *out) {

@@ -73,9 +73,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 }
 
 static bool open_output(struct dashboard *d) {
-    if (!d->view->header.elect.programs)
-        answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");
-    return d->view->header.elect.programs;
+    return d->view->header.elect.programs ||
+           answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");
 }
 
 static const struct key keys[] = {

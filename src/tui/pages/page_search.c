@@ -22,7 +22,7 @@ int line_draw(const struct line *self, char sign, int error_at, struct rect rect
     cells_put(cells, rect, 0, 1, (unsigned char)sign, STYLE_KEY);
     for (int i = first; i < self->length; i++) {
         cells_put(cells, rect, 0, 2 + i - first, (unsigned char)self->text[i],
-                  i >= error_at ? STYLE_ERROR : STYLE_PROMPT);
+                  i >= error_at ? STYLE_ERROR : STYLE_PLAIN);
     }
     cells_mark(cells, rect, 0, 2 + self->cursor - first, 1, true);
     return first;

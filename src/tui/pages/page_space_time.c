@@ -70,11 +70,6 @@ static int64_t last_row_us(const struct canvas *c) {
     return time_min(us, d->now_us);
 }
 
-static int64_t floor_to(int64_t t_us, int64_t step_us) {
-    const int64_t rest = t_us % step_us;
-    return t_us - (rest < 0 ? rest + step_us : rest);
-}
-
 /* Also lets go of what belonged to another branch, or is forgotten. */
 static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
@@ -107,12 +102,12 @@ static struct canvas lay_out(const struct dashboard *d) {
     c.stays = last_us < d->now_us;
     c.top_us = state.held ? state.top_us : last_us - (rows - 1) * c.row_us;
     /* a young run grows downwards, and what is forgotten is not shown */
-    c.top_us = floor_to(time_max(c.top_us, history_from_us(history)), c.row_us);
+    c.top_us = time_max(c.top_us, history_from_us(history)) / c.row_us * c.row_us;
     return c;
 }
 
 static int row_at(const struct canvas *c, int64_t t_us) {
-    return (int)(floor_to(t_us - c->top_us, c->row_us) / c->row_us);
+    return (int)(t_us / c->row_us - c->top_us / c->row_us);
 }
 
 static int lane_col(const struct canvas *c, int lane) {
@@ -134,7 +129,7 @@ static void draw_times(const struct canvas *c) {
     const bool fine = c->row_us < US_PER_MS;
     for (int row = 0; row < c->rect.rows; row++) {
         const int64_t t_us = c->top_us + row * c->row_us, seconds = t_us / US_PER_S;
-        if (row > 0 && floor_to(t_us, 2 * c->row_us) != t_us) continue;
+        if (row > 0 && t_us % (2 * c->row_us) != 0) continue;
         struct text text = text_local(32);
         if (seconds < (fine ? 1000 : 10000)) text_add_int(&text, seconds);
         else text_addf(&text, ":%02d", (int)(seconds % 60)); /* of the minute */
@@ -161,7 +156,7 @@ static void draw_lane(const struct canvas *c, int lane) {
     }
     for (int row = 0; row < c->rect.rows && row <= row_at(c, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
-        put(c, row, col, status_looks[cell->status].lane, status_looks[cell->status].style);
+        put(c, row, col, status_looks[cell->status].line, status_looks[cell->status].style);
         if (cell->promised) put(c, row, col + 1, U'┊', STYLE_BAR);
     }
 }
@@ -173,8 +168,7 @@ struct stroke {
     const struct arrow *arrow;
     int from, to, step; /* columns; step: 1 to the right, -1 to the left */
     int64_t until_us;   /* how far it has come */
-    uint32_t rune;      /* of its line; a dotted one has no corners */
-    enum style style;
+    struct look look;   /* a dotted line has no corners */
 };
 
 static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow) {
@@ -184,23 +178,12 @@ static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow
     /* the first node has two lanes: use the nearer one */
     if (to == 0 && view->nodes - from <= from) to = view->nodes;
     else if (from == 0 && view->nodes - to < to) from = view->nodes;
-    struct stroke s = {
-        arrow, lane_col(c, from), lane_col(c, to), to >= from ? 1 : -1, arrow->end_us,
-        U'─',  STYLE_TOKEN_LEADER
-    };
-    if (arrow->fate == FATE_UNDER_WAY) s.until_us = c->d->now_us;
-    if (sent->word[0] != '\0') {
-        if (sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER))
-            s.style = STYLE_DIM;
-    } else if (sent->message == MESSAGE_ELECTION) {
-        s.rune = U'╌';
-        s.style = STYLE_TOKEN_ELECTION;
-    } else if (sent->message == MESSAGE_RELEASE) {
-        s.style = STYLE_FOLLOWER;
-    } else if (sent->message == MESSAGE_HOPACK) {
-        s.rune = U'·';
-        s.style = STYLE_DIM;
-    }
+    struct stroke s = { arrow, lane_col(c, from), lane_col(c, to), .step = to >= from ? 1 : -1 };
+    s.until_us = arrow->fate == FATE_UNDER_WAY ? c->d->now_us : arrow->end_us;
+    s.look = token_looks[sent->message];
+    if (sent->word[0] == '\0') return s;
+    const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
+    s.look = (struct look){ routine ? STYLE_DIM : STYLE_TOKEN_LEADER, "•", U'─' };
     return s;
 }
 
@@ -220,23 +203,15 @@ static int corner_col(const struct canvas *c, const struct stroke *s, int row) {
 static void put_line(const struct canvas *c, const struct stroke *s, int row, int col,
                      uint32_t rune) {
     const uint32_t lane = is_lane(c, col) ? cells_at(c->cells, c->rect, row, col) : ' ';
-    if (lane != ' ' && lane != U'·') {
-        const bool doubled = s->rune == U'═';
-        if (s->rune == U'·') return;
-        if (lane == U'┃') rune = doubled ? U'╫' : U'╂';
-        else if (lane == U'│' || lane == U'┼') rune = doubled ? U'╪' : U'┼';
-        else return;
-    }
-    put(c, row, col, rune, s->style);
+    if (lane == ' ' || lane == U'·') put(c, row, col, rune, s->look.style);
+    else if (rune != U'·' && (lane == U'│' || lane == U'┼'))
+        put(c, row, col, rune == U'═' ? U'╪' : U'┼', s->look.style);
 }
 
 /* One row of the line, from the column where it enters to the one where it leaves. */
 static void draw_line_row(const struct canvas *c, const struct stroke *s, int row) {
-    static const uint32_t corners[2][2][2] = { /* ascii, to the right, leaving */
-                                               { { U'╯', U'╭' }, { U'╰', U'╮' } },
-                                               { { '\'', '.' }, { '`', '.' } }
-    };
-    const uint32_t *corner = corners[c->d->ascii][s->step > 0];
+    const uint32_t *corners = c->d->ascii ? U"'.`." : U"╯╭╰╮"; /* entering, leaving; left, right */
+    const uint32_t *corner = &corners[s->step > 0 ? 2 : 0];
     const bool first = row <= row_at(c, s->arrow->sent.sent_us);
     const bool last = row >= row_at(c, s->until_us);
     int enter = first ? s->from : corner_col(c, s, row);
@@ -244,8 +219,8 @@ static void draw_line_row(const struct canvas *c, const struct stroke *s, int ro
     if (enter == s->from) enter += s->step;
     if (leave == s->to) leave -= s->step;
     for (int col = enter; (leave - col) * s->step >= 0; col += s->step) {
-        uint32_t rune = s->rune;
-        if (s->rune == U'·') {
+        uint32_t rune = s->look.line;
+        if (s->look.line == U'·') {
             if (col % 2 != 0) continue;
         } else if (!first && col == enter) {
             rune = !last && enter == leave ? U'│' : corner[0];
@@ -258,25 +233,18 @@ static void draw_line_row(const struct canvas *c, const struct stroke *s, int ro
 
 /* An arrowhead, a cross, or the token where it is now. */
 static void draw_head(const struct canvas *c, const struct stroke *s) {
-    static const uint32_t tokens[MESSAGE_COUNT] = {
-        [MESSAGE_LEADER] = U'◉', [MESSAGE_ELECTION] = U'◇', [MESSAGE_RELEASE] = U'○'
-    };
-    const struct state_flight *sent = &s->arrow->sent;
-    const int row = row_at(c, s->until_us);
-    int col = s->to - s->step;
+    const int row = row_at(c, s->until_us), end = s->to - s->step;
+    int col = col_at(s, s->until_us);
     switch (s->arrow->fate) {
-    case FATE_LOST: put(c, row, col, U'✗', STYLE_BAD); break;
-    case FATE_DISCARDED: put(c, row, col, U'×', STYLE_WARN); break;
+    case FATE_LOST: put(c, row, end, U'✗', STYLE_BAD); break;
+    case FATE_DISCARDED: put(c, row, end, U'×', STYLE_WARN); break;
     case FATE_ARRIVED:
-        if (sent->message == MESSAGE_HOPACK) put(c, row, col, U'·', s->style);
-        else put(c, row, col, s->step > 0 ? U'▸' : U'◂', s->style);
+        if (s->look.line == U'·') put(c, row, end, U'·', s->look.style);
+        else put(c, row, end, s->step > 0 ? U'▸' : U'◂', s->look.style);
         break;
     case FATE_UNDER_WAY:
-        col = col_at(s, s->until_us);
         if (col == s->from) col += s->step;
-        if (col == s->to) col -= s->step;
-        if (sent->word[0] != '\0') put(c, row, col, U'•', s->style);
-        else if (tokens[sent->message] != 0) put(c, row, col, tokens[sent->message], s->style);
+        cells_text(c->cells, c->rect, row, col == s->to ? end : col, s->look.style, s->look.glyph);
     }
 }
 
@@ -286,7 +254,7 @@ static void draw_label(const struct canvas *c, const struct stroke *s) {
     const int row = row_at(c, sent->sent_us);
     if (sent->word[0] == '\0') {
         if (sent->message != MESSAGE_HOPACK && c->spacing >= 5)
-            put(c, row, s->from + 2 * s->step, (uint32_t)node_letter(sent->origin), s->style);
+            put(c, row, s->from + 2 * s->step, (uint32_t)node_letter(sent->origin), s->look.style);
         return;
     }
     const char *word = text_temp("%s", sent->word);
@@ -295,7 +263,7 @@ static void draw_label(const struct canvas *c, const struct stroke *s) {
         const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
         if (rune >= '0' && rune <= 'z') return; /* another label */
     }
-    if (cols <= c->spacing - 4) cells_text(c->cells, c->rect, row, col, s->style, word);
+    if (cols <= c->spacing - 4) cells_text(c->cells, c->rect, row, col, s->look.style, word);
 }
 
 static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool picked) {
@@ -303,8 +271,8 @@ static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool p
     if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes) return;
     struct stroke s = stroke_of(c, arrow);
     if (s.from == s.to) return;
-    if (picked) s.style = STYLE_SELECTED;
-    if (picked && s.rune != U'·') s.rune = U'═';
+    if (picked) s.look.style = STYLE_SELECTED;
+    if (picked && s.look.line != U'·') s.look.line = U'═';
     cells_begin(c->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
     const int first = row_at(c, arrow->sent.sent_us), last = row_at(c, s.until_us);
     for (int row = first > 0 ? first : 0; row <= last && row < c->rect.rows; row++)
@@ -323,9 +291,7 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
             if (arrow->sent.message == order[i]) draw_arrow(c, arrow, false);
         }
     }
-    for (const struct arrow *arrow = diagram.arrow; picked != NULL && arrow < end; arrow++) {
-        if (arrow->sent.number == picked->sent.number) draw_arrow(c, arrow, true);
-    }
+    if (picked != NULL) draw_arrow(c, picked, true);
     /* Many packets of a real system share a row: votes get their labels first, routine last. */
     for (int rank = 0; rank < 3 && c->d->view->header.elect.system; rank++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
@@ -346,8 +312,7 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
-    if (!bad) command_print(&event.command, &text);
-    else if (event.kind != EVENT_VIOLATION) text_addf(&text, "not met: %s", event.text);
+    if (event.kind != EVENT_VIOLATION) event_say(&event, &text);
     else
         text_addf(&text, "%s: %s %s", property_info[event.property].breach,
                   property_name((enum property)event.property),
@@ -362,7 +327,7 @@ static void draw_across(const struct canvas *c, const struct diagram_mark *mark)
 
 /* First the words beside the lanes, over them the lines across, then the signs by weight. */
 static void draw_marks(const struct canvas *c) {
-    for (int pass = -1; pass <= DIAGRAM_WEIGHT_MAX; pass++) {
+    for (int pass = -1; pass <= SIGN_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
             const struct diagram_mark *mark = &diagram.mark[i];
             cells_begin(c->cells, CLICK_EVENT, (uint32_t)mark->number);
@@ -370,13 +335,13 @@ static void draw_marks(const struct canvas *c) {
                 if (pass == 0) draw_across(c, mark);
                 continue;
             }
-            const struct diagram_sign sign = mark->sign;
+            const struct sign sign = mark->sign;
             const int row = row_at(c, mark->t_us), lane = c->d->view->place[mark->node];
             if (pass < 0 && sign.word != NULL && text_columns(sign.word) <= c->spacing - 2)
                 cells_text(c->cells, c->rect, row, lane_col(c, lane) + 1, sign.style, sign.word);
             if (pass <= 0 || pass != sign.weight) continue;
-            put(c, row, lane_col(c, lane), sign.rune, sign.style);
-            if (lane == 0) put(c, row, lane_col(c, c->d->view->nodes), sign.rune, sign.style);
+            for (int at = lane; at <= c->d->view->nodes; at += c->d->view->nodes) /* lane 0 twice */
+                cells_text(c->cells, c->rect, row, lane_col(c, at), sign.style, sign.glyph);
         }
     }
 }
@@ -393,46 +358,20 @@ static void draw_legend(const struct canvas *c) {
                "Up and Down, or a click, pick what happened; Tab or 1-9: another node");
 }
 
-/* "heartbeat of A, term 1, A > B, votes of A B", "sent 1.234 s, arrived 1.274 s, after 40ms" */
-static void draw_message(const struct canvas *c, const struct event *event,
-                         const struct arrow *arrow) {
-    const struct state_flight *m = &arrow->sent;
-    const bool lost = arrow->fate == FATE_LOST, sent = event->kind == EVENT_SEND;
-    struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    if (m->word[0] != '\0') {
-        text_addf(&what, "%s from %s to %s", m->word, node_name(m->from), node_name(m->to));
-        if (m->term != TERM_NONE) text_addf(&what, ", term %s", short_term(m->term).at);
-        if (sent && event->text[0] != '\0') text_addf(&what, ": %s", event->text);
-    } else {
-        text_addf(&what, "%s of %s", message_table[m->message].words, node_name(m->origin));
-        if (m->message == MESSAGE_LEADER || m->message == MESSAGE_RELEASE)
-            text_addf(&what, ", term %u", m->term);
-        text_addf(&what, ", %s > %s", node_name(m->from), node_name(m->to));
-        if (m->message == MESSAGE_LEADER || m->message == MESSAGE_ELECTION)
-            text_addf(&what, ", %s %s", m->message == MESSAGE_LEADER ? "votes of" : "passed on by",
-                      short_set(m->signatures).at);
-        if (sent && event->need > 0) text_addf(&what, ", who refuses needs term %u", event->need);
-    }
-    text_addf(&when, "sent %s, ", short_time(m->sent_us).at);
-    if (arrow->fate == FATE_UNDER_WAY) text_add(&when, "under way");
-    else
-        text_addf(&when, "%s %s, after %s", lost ? "lost" : "arrived", short_time(arrow->end_us).at,
-                  short_duration(arrow->end_us - m->sent_us).at);
-    if (lost || arrow->fate == FATE_DISCARDED)
-        text_addf(&when, ": %s", drop_table[arrow->reason].words);
-    const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.at);
-    draw_lines(c->cells, c->detail, row, lost ? STYLE_BAD : STYLE_PLAIN, when.at);
-}
-
-static void draw_event(const struct canvas *c, const struct event *event) {
+/* "A > B heartbeat of A, term 1, votes of AB", "event 97 at 1.23 s, arrived after 40ms".  arrow:
+ * its message, or NULL. */
+static void draw_event(const struct canvas *c, const struct event *event,
+                       const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
     event_say_broken(event, c->d->view->header.elect.broken, &what);
+    if (event->kind == EVENT_SEND && event->text[0] != '\0') text_addf(&what, ": %s", event->text);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).at);
     if (event->version > 0) text_addf(&when, ", active list %u", event->version);
-    if (event->kind == EVENT_SIGN)
-        text_addf(&when, ", promised until %s", short_time(event->until_us).at);
-    if (event->kind == EVENT_LEASE && event->until_us != TIME_NEVER)
-        text_addf(&when, ", until %s", short_time(event->until_us).at);
+    if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
+        text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
+                  short_duration(arrow->end_us - event->t_us).at);
+        if (arrow->fate != FATE_ARRIVED) text_addf(&when, ": %s", drop_table[arrow->reason].words);
+    }
     const int row = draw_lines(c->cells, c->detail, 0, STYLE_TITLE, what.at);
     draw_lines(c->cells, c->detail, row, STYLE_PLAIN, when.at);
 }
@@ -441,7 +380,6 @@ static void draw_event(const struct canvas *c, const struct event *event) {
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct moment cache;
-    const struct history *history = &d->playhead->history;
     const bool system = d->view->header.elect.system;
     struct canvas c = lay_out(d);
     struct text heading = text_local(TEXT_BYTES);
@@ -451,10 +389,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.now_us = d->now_us;
     diagram.rows = c.rect.rows;
     diagram.acks = state.acks;
-    diagram_fill(&diagram, history, shown_events(d), &cache);
-    struct arrow message;
-    const bool is_message =
-        state.picked && diagram_message(history, shown_events(d), state.pick, &message);
+    diagram_fill(&diagram, &d->playhead->history, shown_events(d), &cache);
+    const struct event event = state.picked ? event_at(d, state.pick) : (struct event){ 0 };
+    const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(c.row_us).at);
     if (state.acks) text_add(&heading, system ? ", routine" : ", hop-acks");
@@ -469,19 +406,17 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     draw_times(&c);
     for (int lane = 0; lane <= d->view->nodes; lane++) draw_lane(&c, lane);
-    draw_arrows(&c, is_message ? &message : NULL);
+    draw_arrows(&c, message);
     draw_marks(&c);
     cells_end(cells);
     if (!state.picked) {
         draw_legend(&c);
         return;
     }
-    const struct event event = event_at(d, state.pick);
     const int row = row_at(&c, event.t_us);
     cells_mark(cells, c.rect, row, lane_col(&c, d->view->place[d->selected]), 1, true);
     put(&c, row, GUTTER - 2, U'▸', STYLE_KEY);
-    if (is_message) draw_message(&c, &event, &message);
-    else draw_event(&c, &event);
+    draw_event(&c, &event, message);
 }
 
 /* ---- keys ------------------------------------------------------------------------------------ */
@@ -502,11 +437,7 @@ static void hold(const struct canvas *c, int64_t top_us, bool may_follow) {
 
 static void scroll(struct dashboard *d) {
     const struct canvas c = lay_out(d);
-    const int page_rows = c.rect.rows > 3 ? c.rect.rows - 2 : 1;
-    int rows = key_lines(d);
-    if (d->key == CODE_PAGE_UP || d->key == CODE_PAGE_DOWN)
-        rows = rows < 0 ? -page_rows : page_rows;
-    hold(&c, d->key == CODE_HOME ? 0 : c.top_us + rows * c.row_us, rows > 0);
+    hold(&c, d->key == CODE_HOME ? 0 : c.top_us + key_lines(d) * c.row_us, key_lines(d) > 0);
 }
 
 static void follow(struct dashboard *d) {
@@ -516,16 +447,8 @@ static void follow(struct dashboard *d) {
 }
 
 static void toggle_acks(struct dashboard *d) {
-    const bool system = d->view->header.elect.system;
-    if (d->view->header.elect.programs && !system) {
-        answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
-        return;
-    }
-    state.acks = !state.acks;
-    answer_with(d, "%s are %s",
-                system ? "routine packets, about one a second for each link,"
-                       : "acknowledgements of hops",
-                state.acks ? "shown" : "hidden");
+    if (!d->view->header.elect.programs || d->view->header.elect.system) state.acks = !state.acks;
+    else answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
 }
 
 /* The picked event, or else the middle, stays on the screen. */

@@ -2,8 +2,6 @@
  * They are worked out once, when a key asks; the sheet only draws them. */
 #include "tui/logs/logs_pages.h"
 
-enum { LABEL_COLS = 9, WHY_COLS = 104 };
-
 static struct {
     uint8_t node;
     bool split;       /* the question is why two lead */
@@ -104,6 +102,8 @@ void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *h
         [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
         [WHY_IS_WHAT_IF] = STYLE_WARN, [WHY_IS_SO] = STYLE_DIM,     [WHY_IS_SOURCE] = STYLE_DIM,
     };
+    sheet->label_cols = 9;
+    sheet->shrinks = d->cols > SHEET_COLS;
     if (heading != NULL) sheet_line(sheet, STYLE_DIM, heading);
     for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
         const char *label = why_kind_info[line->kind].label;
@@ -122,14 +122,6 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
                   &state.of_node);
     sheet->row++;
     sheet_add_why(d, sheet, state.event_heading, &state.of_event);
-}
-
-void why_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    struct sheet sheet = { .outer = layout->body, .margin = 1, .label_cols = LABEL_COLS };
-    sheet.shrinks = cells->cols > WHY_COLS + 8;
-    if (sheet.shrinks) sheet.outer = draw_narrowed(sheet.outer, WHY_COLS);
-    if (sheet.outer.rows >= 3)
-        sheet_draw(d, d->view->header.elect.logs ? &logs_why_page : &why_page, &sheet);
 }
 
 /* False: there is none, and the answer says so. */
@@ -177,7 +169,6 @@ const struct page why_page = {
              .rank = 2 },
     .keys = keys,
     .fill = fill,
-    .draw = why_draw,
     .open = open_why,
     .write_link = write_link,
     .read_link = read_link,

@@ -203,6 +203,7 @@ void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self
 /* What is kept for every sheet until it is closed. */
 struct sheet_state {
     int top, top_max; /* the first line that is shown */
+    int section;      /* if it has several, the one that is shown */
     struct line {
         char text[TYPED_BYTES]; /* ASCII */
         int length, cursor;
@@ -309,7 +310,6 @@ const struct event_list *events_matching(const struct view *view, const char *fi
 /* Adds an answer below a heading, which may be NULL. */
 void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *heading,
                    const struct why *why);
-page_function why_draw;
 
 /* The last line that the node's program wrote to stderr; "" if there is none. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);

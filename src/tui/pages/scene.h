@@ -40,6 +40,7 @@ static inline struct rect scene_rect(const struct scene *self, struct rect rect)
 }
 
 void scene_draw_links(const struct scene *self);
+/* Call it after the texts are drawn, which messages avoid, and before the panels. */
 void scene_draw_messages(const struct scene *self);
 void scene_draw_panel(const struct scene *self, uint8_t node);
 /* The same in one row, for screens that have no room for the stage. */
@@ -48,8 +49,6 @@ void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect);
 void scene_draw_status(const struct scene *self, struct rect rect);
 /* Adds the lines of the headline, each with a newline.  Returns the style of the first. */
 enum style scene_say_leaders(const struct scene *self, struct text *out);
-/* The colour of a token of the built-in election. */
-enum style scene_token_style(const struct state_flight *flight);
 
 /* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers);

@@ -10,21 +10,16 @@ static struct short_text exact_time(int64_t us, bool unit) {
     return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
-/* marked: another item says already that the clock is paused or in the past. */
-static void add_clock(const struct dashboard *d, bool marked, enum style style,
-                      struct strip *strip) {
+static void add_clock(const struct dashboard *d, enum style style, struct strip *strip) {
     const char *sign = d->playhead->playing ? "▸" : "‖";
     const bool past = d->playhead->past;
-    strip->right = true;
     if (past && d->live) {
-        strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s back, n now",
-                  marked ? "" : text_temp("%s PAST ", sign),
+        strip_add(strip, 19, STYLE_WARN, "%s PAST %s back, n now", sign,
                   words_duration(newest_us(d) - d->now_us).at);
     } else if (past) {
-        strip_add(strip, marked ? 11 : 19, STYLE_WARN, "%s%s of %s",
-                  marked ? "" : text_temp("REPLAY %s ", sign), exact_time(d->now_us, false).at,
-                  exact_time(newest_us(d), true).at);
-    } else if (!marked && (d->ended || d->branch->paused)) {
+        strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", sign,
+                  exact_time(d->now_us, false).at, exact_time(newest_us(d), true).at);
+    } else if (d->ended || d->branch->paused) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
     struct text text = strip_begin(strip, 5, style);
@@ -87,7 +82,7 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
     playlist_say_place(d, &text);
     strip.right = true;
     if (d->readonly) strip_add(&strip, 7, style, "read-only");
-    add_clock(d, false, style, &strip);
+    add_clock(d, style, &strip);
     strip_draw_bar(&strip, cells, rect, style);
     if (behind) cells_mark(cells, rect, 0, 0, rect.cols, true);
 }
@@ -264,9 +259,8 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct strip strip = { .separator = " · " };
-    const bool no_title = layout->title.rows == 0;
     const int name_cols = text_columns(d->view->header.programs.system);
-    if (no_title || (name_cols > 0 && d->cols < name_cols + 56)) { /* no clock in the title */
+    if (layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + 56)) { /* no clock */
         if (d->playhead->past)
             strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
                       d->live ? "PAST" : "REPLAY");
@@ -275,10 +269,6 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     }
     add_leader(d, &strip);
     add_counts(d, &strip);
-    if (no_title) {
-        system_add_name(d, 12, STYLE_PLAIN, &strip);
-        add_clock(d, true, STYLE_DIM, &strip);
-    }
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);
     strip_draw(&strip, cells, layout->status);
 

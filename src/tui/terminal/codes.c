@@ -1,28 +1,17 @@
 /* The names of keys. */
 #include "tui/terminal/display.h"
 
-const struct code_name code_names[] = {
-    { "Enter", CODE_ENTER },
-    { "Esc", CODE_ESC },
-    { "Space", ' ' },
-    { "Tab", CODE_TAB },
-    { "S-Tab", CODE_BACKTAB },
-    { "Up", CODE_UP },
-    { "Down", CODE_DOWN },
-    { "Left", CODE_LEFT },
-    { "Right", CODE_RIGHT },
-    { "Home", CODE_HOME },
-    { "End", CODE_END },
-    { "PgUp", CODE_PAGE_UP },
-    { "PgDn", CODE_PAGE_DOWN },
-    { "WheelUp", CODE_WHEEL_UP },
-    { "WheelDown", CODE_WHEEL_DOWN },
-    { "Delete", CODE_DELETE },
-    { "Backspace", CODE_BACKSPACE },
-    { "F1", CODE_F1 },
-    { "F10", CODE_F10 },
-    { "Resize", CODE_RESIZE },
-    { "Other", CODE_OTHER },
+const struct code_name code_names[] = { { "Enter", CODE_ENTER },
+                                        { "Esc", CODE_ESC },
+                                        { "Space", ' ' },
+                                        { "Tab", CODE_TAB },
+                                        { "Backspace", CODE_BACKSPACE },
+                                        { "WheelUp", CODE_WHEEL_UP },
+                                        { "WheelDown", CODE_WHEEL_DOWN },
+                                        { "Other", CODE_OTHER },
+#define X(symbol, name, curses) { name, CODE_##symbol },
+                                        FUNCTION_KEYS(X)
+#undef X
 };
 
 const char *code_name(int code) {

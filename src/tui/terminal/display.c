@@ -281,8 +281,8 @@ static enum err start_curses(const char *name, int pipe_out, struct err_info *in
                        "TERM=%.60s cannot place text on the screen" OTHER_TERM, name);
     }
     const int colours = tigetnum((char[]){ "colors" });
+    depth = colours >= 256 ? DEPTH_256 : DEPTH_8;
     if (colours < 8) depth = DEPTH_MONO;
-    if (colours < 256 && depth != DEPTH_MONO) depth = DEPTH_8;
     prepare_keys();
     curs_set(0);
     refresh();
@@ -326,8 +326,7 @@ static enum err open_terminal(struct err_info *info) {
     return ERR_NONE;
 }
 
-enum err display_open(bool terminal, enum depth most, struct err_info *info) {
-    depth = most;
+enum err display_open(bool terminal, struct err_info *info) {
     enum err err = catch_signals(info); /* first, so that curses installs no handlers */
     if (err == ERR_NONE && terminal) err = open_terminal(info);
     if (err == ERR_NONE) display_resume();
@@ -433,22 +432,13 @@ static struct term_key mouse_key(void) {
 
 static int code_of(int key) {
     switch (key) {
-    case KEY_UP: return CODE_UP;
-    case KEY_DOWN: return CODE_DOWN;
-    case KEY_LEFT: return CODE_LEFT;
-    case KEY_RIGHT: return CODE_RIGHT;
-    case KEY_BTAB: return CODE_BACKTAB;
-    case KEY_HOME: return CODE_HOME;
-    case KEY_END: return CODE_END;
-    case KEY_PPAGE: return CODE_PAGE_UP;
-    case KEY_NPAGE: return CODE_PAGE_DOWN;
-    case KEY_DC: return CODE_DELETE;
+#define X(symbol, name, curses)                                                                    \
+    case curses: return CODE_##symbol;
+        FUNCTION_KEYS(X)
+#undef X
     case KEY_BACKSPACE: return CODE_BACKSPACE;
     case '\n':
     case KEY_ENTER: return CODE_ENTER;
-    case KEY_F(1): return CODE_F1;
-    case KEY_F(10): return CODE_F10;
-    case KEY_RESIZE: return CODE_RESIZE;
     case KEY_PASTE_BEGIN: return CODE_PASTE_BEGIN;
     case KEY_PASTE_END: return CODE_PASTE_END;
     default: return key > 0 && key <= 127 ? key : CODE_OTHER;

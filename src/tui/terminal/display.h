@@ -9,6 +9,22 @@
 
 /* ---- keys (codes.c) ---- */
 
+/* Keys that have no character: symbol, name, and the code that curses has for it. */
+#define FUNCTION_KEYS(X)                                                                           \
+    X(BACKTAB, "S-Tab", KEY_BTAB)                                                                  \
+    X(UP, "Up", KEY_UP)                                                                            \
+    X(DOWN, "Down", KEY_DOWN)                                                                      \
+    X(LEFT, "Left", KEY_LEFT)                                                                      \
+    X(RIGHT, "Right", KEY_RIGHT)                                                                   \
+    X(HOME, "Home", KEY_HOME)                                                                      \
+    X(END, "End", KEY_END)                                                                         \
+    X(PAGE_UP, "PgUp", KEY_PPAGE)                                                                  \
+    X(PAGE_DOWN, "PgDn", KEY_NPAGE)                                                                \
+    X(DELETE, "Delete", KEY_DC)                                                                    \
+    X(F1, "F1", KEY_F(1))                                                                          \
+    X(F10, "F10", KEY_F(10))                                                                       \
+    X(RESIZE, "Resize", KEY_RESIZE)
+
 /* An ASCII character is its own code, and so is a control character. */
 enum code {
     CODE_NONE = 0,
@@ -16,26 +32,16 @@ enum code {
     CODE_ENTER = '\r', /* also for a newline */
     CODE_ESC = 27,
     CODE_BACKSPACE = 127,
-    CODE_UP = 0x110000, /* above every Unicode character */
-    CODE_DOWN,
-    CODE_LEFT,
-    CODE_RIGHT,
-    CODE_BACKTAB,
-    CODE_HOME,
-    CODE_END,
-    CODE_PAGE_UP,
-    CODE_PAGE_DOWN,
-    CODE_DELETE,
-    CODE_F1,
-    CODE_F10,
-    CODE_MOUSE, /* a click */
+    CODE_MOUSE = 0x110000, /* a click; above every Unicode character */
     CODE_WHEEL_UP,
     CODE_WHEEL_DOWN,
-    CODE_RESIZE,
     CODE_PASTE_BEGIN, /* bracketed paste: what follows is text, never keys */
     CODE_PASTE_END,
     CODE_OTHER,
     CODE_LOST, /* no key: the terminal is gone for good */
+#define X(symbol, name, curses) CODE_##symbol,
+    FUNCTION_KEYS(X)
+#undef X
 };
 #define CONTROL(letter) ((letter)&0x1f)
 
@@ -63,9 +69,8 @@ extern const char term_xterm[];
 
 /* Catches all signals that are not ignored (nohup), and takes the terminal over: alternate screen,
  * raw keys, mouse, bracketed paste.  Fails with ERR_NO_FD, or with ERR_NO_TERMINAL and advice, and
- * then leaves the terminal untouched.
- *   most  the colours to use if the terminal has them */
-enum err display_open(bool terminal, enum depth most, struct err_info *info);
+ * then leaves the terminal untouched. */
+enum err display_open(bool terminal, struct err_info *info);
 void display_close(void);
 /* Gives the terminal back and stops the process as SIGTSTP does; returns after SIGCONT. */
 void display_suspend(void);
