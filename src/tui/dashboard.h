@@ -90,10 +90,11 @@ enum { RECORDED_MAX = 2000, RECORDER_REPAIRS_MAX = NODES_MAX * NODES_MAX };
 
 struct recorder {
     int count;
-    bool cut;        /* more happened than it holds */
-    uint64_t events; /* seen so far */
-    uint32_t broken; /* a bit for each property that was ever violated */
-    uint32_t digest; /* of what happened when and to which node */
+    bool cut;             /* more happened than it holds */
+    uint64_t events;      /* seen so far */
+    uint32_t broken;      /* a bit for each property that was ever violated */
+    int64_t commanded_us; /* of the last command */
+    uint32_t digest;      /* of what happened when and to which node */
     struct recorded {
         int64_t t_us;
         enum recorded_kind {

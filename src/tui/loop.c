@@ -21,6 +21,7 @@ static struct {
     int64_t drawn_us, taken_us; /* real time of the last frame and the last events */
     struct cast *cast;          /* NULL: nothing is recorded */
     bool unpainted;             /* the terminal was not ready for the last frame */
+    bool searching;             /* see wrong_continue() */
     int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
 } loop;
 
@@ -157,6 +158,7 @@ static int64_t answer_ends_us(const struct dashboard *d) {
 /* Until something is due; -1: for ever, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
     if (d->reading || d->session->engine.behind || d->seek.active) return 0;
+    if (loop.searching && !clock_is_still()) return 0;
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
     int64_t due_us = answer_ends_us(d);
     if (d->changed || loop.unpainted) due_us = time_min(due_us, loop.drawn_us + FRAME_MIN_US);
@@ -197,6 +199,7 @@ static void turn(struct dashboard *d) {
     if (d->real_us >= answer_ends_us(d)) answer_begin(d, false);
     if (!d->over) draw(d);
     if (!d->seek.active) script_play(d);
+    loop.searching = !d->over && wrong_continue(d);
 }
 
 /* ---- open, run, close ------------------------------------------------------------------- */

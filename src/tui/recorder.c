@@ -15,18 +15,19 @@ static void add_row(struct recorder *self, int64_t t_us, enum recorded_kind kind
 }
 
 /* How long an expectation waits: L1's bound, plus the time that the active list needs to take in
- * all nodes one by one; rounded up to seconds. */
-static struct short_text deadline(const struct elect_config *elect) {
+ * all nodes one by one, or took_us if that is longer; rounded up to seconds. */
+static struct short_text deadline(const struct elect_config *elect, int64_t took_us) {
     const struct timers *timers = &elect->timers;
     int64_t us = elect->system ? 20 * timers->promise_us : timers_recovery_us(timers);
     if (elect->policy == QUORUM_ACTIVE)
         us += timers_join_us(timers) + elect->nodes * timers_hold_off_us(timers);
-    return short_duration((us / US_PER_S + 1) * US_PER_S);
+    return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
 
 static void add_outcome(struct recorder *self, const struct state *state, const char *condition) {
+    const struct short_text span = deadline(&state->elect, state->now_us - self->commanded_us);
     add_row(self, state->now_us, RECORDED_OUTCOME,
-            text_temp("expect %s within %s", condition, deadline(&state->elect).at));
+            text_temp("expect %s within %s", condition, span.at));
 }
 
 /* Each new step of the story becomes an expectation. */
@@ -62,6 +63,7 @@ void recorder_event(struct recorder *self, const struct event *event, const stru
 
     if (event->kind == EVENT_COMMAND) {
         add_row(self, event->t_us, RECORDED_COMMAND, "");
+        self->commanded_us = event->t_us;
         if (!self->cut) self->row[self->count - 1].command = event->command;
     } else if (event->kind == EVENT_EXPECT) {
         add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->text);
@@ -228,7 +230,7 @@ static void write_end(const struct recorder *self, const struct state *state,
         policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
           open ? NOT_PROMISED : doubt(self, header, self->count, &state->cuts),
-          quorum ? "agreement" : "no leader", among, deadline(&header->elect).at);
+          quorum ? "agreement" : "no leader", among, deadline(&header->elect, 0).at);
 }
 
 void recorder_write(const struct recorder *self, const struct state *state,
@@ -253,13 +255,14 @@ void recorder_write(const struct recorder *self, const struct state *state,
             write_outcome(self, i, header, out);
             continue;
         }
-        /* A scenario's time starts when a real system is ready.  Milliseconds are exact enough. */
-        const int64_t t_us = time_max(time_minus(row->t_us, state->writes.ready_us), 0);
+        /* A scenario's time starts when a real system is ready.  Only the simulator is exact. */
+        int64_t t_us = time_max(time_minus(row->t_us, state->writes.ready_us), 0);
+        if (header->engine != ENGINE_SIM) t_us -= t_us % US_PER_MS;
         struct text text = text_local(500);
         if (row->kind == RECORDED_COMMAND) command_print(&row->command, &text);
         else text_add(&text, row->text);
         ENSURE(!text.cut);
-        print(out, "%s%s %s\n", comment(row), short_duration(t_us - t_us % US_PER_MS).at, text.at);
+        print(out, "%s%s %s\n", comment(row), short_duration(t_us).at, text.at);
     }
     if (self->cut) print(out, "# more was done; only %d lines are kept\n", self->count);
     write_end(self, state, header, out);

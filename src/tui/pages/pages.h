@@ -24,7 +24,7 @@
  *         .fill = fill,
  *     };
  *
- * - Free keys are f g l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui` reports a clash.
+ * - Free keys are f l m u v and C to J, M O Q T U Y.  `make unit ONLY=tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
  *   and EVENT_SIGN (a vote) have the node's term, or TERM_NONE.  include/trace.h lists the others.
  * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.at`.  Sets
@@ -45,6 +45,7 @@
     X(space_time_page)                                                                             \
     X(beliefs_page)                                                                                \
     X(why_page)                                                                                    \
+    X(wrong_page)                                                                                  \
     X(events_page)                                                                                 \
     X(output_page)                                                                                 \
     X(menu_page)                                                                                   \
@@ -310,6 +311,8 @@ const struct event_list *events_matching(const struct view *view, const char *fi
 /* Adds an answer below a heading, which may be NULL. */
 void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *heading,
                    const struct why *why);
+/* Lets "could this have gone wrong?" search for one turn of the loop.  False: it does not. */
+bool wrong_continue(struct dashboard *d);
 
 /* The last line that the node's program wrote to stderr; "" if there is none. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);

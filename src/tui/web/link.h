@@ -67,5 +67,7 @@ struct seek {
 void seek_begin(struct dashboard *d);
 /* Goes on for one turn of the loop.  Requires: active. */
 void seek_continue(struct dashboard *d);
+/* Shows the past at this time, after so many events. */
+void look_back(struct dashboard *d, int64_t t_us, size_t count);
 /* Ends it where it is. */
 void seek_stop(struct dashboard *d, bool pause);

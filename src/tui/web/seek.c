@@ -30,7 +30,7 @@ static bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t
     return reader_end(in);
 }
 
-static void look_back(struct dashboard *d, int64_t t_us, size_t count) {
+void look_back(struct dashboard *d, int64_t t_us, size_t count) {
     go_to(d, t_us);
     d->playhead->t_us = time_max(d->playhead->t_us, t_us); /* it may be after the last event */
     d->playhead->folded = count;

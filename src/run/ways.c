@@ -1,0 +1,197 @@
+/* Looks for a way from one moment of a run to a violation, on the simulator itself.
+ *
+ * Iterative deepening (Korf, Artificial Intelligence 27(1), 1985) tries all ways of 0, 1, 2, ...
+ * steps.  After a head start it gets a quarter of the work, and a sweep's random plans the rest. */
+#include "run.h"
+
+enum { PROGRAM_EVENT_WORK = 50, PROGRAM_START_WORK = 40000, HEAD_START_WORK = 800000 };
+enum { WAY_WORK_MAX = 1000000 }; /* only odd timers make a way so long */
+
+/* Faults at the leader come first: programs get no further than that. */
+static void list_steps(struct ways *self, const struct state *state) {
+    static const enum command_kind at_one[] = { COMMAND_ISOLATE, COMMAND_KILL, COMMAND_STALL };
+    static const enum command_kind at_all[] = { COMMAND_RESIGN, COMMAND_HEAL, COMMAND_REVIVE,
+                                                COMMAND_WAKE };
+    const struct timers *t = &state->elect.timers;
+    const int64_t waits_us[] = { t->hop_us, t->heartbeat_us, timers_recovery_us(t) };
+    const uint8_t nodes = state->elect.nodes, leader = state_leader(state, self->t_us);
+    struct command split = { .kind = COMMAND_PARTITION, .group_count = 2 };
+    struct fault *step = self->step;
+    for (int i = 0; i < nodes; i++) {
+        const uint8_t x = (uint8_t)((leader == NODE_NONE ? i : leader + i) % nodes);
+        for (size_t k = 0; k < COUNT_OF(at_one); k++)
+            step++->command = command_for(at_one[k], set_of(x));
+        split.group[0] = set_with(split.group[0], x);
+        split.group[1] = set_minus(set_all(nodes), split.group[0]);
+        if (i > 0 && i < nodes / 2) step++->command = split;
+        struct command cut = { .kind = COMMAND_CUT, .x = x, .one_way = true };
+        for (; cut.y < nodes; cut.y++) {
+            if (cut.y != x) step++->command = cut;
+        }
+    }
+    for (size_t k = 0; k < COUNT_OF(at_all); k++)
+        step++->command = command_for(at_all[k], set_all(nodes));
+    for (size_t k = 0; k < COUNT_OF(waits_us); k++)
+        *step++ = (struct fault){ .at_us = waits_us[k], .command.kind = COMMAND_NOTE };
+    self->step_count = (int)(step - self->step);
+}
+
+/* Puts the session at the moment.  The built-in election is copied back to the same addresses,
+ * which keeps its pointers valid; programs start again and repeat their past. */
+static bool rewind_ring(struct ways *self) {
+    struct session *session = &self->session;
+    struct event event;
+    if (self->step_count > 0 && !session->header.elect.programs) {
+        *session->engine.sim = self->sim;
+        session->monitor = self->monitor;
+        return true;
+    }
+    (void)session_close(session);
+    if (self->past->first > 0) return err_say(&session->info, false, "the beginning is forgotten");
+    if (!session_fork(session, self->parent, self->past, self->count, self->t_us)) return false;
+    while (session_next(session, false, &event) == ENGINE_EVENT) continue; /* of this instant */
+    session->monitor.to = NULL;
+    session->monitor.judged = ~self->ignored;
+    session->monitor.verdict.violations = session->monitor.expected = 0;
+    self->sim = *session->engine.sim;
+    self->monitor = session->monitor;
+    list_steps(self, &self->monitor.state);
+    if (session->header.elect.programs)
+        self->work += (uint64_t)session->header.elect.nodes * PROGRAM_START_WORK +
+                      self->count * PROGRAM_EVENT_WORK;
+    return !session->ended;
+}
+
+/* False: the way ends earlier, at a violation, an error or the limit of work. */
+static bool run_to(struct ways *self, int64_t until_us) {
+    struct monitor *monitor = &self->session.monitor;
+    struct sim *sim = self->session.engine.sim;
+    const uint64_t weight = monitor->state.elect.programs ? PROGRAM_EVENT_WORK : 1;
+    while (monitor->verdict.violations == 0 && sim->ring.err == ERR_NONE &&
+           (monitor->seq - self->monitor.seq) * weight < WAY_WORK_MAX) {
+        const uint64_t seq = monitor->seq;
+        if (!sim_step(sim, until_us, &monitor->sink)) return true;
+        self->work += (monitor->seq - seq) * weight;
+    }
+    return false;
+}
+
+/* Plays self->way, and leaves in it the commands that had an effect.  If `strict`, the first step
+ * without one ends the way.  Returns the index of that step, or of the last. */
+static int play(struct ways *self, bool strict) {
+    struct fault_plan *way = &self->way;
+    struct monitor *monitor = &self->session.monitor;
+    const int count = way->count;
+    const int64_t end_us = self->t_us + way->end_us + FAULTS_MAX;
+    if (!rewind_ring(self)) self->stage = WAYS_FAILED;
+    if (self->stage == WAYS_FAILED) return 0;
+
+    struct sim *sim = self->session.engine.sim;
+    way->count = 0;
+    for (int i = 0; i < count; i++) {
+        struct fault fault = way->fault[i];
+        if (!run_to(self, self->t_us + fault.at_us + way->count + 1)) break;
+        const uint8_t leader = state_leader(&monitor->state, sim->ring.now_us);
+        if (fault.at_leader && leader != NODE_NONE) fault.command.who = set_of(leader);
+        const bool waits = fault.command.kind == COMMAND_NOTE;
+        const bool idle = state_reflects(&monitor->state, &fault.command);
+        if (strict && (waits ? i == count - 1 : idle)) return i;
+        if (waits || idle) continue;
+        way->fault[way->count++] = (struct fault){ fault.at_us, .command = fault.command };
+        sim_command(sim, &fault.command, &monitor->sink);
+    }
+    bool whole = run_to(self, end_us); /* and on, until the judges have no open question */
+    while (whole && sim->ring.now_us <= monitor_open_us(monitor, end_us))
+        whole = run_to(self, time_min(sim_next_us(sim), sim->ring.now_us + US_PER_S));
+    if (whole) monitor_time(monitor, sim->ring.now_us);
+    self->gaps |= strict && !whole;
+    self->tried++;
+
+    if (sim->ring.err != ERR_NONE) {
+        self->session.info = sim->ring.info;
+        self->stage = WAYS_FAILED;
+    } else if (monitor->verdict.violations > 0) {
+        self->best = *way;
+        self->broken_us = sim->ring.now_us;
+        self->silent = whole;
+        self->stage = way->count > 0 ? WAYS_SHORTENING : WAYS_FOUND;
+        self->in_vain = 0;
+    }
+    return count - 1;
+}
+
+static void try_in_order(struct ways *self, const struct timers *timers) {
+    struct fault_plan *way = &self->way;
+    int64_t at_us = 0;
+    for (way->count = 0; way->count < self->depth; way->count++) {
+        way->fault[way->count] = self->step[self->chosen[way->count]];
+        way->fault[way->count].at_us = at_us += way->fault[way->count].at_us;
+    }
+    way->end_us = at_us + timers_recovery_us(timers);
+    int at = play(self, true); /* all ways that begin like this up to `at` are done */
+    while (at >= 0 && ++self->chosen[at] == self->step_count) self->chosen[at--] = 0;
+    if (at < 0 && !self->gaps) self->covered = self->depth;
+    if (at < 0) self->depth++;
+}
+
+static void try_at_random(struct ways *self, const struct trace_header *header) {
+    const struct elect_config *elect = &header->elect;
+    const uint64_t seed = ++self->drawn, before = self->work;
+    const struct plan_options options = {
+        .nodes_min = elect->nodes,
+        .nodes_max = elect->nodes,
+        .policy = elect->policy == QUORUM_NONE ? QUORUM_ACTIVE : elect->policy, /* all faults */
+        .timers = elect->timers,
+        .faults_us = timers_recovery_us(&elect->timers) << seed % 4,
+        .programs = elect->programs ? &header->programs : NULL,
+    };
+    plan_draw(&self->way, &options, seed);
+    self->way.end_us = self->way.calm_us + elect->timers.lease_us;
+    (void)play(self, false);
+    self->drawn_work += self->work - before;
+}
+
+/* Tries the best way with one change to one command.  Unlike trial_shrink(), this shortens the
+ * waits, too, keeps the ring, and returns after each attempt. */
+static void try_shorter(struct ways *self, uint8_t nodes) {
+    enum { DROP_WITH_WAIT, DROP, NO_WAIT, HALF_WAIT, SPARE_NODE };
+    struct fault_plan *way = &self->way;
+    *way = self->best;
+    const int edits = way->count * (SPARE_NODE + nodes), edit = ++self->edit % edits / way->count;
+    const int at = way->count - 1 - self->edit % way->count;
+    const int64_t wait_us = way->fault[at].at_us - (at > 0 ? way->fault[at - 1].at_us : 0);
+    int64_t saved_us = edit == DROP_WITH_WAIT || edit == NO_WAIT ? wait_us : 0;
+    if (edit == HALF_WAIT) saved_us = wait_us / US_PER_MS / 2 * US_PER_MS;
+    for (int i = at; i < way->count; i++) way->fault[i].at_us -= saved_us;
+
+    struct command *command = &way->fault[at].command;
+    const uint8_t node = (uint8_t)(edit - SPARE_NODE);
+    const bool spares =
+        edit >= SPARE_NODE && set_has(command->who, node) && set_count(command->who) > 1;
+    if (spares) command->who = set_without(command->who, node);
+    if (edit <= DROP) command->kind = COMMAND_NOTE;
+    if (++self->in_vain >= edits) self->stage = WAYS_FOUND;
+    if (saved_us > 0 || (edit == DROP && way->count > 1) || spares) (void)play(self, false);
+}
+
+void ways_try(struct ways *self) {
+    const struct trace_header *header = &self->parent->header;
+    const uint64_t due = HEAD_START_WORK + self->drawn_work * 4 / 3;
+    REQUIRE(self->stage < WAYS_FOUND && self->depth < WAYS_DEPTH_MAX);
+    if (self->stage == WAYS_SHORTENING) try_shorter(self, header->elect.nodes);
+    else if (self->depth > 1 && self->work >= due) try_at_random(self, header);
+    else try_in_order(self, &header->elect.timers);
+}
+
+void ways_say(const struct ways *self, struct text *out) {
+    int64_t at_us = 0;
+    for (int i = 0; i < self->best.count; at_us = self->best.fault[i++].at_us) {
+        const struct fault *fault = &self->best.fault[i];
+        if (i > 0) text_add(out, ", ");
+        if (fault->at_us > at_us) text_addf(out, "wait %s, ", short_time(fault->at_us - at_us).at);
+        command_print(&fault->command, out);
+    }
+    const int64_t rest_us = self->broken_us - self->t_us - at_us - self->best.count;
+    if (self->best.count == 0) text_addf(out, "just wait %s", short_time(rest_us).at);
+    else if (rest_us > 0) text_addf(out, ", wait %s", short_time(rest_us).at);
+}

@@ -1,0 +1,125 @@
+/* Searches from the moment that is shown for a way to a violation, and makes a branch of it. */
+#include "tui/pages/pages.h"
+
+/* Real time.  Where that stands still (D7), a unit of work counts as a microsecond. */
+enum { SEARCH_US = 2000000, SHORTEN_US = 1000000, TURN_US = 30000 };
+
+static struct search {
+    struct ways *ways; /* owned; NULL: the page is closed */
+    int64_t began_us;
+    bool over;
+    char way[1000], detail[EVENT_TEXT_BYTES]; /* detail "": no branch shows it */
+} state;
+
+static bool open_wrong(struct dashboard *d) {
+    if (d->session->header.elect.system)
+        return answer_refuse(d, "a real system cannot be rewound: try `ringleader survey`");
+    if (d->session->header.engine == ENGINE_CHECK)
+        return answer_refuse(d, "a trace from `check` cannot branch: ask `check` again");
+    if (why_no_branch(d) != NULL) return answer_refuse(d, "%s", why_no_branch(d));
+    if (!may_act(d)) return false;
+    struct ways *ways = calloc(1, sizeof *ways);
+    if (ways == NULL) return answer_refuse(d, "no search: out of memory");
+    ways->parent = d->session;
+    ways->past = &d->playhead->history;
+    ways->count = shown_events(d);
+    ways->t_us = d->now_us;
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        const int64_t first_us = present_view(d)->property[i].first_us;
+        if (first_us != TIME_PAST && first_us <= d->now_us) ways->ignored |= 1u << i;
+    }
+    state = (struct search){ .ways = ways, .began_us = d->real_us };
+    return true;
+}
+
+static void close_wrong(void) {
+    (void)session_close(&state.ways->session);
+    free(state.ways);
+    state.ways = NULL;
+}
+
+/* Acts as a user would, so that links, undo and lessons know of it.  A note names the branch. */
+static void make_branch(struct dashboard *d, const struct ways *ways) {
+    struct text way = text_in(state.way, sizeof state.way);
+    struct command note = command_of(COMMAND_NOTE);
+    ways_say(ways, &way);
+    text_format(note.note, sizeof note.note, "what if: %.150s%s", way.at,
+                way.length > 150 ? "..." : "");
+    look_back(d, ways->t_us, ways->count);
+    if (!act_on_ring(d, &note, 1)) return;
+    if (!is_reading(d)) library_stop(d);
+    set_paused(d, true);
+    for (int i = 0; i <= ways->best.count; i++) {
+        const struct fault *next = i < ways->best.count ? &ways->best.fault[i] : NULL;
+        engine_jump(&d->session->engine, next ? ways->t_us + next->at_us + i + 1 : ways->broken_us);
+        do take_events(d);
+        while (!d->up_to_date && !d->ended);
+        if (next != NULL) act_on_ring(d, &next->command, 1);
+    }
+    if (ways->silent) act_on_ring(d, &note, 1); /* the judges look at the time at each event */
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (d->view->property[i].first_us == TIME_PAST || (ways->ignored >> i & 1) != 0) continue;
+        text_addf(&way, ": %s (%s)", property_info[i].breach, property_info[i].name);
+        text_copy(state.detail, sizeof state.detail, d->view->property[i].detail);
+        answer_with(d, "branch %d: %s", d->branches.count, way.at);
+        return;
+    }
+    answer_refuse(d, "the programs did not do the same on the branch");
+}
+
+bool wrong_continue(struct dashboard *d) {
+    struct ways *ways = state.ways;
+    if (ways == NULL || state.over) return false;
+    const int64_t spent_us = d->real_us - state.began_us;
+    const bool late = spent_us >= SEARCH_US + (ways->stage == WAYS_SHORTENING ? SHORTEN_US : 0);
+    while (
+        !late && ways->stage < WAYS_FOUND &&
+        (clock_is_still() ? (int64_t)ways->work < spent_us : clock_now_us() < d->real_us + TURN_US))
+        ways_try(ways);
+    d->changed = true;
+    state.over = late || ways->stage >= WAYS_FOUND;
+    if (state.over && (ways->stage == WAYS_SHORTENING || ways->stage == WAYS_FOUND))
+        make_branch(d, ways);
+    return !state.over;
+}
+
+static void fill(const struct dashboard *d, struct sheet *sheet) {
+    const struct ways *ways = state.ways;
+    const uint64_t steps = (uint64_t)ways->covered;
+    struct text says = text_local(sizeof state.way + 8);
+    if (ways->stage == WAYS_FAILED) text_addf(&says, "No answer: %s", ways->session.info.text);
+    else if (ways->stage != WAYS_SEARCHING)
+        text_addf(&says, "Yes: %s", state.over ? state.way : "looking for a shorter way...");
+    else if (!state.over) text_addf(&says, "Searching, at step %d... Esc cancels.", ways->depth);
+    else if (steps > 0) text_addf(&says, "None within %d step%s.", ways->covered, plural(steps));
+    else text_add(&says, "None so far: the time was too short to try every first step.");
+    sheet->shrinks = true;
+    sheet_line(sheet, ways->stage == WAYS_SEARCHING ? STYLE_TITLE : STYLE_BAD, says.at);
+    if (ways->stage == WAYS_FAILED) return;
+    if (ways->ignored != 0)
+        sheet_line(sheet, STYLE_WARN, "It had gone wrong before: only other properties count.");
+    if (state.detail[0] != '\0') {
+        sheet_line(sheet, STYLE_PLAIN, state.detail);
+        sheet_line(sheet, STYLE_DIM, "This is a new branch. Esc, then y asks why; Left goes back.");
+        return;
+    }
+    sheet_line(sheet, STYLE_PLAIN,
+               text_temp("Ways tried from %s: %s, of them long and random: %s.",
+                         why_clock(ways->t_us), short_count(ways->tried).at,
+                         short_count(ways->drawn).at));
+    sheet_line(sheet, STYLE_DIM,
+               "A step kills, stalls or isolates a node, cuts a link, splits the ring, makes the "
+               "leader resign, repairs, or waits. `ringleader check` and `sweep` go further.");
+    if (d->view->header.elect.programs)
+        sheet_line(sheet, STYLE_DIM, "Here each way starts the programs again, which is slow.");
+}
+
+const struct page wrong_page = {
+    .title = "Could this have gone wrong?",
+    .kind = PAGE_SHEET,
+    .key = { "g", key_page, "go wrong?", "could this have gone wrong? A search from this moment on",
+             .rank = 6, .when = IF_CAN_BRANCH },
+    .fill = fill,
+    .open = open_wrong,
+    .close = close_wrong,
+};
