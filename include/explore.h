@@ -91,13 +91,14 @@ enum search_limit { LIMIT_NONE, LIMIT_STATES, LIMIT_MEMORY, LIMIT_INTERRUPT };
 
 struct search_stats {
     uint64_t states, transitions;
-    uint64_t beyond_terms;   /* moves not followed because a term got too high */
-    uint64_t no_room;        /* messages that did not fit into a state */
-    uint32_t depth;          /* of the last level that was expanded */
-    size_t bytes;            /* peak memory */
-    enum search_limit limit; /* what ended the search early */
-    uint32_t violation;      /* the best rank that the model reported, or 0 */
-    uint32_t violating;      /* the number of the state that has the violating move */
+    uint64_t expanded, judged; /* states whose moves were made; and those that L1 has judged */
+    uint64_t beyond_terms;     /* moves not followed because a term got too high */
+    uint64_t no_room;          /* messages that did not fit into a state */
+    uint32_t depth;            /* of the last level that was expanded */
+    size_t bytes;              /* peak memory */
+    enum search_limit limit;   /* what ended the search early */
+    uint32_t violation;        /* the best rank that the model reported, or 0 */
+    uint32_t violating;        /* the number of the state that has the violating move */
 };
 
 struct search_limits {

@@ -9,22 +9,26 @@
 #include <xxhash.h>
 
 enum {
-    FIRST_SLOTS = 1 << 18,
+    FIRST_SLOTS = 1 << 16,
     HUGE_PAGE = 1 << 21,
+    PAGES_MAX = 1 << 15, /* 64 GB hold the most states that can have a number */
     BATCH = 128,         /* successors that a worker collects before it inserts them */
-    PREFETCH = 16,       /* how far ahead of its use an entry is fetched */
+    PREFETCH = 16,       /* how far ahead of its use an element is fetched */
     NUMBERS_TAKEN = 256, /* by a worker at a time */
+    EDGES_TAKEN = 1 << 14,
 };
-_Static_assert(CHUNK_ENTRIES % NUMBERS_TAKEN == 0, "a worker's numbers lie in one chunk");
 
 struct worker {
-    struct search *search;
+    _Alignas(64) struct search *search; /* in cache lines of its own */
     struct successors batch;
-    size_t batch_max;             /* less than BATCH when the limit on states is near */
-    uint32_t number, numbers_end; /* taken, but not used yet */
-    struct blocks found;          /* states of the next level */
-    struct blocks deferred;       /* states of this level that must be expanded alone */
-    struct blocks edges;
+    size_t batch_max;   /* less than BATCH when the limit on states is near */
+    size_t model_bytes; /* as last seen */
+    uint32_t expanded;  /* states whose successors are in the batch */
+    struct range {
+        uint32_t next, end;
+    } numbers, edges;       /* taken, but not used yet */
+    struct blocks found;    /* states of the next level */
+    struct blocks deferred; /* states of this level that must be expanded alone */
     pthread_t thread;
 };
 
@@ -44,7 +48,17 @@ static void reach_limit(struct search *self, enum search_limit limit) {
     self->stop = true;
 }
 
-/* ---- queues ---- */
+bool search_poll(struct search *self) {
+    const struct search_limits *limits = self->limits;
+    const size_t bytes =
+        (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
+    if (bytes > self->stats.bytes) self->stats.bytes = bytes;
+    if (limits->interrupted != NULL && limits->interrupted()) reach_limit(self, LIMIT_INTERRUPT);
+    if (bytes > limits->memory_max) reach_limit(self, LIMIT_MEMORY);
+    return self->stats.limit == LIMIT_NONE;
+}
+
+/* ---- blocks ---- */
 
 /* Moves all of `from` to the end of `to`. */
 static void blocks_join(struct blocks *to, struct blocks *from) {
@@ -64,123 +78,147 @@ static struct block *blocks_take(struct blocks *self) {
     return block;
 }
 
-/* Room for a record at the end of a worker's queue.  NULL: out of memory. */
-static inline void *blocks_append(struct search *self, struct blocks *queue, size_t bytes) {
-    if (queue->first == NULL || queue->last->used + bytes > BLOCK_BYTES) {
-        pthread_mutex_lock(&self->lock);
-        struct block *block = blocks_take(&self->spare);
-        if (block == NULL) self->bytes += sizeof *block;
-        pthread_mutex_unlock(&self->lock);
-        if (block == NULL) block = malloc(sizeof *block);
-        if (block == NULL) return NULL;
-        block->next = NULL;
-        block->used = block->done = 0;
-        blocks_join(queue, &(struct blocks){ block, block });
+/* Requires the lock.  NULL: at a limit. */
+static struct block *new_block(struct search *self) {
+    if (self->spare.first != NULL) return blocks_take(&self->spare);
+    uint8_t *page = self->pages < self->pages_max ? aligned_alloc(HUGE_PAGE, HUGE_PAGE) : NULL;
+    if (page == NULL) {
+        reach_limit(self, LIMIT_MEMORY);
+        return NULL;
     }
-    queue->last->used += (uint32_t)bytes;
-    return queue->last->at + queue->last->used - bytes;
+#if defined(__linux__) && defined(MADV_HUGEPAGE)
+    /* random access to gigabytes is bound by address translation */
+    (void)madvise(page, HUGE_PAGE, MADV_HUGEPAGE);
+#endif
+    self->pointers[self->pages++] = page;
+    for (size_t at = 0; at < HUGE_PAGE; at += BLOCK_BYTES) {
+        struct block *block = (void *)(page + at);
+        block->next = NULL;
+        blocks_join(&self->spare, &(struct blocks){ block, block });
+    }
+    return search_poll(self) ? blocks_take(&self->spare) : NULL;
 }
 
-static bool enqueue(struct search *self, struct blocks *queue, struct record record,
-                    const uint8_t *state) {
-    uint8_t *at = blocks_append(self, queue, sizeof record + record.bytes);
-    if (at == NULL) return false;
-    memcpy(at, &record, sizeof record);
-    memcpy(at + sizeof record, state, record.bytes);
+bool search_grow(struct search *self, enum array array, uint32_t count) {
+    while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
+        struct block *block = new_block(self);
+        if (block == NULL) return false;
+        self->block[array][self->blocks[array]++] = memset(block, 0, BLOCK_BYTES);
+    }
     return true;
 }
 
-/* ---- the set of visited states ---- */
-
-/* Random access to gigabytes is bound by address translation, so ask for huge pages. */
-static void *allocate_zeroed(uint64_t count, size_t each) {
-    const size_t bytes = (count * each + HUGE_PAGE - 1) / HUGE_PAGE * HUGE_PAGE;
-    void *at = bytes < count ? NULL : aligned_alloc(HUGE_PAGE, bytes);
-    if (at == NULL) return NULL;
-#if defined(__linux__) && defined(MADV_HUGEPAGE)
-    (void)madvise(at, bytes, MADV_HUGEPAGE);
-#endif
-    return memset(at, 0, bytes);
-}
-
-/* The high bits of a fingerprint choose its slot; the slot holds the low ones. */
-static uint64_t home_slot(const struct search *self, uint64_t fingerprint) {
-    __extension__ typedef unsigned __int128 wide;
-    return (uint64_t)((wide)fingerprint * self->slots >> 64);
-}
-
-/* Could the table overflow if every thread inserted one more batch? */
-static bool is_crowded(const struct search *self) {
-    const uint64_t more = (uint64_t)self->threads * (BATCH + self->model->successors_max);
-    return self->stats.states + more > self->slots / 10 * 8;
-}
-
-/* Makes the table half as large again until it has room.  Requires that no other thread runs. */
-static void make_room(struct search *self) {
-    while (is_crowded(self) && !self->stop) {
-        const uint64_t old_slots = self->slots, slots = old_slots + old_slots / 2;
-        const size_t peak = self->bytes + slots * sizeof *self->slot; /* both tables */
-        _Atomic uint64_t *old = self->slot, *table = NULL;
-        if (peak <= self->limits->memory_max) table = allocate_zeroed(slots, sizeof *table);
-        if (table == NULL) {
-            reach_limit(self, LIMIT_MEMORY);
-            return;
-        }
-        self->slot = table;
-        self->slots = slots;
-        for (uint64_t i = 0; i < old_slots; i++) {
-            const uint64_t slot = old[i], ahead = i + PREFETCH < old_slots ? old[i + PREFETCH] : 0;
-            if (ahead != 0) __builtin_prefetch(search_state(self, (uint32_t)ahead - 1));
-            if (slot == 0) continue;
-            uint64_t at = home_slot(self, search_state(self, (uint32_t)slot - 1)->fingerprint);
-            while (table[at] != 0) at = at + 1 == slots ? 0 : at + 1;
-            atomic_store_explicit(&table[at], slot, memory_order_relaxed);
-        }
-        free(old);
-        self->bytes += (slots - old_slots) * sizeof *table;
-        if (peak > self->stats.bytes) self->stats.bytes = peak;
-    }
-    self->crowded = false;
-}
-
-/* Gives the worker more numbers for new states.  False: out of memory. */
-static bool take_numbers(struct worker *worker) {
-    struct search *self = worker->search;
+/* Gives a worker the next elements of an array.  False: out of memory. */
+static bool take(struct search *self, enum array array, uint32_t count, struct range *out) {
     pthread_mutex_lock(&self->lock);
-    struct visited *_Atomic *chunk = &self->chunk[self->numbers / CHUNK_ENTRIES];
-    if (*chunk == NULL) {
-        *chunk = allocate_zeroed(CHUNK_ENTRIES, sizeof **chunk);
-        self->bytes += CHUNK_ENTRIES * sizeof **chunk;
-    }
-    const bool taken = *chunk != NULL && self->numbers < STATE_NONE - 2 * NUMBERS_TAKEN;
+    const struct range range = { self->taken[array], self->taken[array] + count };
+    const bool numbers = array == FINGERPRINTS;
+    if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count)) reach_limit(self, LIMIT_STATES);
+    const bool taken =
+        range.end > range.next && search_grow(self, array, range.end) &&
+        (!numbers || search_grow(self, PARENTS, range.end)) &&
+        (!numbers || !self->model->keep_edges || search_grow(self, FACTS, range.end));
     if (taken) {
-        worker->number = self->numbers;
-        worker->numbers_end = self->numbers += NUMBERS_TAKEN;
+        *out = range;
+        self->taken[array] = range.end;
     }
     pthread_mutex_unlock(&self->lock);
     return taken;
 }
 
-/* Looks a state up, without a lock, and adds it if it is new; then it gets worker->number, which
- * must be available.  Returns its number. */
-static uint32_t insert(struct worker *worker, const struct successor *next) {
-    struct search *self = worker->search;
-    const uint64_t mine = next->fingerprint << 32 | (worker->number + 1);
-    for (uint64_t at = home_slot(self, next->fingerprint);;) {
-        uint64_t slot = atomic_load_explicit(&self->slot[at], memory_order_acquire);
-        if (slot == 0) {
-            struct visited *entry = search_state(self, worker->number);
-            *entry =
-                (struct visited){ next->fingerprint, next->parent, next->flags, next->bound_ticks };
-            if (atomic_compare_exchange_strong(&self->slot[at], &slot, mine))
-                return worker->number++;
-            *entry = (struct visited){ 0 }; /* another thread has just taken the slot */
-        }
-        const uint32_t number = (uint32_t)slot - 1;
-        const bool similar = slot >> 32 == mine >> 32;
-        if (similar && search_state(self, number)->fingerprint == next->fingerprint) return number;
-        if (++at == self->slots) at = 0;
+/* Appends to a worker's queue.  False: out of memory. */
+static bool enqueue(struct search *self, struct blocks *queue, struct record record,
+                    const uint8_t *state) {
+    const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
+    if (queue->first == NULL || sizeof *queue->last + queue->last->used + bytes > BLOCK_BYTES) {
+        pthread_mutex_lock(&self->lock);
+        struct block *block = new_block(self);
+        pthread_mutex_unlock(&self->lock);
+        if (block == NULL) return false;
+        block->used = block->done = 0;
+        blocks_join(queue, &(struct blocks){ block, block });
     }
+    uint8_t *at = queue->last->at + queue->last->used;
+    memcpy(at, &record, sizeof record);
+    memcpy(at + sizeof record, state, record.bytes);
+    queue->last->used += bytes;
+    return true;
+}
+
+/* ---- the set of visited states ---- */
+
+/* The high bits of a fingerprint choose its slot; the slot holds some of the low ones. */
+static uint32_t home_slot(const struct search *self, uint64_t fingerprint) {
+    return (uint32_t)((fingerprint >> 32) * self->slots >> 32);
+}
+
+static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
+    return search_at(self, SLOTS, index);
+}
+
+/* Could the table overflow if every thread inserted one more batch? */
+static bool is_crowded(const struct search *self) {
+    const uint64_t more = BATCH + self->model->successors_max + NUMBERS_TAKEN;
+    return self->taken[FINGERPRINTS] + (uint64_t)self->threads * more > self->slots / 10 * 8;
+}
+
+/* Makes the table half as large again until it has room, and fills it anew from the fingerprints.
+ * Requires that no other thread runs. */
+static void make_room(struct search *self) {
+    self->crowded = false;
+    if (!is_crowded(self)) return;
+    for (uint32_t i = 0; i < self->blocks[SLOTS]; i++)
+        memset(self->block[SLOTS][i], 0, BLOCK_BYTES);
+    while (is_crowded(self)) self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
+    if (!search_grow(self, SLOTS, self->slots)) return;
+    self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
+
+    const uint32_t numbers = self->taken[FINGERPRINTS];
+    for (uint32_t i = 0; i < numbers && (i % POLL_STEPS != 0 || search_poll(self)); i++) {
+        const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
+        __builtin_prefetch(search_at(self, SLOTS, home_slot(self, fingerprint_of(self, ahead))));
+        const uint64_t fingerprint = fingerprint_of(self, i);
+        if (fingerprint == 0) continue;
+        uint32_t at = home_slot(self, fingerprint);
+        while (*slot_at(self, at) != 0) at = at + 1 == self->slots ? 0 : at + 1;
+        const uint32_t slot = ((uint32_t)fingerprint & ~self->number_mask) | (i + 1);
+        atomic_store_explicit(slot_at(self, at), slot, memory_order_relaxed);
+    }
+}
+
+/* Looks a state up, without a lock, and adds it if it is new; then it gets the worker's next
+ * number, which must be available.  Returns its number. */
+static uint32_t insert(struct worker *worker, uint64_t fingerprint) {
+    const struct search *self = worker->search;
+    const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
+    for (uint32_t at = home_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
+        uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
+        if (slot == 0) {
+            uint64_t *mine = search_at(self, FINGERPRINTS, worker->numbers.next);
+            *mine = fingerprint;
+            if (atomic_compare_exchange_strong(slot_at(self, at), &slot,
+                                               tag | (worker->numbers.next + 1)))
+                return worker->numbers.next++;
+            *mine = 0; /* another thread has just taken the slot */
+        }
+        if ((slot & ~mask) == tag && fingerprint_of(self, (slot & mask) - 1) == fingerprint)
+            return (slot & mask) - 1;
+    }
+}
+
+/* All edges of a state come in a row, from one worker.  False: out of memory. */
+static bool add_edge(struct worker *worker, struct facts *from, struct edge edge) {
+    struct search *self = worker->search;
+    struct range *room = &worker->edges;
+    if (from->edges == 1) {
+        if (room->end - room->next < UINT8_MAX && !take(self, EDGES, EDGES_TAKEN, room))
+            return false;
+        *(struct edge *)search_at(self, EDGES, room->next) = from->edge;
+        from->edge.to = room->next++;
+    }
+    if (from->edges++ == 0) from->edge = edge;
+    else *(struct edge *)search_at(self, EDGES, room->next++) = edge;
+    return true;
 }
 
 /* ---- batches ----
@@ -196,28 +234,34 @@ static bool insert_batch(struct worker *worker, uint64_t *added) {
     for (const uint8_t *state = worker->batch.states; next < end; state += next++->bytes) {
         if (end - next > PREFETCH) {
             const uint64_t ahead = next[PREFETCH].fingerprint;
-            const uint64_t slot = self->slot[home_slot(self, ahead)];
-            if (slot != 0 && slot >> 32 == (uint32_t)ahead)
-                __builtin_prefetch(search_state(self, (uint32_t)slot - 1));
+            const uint32_t slot = *slot_at(self, home_slot(self, ahead));
+            if (slot != 0 && (slot ^ (uint32_t)ahead) <= self->number_mask)
+                __builtin_prefetch(search_at(self, FINGERPRINTS, (slot & self->number_mask) - 1));
         }
+        struct facts *from =
+            model->keep_edges && !next->fault ? search_at(self, FACTS, next->parent) : NULL;
         if (next->bytes == 0) {
-            if (!next->fault) search_state(self, next->parent)->flags |= STATE_LEAVES;
+            if (from != NULL) from->flags |= STATE_LEAVES;
             continue;
         }
-        if (worker->number == worker->numbers_end && !take_numbers(worker)) return false;
-        const uint32_t unused = worker->number, number = insert(worker, next);
+        struct range *numbers = &worker->numbers;
+        if (numbers->next == numbers->end && !take(self, FINGERPRINTS, NUMBERS_TAKEN, numbers))
+            return false;
+        const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
         if (number == unused) {
             ++*added;
+            *(uint32_t *)search_at(self, PARENTS, number) = next->parent;
+            if (model->keep_edges)
+                *(struct facts *)search_at(self, FACTS, number) =
+                    (struct facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
             if (!enqueue(self, &worker->found, (struct record){ number, next->bytes }, state))
                 return false;
             if (model->visit != NULL &&
                 !model->visit(model->context, state, number, self->level_depth))
                 return false;
         }
-        if (!model->keep_edges || next->fault) continue;
-        struct edge *edge = blocks_append(self, &worker->edges, sizeof *edge);
-        if (edge == NULL) return false;
-        *edge = (struct edge){ next->parent, number, next->ticks };
+        if (from != NULL && !add_edge(worker, from, (struct edge){ number, next->ticks }))
+            return false;
     }
     return true;
 }
@@ -233,15 +277,13 @@ static void flush(struct worker *worker) {
 
     pthread_mutex_lock(&self->lock);
     stats->states += added;
+    stats->expanded += worker->expanded;
     if (self->level_depth > 0) { /* no move leads to a start state */
         stats->transitions += batch->count;
         stats->beyond_terms += batch->beyond_terms;
         stats->no_room += batch->no_room;
     }
-    const size_t bytes = self->bytes + (self->model->bytes != NULL ? *self->model->bytes : 0);
-    if (bytes > stats->bytes) stats->bytes = bytes;
-    if (limits->interrupted != NULL && limits->interrupted()) reach_limit(self, LIMIT_INTERRUPT);
-    if (!inserted || bytes > limits->memory_max) reach_limit(self, LIMIT_MEMORY);
+    if (!search_poll(self) || !inserted) reach_limit(self, LIMIT_MEMORY);
     if (stats->states >= limits->states_max) reach_limit(self, LIMIT_STATES);
     if (is_crowded(self)) self->crowded = true;
     const struct search_stats now = *stats;
@@ -249,6 +291,7 @@ static void flush(struct worker *worker) {
 
     const uint64_t states_left = limits->states_max - now.states;
     worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
+    worker->expanded = 0;
     *batch = (struct successors){ .next = batch->next, .states = batch->states };
     if (worker == self->worker && limits->progress != NULL) limits->progress(&now);
 }
@@ -261,10 +304,13 @@ static void adopt(struct worker *worker, const struct successors *before, uint32
     for (const struct successor *end = before->next + worker->batch.count; next < end; next++) {
         next->parent = parent;
         next->fingerprint = search_fingerprint(state, next->bytes);
-        __builtin_prefetch((void *)(uintptr_t)&self->slot[home_slot(self, next->fingerprint)]);
+        __builtin_prefetch(search_at(self, SLOTS, home_slot(self, next->fingerprint)));
         state += next->bytes;
     }
-    if (worker->batch.count >= worker->batch_max) flush(worker);
+    /* a model that has grown has asked a program, which may have been slow */
+    const bool grown = self->model->bytes != NULL && *self->model->bytes != worker->model_bytes;
+    if (grown) worker->model_bytes = *self->model->bytes;
+    if (grown || worker->batch.count >= worker->batch_max) flush(worker);
 }
 
 /* ---- levels ---- */
@@ -274,10 +320,8 @@ static void report_violation(struct search *self, uint32_t rank, uint32_t state)
     struct search_stats *stats = &self->stats;
     pthread_mutex_lock(&self->lock);
     bool better = stats->violation == 0 || rank < stats->violation;
-    if (rank == stats->violation) {
-        better = search_state(self, state)->fingerprint <
-                 search_state(self, stats->violating)->fingerprint;
-    }
+    if (rank == stats->violation)
+        better = fingerprint_of(self, state) < fingerprint_of(self, stats->violating);
     if (better) {
         stats->violation = rank;
         stats->violating = state;
@@ -303,17 +347,13 @@ static void expand_block(struct worker *worker, struct block *block) {
             model->expand(model->context, state, record.bytes, self->threads == 1, batch);
         if (expansion == EXPANDED) {
             if (batch->violation != 0) report_violation(self, batch->violation, record.number);
+            worker->expanded++;
             adopt(worker, &before, record.number);
             continue;
         }
         *batch = before;
-        if (expansion == EXPAND_ABORT) {
+        if (expansion == EXPAND_ABORT || !enqueue(self, &worker->deferred, record, state))
             self->stop = true;
-        } else if (!enqueue(self, &worker->deferred, record, state)) {
-            pthread_mutex_lock(&self->lock);
-            reach_limit(self, LIMIT_MEMORY);
-            pthread_mutex_unlock(&self->lock);
-        }
     }
     flush(worker);
 }
@@ -359,15 +399,16 @@ static void search(struct search *self) {
     const int jobs = self->limits->jobs;
     struct worker *first = self->worker;
     self->threads = 1;
+    make_room(self);
     for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
         const struct successors before = first->batch;
         model->start(model->context, i, &first->batch);
-        before.next[before.count].flags |= STATE_START;
         before.next[before.count].fault = true; /* no edge leads here */
         adopt(first, &before, i);
         if (self->crowded) make_room(self);
     }
     flush(first);
+    self->start_numbers = first->numbers.next;
 
     uint64_t expanded = 0;
     while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
@@ -385,18 +426,21 @@ static void search(struct search *self) {
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
-    struct search *self = calloc(1, sizeof *self);
+    REQUIRE(!model->keep_edges || model->successors_max <= UINT8_MAX);
+    size_t pages = limits->memory_max / HUGE_PAGE;
+    if (pages > PAGES_MAX) pages = PAGES_MAX;
+    const size_t blocks = pages * (HUGE_PAGE / BLOCK_BYTES); /* few pointers are ever touched */
+    struct search *self = malloc(sizeof *self + (pages + ARRAY_COUNT * blocks) * sizeof(uint8_t *));
     if (self == NULL) return NULL;
+    struct worker workers[SEARCH_JOBS_MAX] = { 0 };
+    *self = (struct search){
+        .model = model, .limits = limits, .worker = workers, .pages_max = (uint32_t)pages
+    };
+    for (size_t i = 0; i < ARRAY_COUNT; i++) self->block[i] = self->pointers + pages + i * blocks;
     pthread_mutex_init(&self->lock, NULL);
-    self->model = model;
-    self->limits = limits;
-    self->slots = FIRST_SLOTS;
-    self->slot = allocate_zeroed(self->slots, sizeof *self->slot);
-    self->bytes = sizeof *self + self->slots * sizeof *self->slot;
-    self->worker = calloc((size_t)limits->jobs, sizeof *self->worker);
-    bool ready = self->slot != NULL && self->worker != NULL;
+    bool ready = true;
     const size_t room = BATCH + model->successors_max; /* most of it is never touched */
-    for (int i = 0; self->worker != NULL && i < limits->jobs; i++) {
+    for (int i = 0; i < limits->jobs; i++) {
         struct worker *worker = &self->worker[i];
         worker->search = self;
         worker->batch.next = malloc(room * sizeof *worker->batch.next);
@@ -406,18 +450,11 @@ struct search *search_run(const struct model *model, const struct search_limits 
 
     if (ready) search(self);
 
-    for (int i = 0; self->worker != NULL && i < limits->jobs; i++) {
-        struct worker *worker = &self->worker[i];
-        blocks_join(&self->edges, &worker->edges);
-        blocks_join(&self->spare, &worker->found);
-        blocks_join(&self->spare, &worker->deferred);
-        free(worker->batch.next);
-        free(worker->batch.states);
+    for (int i = 0; i < limits->jobs; i++) {
+        free(workers[i].batch.next);
+        free(workers[i].batch.states);
     }
-    free(self->worker);
-    /* paths and liveness need only the entries */
-    free(self->slot);
-    self->bytes -= self->slots * sizeof *self->slot;
+    self->worker = NULL;
     *stats = self->stats;
     if (ready) return self;
     search_close(self);
@@ -426,24 +463,21 @@ struct search *search_run(const struct model *model, const struct search_limits 
 
 void search_close(struct search *self) {
     if (self == NULL) return;
-    blocks_join(&self->spare, &self->level);
-    blocks_join(&self->spare, &self->edges);
-    while (self->spare.first != NULL) free(blocks_take(&self->spare));
-    for (int i = 0; i < CHUNKS_MAX && self->chunk[i] != NULL; i++) free(self->chunk[i]);
+    for (uint32_t i = 0; i < self->pages; i++) free(self->pointers[i]);
     pthread_mutex_destroy(&self->lock);
     free(self);
 }
 
 bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
-    const struct visited *entry = search_state(self, state);
-    for (out->length = 0; (entry->flags & STATE_START) == 0; out->length++)
-        entry = search_state(self, entry->parent);
-    out->start = entry->parent;
+    uint32_t at = state;
+    for (out->length = 0; at >= self->start_numbers; out->length++)
+        at = *(const uint32_t *)search_at(self, PARENTS, at);
+    out->start = *(const uint32_t *)search_at(self, PARENTS, at);
     out->fingerprint = calloc(out->length + 1, sizeof *out->fingerprint);
     if (out->fingerprint == NULL) return false;
-    for (uint32_t i = out->length; i-- > 0; state = entry->parent) {
-        entry = search_state(self, state);
-        out->fingerprint[i] = entry->fingerprint;
+    for (uint32_t i = out->length; i-- > 0;) {
+        out->fingerprint[i] = fingerprint_of(self, state);
+        state = *(const uint32_t *)search_at(self, PARENTS, state);
     }
     return true;
 }

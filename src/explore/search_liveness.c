@@ -2,126 +2,120 @@
  *
  * From every state that requires a leader, every fault-free path must reach a state from which
  * agreement lasts.  So the states that can still lose it ("unstable" ones) must not form a cycle,
- * and the longest path through them is the recovery time. */
+ * and the longest path through them is the recovery time.
+ *
+ * One depth-first search finds all that.  It completes each strongly connected component after
+ * those that it leads to (Tarjan, "Depth-first search and linear graph algorithms", 1972, section
+ * 4), and needs one word for a state (Pearce, "A space-efficient algorithm for finding strongly
+ * connected components", 2016).  The table has done its work, so its slots are these words. */
 #include "explore/search.h"
 
-enum { TICKS_MAX = 60000, LOOP_TRIES = 10000 };
+/* A word is 0 at first, a frame's `low` while the state is on the stack, and then its result. */
+#define DONE (UINT32_C(1) << 31)
 enum {
-    UNSTABLE = 1,  /* can reach a leaderless state */
-    CAN_LEAVE = 2, /* can leave the bounds */
-    SETTLED = 4,   /* unstable, and its longest path is known */
+    UNSTABLE = 1 << 30,  /* can reach a leaderless state */
+    CAN_LEAVE = 1 << 29, /* can leave the bounds */
+    ON_CYCLE = 1 << 28,
+    QUEUED = 1 << 27,   /* by close_loop() */
+    TICKS = QUEUED - 1, /* the longest time until agreement lasts */
 };
 
-/* The edges, reversed.  All arrays but `from` and `ticks` are indexed by state. */
-struct graph {
-    const struct search *search;
-    uint32_t states;
-    uint64_t *first; /* the edges into s are first[s] to first[s + 1] - 1 */
-    uint32_t *from;
-    uint8_t *ticks;
-    uint8_t *mark;
-    uint16_t *longest; /* ticks until agreement lasts */
-    uint32_t *next;    /* the next state on that path */
-    uint32_t *open;    /* successors that are not settled; later reused for visit marks */
-    uint32_t *queue;
-};
-
-static bool has_flag(const struct graph *g, uint32_t state, unsigned flag) {
-    return (search_state(g->search, state)->flags & flag) != 0;
+static uint32_t *word_of(const struct search *self, uint32_t state) {
+    return search_at(self, SLOTS, state);
 }
 
-/* After settle(): does a path from it lead into a cycle of unstable states? */
-static bool is_unsettled(const struct graph *g, uint32_t state) {
-    return (g->mark[state] & (UNSTABLE | SETTLED)) == UNSTABLE;
+static const struct facts *facts_of(const struct search *self, uint32_t state) {
+    return search_at(self, FACTS, state);
 }
 
-/* A counting sort of the edges by their target. */
-static void reverse_edges(struct graph *g) {
-    for (const struct block *block = g->search->edges.first; block != NULL; block = block->next) {
-        for (uint32_t at = 0; at < block->used; at += sizeof(struct edge)) {
-            const struct edge *edge = (const struct edge *)(block->at + at);
-            g->first[edge->to + 2]++;
-            g->open[edge->from]++;
-        }
-    }
-    for (uint32_t s = 0; s < g->states; s++) g->first[s + 2] += g->first[s + 1];
-    for (const struct block *block = g->search->edges.first; block != NULL; block = block->next) {
-        for (uint32_t at = 0; at < block->used; at += sizeof(struct edge)) {
-            const struct edge *edge = (const struct edge *)(block->at + at);
-            const uint64_t e = g->first[edge->to + 1]++;
-            g->from[e] = edge->from;
-            g->ticks[e] = edge->ticks;
-        }
-    }
+static struct edge edge_of(const struct search *self, const struct facts *facts, uint32_t index) {
+    if (facts->edges == 1) return facts->edge;
+    return *(const struct edge *)search_at(self, EDGES, facts->edge.to + index);
 }
 
-/* Marks every state from which one with the flag can be reached. */
-static void mark_backwards(struct graph *g, unsigned flag, uint8_t mark) {
-    uint32_t head = 0, tail = 0;
-    for (uint32_t s = 0; s < g->states; s++) {
-        if (!has_flag(g, s, flag)) continue;
-        g->mark[s] |= mark;
-        g->queue[tail++] = s;
-    }
-    while (head < tail) {
-        const uint32_t s = g->queue[head++];
-        for (uint64_t e = g->first[s]; e < g->first[s + 1]; e++) {
-            if ((g->mark[g->from[e]] & mark) != 0) continue;
-            g->mark[g->from[e]] |= mark;
-            g->queue[tail++] = g->from[e];
-        }
+static struct stacked *frame_at(const struct search *self, uint32_t place) {
+    return search_at(self, FRAMES, place);
+}
+
+/* False: at a limit. */
+static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t caller) {
+    const bool room = place < self->blocks[FRAMES] * (BLOCK_BYTES / sizeof(struct stacked));
+    if (!room && !search_grow(self, FRAMES, place + 1)) return false;
+    const uint8_t flags = facts_of(self, state)->flags;
+    const uint32_t result = ((flags & STATE_LEADERLESS) != 0 ? UNSTABLE : 0) |
+                            ((flags & STATE_LEAVES) != 0 ? CAN_LEAVE : 0);
+    *frame_at(self, place) = (struct stacked){ state, caller, place, result, 0 };
+    return true;
+}
+
+/* The states at these places are a component: what one of them can reach, all can. */
+static void complete(struct search *self, uint32_t first, uint32_t last) {
+    uint32_t result = frame_at(self, first)->result;
+    for (uint32_t i = first; i < last; i++)
+        result |= frame_at(self, i + 1)->result & ~(uint32_t)TICKS;
+    if ((result & UNSTABLE) == 0) result &= ~(uint32_t)TICKS;
+    for (uint32_t i = first; i <= last; i++) {
+        *word_of(self, frame_at(self, i)->state) = DONE | result;
+        if (++self->stats.judged % POLL_STEPS == 0 && search_poll(self) &&
+            self->limits->progress != NULL)
+            self->limits->progress(&self->stats);
     }
 }
 
-/* The longest path from `state` is known: extend it to its unstable predecessors. */
-static void relax(struct graph *g, uint32_t state, uint32_t *tail) {
-    for (uint64_t e = g->first[state]; e < g->first[state + 1]; e++) {
-        const uint32_t from = g->from[e];
-        if ((g->mark[from] & UNSTABLE) == 0) continue;
-        const unsigned ticks = (unsigned)g->longest[state] + g->ticks[e];
-        if (ticks >= g->longest[from]) {
-            g->longest[from] = (uint16_t)(ticks > TICKS_MAX ? TICKS_MAX : ticks);
-            g->next[from] = state;
+/* Gives a result to every state that can be reached from this one. */
+static void judge_from(struct search *self, uint32_t root) {
+    uint32_t top = 1; /* the last place that is in use */
+    for (uint32_t place = push(self, top, root, 0) ? top : 0; place != 0 && !self->stop;) {
+        struct stacked *frame = frame_at(self, place);
+        const struct facts *facts = facts_of(self, frame->state);
+        uint32_t word = *word_of(self, frame->state) = frame->low;
+        struct edge edge = { 0 };
+        for (; frame->edge < facts->edges; frame->edge++) {
+            edge = edge_of(self, facts, frame->edge);
+            word = *word_of(self, edge.to);
+            if (word == 0) break; /* this edge is looked at again afterwards */
+            if ((word & DONE) == 0) {
+                frame->result |= ON_CYCLE;
+                if (word < frame->low) frame->low = word;
+                continue;
+            }
+            const uint32_t ticks = (word + edge.ticks) & TICKS;
+            if (ticks > (frame->result & TICKS))
+                frame->result = (frame->result & ~(uint32_t)TICKS) | ticks;
+            frame->result |= word & (UNSTABLE | CAN_LEAVE);
         }
-        if (--g->open[from] > 0) continue;
-        g->mark[from] |= SETTLED;
-        g->queue[(*tail)++] = from;
-    }
-}
-
-/* Computes longest paths in reverse topological order. */
-static void settle(struct graph *g) {
-    uint32_t head = 0, tail = 0;
-    for (uint32_t s = 0; s < g->states; s++) g->next[s] = STATE_NONE;
-    for (uint32_t s = 0; s < g->states; s++) {
-        if ((g->mark[s] & UNSTABLE) == 0) {
-            relax(g, s, &tail);
-        } else if (g->open[s] == 0 && is_unsettled(g, s)) { /* all its moves leave the bounds */
-            g->mark[s] |= SETTLED;
-            g->queue[tail++] = s;
+        if (word == 0) {
+            if (push(self, ++top, edge.to, place)) place = top;
+            continue;
         }
+        *word_of(self, frame->state) = frame->low;
+        if (frame->low == place) {
+            complete(self, place, top);
+            top = place - 1;
+        }
+        place = frame->caller;
     }
-    while (head < tail) relax(g, g->queue[head++], &tail);
 }
 
 /* Fills in the statistics.  Returns the state that exceeds its bound most (LIVELOCK_SLOW), or else
  * the one with the longest recovery and, among those, the tightest bound. */
-static uint32_t find_slowest(const struct graph *g, struct explore_liveness *stats,
+static uint32_t find_slowest(const struct search *self, struct explore_liveness *stats,
                              struct livelock *out) {
     uint32_t slowest = STATE_NONE;
     int excess = 0, tightest = 0;
-    stats->no_quorum = g->search->stats.states;
-    for (uint32_t s = 0; s < g->states; s++) {
-        const bool unstable = (g->mark[s] & UNSTABLE) != 0;
-        stats->one_way += has_flag(g, s, STATE_ONE_WAY);
-        stats->leaderless += has_flag(g, s, STATE_LEADERLESS);
-        stats->no_quorum -= unstable || has_flag(g, s, STATE_AGREED);
-        if (!unstable) continue;
-        if ((g->mark[s] & CAN_LEAVE) != 0) {
+    stats->no_quorum = self->stats.states;
+    for (uint32_t s = 0; s < self->taken[FINGERPRINTS]; s++) {
+        const struct facts *facts = facts_of(self, s);
+        const uint32_t word = *word_of(self, s);
+        stats->one_way += (facts->flags & STATE_ONE_WAY) != 0;
+        stats->leaderless += (facts->flags & STATE_LEADERLESS) != 0;
+        stats->no_quorum -= (word & UNSTABLE) != 0 || (facts->flags & STATE_AGREED) != 0;
+        if ((word & UNSTABLE) == 0) continue;
+        if ((word & CAN_LEAVE) != 0) {
             stats->unsure++;
             continue;
         }
-        const int ticks = g->longest[s], bound = search_state(g->search, s)->bound_ticks;
+        const int ticks = (int)(word & TICKS), bound = facts->bound_ticks;
         if (ticks - bound > excess) {
             excess = ticks - bound;
             out->kind = LIVELOCK_SLOW;
@@ -135,108 +129,90 @@ static uint32_t find_slowest(const struct graph *g, struct explore_liveness *sta
     return slowest;
 }
 
-/* Searches backwards from a state to itself.  If that succeeds, next[] follows the shortest cycle.
- * stamp: a number that no earlier call has used. */
-static bool close_loop(struct graph *g, uint32_t state, uint32_t stamp) {
-    uint32_t head = 0, tail = 0;
-    g->queue[tail++] = state;
-    while (head < tail) {
-        const uint32_t s = g->queue[head++];
-        for (uint64_t e = g->first[s]; e < g->first[s + 1]; e++) {
-            const uint32_t from = g->from[e];
-            if (!is_unsettled(g, from) || g->open[from] == stamp) continue;
-            g->open[from] = stamp;
-            g->next[from] = s;
-            if (from == state) return true;
-            g->queue[tail++] = from;
+/* Returns a state on a cycle of unstable ones, one that leaves the bounds, or STATE_NONE.  The
+ * clearest example is a leaderless state near the start that returns to itself. */
+static uint32_t find_livelock(const struct search *self, bool races, struct livelock *out) {
+    uint32_t first = STATE_NONE;
+    for (uint32_t s = 0; s < self->taken[FINGERPRINTS]; s++) {
+        const bool loops = (*word_of(self, s) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
+        const uint8_t flags = facts_of(self, s)->flags;
+        if (loops && (flags & STATE_LEADERLESS) != 0) {
+            out->kind = LIVELOCK_LEADERLESS;
+            return s;
         }
-    }
-    return false;
-}
-
-/* Returns a state from which next[] leads into a cycle or out of the bounds, or STATE_NONE. */
-static uint32_t find_livelock(struct graph *g, bool races, struct livelock *out) {
-    uint32_t first = 0, stamp = 0;
-    for (; first < g->states; first++) {
-        if (is_unsettled(g, first) || (races && has_flag(g, first, STATE_LEAVES))) break;
-    }
-    if (first == g->states) return STATE_NONE;
-
-    /* the clearest example is a leaderless state near the start that returns to itself */
-    out->kind = LIVELOCK_LEADERLESS;
-    memset(g->open, 0, g->states * sizeof *g->open);
-    for (uint32_t s = 0; s < g->states && stamp < LOOP_TRIES; s++) {
-        if (!is_unsettled(g, s) || !has_flag(g, s, STATE_LEADERLESS)) continue;
-        if (close_loop(g, s, ++stamp)) return s;
-    }
-    if (!is_unsettled(g, first)) {
-        out->kind = LIVELOCK_RACE;
-        g->next[first] = STATE_NONE;
-        return first;
-    }
-    out->kind = LIVELOCK_UNSTABLE;
-    for (uint32_t s = 0; s < g->states; s++) {
-        for (uint64_t e = g->first[s]; is_unsettled(g, s) && e < g->first[s + 1]; e++)
-            g->next[g->from[e]] = s;
+        if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0))) continue;
+        out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_RACE;
+        first = s;
     }
     return first;
 }
 
-/* The path to the state, and on along next[] until that ends or repeats.  False: out of memory. */
-static bool follow(struct graph *g, uint32_t state, struct livelock *out) {
+/* The next two go on from the state at place 1.  They return the place where the path ends; its
+ * callers lead back.  0: at a limit. */
+
+/* The shortest way back to it, breadth first. */
+static uint32_t close_loop(struct search *self) {
+    for (uint32_t place = 1, last = 1;; place++) {
+        const struct facts *facts = facts_of(self, frame_at(self, place)->state);
+        for (uint32_t i = 0; i < facts->edges; i++) {
+            const uint32_t to = edge_of(self, facts, i).to;
+            if ((*word_of(self, to) & (UNSTABLE | ON_CYCLE | QUEUED)) != (UNSTABLE | ON_CYCLE))
+                continue;
+            *word_of(self, to) |= QUEUED;
+            if (!push(self, ++last, to, place)) return 0;
+            if (to == frame_at(self, 1)->state) return last;
+        }
+    }
+}
+
+/* The slowest way to lasting agreement. */
+static uint32_t follow_slowest(struct search *self) {
+    uint32_t place = 1, state = frame_at(self, 1)->state;
+    for (uint32_t i = 0; (*word_of(self, state) & UNSTABLE) != 0;) {
+        if (i == facts_of(self, state)->edges) break;
+        const struct edge edge = edge_of(self, facts_of(self, state), i++);
+        if (((*word_of(self, edge.to) + edge.ticks - *word_of(self, state)) & TICKS) != 0) continue;
+        if (!push(self, place + 1, edge.to, place)) return 0;
+        state = edge.to;
+        place++;
+        i = 0;
+    }
+    return place;
+}
+
+/* The path to the state, and on from there.  False: at a limit, or out of memory. */
+static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     struct search_path *path = &out->path;
-    if (!search_path(g->search, state, path)) return false;
+    if (!search_path(self, state, path) || !push(self, 1, state, 0)) return false;
     out->calm = path->length;
+    if (out->kind == LIVELOCK_RACE) return true;
+    if (out->kind != LIVELOCK_SLOW) out->loop = (int)out->calm;
+    const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : close_loop(self);
+    for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller) path->length++;
 
-    uint32_t count = 0, end = state;
-    memset(g->open, 0, g->states * sizeof *g->open);
-    for (; end != STATE_NONE && g->open[end] == 0; end = g->next[end]) g->open[end] = ++count;
-    if (end != STATE_NONE) out->loop = (int)(out->calm + g->open[end] - 1);
-    const uint32_t steps = end == STATE_NONE ? count - 1 : count;
-
-    uint64_t *longer = realloc(path->fingerprint, (path->length + steps + 1) * sizeof *longer);
+    uint64_t *longer = realloc(path->fingerprint, (path->length + 1) * sizeof *longer);
     if (longer == NULL) return false;
     path->fingerprint = longer;
-    for (uint32_t i = 0; i < steps; i++) {
-        state = g->next[state];
-        longer[path->length++] = search_state(g->search, state)->fingerprint;
-    }
-    return true;
+    for (uint32_t at = end, i = path->length; at > 1; at = frame_at(self, at)->caller)
+        longer[--i] = fingerprint_of(self, frame_at(self, at)->state);
+    return end != 0;
 }
 
 void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
                      struct livelock *out) {
-    struct graph g = { .search = self, .states = self->numbers };
-    const size_t states = (size_t)g.states + 2;
-    size_t edges = 0;
-    for (const struct block *block = self->edges.first; block != NULL; block = block->next)
-        edges += block->used / sizeof(struct edge);
     *out = (struct livelock){ .loop = -1 };
-
-    /* one allocation, the widest elements first */
-    const uint64_t bytes = (uint64_t)states * (8 + 3 * 4 + 2 + 1) + (uint64_t)edges * (4 + 1);
-    if (self->bytes + bytes <= self->limits->memory_max) g.first = calloc(1, (size_t)bytes);
-    if (g.first == NULL) {
-        self->stats.limit = LIMIT_MEMORY;
-        return;
+    for (uint32_t i = 0; i < self->blocks[SLOTS]; i++)
+        memset(self->block[SLOTS][i], 0, BLOCK_BYTES);
+    /* most moves lead to a later state, so from the end the stack stays low */
+    for (uint32_t s = self->taken[FINGERPRINTS]; s-- > 0 && !self->stop;) {
+        if (*word_of(self, s) == 0) judge_from(self, s);
     }
-    if (self->bytes + bytes > self->stats.bytes) self->stats.bytes = self->bytes + (size_t)bytes;
-    g.next = (uint32_t *)(g.first + states);
-    g.open = g.next + states;
-    g.queue = g.open + states;
-    g.from = g.queue + states;
-    g.longest = (uint16_t *)(g.from + edges);
-    g.mark = (uint8_t *)(g.longest + states);
-    g.ticks = g.mark + states;
+    if (self->stop) return;
 
-    reverse_edges(&g);
-    mark_backwards(&g, STATE_LEADERLESS, UNSTABLE);
-    mark_backwards(&g, STATE_LEAVES, CAN_LEAVE);
-    settle(&g);
-    const uint32_t slowest = find_slowest(&g, stats, out), stuck = find_livelock(&g, races, out);
+    const uint32_t slowest = find_slowest(self, stats, out);
+    const uint32_t stuck = find_livelock(self, races, out);
     const uint32_t worst = stuck != STATE_NONE ? stuck : slowest;
-    if (worst != STATE_NONE) stats->bound_ticks = search_state(self, worst)->bound_ticks;
-    stats->judged = out->kind == LIVELOCK_NONE || follow(&g, worst, out);
-    if (!stats->judged) self->stats.limit = LIMIT_MEMORY;
-    free(g.first);
+    if (worst != STATE_NONE) stats->bound_ticks = facts_of(self, worst)->bound_ticks;
+    stats->judged = out->kind == LIVELOCK_NONE || follow(self, worst, out);
+    if (!stats->judged && !self->stop) self->stats.limit = LIMIT_MEMORY;
 }

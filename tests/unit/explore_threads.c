@@ -51,7 +51,7 @@ TEST(every_state_and_move_is_counted_once) {
         assert_int_equal(stats.transitions, (WIDTH - 1) * HEIGHT + WIDTH * (HEIGHT - 1));
         assert_int_equal(stats.depth, WIDTH - 1);
         assert_int_equal(stats.limit, LIMIT_NONE);
-        assert_true(stats.bytes < 48 * stats.states);
+        assert_true(stats.bytes < 24 * stats.states);
     }
 }
 
@@ -87,6 +87,7 @@ TEST(a_limit_ends_the_search_and_is_named) {
     limits.memory_max = 8 << 20;
     search_close(search_run(&grid, &limits, &stats));
     assert_int_equal(stats.limit, LIMIT_MEMORY);
+    assert_true(stats.bytes <= limits.memory_max);
 
     limits = limits_for(2);
     limits.interrupted = always;
