@@ -26,7 +26,7 @@ int main(void) {
     ok(pty_shows(&pty, "A leads term 1"), "it is played");
     pty_take(&pty, 300); /* to its end, and longer */
     pty_type(&pty, ">");
-    ok(pty_shows(&pty, "no later mark so far"), "what comes later is not denied");
+    ok(pty_shows(&pty, "no later mark has been read yet"), "what comes later is not denied");
     ok(write(pipe, rest, second) == (ssize_t)second, "the second part is written");
     ok(pty_shows(&pty, "B leads term 2"), "it is played, too");
     pty_type(&pty, "q");
