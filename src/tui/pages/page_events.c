@@ -115,14 +115,15 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         rows += draw_entry(d->view, list->line[top_max - 1], inner, 0, NULL);
         if (rows > inner.rows) break;
     }
-    at->top = clamp(at->top, 0, top_max);
+    const int top = clamp(at->top, 0, top_max);
+    at->top = top;
 
     if (filtered)
         text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
-    if (at->top > 0) text_addf(&note, "%s%d newer below", filtered ? "  " : "", at->top);
+    if (top > 0) text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
     const struct rect rect = draw_sheet(cells, outer, "events", note.at);
-    if (logs) logs_draw_list(d, list, at->top, rect, cells);
-    else draw_list(d, list, at->top, rect, cells);
+    if (logs) logs_draw_list(d, list, top, rect, cells);
+    else draw_list(d, list, top, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? "no line contains this; Esc shows all again"
