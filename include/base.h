@@ -10,6 +10,8 @@
 #include <string.h>
 
 #define COUNT_OF(array) (sizeof(array) / sizeof(array)[0])
+/* For the few functions that run for every event: inlines all that they call in their file. */
+#define HOT_PATH __attribute__((flatten))
 
 /* ==== Nodes and times.
  *
@@ -71,10 +73,7 @@ static inline bool set_has(struct node_set set, uint8_t node) {
 }
 /* NODE_NONE for the empty set. */
 static inline uint8_t set_first(struct node_set set) {
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if ((set.bits >> i & 1u) != 0) return i;
-    }
-    return NODE_NONE;
+    return set.bits == 0 ? NODE_NONE : (uint8_t)__builtin_ctz(set.bits);
 }
 static inline struct node_set set_with(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits | 1u << node) };
@@ -98,9 +97,7 @@ static inline bool set_equal(struct node_set a, struct node_set b) {
     return a.bits == b.bits;
 }
 static inline uint8_t set_count(struct node_set set) {
-    uint8_t count = 0;
-    for (uint16_t rest = set.bits; rest != 0; rest = (uint16_t)(rest & (rest - 1u))) count++;
-    return count;
+    return (uint8_t)__builtin_popcount(set.bits);
 }
 
 /* The node's name: 'A' for 0.  Requires node < NODES_MAX. */

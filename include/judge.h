@@ -166,6 +166,7 @@ struct judge_liveness {
     int64_t start_deadline_us; /* L2; TIME_NEVER: over */
     int64_t slowest_us;        /* the longest extra delay ever set */
     int64_t late_us;           /* by then all delayed messages have arrived */
+    int64_t idle_until_us;     /* before then, neither time nor a message changes anything here */
     int64_t crash_us;          /* the last stop, or TIME_PAST */
 };
 
@@ -225,6 +226,7 @@ struct monitor {
     uint32_t expected;       /* the scenario asks for their violation */
     struct node_set may_end; /* programs that may exit without failing the run (N1) */
     bool strict_liveness;    /* L1-L3 fail a run on threads, too */
+    bool unnumbered;         /* `to` does not need event.seq: saves a copy of each event */
 
     uint64_t seq;                 /* of the last event */
     struct trace_verdict verdict; /* always up to date */

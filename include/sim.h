@@ -25,9 +25,9 @@ enum { SIM_FRAMES_MAX = 2048 }; /* on their way; more are dropped as `full` */
  * is in its node's list; the others are chained behind it. */
 struct sim_flight {
     struct frame frame;
-    uint64_t number;                   /* in the order of sending */
-    struct sim_flight *next;           /* in its node's list, or in the free list */
-    struct sim_flight *before, *after; /* on its link, since that was last cut */
+    uint64_t number;                    /* in the order of sending */
+    struct sim_flight *previous, *next; /* in its node's list; `next` also in the free list */
+    struct sim_flight *before, *after;  /* on its link, since that was last cut */
 };
 
 struct sim {
@@ -38,6 +38,8 @@ struct sim {
     uint64_t sent;
     uint32_t frame_count;                          /* on their way */
     struct sim_flight *first[NODES_MAX];           /* [to]: its list, by due time */
+    struct sim_flight *end[NODES_MAX];             /* the last of that list */
+    int64_t frame_us[NODES_MAX];                   /* when its first is due, or TIME_NEVER */
     struct sim_flight *last[NODES_MAX][NODES_MAX]; /* [from][to], without reordered ones */
     struct sim_flight *free;                       /* each keeps its frame until it is reused */
     struct sim_flight flight[SIM_FRAMES_MAX];

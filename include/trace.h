@@ -896,6 +896,9 @@ struct state {
     uint64_t broken[PROPERTY_COUNT]; /* violations, including expected ones */
     struct writes writes;
     struct logs_state logs;
+    /* For a state that only judges read.  It then has no flights, nor what messages tell of a
+     * node: asked, answers, heard, beat_us, left_us, stood_us, tried_us and gave_up. */
+    bool skips_messages;
     int flight_count;
     struct state_flight flight[STATE_FLIGHTS_MAX];
 };

@@ -16,6 +16,8 @@
 
 /* ---- S7: what arrives was sent, in order, and not across a cut or to a dead node ---- */
 
+enum { ENDED_KEPT = 256 }; /* slots are freed in bulk, once they outnumber the others by this */
+
 static void report_message(struct monitor *m, const struct event *event, const char *problem) {
     violations_add(&m->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
                    node_name(event->from), node_name(event->to), problem);
@@ -52,8 +54,10 @@ static void judge_send(struct monitor *m, const struct event *event) {
 static void judge_arrival(struct monitor *m, const struct event *event, bool delivered) {
     struct judge_channel *self = &m->channel;
     const uint32_t end = self->flying_count + self->ended_count;
-    uint32_t low = 0;
-    for (uint32_t high = end; low < high;) {
+    /* Ids rise, so it is not before this slot.  Usually it is right there. */
+    const uint64_t later = self->last_id - event->id;
+    uint32_t low = later < end ? end - 1 - (uint32_t)later : 0;
+    for (uint32_t high = end; low < high && self->flying[low].id < event->id;) {
         const uint32_t middle = (low + high) / 2;
         if (self->flying[middle].id < event->id) low = middle + 1;
         else high = middle;
@@ -61,8 +65,9 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
     struct flying *message = &self->flying[low];
     if (low == end || message->id != event->id || message->ended) {
         report_message(m, event,
-                       text_temp("was %s, but is not in flight: never sent, or already ended",
-                                 delivered ? "delivered" : "dropped"));
+                       delivered
+                           ? "was delivered, but is not in flight: never sent, or already ended"
+                           : "was dropped, but is not in flight: never sent, or already ended");
         return;
     }
 
@@ -84,7 +89,7 @@ static void judge_arrival(struct monitor *m, const struct event *event, bool del
     if (delivered) self->delivered++;
     else self->dropped++;
     message->ended = true;
-    if (++self->ended_count >= --self->flying_count) free_ended_slots(self);
+    if (++self->ended_count >= --self->flying_count + ENDED_KEPT) free_ended_slots(self);
 }
 
 /* ---- O1: no outage is longer than `max-outage` ---- */
@@ -96,7 +101,8 @@ static int64_t outage_deadline_us(const struct monitor *m, const struct availabi
     return time_plus(now->since_us, m->header.max_outage_us);
 }
 
-static void judge_outage(struct monitor *m, int64_t now_us) {
+/* Not inlined: every event would pay for its stack frame. */
+__attribute__((noinline)) static void judge_outage(struct monitor *m, int64_t now_us) {
     const int64_t limit_us = m->header.max_outage_us;
     const struct availability now = state_availability(&m->state, now_us);
     struct outage outage = now.last;

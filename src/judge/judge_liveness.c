@@ -218,11 +218,16 @@ void judge_liveness_event(struct monitor *m, const struct event *event) {
     }
 
     /* L1 is met once the group agrees on one of its own nodes.  From then on L3 applies. */
-    if (self->deadline_us == TIME_NEVER || self->half_connected) return;
-    const struct node_set group = quorum_group(state);
-    const uint8_t leader = state_agreed(state, group, state->now_us);
-    if (!set_has(group, leader)) return;
-    self->agreed = leader;
-    self->deadline_us = TIME_NEVER;
-    if (!self->unsettled && is_whole(state)) self->steady = leader;
+    if (self->deadline_us != TIME_NEVER && !self->half_connected) {
+        const struct node_set group = quorum_group(state);
+        const uint8_t leader = state_agreed(state, group, state->now_us);
+        self->idle_until_us = TIME_PAST;
+        if (!set_has(group, leader)) return;
+        self->agreed = leader;
+        self->deadline_us = TIME_NEVER;
+        if (!self->unsettled && is_whole(state)) self->steady = leader;
+    }
+    const int64_t lease_us =
+        self->steady == NODE_NONE ? TIME_NEVER : state->node[self->steady].lease_us;
+    self->idle_until_us = time_min(lease_us, time_min(self->deadline_us, self->start_deadline_us));
 }

@@ -83,9 +83,15 @@ static void count(struct monitor *self, const struct event *event) {
     }
 }
 
-static void pass_on(struct monitor *self, struct event *event) {
-    event->seq = ++self->seq;
+static void pass_on(struct monitor *self, const struct event *event) {
+    struct event numbered;
+    self->seq++;
     count(self, event);
+    if (!self->unnumbered) {
+        numbered = *event;
+        numbered.seq = self->seq;
+        event = &numbered;
+    }
     if (self->to != NULL) self->to->put(self->to, event);
 }
 
@@ -117,7 +123,8 @@ static void pass_found(struct monitor *self, bool may_end) {
 }
 
 static void judge_deadlines(struct monitor *self, int64_t now_us) {
-    if (self->liveness.judged) judge_liveness_time(self, now_us);
+    if (self->liveness.judged && now_us >= self->liveness.idle_until_us)
+        judge_liveness_time(self, now_us);
     if (self->state.elect.programs) judge_programs_time(self, now_us);
     judge_common_time(self, now_us);
 }
@@ -138,16 +145,18 @@ static void judge(struct monitor *self, const struct event *event) {
         judge_common_before(self, event);
         judge_deadlines(self, event->t_us);
         state_event(&self->state, event);
-        if (self->liveness.judged) judge_liveness_event(self, event);
+        const bool message =
+            event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
+        const bool idle = message && event->t_us < self->liveness.idle_until_us;
+        if (self->liveness.judged && !idle) judge_liveness_event(self, event);
         if (elect->programs) judge_programs_event(self, event);
         judge_common_event(self, event);
     }
     self->verdict.elections = self->state.elections;
 }
 
-void monitor_event(struct monitor *self, const struct event *event) {
-    struct event numbered = *event;
-    pass_on(self, &numbered);
+HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
+    pass_on(self, event);
     judge(self, event);
     if (self->found.count == 0) return;
     pass_found(self,

@@ -125,6 +125,7 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->done.as_done = true;
     self->state = &self->monitor.state;
     monitor_init(&self->monitor, &header, &self->sink);
+    self->monitor.unnumbered = self->monitor.state.skips_messages = to == NULL;
 
     if (plan->programs != NULL) {
         self->play(self, &header);

@@ -7,9 +7,9 @@ export LC_ALL=C
 [ "$(uname -s)" = Linux ] || { echo "1..0 # SKIP nm names symbols differently here"; exit 0; }
 
 # memory and string functions that gcc and clang make out of loops, their checked forms, wide
-# division, the stack protector
+# division, counting bits, the stack protector
 emitted='mem(cpy|set|cmp|move)|bcmp|strlen|rawmemchr|__mem(cpy|set|move)_chk|__u?(div|mod)ti3'
-emitted="$emitted|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?"
+emitted="$emitted|_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?|__(popcount|ctz)[sd]i2"
 # and what the C library computes without the operating system
 emitted="$emitted|memchr|str(n?cmp|r?chr|c?spn|str|pbrk)|(__isoc23_)?strtou?ll?|(__)?v?snprintf(_chk)?"
 emitted="$emitted|wcwidth|qsort|bsearch|l?l?abs|to(lower|upper)|__ctype_[a-z]*_loc|__errno_location"

@@ -322,6 +322,27 @@ TEST(a_plan_gives_the_same_events_each_time) {
     }
 }
 
+/* Without a sink, events get no numbers and the state skips messages.  No judge may notice. */
+TEST(a_run_without_a_sink_is_judged_the_same) {
+    static struct monitor watched;
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        struct counter counter = { .sink = { count } };
+        draw(seed % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY, seed);
+        (void)trial_run(&trial, &plan, &counter.sink);
+        const uint64_t seen = trial.sometimes.seen;
+        watched = trial.monitor;
+        (void)trial_run(&trial, &plan, NULL);
+        assert_int_equal(trial.sometimes.seen, seen);
+#define SAME(part) assert_memory_equal(&trial.monitor.part, &watched.part, sizeof watched.part)
+        SAME(verdict);
+        SAME(safety);
+        SAME(liveness);
+        SAME(channel.last_delivered);
+        SAME(state.availability.unable_us);
+#undef SAME
+    }
+}
+
 TEST(the_first_violation_ends_the_run_and_is_passed_on) {
     struct counter counter = { .sink = { count } };
     find(RULE_STABLE_STORAGE);
