@@ -112,13 +112,11 @@ int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);
 void settings_init(struct settings *self);
 /* All settings of a run, so that the defaults of a later version do not matter. */
 void settings_of_run(const struct trace_header *header, struct settings *out);
-/* Sets one from an option's value, in which `+` may stand for a blank.  Broken rules add up. */
-bool settings_set(struct settings *self, enum setting setting, const char *value, size_t length,
+/* Sets one from an option's value, in which `+` may stand for a blank.  Broken rules add up.  The
+ * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
+ * file may come from anywhere. */
+bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error);
-/* The nodes' shell command; `none` is the built-in election.  Only the user may choose it: a
- * scenario file may come from anywhere. */
-bool settings_set_program(struct settings *self, const char *command,
-                          struct statement_error *error);
 /* Starts from the defaults and reads `quorum=none,break=need+promise` or `quorum none, lease 2s`.
  * `program=` takes the rest of the line, commas included. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);

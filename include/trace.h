@@ -288,6 +288,8 @@ static inline uint8_t term_name(uint32_t term) {
     return nobody ? NODE_NONE : (uint8_t)(term % TERM_NAMES - 1);
 }
 struct short_text short_term(uint32_t term); /* "3", "3/B" */
+/* `before` and "term 3"; nothing for TERM_NONE. */
+void term_say(const char *before, uint32_t term, struct text *out);
 
 /* ==== Events.  Their JSON fields are listed in trace/jsonl.c. */
 
@@ -907,6 +909,9 @@ void state_init(struct state *self, const struct elect_config *elect);
 /* The next event of the trace.  Nonsense from a foreign trace does no harm. */
 void state_event(struct state *self, const struct event *event);
 
+/* NULL: no message with this id is on its way. */
+const struct state_flight *state_flight(const struct state *self, uint64_t id);
+
 /* ---- one node ---- */
 
 enum node_status state_status(const struct state *self, uint8_t node, int64_t now_us);
@@ -973,4 +978,3 @@ struct node_set state_connected(const struct state *self); /* the largest one th
 bool state_reaches_quorum(const struct state *self, uint8_t node); /* is its component a quorum? */
 /* Do all links within some quorum work, so that it owes a leader however the rest is cut? */
 bool state_has_connected_quorum(const struct state *self);
-bool state_isolated(const struct state *self, uint8_t node); /* all its links are cut both ways */

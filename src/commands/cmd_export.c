@@ -40,14 +40,6 @@ static void add_node(uint8_t node, struct text *out) {
     header_add_name(header, node, out);
 }
 
-/* NULL: no message with this number is under way. */
-static const struct state_flight *find_flight(const struct state *state, uint64_t id) {
-    for (int i = 0; i < state->flight_count; i++) {
-        if (state->flight[i].id == id) return &state->flight[i];
-    }
-    return NULL;
-}
-
 /* A program's message by its type, or "heartbeat of A". */
 static void add_message(const struct event *event, struct text *out) {
     if (header->elect.programs) text_addf(out, "%s", event->word);
@@ -237,14 +229,13 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     const bool programs = state->elect.programs;
     if (!programs && event->message == MESSAGE_LEADER &&
         !state_leads(state, event->origin, event->t_us)) {
-        const struct state_flight *flight = find_flight(state, event->id);
+        const struct state_flight *flight = state_flight(state, event->id);
         text_addf(&words, "votes for %s: ", node_name(event->origin));
         text_add_set(&words, flight != NULL ? flight->signatures : SET_EMPTY, NULL);
     } else {
         add_message(event, &words);
     }
-    if (programs && event->term != TERM_NONE)
-        text_addf(&words, ", term %s", short_term(event->term).at);
+    if (programs) term_say(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
     if (remark == NULL && !state->node[event->from].live) remark = "sent before it died";
     const bool dotted = !programs && event->message == MESSAGE_ELECTION;
@@ -418,8 +409,7 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
     if (status == STATUS_LAPSED) status = STATUS_LEADER;
     text_addf(&out[0], "%s",
               status == STATUS_STALLED || reported[0] == '\0' ? status_word(status) : reported);
-    if ((status == STATUS_LEADER || status == STATUS_ELECTED) && node->term != TERM_NONE)
-        text_addf(&out[0], ", term %s", short_term(node->term).at);
+    if (status == STATUS_LEADER || status == STATUS_ELECTED) term_say(", ", node->term, &out[0]);
     if (state_leads(state, id, t_us) && node->lease_us != TIME_NEVER) text_add(&out[1], "lease");
     if (node->role != ROLE_FOLLOWER) return;
     if (t_us < node->promise_us && node->voted != NODE_NONE)
@@ -500,7 +490,7 @@ static void begin_instant(struct timeline *self, const struct event *event, uint
 /* All but the routine. */
 static void put_instant(struct timeline *self, const struct event *event) {
     const struct elect_config *elect = &header->elect;
-    const struct state_flight *flight = find_flight(&self->state, event->id);
+    const struct state_flight *flight = state_flight(&self->state, event->id);
     const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
     struct text name = text_local(SLICE_NAME_BYTES);
     struct writer *out = &self->out;

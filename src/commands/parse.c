@@ -171,8 +171,7 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     struct option_value value = { row->name, text, options_number(self, row->name, 0), 0 };
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
-        if (settings_set(&self->settings, (enum setting)row->min, text, strlen(text), &error))
-            return ERR_NONE;
+        if (settings_set(&self->settings, (enum setting)row->min, text, &error)) return ERR_NONE;
         return err_say(info, ERR_USAGE, "--%s: %s", row->name, error.message);
     }
     if (row->type == TAKES_TEXTS) {
@@ -257,7 +256,7 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
         text_add_argument(&command, argv[i]);
     }
     *argc = dashes;
-    if (settings_set_program(&self->settings, command.at, &error)) return ERR_NONE;
+    if (settings_set(&self->settings, SETTING_PROGRAM, command.at, &error)) return ERR_NONE;
     return err_say(info, ERR_USAGE, "--: %s", error.message);
 }
 

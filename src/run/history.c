@@ -22,8 +22,7 @@ struct history_store {
     struct view newest;   /* likewise */
     struct block filling; /* the newest block, which is not packed but in `open` */
     struct contents open;
-    struct block *full; /* from the block of `first` on */
-    size_t full_count, capacity;
+    struct buffer full; /* of struct block, from that of `first` on */
     struct cached {
         size_t end; /* the number of the event after this block; 0: none */
         struct contents contents;
@@ -52,28 +51,30 @@ static void subtract(struct event events[HISTORY_BLOCK], bool back) {
     }
 }
 
-static void forget_oldest(struct history *self) {
-    struct history_store *store = self->store;
-    REQUIRE(store->full_count > 0);
-    self->bytes -= store->full[0].bytes;
-    free(store->full[0].packed);
-    store->full_count--;
-    memmove(store->full, store->full + 1, store->full_count * sizeof *store->full);
+/* The block that has this event, or will have it. */
+static const struct block *block_of(const struct history *self, size_t number) {
+    const struct buffer *full = &self->store->full;
+    const size_t at = full->begin + (number - self->first) / HISTORY_BLOCK * sizeof(struct block);
+    return at < full->end ? (const void *)(full->at + at) : &self->store->filling;
+}
+
+/* False: no block is full. */
+static bool forget_oldest(struct history *self) {
+    const struct block *oldest = block_of(self, self->first);
+    if (oldest == &self->store->filling) return false;
+    self->bytes -= oldest->bytes;
+    free(oldest->packed);
+    self->store->full.begin += sizeof *oldest;
     self->first += HISTORY_BLOCK;
+    return true;
 }
 
 /* False: no memory. */
 static bool pack_block(struct history *self) {
     struct history_store *store = self->store;
-    if (store->full_count == store->capacity) {
-        struct block *full = realloc(store->full, (2 * store->capacity + 64) * sizeof *full);
-        if (full == NULL) return false;
-        store->full = full;
-        store->capacity = 2 * store->capacity + 64;
-    }
     struct block block = store->filling;
     const size_t most = ZSTD_compressBound(sizeof store->open);
-    void *room = malloc(most);
+    void *room = buffer_room(&store->full, sizeof block) ? malloc(most) : NULL;
     if (room == NULL) return false;
     block.bytes = ZSTD_compress(room, most, &store->open, sizeof store->open, LEVEL);
     block.packed = ZSTD_isError(block.bytes) ? NULL : realloc(room, block.bytes);
@@ -81,9 +82,8 @@ static bool pack_block(struct history *self) {
         free(room);
         return false;
     }
-    store->full[store->full_count++] = block;
     self->bytes += block.bytes;
-    return true;
+    return buffer_add(&store->full, &block, sizeof block); /* it has room */
 }
 
 /* Of the newest state.  Unused slots are zeroed, which compresses well. */
@@ -97,12 +97,6 @@ static void take_snapshot(const struct history *self) {
            offsetof(struct state, flight) + (size_t)state->flight_count * sizeof state->flight[0]);
     snapshot->view = self->store->newest;
     snapshot->view.state = NULL;
-}
-
-/* The block that has this event, or will have it. */
-static const struct block *block_of(const struct history *self, size_t number) {
-    const size_t at = (number - self->first) / HISTORY_BLOCK;
-    return at < self->store->full_count ? &self->store->full[at] : &self->store->filling;
 }
 
 static const struct contents *contents_of(const struct history *self, size_t number) {
@@ -152,8 +146,8 @@ bool history_open(struct history *self, const struct trace_header *header) {
 void history_close(struct history *self) {
     struct history_store *store = self->store;
     if (store == NULL) return;
-    while (store->full_count > 0) forget_oldest(self);
-    free(store->full);
+    while (forget_oldest(self)) continue;
+    free(store->full.at);
     free(store);
     self->store = NULL;
 }
@@ -174,10 +168,11 @@ void history_add(struct history *self, const struct event *event) {
 
     subtract(store->open.event, false);
     while (self->first < self->count && !pack_block(self)) {
-        if (store->full_count > 0) forget_oldest(self);
-        else self->first = self->count; /* no memory even for this block alone */
+        if (!forget_oldest(self))
+            self->first = self->count; /* no memory even for this block alone */
     }
-    while (self->bytes > self->bytes_max && store->full_count > 1) forget_oldest(self);
+    while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK < self->count)
+        (void)forget_oldest(self);
     store->filling = (struct block){ 0 };
 }
 

@@ -29,7 +29,7 @@ bool second_parse(struct settings *over, const char *words, struct statement_err
         rest += strlen(BUILT_IN);
     } else if (!means_settings(rest)) {
         settings_init(over);
-        return settings_set_program(over, rest, error);
+        return settings_set(over, SETTING_PROGRAM, rest, error);
     }
     if (!settings_parse(over, rest, error)) {
         error->column += (uint32_t)(rest - words);

@@ -390,10 +390,9 @@ void condition_explain(const struct condition *self, const struct condition_watc
     const struct node_set leaders = state_leaders(state, now_us);
     if (!met) text_add(out, set_is_empty(leaders) ? " (nobody leads" : " (");
     for (uint8_t node = 0; node < state->elect.nodes && !met; node++) {
-        const uint32_t term = state->node[node].lease_term;
         if (!set_has(leaders, node)) continue;
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
-        if (term != TERM_NONE) text_addf(out, " in term %s", short_term(term).at);
+        term_say(" in ", state->node[node].lease_term, out);
     }
     if (self->kind == CONDITION_AGREEMENT)
         explain_agreement(resolve(self, AMONG, watch, state, now_us), met, state, now_us, out);

@@ -79,10 +79,8 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
         self->nodes = (uint8_t)number;
         return true;
     case SETTING_DRIFT:
-        if (!reader_int(in, "a number of ppm from 0 to 500000", 0, DRIFT_PPM_MAX, &number))
-            return false;
-        self->timers.drift_ppm = number;
-        return true;
+        return reader_int(in, "a number of ppm from 0 to 500000", 0, DRIFT_PPM_MAX,
+                          &self->timers.drift_ppm);
     case SETTING_RING:
         self->ring.count = 0;
         while (reader_node(in, &node)) self->ring.node[self->ring.count++] = node;
@@ -178,18 +176,13 @@ static bool set_command(struct settings *self, enum setting setting, const char 
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
 }
 
-bool settings_set_program(struct settings *self, const char *command,
-                          struct statement_error *error) {
-    return set_command(self, SETTING_PROGRAM, command, error);
-}
-
 enum { LINE_BYTES = 600 }; /* enough to name all rules */
 
-bool settings_set(struct settings *self, enum setting setting, const char *value, size_t length,
+bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
-    text_add_n(&copy, value, length);
-    if (rows[setting].type == TYPE_COMMAND) return set_command(self, setting, copy.at, error);
+    if (rows[setting].type == TYPE_COMMAND) return set_command(self, setting, value, error);
+    text_add(&copy, value);
     for (size_t i = 0; i < copy.length; i++) {
         if (copy.at[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
             copy.at[i] = ' ';
@@ -218,7 +211,7 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
         const char *word = copy.at + at + strspn(copy.at + at, " ");
         const char *after = word + strcspn(word, "= ");
         if (text_starts(word, "program") && after == word + strlen("program"))
-            return settings_set_program(self, *after == '\0' ? after : after + 1, error);
+            return settings_set(self, SETTING_PROGRAM, *after == '\0' ? after : after + 1, error);
 
         for (end = at; end < copy.length && copy.at[end] != ','; end++) {
             if (copy.at[end] == '=' || copy.at[end] == '+') copy.at[end] = ' ';

@@ -32,7 +32,7 @@ struct short_text short_term(uint32_t term) {
 
 /* ---- events in words ---- */
 
-static void add_term(const char *before, uint32_t term, struct text *out) {
+void term_say(const char *before, uint32_t term, struct text *out) {
     if (term != TERM_NONE) text_addf(out, "%sterm %s", before, short_term(term).at);
 }
 
@@ -43,7 +43,7 @@ static void say_message(const struct event *event, struct text *out) {
     text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
     if (event->word[0] != '\0') {
         text_addf(out, "%s", event->word);
-        add_term(", ", event->term, out);
+        term_say(", ", event->term, out);
         return;
     }
     text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
@@ -103,7 +103,7 @@ static void say_role(const struct event *event, struct rule_set broken, struct t
     const bool noun = event->role == ROLE_ELECTED || text_equal(event->word, "follower");
     if (event->role == ROLE_LEADER) text_addf(out, "%s leads", node);
     else text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->word);
-    add_term(", ", event->term, out);
+    term_say(", ", event->term, out);
     if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
 }
 
@@ -114,7 +114,7 @@ static void say_timed(const struct event *event, struct text *out) {
     const struct short_text left = short_time(time_minus(event->until_us, event->t_us));
     if (event->kind == EVENT_START) {
         text_addf(out, "%s %s", node, event->revived ? "is revived" : "starts");
-        add_term(", ", event->term, out);
+        term_say(", ", event->term, out);
         if (event->term == TERM_NONE || event->leader == NODE_NONE) return;
         if (runs)
             text_addf(out, ", had voted for %s; votes for nobody else for %s", leader, left.at);
@@ -128,7 +128,7 @@ static void say_timed(const struct event *event, struct text *out) {
         text_addf(out, "%s leads until it says otherwise", node);
     } else if (set_is_empty(event->signatures)) { /* a program */
         text_addf(out, "%s holds a lease for %s", node, left.at);
-        add_term(", ", event->term, out);
+        term_say(", ", event->term, out);
     } else {
         text_addf(out, "%s holds the lease of term %u for %s, by the votes of ", node, event->term,
                   left.at);
@@ -153,7 +153,7 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
     case EVENT_ROLE: say_role(event, broken, out); return;
     case EVENT_FOLLOW:
         text_addf(out, "%s follows %s", node, node_name(event->leader));
-        add_term(" in ", event->term, out);
+        term_say(" in ", event->term, out);
         if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
         return;
     case EVENT_RELEASE:

@@ -112,7 +112,8 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
     settings_init(&over);
-    settings_set_program(&over, menu->at == 0 ? "none" : gallery[menu->at - 1].name, &error);
+    settings_set(&over, SETTING_PROGRAM, menu->at == 0 ? "none" : gallery[menu->at - 1].name,
+                 &error);
     next_again(d, &over);
 }
 

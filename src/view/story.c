@@ -480,7 +480,7 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
         } else if (*at == '$') {
             text_add(out, node_name(step->node));
         } else if (*at == '*') {
-            if (step->term != TERM_NONE) text_addf(out, " term %s", short_term(step->term).at);
+            term_say(" ", step->term, out);
         } else if (*at == '|' || (*at == '{' && count != 1)) { /* skip the other form */
             at = strchr(at, *at == '|' ? '}' : '|');
         } else if (*at != '{' && *at != '}') {

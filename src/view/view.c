@@ -206,10 +206,8 @@ bool view_any_travels(const struct view *self, int64_t now_us) {
 /* Keeps dropped tokens, except those that were replaced or had already done their job. */
 static void note_arrival(struct view *self, const struct event *event) {
     const enum drop_reason reason = event->reason;
-    const struct state_flight *flight = &self->arrived;
-    for (int i = 0; i < self->state->flight_count; i++) {
-        if (self->state->flight[i].id == event->id) flight = &self->state->flight[i];
-    }
+    const struct state_flight *flight = state_flight(self->state, event->id);
+    if (flight == NULL) flight = &self->arrived;
     if (flight->id != event->id || event->id == 0) return;
     if (event->kind == EVENT_DELIVER) {
         self->arrived = *flight;

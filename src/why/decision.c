@@ -636,11 +636,9 @@ static struct token token_as_sent(const struct state *state, const struct event 
                            .sent_us = sent->message == MESSAGE_LEADER ? sent->sent_us : TIME_PAST,
                            .votes = sent->signatures,
                            .known = true };
+    const struct state_flight *flight = state_flight(state, sent->id);
     /* direct answers are counted together */
-    for (int i = 0; i < state->flight_count; i++) {
-        if (state->flight[i].id == sent->id)
-            token.votes = set_or(token.votes, state_answers(state, &state->flight[i]));
-    }
+    if (flight != NULL) token.votes = set_or(token.votes, state_answers(state, flight));
     return token;
 }
 

@@ -6,11 +6,6 @@ static const char *verb(struct node_set subject, const char *one, const char *ma
     return set_count(subject) > 1 ? many : one;
 }
 
-/* " term 3", or nothing for a program that reports none. */
-static void add_term(uint32_t term, struct text *out) {
-    if (term != TERM_NONE) text_addf(out, " term %s", words_term(term).at);
-}
-
 /* "A (term 1) and B (term 2)" */
 static void add_lease_terms(const struct state *state, struct node_set set, struct text *out) {
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
@@ -131,7 +126,7 @@ static void summarize_rival_programs(const struct state *state, struct node_set 
     if (system && lingers) {
         text_addf(says, "%s %s not heard yet that %s leads", why_names(old),
                   verb(old, "has", "have"), node_name(newest));
-        add_term(n->term, says);
+        term_say(" ", n->term, says);
     } else if (system) {
         const bool apart = !set_has(state_component(state, newest), set_first(old));
         text_addf(says, "%s %s lead%s", why_names(leaders), all,
@@ -239,7 +234,8 @@ static void summarize_leaderless_programs(const struct state *state, int64_t now
     if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
     if (!set_is_empty(candidates)) {
         text_addf(says, "%s %s to lead", why_names(candidates), verb(candidates, "wants", "want"));
-        if (set_count(candidates) == 1) add_term(state->node[set_first(candidates)].term, says);
+        if (set_count(candidates) == 1)
+            term_say(" ", state->node[set_first(candidates)].term, says);
         return;
     }
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
@@ -429,30 +425,18 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
                   why_names(pair), words_term(state->node[set_first(pair)].term).at);
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
-    } else if (state->node[one].lease_term == state->node[other].lease_term) {
-        text_addf(says,
-                  "SPLIT BRAIN IN ONE TERM: %s hold valid leases at once, both in term %s (S1, S2)",
-                  why_names(leaders), words_term(state->node[one].lease_term).at);
-        text_add(means, "each may act as the leader, and with one fencing token for both not even "
-                        "the fence tells their writes apart");
     } else {
+        const bool same = state->node[one].lease_term == state->node[other].lease_term;
         text_add(says, "SPLIT BRAIN: ");
         add_lease_terms(state, leaders, says);
-        text_add(says, " hold valid leases at once, in different terms (S2)");
-        text_add(means, "each may act as the leader; only the fence still orders their writes");
+        text_addf(says, " hold valid leases at once, in %s",
+                  same ? "one term (S1, S2)" : "different terms (S2)");
+        text_addf(means, "each may act as the leader; %s",
+                  same ? "not even the fence tells their writes apart"
+                       : "only the fence still orders their writes");
     }
-
-    /* the likely cause */
-    unsigned rule = 0;
-    bool drifted = false;
-    while (rule < RULE_COUNT && !rule_broken(state->elect.broken, (enum rule)rule)) rule++;
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
-        drifted |= state->node[node].drifted_us != TIME_PAST;
     if (state->elect.policy == QUORUM_NONE)
         text_add(means, "; quorum none allows it: the textbook ring");
-    else if (rule < RULE_COUNT)
-        text_addf(means, "; this run breaks the rule %s", rule_table[rule].name);
-    else if (drifted) text_add(means, "; clocks drift in this run");
     return BELIEFS_VIOLATED;
 }
 
@@ -464,7 +448,7 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     const char *agreed =
         state->elect.programs ? ", and nobody says otherwise" : ", and all who run acknowledge it";
     text_addf(says, "%s leads", node_name(leader));
-    add_term(state->node[leader].lease_term, says);
+    term_say(" ", state->node[leader].lease_term, says);
     if (is == BELIEFS_AGREED)
         text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
     else

@@ -130,32 +130,27 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const bool bound = now_us < n->promise_us, reach = state_reaches_quorum(state, node);
     const int64_t stands_us = time_minus(state_stands_us(state, node), now_us);
 
+    struct text reason = text_local(WHY_TEXT_BYTES);
     if (bound && leader != NODE_NONE)
-        why_answer(
-            out,
-            "%s does not lead: it has promised its vote to %s, leader of term %u, for another %s",
-            name, node_name(leader), n->follows_term, left);
+        text_addf(&reason, "it has promised its vote to %s, leader of term %u, for another %s",
+                  node_name(leader), n->follows_term, left);
     else if (!reach)
-        why_answer(out, "%s does not lead: no quorum, %s reachable, %u needed", name,
-                   why_votes(state, state_component(state, node)), state_quorum_size(state));
+        text_addf(&reason, "no quorum, %s reachable, %u needed",
+                  why_votes(state, state_component(state, node)), state_quorum_size(state));
     else if (bound && n->voted == node)
-        why_answer(out, "%s does not lead: it has promised its vote to itself for another %s", name,
-                   left);
+        text_addf(&reason, "it has promised its vote to itself for another %s", left);
     else if (bound)
-        why_answer(
-            out,
-            "%s does not lead: its vote may still be promised to %s, from before it died, for "
-            "another %s",
-            name, node_name(n->voted), left);
+        text_addf(&reason,
+                  "its vote may still be promised to %s, from before it died, for "
+                  "another %s",
+                  node_name(n->voted), left);
     else if (n->tried_us != TIME_PAST && stands_us > 0)
-        why_answer(
-            out,
-            "%s does not lead yet: it is free to vote, and lets others try before it stands, "
-            "in %s (rule 1)",
-            name, why_time(stands_us));
+        text_addf(&reason, "lets others try before it stands, in %s", why_time(stands_us));
+    else text_add(&reason, "stands in a moment");
+    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason.at);
     else
-        why_answer(out, "%s does not lead yet: it is free to vote, and stands in a moment (rule 1)",
-                   name);
+        why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
+                   reason.at);
 
     why_guard(out, true, "running: %s is neither down nor stalled", name);
     why_guard_free(state, node, now_us, !bound, out);
@@ -177,7 +172,6 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
 
 static void why_election_node(const struct state *state, uint8_t node, int64_t now_us,
                               struct why *out) {
-    *out = (struct why){ .rule = -1 };
     switch (state_status(state, node, now_us)) {
     case STATUS_DOWN: explain_down(state, node, now_us, out); break;
     case STATUS_STALLED: explain_stalled(state, node, now_us, out); break;
@@ -207,7 +201,6 @@ static void why_program_node(const struct state *state, const struct view_report
     case STATUS_ELECTED: status = "wants to lead"; break;
     default: break;
     }
-    *out = (struct why){ .rule = -1 };
     if (n->term == TERM_NONE) why_answer(out, "%s %s", node_name(node), status);
     else why_answer(out, "%s %s, term %s", node_name(node), status, words_term(n->term).at);
     if (!n->started) return;
@@ -252,6 +245,7 @@ static void why_program_node(const struct state *state, const struct view_report
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     const struct elect_config *elect = &view->header.elect;
     REQUIRE(node < elect->nodes);
+    *out = (struct why){ .rule = -1 };
     if (elect->logs) why_member(view, node, now_us, out);
     else if (elect->programs)
         why_program_node(view->state, &view->reported[node], node, now_us, out);

@@ -600,7 +600,8 @@ static void override(const char *line, struct text *out) {
         while (!text_starts(line, text_temp("%s=", setting_word(which)))) which++;
         const char *value = strchr(line, '=') + 1;
         line = value + strcspn(value, " ");
-        if (settings_set(&options, which, value, (size_t)(line - value), &error)) continue;
+        if (settings_set(&options, which, text_temp("%.*s", (int)(line - value), value), &error))
+            continue;
         text_add(out, error.message);
         return;
     }

@@ -174,8 +174,8 @@ TEST(an_old_leader_two_leaders_of_a_term_and_two_leases_are_told_apart) {
                 "once, in different terms (S2)\n"
                 "3000 A leases term 2\n"
                 "3000 beliefs "
-                "=> (violated) SPLIT BRAIN IN ONE TERM: A and C hold valid leases at once, "
-                "both in term 2 (S1, S2)\n"
+                "=> (violated) SPLIT BRAIN: A (term 2) and C (term 2) hold valid leases at once, "
+                "in one term (S1, S2)\n"
                 "3000 meaning => [...]not even the fence[...]\n");
 }
 

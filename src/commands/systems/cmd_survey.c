@@ -232,14 +232,14 @@ static int prepare(const struct options *options, struct trace_header *header) {
             "survey: the system comes before its options: ringleader survey -- %.60s OPTION...",
             options->operands[0]);
     if (options->operand_count > 0)
-        (void)settings_set_program(&settings, options->operands[0], &error);
+        (void)settings_set(&settings, SETTING_PROGRAM, options->operands[0], &error);
     if (!systems_meant(&settings.programs))
         return setup_refuse("survey: expected a real system (ringleader list systems), or --state "
                             "COMMAND -- START (ringleader help systems)");
     if (trace != NULL && strchr(trace, '%') == NULL)
         return setup_refuse("--trace: FILE must contain %%, which becomes the fault's name");
     if (!settings_have(&settings, SETTING_TIMEOUTS))
-        (void)settings_set(&settings, SETTING_TIMEOUTS, "shipped", strlen("shipped"), &error);
+        (void)settings_set(&settings, SETTING_TIMEOUTS, "shipped", &error);
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
     return setup_say(&wrong);
 }

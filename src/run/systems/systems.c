@@ -164,7 +164,8 @@ static enum err read_default(const struct system_file *file, enum setting settin
     const char *second = strchr(value.at, ' '),
                *word = shipped && second != NULL ? second + 1 : value.at;
     struct statement_error error;
-    if (word[0] == '\0' || settings_set(out, setting, word, strcspn(word, " "), &error))
+    if (word[0] == '\0' ||
+        settings_set(out, setting, text_temp("%.*s", (int)strcspn(word, " "), word), &error))
         return ERR_NONE;
     return err_say(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").at,
                    setting_word(setting), value.at, error.message);
