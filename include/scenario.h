@@ -288,10 +288,10 @@ struct candidates {
 
 /* Adds the word if it begins with text[start..cursor). */
 void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor);
-/* These look at the text before the cursor only. */
-void statement_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out);
-void condition_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out);
-void settings_complete(const char *text, size_t cursor, struct candidates *out);
+enum syntax { SYNTAX_STATEMENT, SYNTAX_CONDITION, SYNTAX_SETTINGS };
+/* Looks at the text before the cursor only. */
+void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
+                     struct candidates *out);
 
 /* ==== Exercises: the `step` and `points` lines of a scenario, for `grade` and `run --step`. */
 

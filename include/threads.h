@@ -42,7 +42,8 @@ void clock_still(void);
 bool clock_is_still(void);
 void clock_pass(int64_t us);
 
-/* Both ends are non-blocking, closed on exec and never 0..2.  False: errno; both are -1. */
+/* Both ends are non-blocking and closed on exec; main() sees to it that they are not 0..2.  False:
+ * errno; both are -1. */
 bool sys_pipe(int fds[2]);
 bool sys_socket_pair(int fds[2]);
 void sys_close(int *fd); /* and sets it to -1; no-op if it is -1 */

@@ -293,38 +293,46 @@ void term_say(const char *before, uint32_t term, struct text *out);
 
 /* ==== Events.  Their JSON fields are listed in trace/jsonl.c. */
 
-/* symbol, JSON name, help */
+enum event_trait {
+    OF_RING = 1,    /* it is about all nodes */
+    OF_STEP = 2,    /* a node's response to a message or a timer */
+    IS_ROUTINE = 4, /* it happens all the time */
+};
+
+/* symbol, JSON name, traits, help */
 #define EVENTS(X)                                                                                  \
-    X(START, "start", "the node runs: boot or revival")                                            \
-    X(STOP, "stop", "the node was killed; its thread is gone")                                     \
-    X(STALL, "stall", "the node froze")                                                            \
-    X(WAKE, "wake", "the node wakes up")                                                           \
-    X(STAND, "stand", "the node stood for election (rule 1)")                                      \
-    X(ROLE, "role", "the node's role or term changed")                                             \
-    X(SIGN, "sign", "the node voted, and promised its vote")                                       \
-    X(LEASE, "lease", "the node was granted or renewed a lease (rule 4)")                          \
-    X(FOLLOW, "follow", "the node acknowledges a leader")                                          \
-    X(RELEASE, "release", "the node's promise ended early: its leader has resigned (rule 9)")      \
-    X(DUTY, "duty", "the leader sent a write, while its lease ran")                                \
-    X(WRITE, "write", "the shared resource answered a leader's write")                             \
-    X(SEND, "send", "a message left")                                                              \
-    X(DELIVER, "deliver", "a message arrived")                                                     \
-    X(DROP, "drop", "a message was lost, or had no effect")                                        \
-    X(SKIP, "skip", "a node did not answer and was skipped (rule 7)")                              \
-    X(LIST, "list", "the active list changed, or what waits to change it")                         \
-    X(COMMAND, "command", "a statement was carried out")                                           \
-    X(EXPECT, "expect", "an expectation was met or failed")                                        \
-    X(VIOLATION, "violation", "a property does not hold")                                          \
-    X(CLOCK, "clock", "time in which the process did not run was left out")                        \
-    X(ALARM, "alarm", "a node's program is woken, as it had asked")                                \
-    X(STORE, "store", "a node's program wrote to its stable storage")                              \
-    X(HANG, "hang", "a node's program waits for a disk that hangs, until its next `store`")        \
-    X(ERROR, "error", "a node's program ended by itself, or broke the protocol")                   \
-    X(READY, "ready", "a real system has started: scenarios and measurements begin")               \
-    X(CONFIRM, "confirm", "a real system confirmed writes to its clients")                         \
-    X(LOST, "lost", "confirmed writes are gone")                                                   \
-    X(READ, "read", "clients have read back what was confirmed")                                   \
-    X(LOG, "log", "of log files: what a line says, or what is inferred from one")
+    X(START, "start", 0, "the node runs: boot or revival")                                         \
+    X(STOP, "stop", 0, "the node was killed; its thread is gone")                                  \
+    X(STALL, "stall", 0, "the node froze")                                                         \
+    X(WAKE, "wake", 0, "the node wakes up")                                                        \
+    X(STAND, "stand", OF_STEP, "the node stood for election (rule 1)")                             \
+    X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
+    X(SIGN, "sign", OF_STEP | IS_ROUTINE, "the node voted, and promised its vote")                 \
+    X(LEASE, "lease", OF_STEP | IS_ROUTINE, "the node was granted or renewed a lease (rule 4)")    \
+    X(FOLLOW, "follow", OF_STEP, "the node acknowledges a leader")                                 \
+    X(RELEASE, "release", OF_STEP,                                                                 \
+      "the node's promise ended early: its leader has resigned (rule 9)")                          \
+    X(DUTY, "duty", IS_ROUTINE, "the leader sent a write, while its lease ran")                    \
+    X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
+    X(SEND, "send", OF_STEP | IS_ROUTINE, "a message left")                                        \
+    X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
+    X(DROP, "drop", OF_STEP, "a message was lost, or had no effect")                               \
+    X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
+    X(LIST, "list", OF_RING, "the active list changed, or what waits to change it")                \
+    X(COMMAND, "command", 0, "a statement was carried out")                                        \
+    X(EXPECT, "expect", OF_RING, "an expectation was met or failed")                               \
+    X(VIOLATION, "violation", OF_RING, "a property does not hold")                                 \
+    X(CLOCK, "clock", OF_RING, "time in which the process did not run was left out")               \
+    X(ALARM, "alarm", IS_ROUTINE, "a node's program is woken, as it had asked")                    \
+    X(STORE, "store", OF_STEP, "a node's program wrote to its stable storage")                     \
+    X(HANG, "hang", OF_STEP,                                                                       \
+      "a node's program waits for a disk that hangs, until its next `store`")                      \
+    X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
+    X(READY, "ready", OF_RING, "a real system has started: scenarios and measurements begin")      \
+    X(CONFIRM, "confirm", IS_ROUTINE, "a real system confirmed writes to its clients")             \
+    X(LOST, "lost", 0, "confirmed writes are gone")                                                \
+    X(READ, "read", OF_RING, "clients have read back what was confirmed")                          \
+    X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
 #define X(symbol, name, help) EVENT_##symbol,
@@ -333,7 +341,11 @@ enum event_kind {
     EVENT_COUNT
 };
 
-extern const struct event_info { const char *name, *help; } event_info[EVENT_COUNT];
+extern const struct event_info {
+    const char *name;
+    unsigned traits;
+    const char *help;
+} event_info[EVENT_COUNT];
 
 /* EVENT_BODY_BYTES: how much of a program's message a trace keeps. */
 enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };

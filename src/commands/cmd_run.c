@@ -42,10 +42,10 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     const struct scenario *scenario = self->job->scenario;
     char failure[OUTCOME_LINE_BYTES];
     story_event(&self->story, &self->monitor->state, event);
-    struct story *kept =
-        outcome->incident_count > 0 ? &outcome->incident[outcome->incident_count - 1] : NULL;
-    if (kept != NULL && kept->began_us == self->story.began_us) *kept = self->story;
-    else kept = NULL;
+    if (outcome->failure_count > 0) { /* its incident may go on */
+        struct story *last = &outcome->failure[outcome_failures_kept(outcome) - 1].incident;
+        if (last->began_us == self->story.began_us) *last = self->story;
+    }
 
     if (event->kind == EVENT_EXPECT && !event->met) {
         int i = 0;
@@ -65,11 +65,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     } else {
         return;
     }
-    if (kept == NULL && self->story.count > 0 && outcome->incident_count < OUTCOME_INCIDENTS_MAX) {
-        kept = &outcome->incident[outcome->incident_count++];
-        *kept = self->story;
-    }
-    outcome_fail(outcome, failure, kept);
+    outcome_fail(outcome, failure, &self->story);
     if (self->failed_us == 0) self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
 

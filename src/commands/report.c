@@ -16,7 +16,7 @@ void outcome_fail(struct outcome *self, const char *text, const struct story *in
     const int i = self->failure_count++;
     if (i >= OUTCOME_FAILURES_MAX) return;
     text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
-    self->failure[i].incident = incident;
+    if (incident != NULL) self->failure[i].incident = *incident;
 }
 
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
@@ -41,10 +41,6 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
         required |= 1u << PROPERTY_W1; /* the verdict depends on it */
     if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)
         self->verdict.exit = EXIT_INCONCLUSIVE;
-}
-
-static int failures_kept(const struct outcome *self) {
-    return self->failure_count < OUTCOME_FAILURES_MAX ? self->failure_count : OUTCOME_FAILURES_MAX;
 }
 
 /* Why it did not pass, in one line; valid until the next call. */
@@ -78,11 +74,13 @@ static void put_line(const struct report *self, const char *line) {
 
 /* For text and JUnit.  The story of an incident follows its last failure. */
 static void put_failures(const struct report *self, const struct outcome *o) {
-    const int count = failures_kept(o);
+    const int count = outcome_failures_kept(o);
     for (int i = 0; i < count; i++) {
-        const struct story *story = o->failure[i].incident;
+        const struct story *story = &o->failure[i].incident;
         put_line(self, o->failure[i].text);
-        if (story == NULL || (i + 1 < count && o->failure[i + 1].incident == story)) continue;
+        if (i + 1 < count && o->failure[i + 1].incident.count > 0 &&
+            o->failure[i + 1].incident.began_us == story->began_us)
+            continue;
         for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
             text_addf(&line, "%10s  ", why_clock(story->step[k].t_us));
@@ -170,7 +168,7 @@ static void put_text_or_json(struct report *self, const struct outcome *o) {
     writer_text(out, "\n");
     if (o->hint[0] != '\0') writer_show(out, "hint", o->hint, "      %s\n");
     writer_begin(out, "failures", '[');
-    for (int i = 0; i < failures_kept(o); i++) writer_put(out, NULL, o->failure[i].text);
+    for (int i = 0; i < outcome_failures_kept(o); i++) writer_put(out, NULL, o->failure[i].text);
     writer_end(out);
     writer_end(out);
     if (!out->json && verdict->exit != EXIT_HOLDS) put_failures(self, o);
@@ -195,7 +193,7 @@ static void put_tap(struct report *self, const struct outcome *o) {
         if (!o->header.elect.logs) print(out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
         put_yaml(out, "message:", main_reason(o));
         if (o->failure_count > 0) fputs("  failures:\n", out);
-        for (int i = 0; i < failures_kept(o); i++) put_yaml(out, "  -", o->failure[i].text);
+        for (int i = 0; i < outcome_failures_kept(o); i++) put_yaml(out, "  -", o->failure[i].text);
         fputs("  ...\n", out);
     }
     fputs("# ", out);

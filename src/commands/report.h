@@ -28,7 +28,7 @@ void narrator_event(struct narrator *self, const struct event *event);
 
 /* ==== The outcome of a scenario or a trace.  It begins as zeroes with a name and a header. */
 
-enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400, OUTCOME_INCIDENTS_MAX = 4 };
+enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400 };
 
 struct outcome {
     const char *name, *source; /* borrowed: of the scenario or trace, and of its file */
@@ -39,10 +39,8 @@ struct outcome {
     int failure_count; /* all of them; only the first OUTCOME_FAILURES_MAX are kept */
     struct {
         char text[OUTCOME_LINE_BYTES];
-        const struct story *incident; /* one of those below; NULL: not kept */
+        struct story incident; /* in which it happened; may be empty */
     } failure[OUTCOME_FAILURES_MAX];
-    int incident_count;
-    struct story incident[OUTCOME_INCIDENTS_MAX]; /* those in which something failed */
     bool violated_first; /* the first failure is a violation, not an expectation */
     char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
     char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */
@@ -53,6 +51,9 @@ struct outcome {
     struct unjudged unjudged;
 };
 
+static inline int outcome_failures_kept(const struct outcome *self) {
+    return self->failure_count < OUTCOME_FAILURES_MAX ? self->failure_count : OUTCOME_FAILURES_MAX;
+}
 /* Adds a failure.  `incident` may be NULL. */
 void outcome_fail(struct outcome *self, const char *text, const struct story *incident);
 /* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE. */

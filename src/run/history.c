@@ -116,20 +116,14 @@ static const struct contents *contents_of(const struct history *self, size_t num
 
 enum history_find history_kind(const struct event *event) {
     switch ((int)event->kind) {
-    case EVENT_SEND:
-    case EVENT_DELIVER:
-    case EVENT_SIGN:
-    case EVENT_LEASE:
-    case EVENT_CONFIRM:
-    case EVENT_ALARM:
-    case EVENT_DUTY: return HISTORY_ROUTINE;
     case EVENT_WRITE: return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_LOG: return logged_weight(event) == WEIGHT_NONE ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_SKIP: return HISTORY_LOSSES;
     case EVENT_DROP:
         if (event->message == MESSAGE_HOPACK || event->routine) return HISTORY_ROUTINE;
         return drop_table[event->reason].arrived ? HISTORY_REFUSALS : HISTORY_LOSSES;
-    default: return HISTORY_TURNS;
+    default:
+        return (event_info[event->kind].traits & IS_ROUTINE) != 0 ? HISTORY_ROUTINE : HISTORY_TURNS;
     }
 }
 

@@ -12,16 +12,10 @@ static bool concerns(const struct event *event, uint8_t node) {
     case EVENT_DROP:
         return drop_table[event->reason].arrived ? event->node == node
                                                  : event->from == node || event->to == node;
-    case EVENT_LIST:
-    case EVENT_EXPECT:
-    case EVENT_VIOLATION:
-    case EVENT_READY:
-    case EVENT_READ:
-    case EVENT_CLOCK: return true;
     case EVENT_COMMAND:
         return (set_is_empty(command->who) && command->x == NODE_NONE) ||
                set_has(command->who, node) || command->x == node || command->y == node;
-    default: return event->node == node;
+    default: return event->node == node || (event_info[event->kind].traits & OF_RING) != 0;
     }
 }
 
@@ -64,19 +58,7 @@ static bool is_in_between(const struct event *event, uint8_t node) {
  * number of that event, or `number` if there is none. */
 static size_t find_cause(const struct history *history, size_t number, const struct event *event,
                          struct event *cause) {
-    switch ((int)event->kind) {
-    case EVENT_STAND:
-    case EVENT_ROLE:
-    case EVENT_SIGN:
-    case EVENT_LEASE:
-    case EVENT_FOLLOW:
-    case EVENT_RELEASE:
-    case EVENT_SEND:
-    case EVENT_HANG:
-    case EVENT_STORE:
-    case EVENT_DROP: break;
-    default: return number;
-    }
+    if ((event_info[event->kind].traits & OF_STEP) == 0) return number;
     for (size_t at = number; at > history->first;) {
         history_get(history, --at, cause);
         if (cause->t_us != event->t_us) break;

@@ -307,32 +307,17 @@ static void offer_wanted(const struct reader *in, const char *text, size_t curso
     reader_say_wanted(in, &hint);
 }
 
-void statement_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out) {
+void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
+                     struct candidates *out) {
     struct reader in;
     struct statement statement;
-    *out = (struct candidates){ .start = word_start(text, cursor, " \t|>") };
+    const bool settings = syntax == SYNTAX_SETTINGS;
+    const size_t from = settings ? word_start(text, cursor, ",") : 0;
+    *out = (struct candidates){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
     if (memchr(text, '#', out->start) != NULL) return;
-    reader_init(&in, text, out->start, nodes);
-    (void)statement_read(&in, &statement);
-    offer_wanted(&in, text, cursor, out);
-}
-
-void condition_complete(const char *text, size_t cursor, uint8_t nodes, struct candidates *out) {
-    struct reader in;
-    struct condition condition;
-    *out = (struct candidates){ .start = word_start(text, cursor, " \t>") };
-    reader_init(&in, text, out->start, nodes);
-    if (condition_read(&in, false, &condition)) (void)reader_end(&in);
-    offer_wanted(&in, text, cursor, out);
-}
-
-void settings_complete(const char *text, size_t cursor, struct candidates *out) {
-    struct reader in;
-    struct settings settings;
-    const size_t from = word_start(text, cursor, ",");
-    *out = (struct candidates){ .start = word_start(text, cursor, " ,=+") };
-    settings_init(&settings);
-    reader_init(&in, text + from, out->start - from, NODES_MAX);
-    (void)settings_read(&settings, &in, 1);
+    reader_init(&in, text + from, out->start - from, nodes);
+    if (settings) (void)settings_read(&(struct settings){ 0 }, &in, 1);
+    else if (syntax == SYNTAX_STATEMENT) (void)statement_read(&in, &statement);
+    else if (condition_read(&in, false, &statement.condition)) (void)reader_end(&in);
     offer_wanted(&in, text, cursor, out);
 }

@@ -48,21 +48,12 @@ void sys_close(int *fd) {
     errno = error;
 }
 
-/* Sets the flags of a new pair, and moves it above 0..2: text for a closed stdout must not end up
- * in a channel. */
-static bool prepare_pair(int fds[2]) {
+static bool prepare_pair(const int fds[2]) {
     for (int i = 0; i < 2; i++) {
-        int low = fds[i];
-        (void)fcntl(low, F_SETFD, FD_CLOEXEC);
-        (void)fcntl(low, F_SETFL, O_NONBLOCK);
-        if (low > STDERR_FILENO) continue;
-        fds[i] = fcntl(low, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
-        sys_close(&low);
+        (void)fcntl(fds[i], F_SETFD, FD_CLOEXEC);
+        (void)fcntl(fds[i], F_SETFL, O_NONBLOCK);
     }
-    if (fds[0] >= 0 && fds[1] >= 0) return true;
-    sys_close(&fds[0]);
-    sys_close(&fds[1]);
-    return false;
+    return true;
 }
 
 bool sys_pipe(int fds[2]) {
@@ -75,9 +66,8 @@ bool sys_pipe(int fds[2]) {
 }
 
 bool sys_socket_pair(int fds[2]) {
-    if (socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0) return prepare_pair(fds);
     fds[0] = fds[1] = -1;
-    return false;
+    return socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0 && prepare_pair(fds);
 }
 
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {

@@ -53,7 +53,8 @@ static void toggle_disk(struct dashboard *d) {
 static void isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
-    if (!state_isolated(d->view->state, d->selected)) {
+    const struct command cut_off = command_for(COMMAND_ISOLATE, set_of(d->selected));
+    if (!state_reflects(d->view->state, &cut_off)) {
         act_on_node(d, COMMAND_ISOLATE, d->selected);
         return;
     }

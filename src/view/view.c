@@ -69,11 +69,8 @@ static bool is_news(const struct view *self, const struct event *event) {
     case EVENT_SEND:
         return event->copy_of == 0 && !event->routine &&
                !view_is_routine(self, event->from, event->word, event->t_us);
-    case EVENT_DROP:
-    case EVENT_DELIVER:
-    case EVENT_CONFIRM:
-    case EVENT_ALARM: return false;
-    default: return true;
+    case EVENT_DROP: return false;
+    default: return (event_info[event->kind].traits & IS_ROUTINE) == 0;
     }
 }
 

@@ -62,7 +62,8 @@ struct clause {
 };
 
 /* What-ifs with numbers in them. */
-enum { IF_BOUND = 1, IF_FREE = 2, IF_LATE = 4, IF_QUORUM = 8, IF_TERM = 16, IF_PROMISED = 32 };
+enum { IF_BOUND = 1, IF_FREE = 2, IF_PROMISED = 4 };
+enum { IF_LATE = 8, IF_QUORUM = 16, IF_TERM = 32, IF_RENEWED = 64 };
 
 struct explanation {
     struct clause clauses[6]; /* in the order in which the protocol tests them */
@@ -106,7 +107,7 @@ static const struct explanation by_reason[WHY_COUNT] = {
                    "leader's, or refuse them all (--break granted-term)"},
     [WHY_HEARTBEAT] = {{{YES, BEAT_DUE}}, .what_if = "a follower sends no heartbeat of its own"},
     [WHY_NOT_HOME] = {{{YES, BEAT_DUE}, {NO, BEAT_RETURNED}}, .what_if = IF_RING},
-    [WHY_LEASE_ENDED] = {.clauses = {{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}},
+    [WHY_LEASE_ENDED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
     [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would ask for votes forever (--break elected-timeout)"},
     [WHY_RESIGNED] = {{{YES, IS_LEADING}},
@@ -190,8 +191,7 @@ static const struct explanation *look_up(const struct decision *d, const struct 
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
-void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, bool held,
-                    struct why *out) {
+const char *why_free(const struct state *state, uint8_t node, int64_t now_us, bool held) {
     const struct state_node *n = &state->node[node];
     const char *name = node_name(node), *whom = n->voted == node ? "itself" : node_name(n->voted);
     const int64_t left_us = time_minus(n->promise_us, now_us);
@@ -199,35 +199,29 @@ void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, boo
     enum rule rule = n->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
     if (n->beat_us == TIME_PAST) rule = RULE_ABSTAIN;
 
-    if (n->promise_us == TIME_PAST || n->voted == NODE_NONE) {
-        why_guard(out, held, "free to vote: %s has promised nobody its vote", name);
-    } else if (!held) {
-        why_guard(out, false, "free to vote: %s has promised its vote to %s for another %s", name,
-                  whom, why_time(left_us));
-    } else if (n->gave_up) {
-        why_guard(out, true, "free to vote: %s stepped down %s, which ended its promise to itself",
-                  name, why_ago(-left_us));
-    } else if (n->released_us != TIME_PAST) {
-        why_guard(out, true, "free to vote: %s resigned, which ended %s's promise %s", whom, name,
-                  why_ago(time_minus(now_us, n->released_us)));
-    } else if (rule_broken(state->elect.broken, rule)) {
-        why_guard(out, true, "free to vote: %s is not bound by its vote for %s (--break %s)", name,
-                  whom, rule_table[rule].name);
-    } else {
-        why_guard(out, true, "free to vote: %s's promise to %s ended %s", name, whom,
-                  why_ago(-left_us));
-    }
+    if (n->promise_us == TIME_PAST || n->voted == NODE_NONE)
+        return why_words("free to vote: %s has promised nobody its vote", name);
+    if (!held)
+        return why_words("free to vote: %s has promised its vote to %s for another %s", name, whom,
+                         why_time(left_us));
+    if (n->gave_up)
+        return why_words("free to vote: %s stepped down %s, which ended its promise to itself",
+                         name, why_ago(-left_us));
+    if (n->released_us != TIME_PAST)
+        return why_words("free to vote: %s resigned, which ended %s's promise %s", whom, name,
+                         why_ago(time_minus(now_us, n->released_us)));
+    if (rule_broken(state->elect.broken, rule))
+        return why_words("free to vote: %s is not bound by its vote for %s (--break %s)", name,
+                         whom, rule_table[rule].name);
+    return why_words("free to vote: %s's promise to %s ended %s", name, whom, why_ago(-left_us));
 }
 
-void why_guard_quorum(const struct state *state, enum message_kind kind, struct node_set votes,
-                      bool held, struct why *out) {
+const char *why_quorum(const struct state *state, enum message_kind kind, struct node_set votes) {
     const char *what = kind == MESSAGE_ELECTION ? "passed on by a quorum" : "the votes of a quorum";
-    if (state->elect.policy == QUORUM_NONE) {
-        why_guard(out, true, "%s: with quorum none, votes are not counted", what);
-        return;
-    }
-    why_guard(out, held, "%s: %s (%s), %u needed", what, why_votes(state, votes),
-              why_names(set_and(votes, state_voters(state))), state_quorum_size(state));
+    if (state->elect.policy == QUORUM_NONE)
+        return why_words("%s: with quorum none, votes are not counted", what);
+    return why_words("%s: %s (%s), %u needed", what, why_votes(state, votes),
+                     why_names(set_and(votes, state_voters(state))), state_quorum_size(state));
 }
 
 /* Does the guard hold according to the state? */
@@ -262,135 +256,99 @@ static enum rule rule_of(const struct decision *d, enum guard guard) {
     }
 }
 
-/* The guards of rules 1 to 3. */
-static void say_voting_guard(const struct decision *d, enum guard guard, bool held,
-                             struct why *out) {
+/* A guard of rules 1 to 3 in words; NULL: there is nothing to say. */
+static const char *voting_guard(const struct decision *d, enum guard guard, bool held) {
     const struct state_node *n = d->n;
     const char *origin = node_name(d->token.origin);
     const char *role = n->role == ROLE_ELECTED ? "asks for votes already" : "is leader";
-    const char *vote = n->voted == d->node ? "itself" : node_name(n->voted);
     const bool directly = state_stands_directly(d->state, d->node);
+    const int64_t turn_us = directly ? d->timers->hop_timeout_us : d->timers->stagger_us;
     switch ((int)guard) {
     case IS_FOLLOWER:
-        why_guard(out, held, "a follower: %s %s", d->name,
-                  held ? "neither leads nor asks for votes" : role);
-        break;
-    case IS_FREE: why_guard_free(d->state, d->node, d->t_us, held, out); break;
-    case HAS_QUORUM:
-        if (d->token.known) why_guard_quorum(d->state, d->token.kind, d->token.votes, held, out);
-        break;
+        return why_words("a follower: %s %s", d->name,
+                         held ? "neither leads nor asks for votes" : role);
     case IS_CANDIDATE:
-        why_guard(out, held, "a candidate: %s has let a better one pass, or voted, since it stood",
-                  d->name);
-        break;
+        return why_words("a candidate: %s has let a better one pass, or voted, since it stood",
+                         d->name);
     case IS_BETTER:
-        why_guard(out, held, "a better candidate: %s comes %s %s (the earlier letter wins)", origin,
-                  d->token.origin < d->node ? "before" : "after", d->name);
-        break;
+        return why_words("a better candidate: %s comes %s %s (the earlier letter wins)", origin,
+                         d->token.origin < d->node ? "before" : "after", d->name);
     case HAS_WAITED:
-        if (n->gave_up) {
-            why_guard(out, held,
-                      "it has let others try: until its promise to itself would be over");
-        } else if (n->tried_us != TIME_PAST) {
-            why_guard(out, held,
-                      "E has passed since it or a better node stood: that was %s, E = %s",
-                      why_ago(time_minus(d->t_us, n->tried_us)), why_time(d->timers->stand_us));
-        }
-        break;
+        if (n->gave_up) return "it has let others try: until its promise to itself would be over";
+        if (n->tried_us == TIME_PAST) return NULL;
+        return why_words("E has passed since it or a better node stood: that was %s, E = %s",
+                         why_ago(time_minus(d->t_us, n->tried_us)), why_time(d->timers->stand_us));
     case HAS_TURN:
-        if (d->node == 0) break;
-        why_guard(
-            out, held, "its turn: as node number %u it has waited %s longer", d->node,
-            why_time(d->node * (directly ? d->timers->hop_timeout_us : d->timers->stagger_us)));
-        break;
+        if (d->node == 0) return NULL;
+        return why_words("its turn: as node number %u it has waited %s longer", d->node,
+                         why_time(d->node * turn_us));
     case RING_ELECTED:
-        why_guard(out, held,
-                  "elected around the ring: a node has stood since %s last voted, and none leads",
-                  d->name);
-        break;
+        return why_words(
+            "elected around the ring: a node has stood since %s last voted, and none leads",
+            d->name);
     case HAS_VOTED:
         if (n->voted == NODE_NONE)
-            why_guard(out, held, "voted for %s: %s has never voted", origin, d->name);
-        else
-            why_guard(out, held, "voted for %s: %s's vote of term %u is for %s", origin, d->name,
-                      n->term, vote);
-        break;
+            return why_words("voted for %s: %s has never voted", origin, d->name);
+        return why_words("voted for %s: %s's vote of term %u is for %s", origin, d->name, n->term,
+                         n->voted == d->node ? "itself" : node_name(n->voted));
     default:
-        why_guard(out, held, "%s: %u, %s's is %u",
-                  guard == TERM_HIGHER ? "a higher term" : "a term not lower", d->token.term,
-                  d->name, n->term);
+        return why_words("%s: %u, %s's is %u",
+                         guard == TERM_HIGHER ? "a higher term" : "a term not lower", d->token.term,
+                         d->name, n->term);
     }
 }
 
-/* The guards of rules 4 to 9. */
-static void say_leading_guard(const struct decision *d, enum guard guard, bool held,
-                              struct why *out) {
+/* The same of rules 4 to 9. */
+static const char *leading_guard(const struct decision *d, enum guard guard, bool held) {
     const struct state_node *n = d->n;
     const struct token *token = &d->token;
     const char *role = n->role == ROLE_LEADER ? "leads" : "asks for votes";
     const char *lease = why_time(d->timers->lease_us);
     switch ((int)guard) {
     case IS_LEADING:
-        why_guard(out, held, "leading, or asking for votes: %s %s", d->name,
-                  held ? role : "has stepped down");
-        break;
+        return why_words("leading, or asking for votes: %s %s", d->name,
+                         held ? role : "has stepped down");
     case IN_TERM:
-        why_guard(out, held, "in its term: that is %u, %s's is %u", token->term, d->name, n->term);
-        break;
+        return why_words("in its term: that is %u, %s's is %u", token->term, d->name, n->term);
     case TERM_UNUSED:
-        why_guard(out, held, "a new term: another node was granted %u or a later one", token->term);
-        break;
+        return why_words("a new term: another node was granted %u or a later one", token->term);
     case IN_TIME:
-        if (!token->known || token->sent_us == TIME_PAST) break;
-        why_guard(out, held, "less than L since it was sent: that was %s, L = %s",
-                  why_ago(time_minus(d->t_us, token->sent_us)), lease);
-        break;
+        if (!token->known || token->sent_us == TIME_PAST) return NULL;
+        return why_words("less than L since it was sent: that was %s, L = %s",
+                         why_ago(time_minus(d->t_us, token->sent_us)), lease);
     case IS_NEWEST:
-        why_guard(out, held, "the newest heartbeat: a newer one has renewed the lease until %s",
-                  why_clock(n->lease_us));
-        break;
+        return why_words("the newest heartbeat: a newer one has renewed the lease until %s",
+                         why_clock(n->lease_us));
     case TERM_NEEDED:
-        why_guard(out, held,
-                  "a higher term is needed: a node free to vote asked for term %u, this is %u",
-                  token->need, n->term);
-        break;
+        return why_words(
+            "a higher term is needed: a node free to vote asked for term %u, this is %u",
+            token->need, n->term);
     case TERM_TAKEN:
-        why_guard(out, held, "a higher term is needed: another node was granted %u or a later one",
-                  n->term);
-        break;
+        return why_words("a higher term is needed: another node was granted %u or a later one",
+                         n->term);
     case BEAT_DUE:
-        why_guard(out, held, "its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
-                  why_time(d->timers->heartbeat_us));
-        break;
+        return why_words("its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
+                         why_time(d->timers->heartbeat_us));
     case BEAT_RETURNED:
-        why_guard(out, held, "a quorum voted around the ring: not for the last heartbeat of %s",
-                  d->name);
-        break;
+        return why_words("a quorum voted around the ring: not for the last heartbeat of %s",
+                         d->name);
     case LEASE_OVER:
-        if (n->lease_us == TIME_PAST) why_guard(out, held, "its lease is over: it had none");
-        else
-            why_guard(out, held, "its lease is over: it ran out %s",
-                      why_ago(time_minus(d->t_us, n->lease_us)));
-        break;
+        if (n->lease_us == TIME_PAST) return "its lease is over: it had none";
+        return why_words("its lease is over: it ran out %s",
+                         why_ago(time_minus(d->t_us, n->lease_us)));
     case LEASE_RENEWED:
-        if (n->lease_us == TIME_PAST) break;
-        why_guard(out, held, "renewed in time: the last renewal was %s",
-                  why_ago(time_minus(d->t_us, n->leased_us)));
-        why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
-               why_clock(n->lease_us), state_quorum_size(d->state),
-               set_count(state_voters(d->state)));
-        break;
+        if (n->lease_us == TIME_PAST) return NULL;
+        return why_words("renewed in time: the last renewal was %s",
+                         why_ago(time_minus(d->t_us, n->leased_us)));
     case TIMED_OUT:
-        why_guard(out, held, "L has passed since it first asked for votes: that was %s, L = %s",
-                  why_ago(time_minus(d->t_us, n->changed_us)), lease);
-        break;
+        return why_words("L has passed since it first asked for votes: that was %s, L = %s",
+                         why_ago(time_minus(d->t_us, n->changed_us)), lease);
     case PROMISE_COVERED:
-        why_guard(out, held, "a promise for term %u or an earlier one: %s's is for term %u",
-                  token->term, d->name, n->term);
-        break;
+        return why_words("a promise for term %u or an earlier one: %s's is for term %u",
+                         token->term, d->name, n->term);
     default:
-        why_guard(out, held, "it has resigned: %s has neither stood nor followed anybody since",
-                  d->name);
+        return why_words("it has resigned: %s has neither stood nor followed anybody since",
+                         d->name);
     }
 }
 
@@ -399,15 +357,19 @@ static void say_clause(const struct decision *d, struct clause clause, struct wh
     const enum rule rule = rule_of(d, guard);
     const bool skipped = rule != RULE_COUNT && rule_broken(d->state->elect.broken, rule);
     const bool held = clause.outcome == LOOK || skipped ? is_true(d, guard) : clause.outcome == YES;
-    struct why_line *line = &out->line[out->count];
-    if (guard < IS_LEADING) say_voting_guard(d, guard, held, out);
-    else say_leading_guard(d, guard, held, out);
-    if (line == &out->line[out->count]) return; /* its numbers are unknown */
+    const char *words = NULL;
+    if (guard == IS_FREE) words = why_free(d->state, d->node, d->t_us, held);
+    else if (guard >= IS_LEADING) words = leading_guard(d, guard, held);
+    else if (guard != HAS_QUORUM) words = voting_guard(d, guard, held);
+    else if (d->token.known) words = why_quorum(d->state, d->token.kind, d->token.votes);
+    if (words == NULL) return;
 
+    const bool holds = held || (guard == HAS_QUORUM && d->state->elect.policy == QUORUM_NONE);
     const bool usual =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
-    line->minor = clause.outcome == LOOK || (usual && held);
-    if (clause.outcome == YES && line->kind == WHY_IS_FAILED) (void)why_broken(d->state, rule, out);
+    why_guard(out, holds, "%s", words);
+    out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
+    if (clause.outcome == YES && !holds) (void)why_broken(d->state, rule, out);
 }
 
 /* ---- what would have changed it -------------------------------------------------------------- */
@@ -461,6 +423,10 @@ static void say_if_promise(const struct decision *d, unsigned what_ifs, struct w
 static void say_if_token(const struct decision *d, unsigned what_ifs, struct why *out) {
     const struct token *token = &d->token;
     const struct rule_set broken = d->state->elect.broken;
+    if ((what_ifs & IF_RENEWED) && d->n->lease_us != TIME_PAST)
+        why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
+               why_clock(d->n->lease_us), state_quorum_size(d->state),
+               set_count(state_voters(d->state)));
     if (what_ifs & IF_TERM)
         why_if(out, "with term %u or later it would have got the vote",
                d->n->term + (d->n->term < UINT32_MAX));

@@ -6,14 +6,20 @@ static const char *verb(struct node_set subject, const char *one, const char *ma
     return set_count(subject) > 1 ? many : one;
 }
 
+/* " term 3", or nothing for a program that reports none. */
+static const char *of_term(uint32_t term) {
+    return term == TERM_NONE ? "" : why_words(" term %s", words_term(term).at);
+}
+
 /* "A (term 1) and B (term 2)" */
-static void add_lease_terms(const struct state *state, struct node_set set, struct text *out) {
+static const char *with_lease_terms(const struct state *state, struct node_set set) {
+    struct text list = text_local(WHY_TEXT_BYTES);
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
         if (!set_has(set, node)) continue;
-        text_add_separator(out, index++, set_count(set), " and ");
-        text_addf(out, "%s (term %s)", node_name(node),
-                  words_term(state->node[node].lease_term).at);
+        text_add_separator(&list, index++, set_count(set), " and ");
+        text_addf(&list, "%s (term %u)", node_name(node), state->node[node].lease_term);
     }
+    return why_words("%s", list.at);
 }
 
 /* Running nodes that do not acknowledge the leader; none if no program says whom it follows. */
@@ -66,7 +72,7 @@ bool beliefs_old_leaders_linger(const struct state *state, struct node_set leade
     return set_is_empty(pair_in_one_term(state, leaders));
 }
 
-/* ---- the status line ------------------------------------------------------------------------- */
+/* ---- the status line: these return its sentence, and set tone and remedy ---- */
 
 #define SHRUNKEN_LIST                                                                              \
     "the dead are struck off a list all see at once; not in Raft: --quorum majority"
@@ -89,28 +95,24 @@ static bool votes_outlast_leases(const struct state *state) {
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
 
-static void summarize_split_brain(const struct state *state, struct node_set leaders,
-                                  struct summary *out, struct text *says) {
-    uint8_t refused = 0; /* the first whose write the resource has refused */
-    while (refused < state->elect.nodes &&
-           (!set_has(leaders, refused) || state->node[refused].refused == 0))
-        refused++;
+static const char *split_brain(const struct state *state, struct node_set leaders,
+                               struct summary *out) {
+    const char *who = with_lease_terms(state, leaders);
     out->tone = TONE_BAD;
     out->remedy = REMEDY_ASK_WHY;
-    if (state->elect.policy == QUORUM_NONE) {
-        text_add(says, "a leader needs no majority here, so two can lead");
-    } else if (refused == state->elect.nodes || !set_is_empty(pair_in_one_term(state, leaders))) {
-        add_lease_terms(state, leaders, says);
-        text_add(says, " hold valid leases at once");
-    } else {
+    if (state->elect.policy == QUORUM_NONE)
+        return "a leader needs no majority here, so two can lead";
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!set_has(leaders, node) || state->node[node].refused == 0) continue;
+        if (!set_is_empty(pair_in_one_term(state, leaders))) break; /* the fence cannot help */
         out->remedy = REMEDY_NONE;
-        add_lease_terms(state, leaders, says);
-        text_addf(says, " lead; the resource has refused a write of %s", node_name(refused));
+        return why_words("%s lead; the resource has refused a write of %s", who, node_name(node));
     }
+    return why_words("%s hold valid leases at once", who);
 }
 
-static void summarize_rival_programs(const struct state *state, struct node_set leaders,
-                                     struct summary *out, struct text *says) {
+static const char *rival_programs(const struct state *state, struct node_set leaders,
+                                  struct summary *out) {
     uint8_t newest = set_first(leaders);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(leaders, node) && state->node[node].term > state->node[newest].term)
@@ -123,35 +125,31 @@ static void summarize_rival_programs(const struct state *state, struct node_set 
     out->tone = lingers && (system || set_count(able) < 2) ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
-    if (system && lingers) {
-        text_addf(says, "%s %s not heard yet that %s leads", why_names(old),
-                  verb(old, "has", "have"), node_name(newest));
-        term_say(" ", n->term, says);
-    } else if (system) {
-        const bool apart = !set_has(state_component(state, newest), set_first(old));
-        text_addf(says, "%s %s lead%s", why_names(leaders), all,
-                  apart ? ", and cannot hear each other" : "");
-    } else if (!lingers) {
-        const char *terms =
-            n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
-        text_addf(says, "%s can %s commit: %s", why_names(leaders), all,
-                  n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
-    } else if (!set_is_empty(set_and(old, able))) {
-        text_addf(says, "%s can do harm: %s", why_names(set_and(old, able)),
-                  state->minority_elects ? "here a leader needs no majority"
-                                         : "a majority still backs the old term");
-    } else if (set_count(old) > 1) {
-        text_addf(says, "%s do no harm: they reach too few to commit", why_names(old));
-    } else {
-        text_addf(says, "%s does no harm: %u of %u nodes back it, too few to commit",
-                  why_names(old), set_count(state_backers(state, set_first(old))),
-                  state->elect.nodes);
-    }
+    const bool apart = !set_has(state_component(state, newest), set_first(old));
+    const char *terms =
+        n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
+    if (system && lingers)
+        return why_words("%s %s not heard yet that %s leads%s", why_names(old),
+                         verb(old, "has", "have"), node_name(newest), of_term(n->term));
+    if (system)
+        return why_words("%s %s lead%s", why_names(leaders), all,
+                         apart ? ", and cannot hear each other" : "");
+    if (!lingers)
+        return why_words("%s can %s commit: %s", why_names(leaders), all,
+                         n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
+    if (!set_is_empty(set_and(old, able)))
+        return why_words("%s can do harm: %s", why_names(set_and(old, able)),
+                         state->minority_elects ? "here a leader needs no majority"
+                                                : "a majority still backs the old term");
+    if (set_count(old) > 1)
+        return why_words("%s do no harm: they reach too few to commit", why_names(old));
+    return why_words("%s does no harm: %u of %u nodes back it, too few to commit", why_names(old),
+                     set_count(state_backers(state, set_first(old))), state->elect.nodes);
 }
 
-/* What keeps the only leader from its work.  False: nothing does. */
-static bool summarize_trouble(const struct state *state, uint8_t leader, int64_t now_us,
-                              struct summary *out, struct text *says) {
+/* What keeps the only leader from its work.  NULL: nothing does. */
+static const char *trouble(const struct state *state, uint8_t leader, int64_t now_us,
+                           struct summary *out) {
     const struct state_node *n = &state->node[leader];
     const struct node_set group = state_component(state, leader);
     const bool programs = state->elect.programs;
@@ -159,34 +157,32 @@ static bool summarize_trouble(const struct state *state, uint8_t leader, int64_t
     const char *name = node_name(leader);
     if (set_has(state->hung_disks, leader)) {
         out->remedy = REMEDY_FREE;
-        text_addf(says, "%s stays in office, but its disk hangs", name);
-    } else if (n->stalled) {
-        out->remedy = REMEDY_WAKE;
-        if (programs) text_addf(says, "%s is stalled, and led when it froze", name);
-        else
-            text_addf(says, "%s is stalled, yet its lease holds the others off for %s", name,
-                      words_duration(time_minus(n->lease_us, now_us)).at);
-    } else if (programs && split && !state_can_commit(state, leader)) {
-        out->remedy = REMEDY_HEAL;
-        text_addf(says, "%s leads, but reaches too few to commit", name);
-    } else if (programs && !split && writes_stopped_us(&state->writes, now_us) > 0) {
-        if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
-        text_addf(says, "%s says that it leads, but no client's write is confirmed", name);
-    } else if (programs || state_reaches_quorum(state, leader)) {
-        return false;
-    } else if (votes_outlast_leases(state)) {
-        text_addf(says, "others can be elected only after %s's lease, so two never lead", name);
-    } else {
-        out->remedy = remedy_for_quorum(state);
-        text_addf(says, "%s cannot renew its lease: it reaches %s votes, %u needed", name,
-                  why_votes(state, group), state_quorum_size(state));
+        return why_words("%s stays in office, but its disk hangs", name);
     }
-    out->tone = TONE_WARN;
-    return true;
+    if (n->stalled) {
+        out->remedy = REMEDY_WAKE;
+        if (programs) return why_words("%s is stalled, and led when it froze", name);
+        return why_words("%s is stalled, yet its lease holds the others off for %s", name,
+                         words_duration(time_minus(n->lease_us, now_us)).at);
+    }
+    if (programs && split && !state_can_commit(state, leader)) {
+        out->remedy = REMEDY_HEAL;
+        return why_words("%s leads, but reaches too few to commit", name);
+    }
+    if (programs && !split && writes_stopped_us(&state->writes, now_us) > 0) {
+        if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
+        return why_words("%s says that it leads, but no client's write is confirmed", name);
+    }
+    if (programs || state_reaches_quorum(state, leader)) return NULL;
+    if (votes_outlast_leases(state))
+        return why_words("others can be elected only after %s's lease, so two never lead", name);
+    out->remedy = remedy_for_quorum(state);
+    return why_words("%s cannot renew its lease: it reaches %s votes, %u needed", name,
+                     why_votes(state, group), state_quorum_size(state));
 }
 
-static void summarize_leader(const struct state *state, uint8_t leader, int64_t now_us,
-                             struct summary *out, struct text *says) {
+static const char *one_leader(const struct state *state, uint8_t leader, int64_t now_us,
+                              struct summary *out) {
     const struct node_set awake = state_awake(state), others = unaware(state, leader, now_us);
     const struct node_set far = set_minus(awake, state_component(state, leader));
     const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
@@ -195,66 +191,64 @@ static void summarize_leader(const struct state *state, uint8_t leader, int64_t 
     if (!programs && old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same) out->tone = TONE_BAD;
-        text_addf(says, "%s still calls itself leader of term %s, but its lease is over: %s",
-                  node_name(old), words_term(state->node[old].term).at,
-                  same ? "two leaders in one term" : "it cannot act");
-    } else if (summarize_trouble(state, leader, now_us, out, says)) {
-        return;
-    } else if (!set_is_empty(far)) {
-        out->remedy = REMEDY_HEAL;
-        text_addf(says, "%s %s cut off", why_names(far), verb(far, "is", "are"));
-        if (programs) text_addf(says, " from %s", name);
-        else if (counts) text_addf(says, ", and %s votes elect nobody", why_votes(state, far));
-        else text_addf(says, ", and will choose %s", verb(far, "itself", "their own leader"));
-    } else if (!set_is_empty(others)) {
-        if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-        text_addf(says, programs ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
-                  why_names(others), verb(others, "does", "do"), name);
-    } else if (!programs && set_count(state_voters(state)) < state->elect.nodes) {
-        text_add(says, SHRUNKEN_LIST);
-    } else if (set_count(awake) == 1) {
-        text_addf(says, "%s leads alone", name);
-    } else if (programs && state_agreed(state, awake, now_us) != leader) {
-        text_addf(says, "%s says that it leads", name);
-    } else {
-        if (state->elect.nodes == 2) text_add(says, "both nodes agree");
-        else if (set_count(awake) == state->elect.nodes)
-            text_addf(says, "all %u nodes agree", set_count(awake));
-        else text_addf(says, "the %u nodes that run agree", set_count(awake));
-        if (programs) text_addf(says, " that %s leads", name);
-        else if (counts) text_addf(says, ", and each ♥ brings votes that renew %s's lease", name);
-        else text_addf(says, ", and each ♥ says that %s leads", name);
+        return why_words("%s still calls itself leader of%s, but its lease is over: %s",
+                         node_name(old), of_term(state->node[old].term),
+                         same ? "two leaders in one term" : "it cannot act");
     }
+    const char *problem = trouble(state, leader, now_us, out);
+    if (problem != NULL) {
+        out->tone = TONE_WARN;
+        return problem;
+    }
+    if (!set_is_empty(far)) {
+        const char *cut = why_words("%s %s cut off", why_names(far), verb(far, "is", "are"));
+        out->remedy = REMEDY_HEAL;
+        if (programs) return why_words("%s from %s", cut, name);
+        if (counts) return why_words("%s, and %s votes elect nobody", cut, why_votes(state, far));
+        return why_words("%s, and will choose %s", cut, verb(far, "itself", "their own leader"));
+    }
+    if (!set_is_empty(others)) {
+        if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
+        return why_words(programs ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
+                         why_names(others), verb(others, "does", "do"), name);
+    }
+    if (!programs && set_count(state_voters(state)) < state->elect.nodes) return SHRUNKEN_LIST;
+    if (set_count(awake) == 1) return why_words("%s leads alone", name);
+    if (programs && state_agreed(state, awake, now_us) != leader)
+        return why_words("%s says that it leads", name);
+
+    const bool all = set_count(awake) == state->elect.nodes;
+    const char *who = why_words(all ? "all %u nodes" : "the %u nodes that run", set_count(awake));
+    if (state->elect.nodes == 2) who = "both nodes";
+    if (programs) return why_words("%s agree that %s leads", who, name);
+    if (!counts) return why_words("%s agree, and each ♥ says that %s leads", who, name);
+    return why_words("%s agree, and each ♥ brings votes that renew %s's lease", who, name);
 }
 
-static void summarize_leaderless_programs(const struct state *state, int64_t now_us,
-                                          struct summary *out, struct text *says) {
+static const char *no_program_leads(const struct state *state, int64_t now_us,
+                                    struct summary *out) {
     const struct node_set candidates = with_status(state, STATUS_ELECTED, now_us);
     if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
     if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-    if (!set_is_empty(candidates)) {
-        text_addf(says, "%s %s to lead", why_names(candidates), verb(candidates, "wants", "want"));
-        if (set_count(candidates) == 1)
-            term_say(" ", state->node[set_first(candidates)].term, says);
-        return;
-    }
+    if (set_count(candidates) > 1) return why_words("%s want to lead", why_names(candidates));
+    if (!set_is_empty(candidates))
+        return why_words("%s wants to lead%s", why_names(candidates),
+                         of_term(state->node[set_first(candidates)].term));
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
         struct node_set followers = set_without(state_awake(state), leader);
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (state->node[node].follows != leader) followers = set_without(followers, node);
         }
         if (set_is_empty(followers)) continue;
-        text_addf(says, "%s still %s %s, which %s", why_names(followers),
-                  verb(followers, "follows", "follow"), node_name(leader),
-                  state->node[leader].live ? "no longer leads" : "is down");
-        return;
+        return why_words("%s still %s %s, which %s", why_names(followers),
+                         verb(followers, "follows", "follow"), node_name(leader),
+                         state->node[leader].live ? "no longer leads" : "is down");
     }
-    text_add(says, "nobody says that it leads, or wants to");
+    return "nobody says that it leads, or wants to";
 }
 
 /* Followers wait for a promise to run out, or for their turn to stand. */
-static void summarize_waiting(const struct state *state, struct node_set waiting, int64_t now_us,
-                              struct text *says) {
+static const char *all_wait(const struct state *state, struct node_set waiting, int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t whom = state->node[first].voted;
     bool bound = whom < state->elect.nodes; /* all of them, to the same node */
@@ -267,44 +261,37 @@ static void summarize_waiting(const struct state *state, struct node_set waiting
     const int64_t stands_us = time_minus(state_stands_us(state, first), now_us);
     const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
 
-    if (minority_elects && set_count(state_voters(state)) < state->elect.nodes) {
-        text_add(says, SHRUNKEN_LIST);
-    } else if (bound && votes_outlast_leases(state)) {
-        text_add(says, "a vote outlasts the lease that it gives, so two never lead");
-    } else if (bound) {
+    if (minority_elects && set_count(state_voters(state)) < state->elect.nodes)
+        return SHRUNKEN_LIST;
+    if (bound && votes_outlast_leases(state))
+        return "a vote outlasts the lease that it gives, so two never lead";
+    if (bound) {
         const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
-        text_add_set(says, waiting, NULL);
-        text_addf(says, " %s to %s%s for %s",
-                  revived ? verb(waiting, "keeps an old promise", "keep an old promise")
-                          : verb(waiting, "has promised its vote", "have promised their votes"),
-                  node_name(whom), state->node[whom].live ? "" : " (down)",
-                  words_duration(free_us).at);
-    } else if (stands_us > 0) {
-        text_addf(says, "%s %s in %s", node_name(first),
-                  free_us > 0 ? "may vote again" : "stands for election",
-                  words_duration(stands_us).at);
-    } else {
-        text_addf(says, "%s stands for election in a moment", node_name(first));
+        struct text who = text_local(NODES_MAX + 1);
+        text_add_set(&who, waiting, NULL);
+        return why_words(
+            "%s %s to %s%s for %s", who.at,
+            revived ? verb(waiting, "keeps an old promise", "keep an old promise")
+                    : verb(waiting, "has promised its vote", "have promised their votes"),
+            node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).at);
     }
+    if (stands_us <= 0) return why_words("%s stands for election in a moment", node_name(first));
+    return why_words("%s %s in %s", node_name(first),
+                     free_us > 0 ? "may vote again" : "stands for election",
+                     words_duration(stands_us).at);
 }
 
-static void summarize_election(const struct state *state, int64_t now_us, struct summary *out,
-                               struct text *says) {
+static const char *election(const struct state *state, int64_t now_us, struct summary *out) {
     const struct node_set voters = state_voters(state), connected = state_connected(state);
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
-        if (set_is_empty(voters)) {
-            out->remedy = REMEDY_REVIVE;
-            text_add(says, "the active list is empty until a revived node joins");
-        } else if (2 * together > set_count(set_minus(voters, state->leaving))) {
-            text_add(says, "the dead are struck off a list, one by one; then fewer votes will do");
-        } else {
-            out->remedy = remedy_for_quorum(state);
-            text_addf(says, "%s votes in reach, %u needed, so that two never lead",
-                      why_votes(state, connected), needed);
-        }
-        return;
+        if (2 * together > set_count(set_minus(voters, state->leaving)))
+            return "the dead are struck off a list, one by one; then fewer votes will do";
+        out->remedy = remedy_for_quorum(state);
+        if (set_is_empty(voters)) return "the active list is empty until a revived node joins";
+        return why_words("%s votes in reach, %u needed, so that two never lead",
+                         why_votes(state, connected), needed);
     }
 
     const struct node_set elected = with_status(state, STATUS_ELECTED, now_us);
@@ -315,58 +302,50 @@ static void summarize_election(const struct state *state, int64_t now_us, struct
         releasing |=
             state->flight[i].message == MESSAGE_RELEASE && state->flight[i].due_us >= now_us;
 
-    if (set_count(elected) > 1) {
-        text_addf(says, "%s ask for votes: each node has one", why_names(elected));
-    } else if (!set_is_empty(elected)) {
+    if (set_count(elected) > 1)
+        return why_words("%s ask for votes: each node has one", why_names(elected));
+    if (!set_is_empty(elected)) {
         const uint8_t node = set_first(elected);
         const char *name = node_name(node);
         if (state_lease_pending(state, node))
-            text_addf(says, "%s is leader, and its lease comes with this very step", name);
-        else if (state->elect.policy == QUORUM_NONE)
-            text_addf(says, "%s tells the others, and leads when ◉ is home", name);
-        else if (state_votes(state, state_signers(state, node)) < needed)
-            text_addf(says, "◉ goes round: %s needs %u of %u votes", name, needed,
-                      set_count(voters));
-        else text_addf(says, "%s has enough votes, and leads when ◉ is home", name);
-    } else if (set_count(standing) > 1) {
-        text_add(says, "each candidate stops the ◇ of worse ones");
-    } else if (!set_is_empty(standing)) {
-        text_addf(says, "◇ asks: is there a better candidate than %s?", why_names(standing));
-    } else if (releasing) {
-        text_add(says, "○ sets the others free to vote: nobody has to wait");
-    } else if (!set_is_empty(waiting)) {
-        summarize_waiting(state, waiting, now_us, says);
-    } else {
-        text_add(says, "nobody is awake to stand");
+            return why_words("%s is leader, and its lease comes with this very step", name);
+        if (state->elect.policy == QUORUM_NONE)
+            return why_words("%s tells the others, and leads when ◉ is home", name);
+        if (state_votes(state, state_signers(state, node)) >= needed)
+            return why_words("%s has enough votes, and leads when ◉ is home", name);
+        return why_words("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
     }
+    if (set_count(standing) > 1) return "each candidate stops the ◇ of worse ones";
+    if (!set_is_empty(standing))
+        return why_words("◇ asks: is there a better candidate than %s?", why_names(standing));
+    if (releasing) return "○ sets the others free to vote: nobody has to wait";
+    return set_is_empty(waiting) ? "nobody is awake to stand" : all_wait(state, waiting, now_us);
 }
 
-void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
+static const char *summarize(const struct state *state, int64_t now_us, struct summary *out) {
     const bool programs = state->elect.programs;
     const struct node_set leaders =
         programs ? beliefs_leaders(state, now_us) : state_leaders(state, now_us);
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
 
-    *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
-    struct text says = text_in(out->says, sizeof out->says);
-    if (!started) {
-        text_add(&says, "the nodes wait for their common start");
-    } else if (set_is_empty(state_live(state))) {
+    if (!started) return "the nodes wait for their common start";
+    if (set_is_empty(state_live(state))) {
         out->tone = TONE_WARN;
         out->remedy = REMEDY_REVIVE;
-        text_add(&says, "every node is down");
-    } else if (!writes_ready(&state->writes)) {
-        text_add(&says, "starting: ready when every member answers and just one leads");
-    } else if (set_count(leaders) == 1) {
-        summarize_leader(state, set_first(leaders), now_us, out, &says);
-    } else if (set_is_empty(leaders)) {
-        if (programs) summarize_leaderless_programs(state, now_us, out, &says);
-        else summarize_election(state, now_us, out, &says);
-    } else {
-        if (programs) summarize_rival_programs(state, leaders, out, &says);
-        else summarize_split_brain(state, leaders, out, &says);
+        return "every node is down";
     }
+    if (!writes_ready(&state->writes))
+        return "starting: ready when every member answers and just one leads";
+    if (set_count(leaders) == 1) return one_leader(state, set_first(leaders), now_us, out);
+    if (set_is_empty(leaders))
+        return programs ? no_program_leads(state, now_us, out) : election(state, now_us, out);
+    return programs ? rival_programs(state, leaders, out) : split_brain(state, leaders, out);
+}
+
+void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
+    *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
+    text_copy(out->says, sizeof out->says, summarize(state, now_us, out));
 }
 
 /* ---- the page of beliefs --------------------------------------------------------------------- */
@@ -427,9 +406,8 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
     } else {
         const bool same = state->node[one].lease_term == state->node[other].lease_term;
-        text_add(says, "SPLIT BRAIN: ");
-        add_lease_terms(state, leaders, says);
-        text_addf(says, " hold valid leases at once, in %s",
+        text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
+                  with_lease_terms(state, leaders),
                   same ? "one term (S1, S2)" : "different terms (S2)");
         text_addf(means, "each may act as the leader; %s",
                   same ? "not even the fence tells their writes apart"
@@ -447,8 +425,7 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     const enum beliefs_case is = set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
     const char *agreed =
         state->elect.programs ? ", and nobody says otherwise" : ", and all who run acknowledge it";
-    text_addf(says, "%s leads", node_name(leader));
-    term_say(" ", state->node[leader].lease_term, says);
+    text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term));
     if (is == BELIEFS_AGREED)
         text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
     else

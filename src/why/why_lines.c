@@ -96,34 +96,34 @@ struct short_text words_names(struct node_set set) {
     return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
 }
 
-enum { SCRATCH_COUNT = 17, SCRATCH_BYTES = 48 };
-
-static char *scratch(void) {
-    static char buffers[SCRATCH_COUNT][SCRATCH_BYTES];
-    static unsigned next;
-    next = (next + 1) % SCRATCH_COUNT;
-    return buffers[next];
+const char *why_words(const char *format, ...) {
+    static char buffers[17][WHY_TEXT_BYTES];
+    static size_t next;
+    struct text text = text_in(buffers[next++ % COUNT_OF(buffers)], WHY_TEXT_BYTES);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return text.at;
 }
 
 const char *why_time(int64_t us) {
-    return text_format(scratch(), SCRATCH_BYTES, "%s", short_time(us).at);
+    return why_words("%s", short_time(us).at);
 }
 
 const char *why_ago(int64_t us) {
-    if (us < US_PER_MS / 10) return "just now";
-    return text_format(scratch(), SCRATCH_BYTES, "%s ago", short_time(us).at);
+    return us < US_PER_MS / 10 ? "just now" : why_words("%s ago", short_time(us).at);
 }
 
 const char *why_clock(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS;
-    return text_format(scratch(), SCRATCH_BYTES, "%" PRId64 ".%03d s", ms / 1000, (int)(ms % 1000));
+    return why_words("%" PRId64 ".%03d s", ms / 1000, (int)(ms % 1000));
 }
 
 const char *why_votes(const struct state *state, struct node_set set) {
-    return text_format(scratch(), SCRATCH_BYTES, "%u of %u", state_votes(state, set),
-                       set_count(state_voters(state)));
+    return why_words("%u of %u", state_votes(state, set), set_count(state_voters(state)));
 }
 
 const char *why_names(struct node_set set) {
-    return text_format(scratch(), SCRATCH_BYTES, "%s", words_names(set).at);
+    return why_words("%s", words_names(set).at);
 }

@@ -23,6 +23,7 @@ bool why_broken(const struct state *state, enum rule rule, struct why *out);
 void why_sort(struct why *out);
 
 /* Like why_names(). */
+const char *why_words(const char *format, ...) __attribute__((format(printf, 1, 2)));
 const char *why_time(int64_t us); /* "120 ms" */
 const char *why_ago(int64_t us);  /* "120 ms ago", "just now" */
 /* "2 of 5": how many of the voters are in the set. */
@@ -30,11 +31,9 @@ const char *why_votes(const struct state *state, struct node_set set);
 
 /* An event that follows from a decision of the built-in election. */
 void why_decision(const struct state *before, const struct why_case *about, struct why *out);
-/* Two of its guards, which also explain a node's status. */
-void why_guard_free(const struct state *state, uint8_t node, int64_t now_us, bool held,
-                    struct why *out);
-void why_guard_quorum(const struct state *state, enum message_kind kind, struct node_set votes,
-                      bool held, struct why *out);
+/* Two of its guards in words, which also explain a node's status. */
+const char *why_free(const struct state *state, uint8_t node, int64_t now_us, bool held);
+const char *why_quorum(const struct state *state, enum message_kind kind, struct node_set votes);
 
 /* What an event of a real system means, or how it is known; NULL: nothing special. */
 const char *why_in_system(const struct event *event);

@@ -46,7 +46,8 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     if (n->role == ROLE_LEADER)
         why_guard(out, leads, "its lease runs: %s",
                   leads ? "even while it sleeps, so nobody else can lead" : "it is over");
-    why_guard_free(state, node, now_us, now_us >= n->promise_us, out);
+    why_guard(out, now_us >= n->promise_us, "%s",
+              why_free(state, node, now_us, now_us >= n->promise_us));
     why_if(out, "`wake %s` (the key s): rule 6 comes first, then the messages that wait", name);
 }
 
@@ -69,8 +70,8 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
                n->lease_term, why_time(left_us), why_names(n->signatures));
     why_guard(out, true, "its lease runs: until %s", why_clock(n->lease_us));
-    why_guard_quorum(state, MESSAGE_LEADER, n->signatures, state_is_quorum(state, n->signatures),
-                     out);
+    why_guard(out, state_is_quorum(state, n->signatures), "%s",
+              why_quorum(state, MESSAGE_LEADER, n->signatures));
     guard_reach(state, node, out);
     if (!set_is_empty(rivals))
         why_guard(out, false, "the only leader: %s holds a lease, too (S2)", why_names(rivals));
@@ -91,7 +92,7 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
                node_name(node), n->term, why_votes(state, votes), state_quorum_size(state));
     why_guard(out, true, "asking for votes: its candidacy came back %s",
               why_ago(time_minus(now_us, n->changed_us)));
-    why_guard_quorum(state, MESSAGE_LEADER, votes, state_is_quorum(state, votes), out);
+    why_guard(out, state_is_quorum(state, votes), "%s", why_quorum(state, MESSAGE_LEADER, votes));
     why_guard(out, false, "its heartbeat is back: not with enough votes yet");
     guard_reach(state, node, out);
     why_if(out, "no heartbeat comes back with a quorum: it gives up in %s (rule 6)",
@@ -106,7 +107,8 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_ELECTION_QUORUM);
     why_answer(out, "%s does not lead yet: it stands for election, for %s so far", node_name(node),
                why_time(time_minus(now_us, n->stood_us)));
-    why_guard_free(state, node, now_us, now_us >= n->promise_us, out);
+    why_guard(out, now_us >= n->promise_us, "%s",
+              why_free(state, node, now_us, now_us >= n->promise_us));
     guard_reach(state, node, out);
     why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
               why_time(state->elect.timers.ring_us));
@@ -130,30 +132,27 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const bool bound = now_us < n->promise_us, reach = state_reaches_quorum(state, node);
     const int64_t stands_us = time_minus(state_stands_us(state, node), now_us);
 
-    struct text reason = text_local(WHY_TEXT_BYTES);
+    const char *reason = "stands in a moment";
     if (bound && leader != NODE_NONE)
-        text_addf(&reason, "it has promised its vote to %s, leader of term %u, for another %s",
-                  node_name(leader), n->follows_term, left);
+        reason = why_words("it has promised its vote to %s, leader of term %u, for another %s",
+                           node_name(leader), n->follows_term, left);
     else if (!reach)
-        text_addf(&reason, "no quorum, %s reachable, %u needed",
-                  why_votes(state, state_component(state, node)), state_quorum_size(state));
+        reason =
+            why_words("no quorum, %s reachable, %u needed",
+                      why_votes(state, state_component(state, node)), state_quorum_size(state));
     else if (bound && n->voted == node)
-        text_addf(&reason, "it has promised its vote to itself for another %s", left);
+        reason = why_words("it has promised its vote to itself for another %s", left);
     else if (bound)
-        text_addf(&reason,
-                  "its vote may still be promised to %s, from before it died, for "
-                  "another %s",
-                  node_name(n->voted), left);
+        reason = why_words("its vote may still be promised to %s, from before it died, for "
+                           "another %s",
+                           node_name(n->voted), left);
     else if (n->tried_us != TIME_PAST && stands_us > 0)
-        text_addf(&reason, "lets others try before it stands, in %s", why_time(stands_us));
-    else text_add(&reason, "stands in a moment");
-    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason.at);
-    else
-        why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
-                   reason.at);
+        reason = why_words("lets others try before it stands, in %s", why_time(stands_us));
+    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason);
+    else why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name, reason);
 
     why_guard(out, true, "running: %s is neither down nor stalled", name);
-    why_guard_free(state, node, now_us, !bound, out);
+    why_guard(out, !bound, "%s", why_free(state, node, now_us, !bound));
     guard_reach(state, node, out);
     why_guard(out, false, "a candidate: it does not stand for election");
     if (bound && leader != NODE_NONE && leader != node &&

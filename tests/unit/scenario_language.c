@@ -338,7 +338,7 @@ TEST(a_node_is_in_the_group_that_names_it_first) {
 static struct candidates offered;
 
 static void complete(const char *line, struct text *out) {
-    statement_complete(line, strcspn(line, "_"), 3, &offered);
+    candidates_find(SYNTAX_STATEMENT, line, strcspn(line, "_"), 3, &offered);
     for (int i = 0; i < offered.count; i++) text_addf(out, "%s%s", i ? "," : "", offered.word[i]);
 }
 

@@ -116,10 +116,10 @@ static const struct prompt_word *find_word(const char *text) {
 static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
                           uint8_t nodes, struct candidates *out) {
     if (own->run == run_until) {
-        condition_complete(rest, typed, nodes, out);
+        candidates_find(SYNTAX_CONDITION, rest, typed, nodes, out);
         if (out->start == 0) candidates_offer(out, "off", rest, typed);
     } else if (own->run == run_beside || own->run == run_restart) {
-        settings_complete(rest, typed, out);
+        candidates_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
         if (out->start > 0 || typed == 0) return;
     } else {
         text_format(out->hint, sizeof out->hint, "%s: %s", own->syntax,
@@ -148,9 +148,9 @@ static void find_candidates(const struct dashboard *d, struct candidates *out) {
         return;
     }
     if (logs) out->start = begin < cursor ? begin : cursor;
-    else statement_complete(text, cursor, d->view->nodes, out);
+    else candidates_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
-        if (out->count == 0) settings_complete(text, cursor, out);
+        if (out->count == 0) candidates_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;
     }
     for (own = prompt_words; own->word != NULL; own++) {
