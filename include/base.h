@@ -389,7 +389,7 @@ enum { STATEMENT_MESSAGE_BYTES = 384, READER_WANTED_MAX = 40 };
 #define STATEMENT_DURATION_MAX_US (INT64_C(1000000) * US_PER_S)
 
 struct statement_error {
-    uint32_t column; /* from 1, in characters */
+    uint32_t line, column; /* from 1, in characters; only the errors of a file have a line */
     char message[STATEMENT_MESSAGE_BYTES];
 };
 

@@ -63,7 +63,6 @@ struct process {
     struct buffer output;      /* read from its stdout, not yet taken */
     size_t searched;           /* so much of `output` has no newline */
     bool skips;                /* is in the rest of a line that was too long */
-    bool joined;               /* has written two messages on one line */
     int64_t log_begin;         /* offset in its stderr of this life, or of the last one */
     uint64_t written;          /* bytes, to its stdin */
     char *variables;           /* for process_start(): "NAME=value\0...\0", borrowed, or NULL */
@@ -197,7 +196,6 @@ enum host_mistake {
     MISTAKE_REPEAT,
     MISTAKE_FLOOD,
     /* only worth a note */
-    REMARK_JOINED,
     REMARK_SERVICE,
     REMARK_RESIGN,
 };

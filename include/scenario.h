@@ -394,18 +394,13 @@ struct scenario {
     struct scenario_line line[SCENARIO_LINES_MAX];
 };
 
-struct scenario_error {
-    uint32_t line, column; /* from 1; columns count characters */
-    char message[STATEMENT_MESSAGE_BYTES];
-};
-
 /* These store up to `max` (>= 1) errors and return how many.  scenario_parse() uses `name` if the
  * file gives none, and accepts all of A to J, because the size of the ring may be overridden.
  * scenario_suits() checks the lines against the number and the kind of these nodes. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
-                   struct scenario_error *errors, int max);
+                   struct statement_error *errors, int max);
 int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
-                   struct scenario_error *errors, int max);
+                   struct statement_error *errors, int max);
 
 /* condition_expected() and condition_may_end() of all lines, except for nodes that it kills. */
 uint32_t scenario_expected(const struct scenario *self);

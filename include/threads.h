@@ -197,9 +197,9 @@ void cluster_ring_bell(struct cluster *self);
 /* In a step: notes in the trace that `what` ("speed") does not affect these nodes, if any. */
 void cluster_note_own_clocks(struct cluster *self, const char *what, struct node_set who);
 
-/* Errors: ERR_NO_FD, ERR_NO_THREAD.  name: for debuggers; what: for messages. */
+/* Errors: ERR_NO_FD, ERR_NO_THREAD.  name: for messages and debuggers. */
 enum err task_start(struct task *self, int64_t (*work)(struct task *), const char *name,
-                    const char *what, struct err_info *info);
+                    struct err_info *info);
 void task_watch(struct task *self, int fd, short events); /* a negative fd is ignored */
 void task_wake(struct task *self);                        /* any thread; never blocks */
 void task_join(struct task *self);                        /* set `quit` first */

@@ -139,9 +139,8 @@ extern const char *const who_words[WHO_COUNT];
 
 /* The parts of a statement that are resolved only when it runs; all zero: none. */
 struct unresolved {
-    uint8_t who[NODES_MAX];     /* bits of enum who, for each WHO of the statement in turn */
-    uint16_t column[NODES_MAX]; /* where each WHO begins, from 1 */
-    struct duration delay;      /* DELAY, DISK: a duration counted in timers */
+    uint8_t who[NODES_MAX]; /* bits of enum who, for each WHO of the statement in turn */
+    struct duration delay;  /* DELAY, DISK: a duration counted in timers */
 };
 
 /* Reads the i-th WHO of a statement.  open NULL: only names are allowed.  False: there is none. */
@@ -335,7 +334,7 @@ enum event_trait {
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
-#define X(symbol, name, help) EVENT_##symbol,
+#define X(symbol, ...) EVENT_##symbol,
     EVENTS(X)
 #undef X
     EVENT_COUNT

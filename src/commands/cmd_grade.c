@@ -191,7 +191,7 @@ static void try_failover(struct grading *self, struct finding *out) {
         "+0s kill leader", "+0s expect leader in others within 30s"
     };
     static struct scenario scenario; /* large */
-    struct scenario_error error;
+    struct statement_error error;
     const char *text = text_temp("%s\n%s\n%s\n", lines[0], lines[1], lines[2]);
     ENSURE(scenario_parse(text, strlen(text), "stdin", &scenario, &error, 1) == 0);
     const bool met = try_run(self, "run -q --engine sim --seed 1 -n 3", &scenario, "-", out);

@@ -5,7 +5,7 @@
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */
     const struct elect_config programs = { .nodes = NODES_MAX, .programs = true };
-    struct scenario_error error;
+    struct statement_error error;
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
                          scenario_suits(&scenario, &programs, &error, 1) == 0;

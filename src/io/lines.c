@@ -10,10 +10,8 @@ enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
 enum err lines_refuse(const struct lines *self, int column, const char *message,
                       struct err_info *info) {
-    char text[sizeof info->text];
-    text_copy(text, sizeof text, message);
     return err_say(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
-                   column, text);
+                   column, text_temp("%s", message));
 }
 
 static enum err cannot_read(const char *path, struct err_info *info) {

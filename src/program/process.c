@@ -396,7 +396,6 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
         second > 0 && second < *length && from[second - 1] == '}' && from[second] == '{') {
         self->output.begin -= bytes + 1 - second;
         *length = second;
-        self->joined = true;
     }
     return PROCESS_LINE;
 }

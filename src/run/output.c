@@ -45,10 +45,9 @@ enum err output_check(const struct options *line, const char *path, enum output_
         file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
     if (file >= 0) close(file);
     if (same_kind) return ERR_NONE;
-    return output_refuse(
-        path, ERR_USAGE,
-        text_temp("it exists and is no %s; name another file, or add --force", kinds[kind].name),
-        info);
+    return err_say(info, ERR_USAGE,
+                   "cannot write %.200s: it exists and is no %s; name another file, or add --force",
+                   path, kinds[kind].name);
 }
 
 FILE *output_open(const struct options *line, const char *path, enum output_kind kind,

@@ -112,8 +112,7 @@ enum err programs_find(const char *command, struct err_info *info) {
         names[count++] = i < gallery_count ? gallery[i].name : systems[i - gallery_count].name;
     const char *near = text_nearest(word, names, (size_t)count);
     for (int i = 0; i < system_count && near == NULL && strlen(word) > 4; i++) { /* postgres */
-        if (text_find(systems[i].title, strlen(systems[i].title), word) >= 0)
-            near = systems[i].name;
+        if (strcasestr(systems[i].title, word) != NULL) near = systems[i].name;
     }
     if (near == NULL || text_equal(near, word))
         return err_say(info, ERR_USAGE, "there is no program `%s`", word);

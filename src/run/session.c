@@ -153,7 +153,7 @@ static int64_t play(struct session *self) {
 }
 
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
-    struct scenario_error error;
+    struct statement_error error;
     if (scenario != NULL && self->recorded)
         return err_say(why, false, "cannot play a scenario on a recording");
     if (scenario != NULL && scenario_suits(scenario, &self->header.elect, &error, 1) > 0)

@@ -80,7 +80,6 @@ const char *condition_unsuitable(const struct condition *self, const struct elec
 /* Names, or a single word: a second `leader` would be the role. */
 static bool read_who(struct reader *in, bool several, struct condition *out) {
     uint8_t node;
-    out->words.column[WHO] = (uint16_t)reader_column(in);
     while ((several || set_is_empty(out->who)) && reader_node(in, &node))
         out->who = set_with(out->who, node);
     if (!set_is_empty(out->who)) return true;

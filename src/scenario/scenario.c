@@ -13,13 +13,13 @@ const char *const criterion_titles[] = {
 };
 
 struct errors {
-    struct scenario_error *at;
+    struct statement_error *at;
     int count, max; /* further ones are dropped */
 };
 
 static void add_error(struct errors *errors, uint32_t line, uint32_t column, const char *message) {
     if (errors->count == errors->max) return;
-    struct scenario_error *error = &errors->at[errors->count++];
+    struct statement_error *error = &errors->at[errors->count++];
     error->line = line;
     error->column = column;
     text_copy(error->message, sizeof error->message, message);
@@ -182,7 +182,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
 /* ---- the file -------------------------------------------------------------------------------- */
 
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
-                   struct scenario_error *errors_out, int max) {
+                   struct statement_error *errors_out, int max) {
     struct errors errors = { .at = errors_out, .max = max };
     REQUIRE(max >= 1);
     memset(out, 0, sizeof *out);
@@ -216,7 +216,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 }
 
 int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
-                   struct scenario_error *errors_out, int max) {
+                   struct statement_error *errors_out, int max) {
     struct errors errors = { .at = errors_out, .max = max };
     struct statement_error error;
     if (nodes->programs && self->needs_line > 0) {
@@ -230,10 +230,10 @@ int scenario_suits(const struct scenario *self, const struct elect_config *nodes
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         const bool skipped = nodes->programs && line->built_in;
-        if (!statement_check(&line->statement, nodes->nodes, &error))
-            add_error(&errors, line->line, error.column, error.message);
-        else if (!skipped && !statement_suits(&line->statement, nodes, &error))
-            add_error(&errors, line->line, line->column, error.message);
+        if (!statement_check(&line->statement, nodes->nodes, &error) ||
+            (!skipped && !statement_suits(&line->statement, nodes, &error)))
+            add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
+                      error.message);
     }
     return errors.count;
 }

@@ -236,15 +236,13 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         const struct node_set meant = who_nodes(&context, words->who[i]);
         struct node_set named = i == 0 ? condition->who : condition->among;
         if (is_command) named = set_or(self->command.who, self->command.group[i]);
-        if (words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named)) {
-            if (set_is_empty(meant))
-                return statement_fail(error, words->column[i],
-                                      "`minority` is nobody in a ring of %u nodes", nodes);
-            if (set_is_empty(set_minus(meant, taken)))
-                return statement_fail(
-                    error, words->column[i],
-                    "nobody is left for this group: all are in the groups before it");
-        }
+        const bool only_words =
+            words->who[i] != 0 && !has(words->who[i], WHO_LEADER) && set_is_empty(named);
+        if (only_words && set_is_empty(meant))
+            return statement_fail(error, 1, "`minority` is nobody in a ring of %u nodes", nodes);
+        if (only_words && set_is_empty(set_minus(meant, taken)))
+            return statement_fail(error, 1, "nobody is left for group %d: all are in those before",
+                                  i + 1);
         if (self->command.group_count > 0) taken = set_or(taken, meant);
     }
     return true;

@@ -537,7 +537,7 @@ static enum err open_all(struct system *self, struct err_info *info) {
         const enum err err = start_member(self, id, info);
         if (err != ERR_NONE) return err;
     }
-    return task_start(&self->base.housekeeper, run, "system", "the system", info);
+    return task_start(&self->base.housekeeper, run, "the system", info);
 }
 
 enum err system_open(const struct trace_header *header, const struct system_config *config,

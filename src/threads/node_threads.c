@@ -127,8 +127,7 @@ static int64_t housekeeper_work(struct task *task) {
 
 static enum err start_node(struct threads *self, uint8_t node, struct err_info *info) {
     struct task *task = &self->base.node[node];
-    const enum err err = task_start(task, node_work, text_temp("node-%c", node_letter(node)),
-                                    text_temp("node %c", node_letter(node)), info);
+    const enum err err = task_start(task, node_work, text_temp("node %c", node_letter(node)), info);
     if (err != ERR_NONE || !cluster_begin_step(&self->base)) return err;
     ring_start(&self->ring, node);
     cluster_end_step(&self->base);
@@ -195,10 +194,8 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
         if (sys_pipe(self->channel[node].pipe)) err = start_node(self, node, info);
         else err = cluster_no_descriptor(info, text_temp("node %c", node_letter(node)));
     }
-    if (err == ERR_NONE) {
-        err = task_start(&self->base.housekeeper, housekeeper_work, "housekeeper",
-                         "the housekeeper", info);
-    }
+    if (err == ERR_NONE)
+        err = task_start(&self->base.housekeeper, housekeeper_work, "the housekeeper", info);
     if (err != ERR_NONE) {
         cluster_close(&self->base);
         return err;

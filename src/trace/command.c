@@ -118,7 +118,6 @@ static bool read_who_word(struct reader *in, int i, struct unresolved *open) {
 
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
     *names = SET_EMPTY;
-    if (open != NULL) open->column[i] = (uint16_t)reader_column(in);
     for (uint8_t node;;) {
         if (reader_node(in, &node)) *names = set_with(*names, node);
         else if (!read_who_word(in, i, open)) break;
@@ -129,12 +128,10 @@ bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set
 /* X > Y or X Y, as the shape allows.  Only `cut` requires a link. */
 static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
     const enum command_shape shape = command_info[out->kind].shape;
-    if (open != NULL) open->column[0] = (uint16_t)reader_column(in);
     if (!reader_node(in, &out->x) && !read_who_word(in, 0, open))
         return shape != SHAPE_CUT && !reader_more(in);
     out->one_way = shape != SHAPE_HEAL && reader_word(in, ">");
     if (!out->one_way && shape != SHAPE_HEAL && shape != SHAPE_CUT) return false;
-    if (open != NULL) open->column[1] = (uint16_t)reader_column(in);
     return reader_node(in, &out->y) || read_who_word(in, 1, open);
 }
 

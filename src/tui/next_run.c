@@ -43,7 +43,7 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
     const bool has_own_nodes =
         builtin != NULL && (builtin - builtins < course_count ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
-    struct scenario_error error;
+    struct statement_error error;
     settings->given &= ~(own->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
     if (has_own_nodes || scenario_suits(scenario, &nodes, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;

@@ -190,7 +190,7 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     }
     for (go_to_start(bytes, length); read_step();) {
         if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-")) continue;
-        *error = (struct statement_error){ step.column, "the dashboard has stdout" NOT_SHARED };
+        *error = (struct statement_error){ 0, step.column, "the dashboard has stdout" NOT_SHARED };
         return script.line;
     }
     *error = script.in.error;

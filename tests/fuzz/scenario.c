@@ -73,7 +73,7 @@ static void try_completion(const char *text, size_t size, uint8_t nodes) {
 
 static void try_scenario(const char *text, size_t size) {
     static struct scenario scenario, again;
-    static struct scenario_error errors[ERRORS_MAX];
+    static struct statement_error errors[ERRORS_MAX];
     static char first[PRINTED_BYTES], second[PRINTED_BYTES];
     struct text out;
     const int count = scenario_parse(text, size, "fuzz", &scenario, errors, ERRORS_MAX);

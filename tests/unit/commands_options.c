@@ -153,7 +153,7 @@ static void run_with(const char *line, struct text *out) {
     static const char text[] = "nodes 4\nquorum majority\nseed 11\nengine sim\nhop 2ms\n"
                                "lease 900ms\ndrift 500\nbreak abstain\n";
     static struct scenario scenario;
-    struct scenario_error error;
+    struct statement_error error;
     struct trace_header header;
     assert_int_equal(scenario_parse(text, strlen(text), "t", &scenario, &error, 1), 0);
     const struct scenario *file = take(&line, "FILE") ? &scenario : NULL;

@@ -29,7 +29,7 @@ AFTER_EACH_TEST {
 }
 
 static void parse(struct scenario *out, const char *text) {
-    struct scenario_error error;
+    struct statement_error error;
     if (scenario_parse(text, strlen(text), "t", out, &error, 1)) fail_msg("%s", error.message);
 }
 

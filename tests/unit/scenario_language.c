@@ -462,7 +462,7 @@ TEST(only_expect_has_a_time_limit) {
 
 enum { ERRORS_MAX = 8 };
 static struct scenario scenario;
-static struct scenario_error errors[ERRORS_MAX];
+static struct statement_error errors[ERRORS_MAX];
 
 static void add_errors(int count, struct text *out) {
     for (int i = 0; i < count; i++)

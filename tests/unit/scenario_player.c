@@ -26,7 +26,7 @@ static void load(const char *text) {
         .next = { 1, 2, 0 },
         .timers = { .lease_us = 100000, .promise_us = 100000, .stand_us = 50000, .ring_us = 10000 },
     };
-    struct scenario_error error;
+    struct statement_error error;
     if (scenario_parse(text, strlen(text), "", &scenario, &error, 1)) fail_msg("%s", error.message);
     now_us = 0;
     state_init(&ring, &elect);

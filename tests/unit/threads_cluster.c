@@ -127,7 +127,7 @@ static void wait_for_threads(const char *names) {
     for (int i = 0; i < 500 && !text_equal(found, names); i++) {
         sleep_ms(10);
         FILE *list =
-            popen("cat /proc/$PPID/task/*/comm | grep -e ^node- -e ^house | sort | xargs", "r");
+            popen("cat /proc/$PPID/task/*/comm | grep -e ^node -e ^the | sort | xargs", "r");
         if (fgets(found, sizeof found, list) != NULL) found[strcspn(found, "\n")] = '\0';
         pclose(list);
     }
@@ -137,9 +137,9 @@ static void wait_for_threads(const char *names) {
 TEST(each_node_has_a_named_thread_which_ends_with_it) {
     if (entries_of("/proc/self/task") < 0) skip();
     start(3);
-    wait_for_threads("housekeeper node-A node-B node-C");
+    wait_for_threads("node A node B node C the housekeeper");
     submit("kill B");
-    wait_for_threads("housekeeper node-A node-C");
+    wait_for_threads("node A node C the housekeeper");
 }
 
 static volatile sig_atomic_t handled;

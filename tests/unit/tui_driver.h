@@ -58,7 +58,7 @@ static inline void pass(int64_t us) {
 /* A new ring with these lines of a scenario's header; nobody leads yet. */
 static inline void open_ring(const char *settings) {
     static struct scenario scenario;
-    struct scenario_error error;
+    struct statement_error error;
     struct settings none;
     struct trace_header header;
     static const struct options line = { .command = "snapshot" };

@@ -15,7 +15,7 @@ static const char *written(void) {
 
 static const struct scenario *parsed(void) {
     static struct scenario scenario;
-    struct scenario_error error;
+    struct statement_error error;
     const char *text = written();
     if (scenario_parse(text, strlen(text), "", &scenario, &error, 1) != 0)
         fail_msg("%u:%u: %s\n%s", error.line, error.column, error.message, text);
@@ -209,7 +209,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     const int64_t from_us = d.now_us;
     pass(100 * US_PER_MS);
     assert_false(
-        scenario_parse(file, strlen(file), "", &scenario, &(struct scenario_error){ 0 }, 1));
+        scenario_parse(file, strlen(file), "", &scenario, &(struct statement_error){ 0 }, 1));
     assert_true(session_play(&session, &scenario, &(struct err_info){ "" }));
     if (can_be_expected) type(text_temp(":expect %s within 60s\n", condition));
     type(text_temp(":until %s\n", condition));

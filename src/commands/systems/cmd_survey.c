@@ -130,7 +130,7 @@ static int play(const struct options *options, struct trace_header *header,
     static struct event event;
     const char *trace = options_text(options, "trace");
     struct text text = text_local(200), path = text_local(4096);
-    struct scenario_error error;
+    struct statement_error error;
     text_addf(&text, "+%ldus %s\n+%ldus %s\n+%ldus end\n", (long)BEFORE_US, fault->begin,
               (long)lasts_us, fault->end, (long)AFTER_US);
     ENSURE(scenario_parse(text.at, text.length, fault->name, &scenario, &error, 1) == 0);
