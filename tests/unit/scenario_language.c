@@ -223,11 +223,11 @@ TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
           "4 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to D\n"
           "3 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to C\n"
           "3 nodes: partition minority | majority => ok\n"
-          "2 nodes: partition minority | majority => 11: `minority` is nobody in a ring of 2[...]\n"
-          "2 nodes: expect no leader in minority within 1s => 21: `minority` is nobody [...]\n"
-          "2 nodes: cut majority > minority => 16: `minority` is nobody [...]\n"
+          "2 nodes: partition minority | majority => 1: `minority` is nobody in a ring of 2[...]\n"
+          "2 nodes: expect no leader in minority within 1s => 1: `minority` is nobody [...]\n"
+          "2 nodes: cut majority > minority => 1: `minority` is nobody [...]\n"
           "2 nodes: kill A minority => ok\n"
-          "5 nodes: partition others | next => 20: nobody is left for this group: [...]\n"
+          "5 nodes: partition others | next => 1: nobody is left for group 2: [...]\n"
           "5 nodes: partition others | next A => ok\n"
           "5 nodes: partition minority | leader => ok\n");
     STORY(reprint, "2 nodes: kill minority => 6: `minority` is nobody in a ring of 2 nodes");
@@ -455,7 +455,7 @@ TEST(only_expect_has_a_time_limit) {
           "leader within 2s => 8: only `expect` has a `within`: [...]\n"
           "outage below 2s  => 1: [...]\n"
           "agreemnt         => 1: unknown word `agreemnt`; did you mean `agreement`[...]\n"
-          "2 nodes: no leader in minority => 14: `minority` is nobody [...]\n");
+          "2 nodes: no leader in minority => 1: `minority` is nobody [...]\n");
 }
 
 /* ---- files: a semicolon is a newline ---- */
