@@ -230,7 +230,7 @@ TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
           "5 nodes: partition others | next => 1: nobody is left for group 2: [...]\n"
           "5 nodes: partition others | next A => ok\n"
           "5 nodes: partition minority | leader => ok\n");
-    STORY(reprint, "2 nodes: kill minority => 6: `minority` is nobody in a ring of 2 nodes");
+    STORY(reprint, "2 nodes: kill minority => 1: `minority` is nobody in a ring of 2 nodes");
 }
 
 static void applies_to(const char *line, struct text *out) {
