@@ -144,14 +144,11 @@ char *text_format(char *out, size_t bytes, const char *format, ...)
 #define text_temp(...) text_format((char[512]){ 0 }, 512, __VA_ARGS__)
 
 void text_add_int(struct text *self, int64_t value);
-/* value / unit exactly: 1500 / 10000 is "0.15".  value >= 0, and unit is a power of ten. */
-void text_add_decimal(struct text *self, int64_t value, int64_t unit);
 /* What comes before item `index` of a list of `count`: nothing, ", ", or `last` (" and "). */
 void text_add_separator(struct text *self, int index, int count, const char *last);
 static inline const char *plural(uint64_t count) {
     return count == 1 ? "" : "s";
 }
-void text_add_set(struct text *self, struct node_set set, const char *separator); /* may be NULL */
 
 /* A scenario may count time in the protocol's timers: d, TH, H, L, P, E and R. */
 enum duration_unit {
@@ -172,8 +169,6 @@ struct duration {
     enum duration_unit unit;
 };
 
-void text_add_counted(struct text *self, struct duration duration); /* "1500ms", "0.5H" */
-
 /* For use as arguments: text_addf(out, "for %s", short_time(us).at). */
 struct short_text {
     char at[32];
@@ -181,10 +176,14 @@ struct short_text {
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Rounded down: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */
 struct short_text short_time(int64_t us);
-struct short_text short_set(struct node_set set);   /* "A B C", "nobody" */
-struct short_text short_names(struct node_set set); /* "A, B and C", "nobody" */
-struct short_text short_duration(int64_t us);       /* exact: "0s", "1500ms", "250us" */
-const char *node_name(uint8_t node);                /* "A", "nobody"; static storage */
+struct short_text short_letters(struct node_set set);      /* "ABC", "" */
+struct short_text short_set(struct node_set set);          /* "A B C", "nobody" */
+struct short_text short_names(struct node_set set);        /* "A, B and C", "nobody" */
+struct short_text short_duration(int64_t us);              /* exact: "0s", "1500ms", "250us" */
+struct short_text short_counted(struct duration duration); /* the same, or "0.5H" */
+const char *node_name(uint8_t node);                       /* "A", "nobody"; static storage */
+/* value / unit exactly: 1500 / 10000 is "0.15".  value >= 0, and unit is a power of ten. */
+struct short_text short_decimal(int64_t value, int64_t unit);
 
 /* ---- foreign text ---- */
 

@@ -376,7 +376,6 @@ struct partners {
 };
 
 struct second_run {
-    struct event_sink sink;
     struct settings over; /* what differs from the first */
     struct trace_header header, first;
     bool left;      /* draw it on the left: it is the one without a quorum */

@@ -496,7 +496,7 @@ struct trace_header {
 };
 
 /* What the programs call a node: "A", or "n0". */
-void header_add_name(const struct trace_header *self, uint8_t node, struct text *out);
+struct short_text header_name(const struct trace_header *self, uint8_t node);
 /* "Redis 7.0.15, short time-outs"; nothing for the user's own service. */
 void header_add_system(const struct trace_header *self, struct text *out);
 

@@ -36,12 +36,10 @@ static bool check_digits(struct scan *s) {
 
 static bool check_escape(struct scan *s) {
     s->at++;
-    if (!take(s, 'u')) {
-        for (const char *letter = "\"\\/bfnrt"; *letter != '\0'; letter++) {
-            if (take(s, *letter)) return true;
-        }
-        return false;
+    for (const char *letter = "\"\\/bfnrt"; *letter != '\0'; letter++) {
+        if (take(s, *letter)) return true;
     }
+    if (!take(s, 'u')) return false;
     for (int i = 0; i < 4; i++, s->at++) {
         if (s->at == s->end || !isxdigit((unsigned char)*s->at)) return false;
     }

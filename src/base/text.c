@@ -253,47 +253,42 @@ void text_add_int(struct text *self, int64_t value) {
     while (count > 0) text_add_char(self, digits[--count]);
 }
 
-void text_add_decimal(struct text *self, int64_t value, int64_t unit) {
-    text_add_int(self, value / unit);
-    if (value % unit != 0) text_add_char(self, '.');
-    while ((value %= unit) != 0) {
+struct short_text short_decimal(int64_t value, int64_t unit) {
+    struct short_text out =
+        short_format("%" PRId64 "%s", value / unit, value % unit != 0 ? "." : "");
+    for (size_t end = strlen(out.at); (value %= unit) != 0; end++) {
         unit /= 10;
-        text_add_char(self, (char)('0' + value / unit));
+        out.at[end] = (char)('0' + value / unit);
+        out.at[end + 1] = '\0';
     }
+    return out;
 }
 
 void text_add_separator(struct text *self, int index, int count, const char *last) {
     if (index > 0) text_add(self, index + 1 == count ? last : ", ");
 }
 
-void text_add_set(struct text *self, struct node_set set, const char *separator) {
-    bool first = true;
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(set, node)) continue;
-        if (!first && separator != NULL) text_add(self, separator);
-        text_add_char(self, node_letter(node));
-        first = false;
-    }
-}
-
-struct short_text short_set(struct node_set set) {
-    struct short_text out = { "nobody" };
-    if (set_is_empty(set)) return out;
+static struct short_text join(struct node_set set, const char *between, const char *last) {
+    struct short_text out;
     struct text text = text_in(out.at, sizeof out.at);
-    text_add_set(&text, set, " ");
-    return out;
-}
-
-struct short_text short_names(struct node_set set) {
-    struct short_text out = { "nobody" };
-    if (set_is_empty(set)) return out;
-    struct text text = text_in(out.at, sizeof out.at);
-    for (uint8_t node = 0, index = 0; node < NODES_MAX; node++) {
-        if (!set_has(set, node)) continue;
-        text_add_separator(&text, index++, set_count(set), " and ");
+    for (uint8_t node; (node = set_first(set)) != NODE_NONE;) {
+        set = set_without(set, node);
+        if (text.length > 0) text_add(&text, set_is_empty(set) ? last : between);
         text_add_char(&text, node_letter(node));
     }
     return out;
+}
+
+struct short_text short_letters(struct node_set set) {
+    return join(set, "", "");
+}
+
+struct short_text short_set(struct node_set set) {
+    return set_is_empty(set) ? short_format("nobody") : join(set, " ", " ");
+}
+
+struct short_text short_names(struct node_set set) {
+    return set_is_empty(set) ? short_format("nobody") : join(set, ", ", " and ");
 }
 
 /* The first rows are in the order of enum duration_unit. */
@@ -321,13 +316,9 @@ struct short_text short_duration(int64_t us) {
     return short_format("%lldus", (long long)us);
 }
 
-void text_add_counted(struct text *self, struct duration duration) {
-    if (duration.unit == DURATION_US) {
-        text_add(self, short_duration(duration.amount).at);
-        return;
-    }
-    text_add_decimal(self, duration.amount, 1000);
-    text_add(self, units[duration.unit].name);
+struct short_text short_counted(struct duration duration) {
+    if (duration.unit == DURATION_US) return short_duration(duration.amount);
+    return short_format("%s%s", short_decimal(duration.amount, 1000).at, units[duration.unit].name);
 }
 
 struct short_text short_format(const char *format, ...) {

@@ -35,9 +35,7 @@ static void refuse_late_window(void) {
 /* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
 static void add_node(uint8_t node, struct text *out) {
     text_add(out, header->elect.logs ? names.of[node] : node_name(node));
-    if (header->programs.names[0] == '\0') return;
-    text_add_char(out, ' ');
-    header_add_name(header, node, out);
+    if (header->programs.names[0] != '\0') text_addf(out, " %s", header_name(header, node).at);
 }
 
 /* A program's message by its type, or "heartbeat of A". */
@@ -230,8 +228,8 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     if (!programs && event->message == MESSAGE_LEADER &&
         !state_leads(state, event->origin, event->t_us)) {
         const struct state_flight *flight = state_flight(state, event->id);
-        text_addf(&words, "votes for %s: ", node_name(event->origin));
-        text_add_set(&words, flight != NULL ? flight->signatures : SET_EMPTY, NULL);
+        text_addf(&words, "votes for %s: %s", node_name(event->origin),
+                  flight != NULL ? short_letters(flight->signatures).at : "");
     } else {
         add_message(event, &words);
     }

@@ -92,8 +92,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
             continue;
         }
         const int64_t tenths = value->us * 10 / tick_us;
-        text_add_decimal(out, tenths, 10);
-        text_add(out, tenths == 10 ? " tick" : " ticks");
+        text_addf(out, "%s tick%s", short_decimal(tenths, 10).at, tenths == 10 ? "" : "s");
     }
     if (inequality == INEQUALITY_PROMISE_COVERS_LEASE)
         text_addf(out, ", rho = %d ppm", (int)self->drift_ppm);

@@ -36,7 +36,7 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const int64_t ms = us / US_PER_MS;
     struct text digits = text_local(32);
     if (ms < 0) text_add_char(&digits, '-');
-    text_add_decimal(&digits, ms < 0 ? -ms : ms, 1000);
+    text_add(&digits, short_decimal(ms < 0 ? -ms : ms, 1000).at);
     writer_literal(out, key, digits.at, NULL);
 }
 

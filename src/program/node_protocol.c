@@ -15,11 +15,7 @@ static const char *our_name(const struct trace_header *header) {
 }
 
 struct short_text peer_name(const struct trace_header *header, uint8_t node) {
-    struct short_text name;
-    struct text text = text_in(name.at, sizeof name.at);
-    if (node == NODE_NONE) text_add(&text, our_name(header));
-    else header_add_name(header, node, &text);
-    return name;
+    return node == NODE_NONE ? short_format("%s", our_name(header)) : header_name(header, node);
 }
 
 void program_begin_line(const struct trace_header *header, const struct line_head *head,

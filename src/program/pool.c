@@ -92,10 +92,9 @@ static bool is_like_new(struct pool *self, struct process *process, uint8_t node
     if (probe == NULL) return false;
 
     struct answer got = { .count = 0 };
-    const struct buffer *expected = &probe->expected.lines;
     const bool same = !process_has_files(process) && run_probe(probe, process, &got) &&
-                      got.lines.at != NULL && got.lines.end == expected->end &&
-                      memcmp(got.lines.at, expected->at, expected->end) == 0;
+                      got.lines.end == probe->expected.lines.end &&
+                      answer_difference(&got, &probe->expected) == got.lines.end;
     answer_free(&got);
     pthread_mutex_lock(&launcher->lock);
     self->failed |= !same;

@@ -111,10 +111,6 @@ void second_label(const struct second_run *self, bool second, struct text *out) 
 
 /* ---- opening ---------------------------------------------------------------------------- */
 
-static void on_event(struct event_sink *sink, const struct event *event) {
-    history_add(&((struct second_run *)sink)->history, event); /* its first member */
-}
-
 /* Starts it from time 0. */
 static bool restart(struct second_run *self, struct err_info *why) {
     (void)session_close(&self->session);
@@ -130,8 +126,6 @@ static bool restart(struct second_run *self, struct err_info *why) {
     const enum err err = session_open(&self->session, &options);
     programs_launcher.watched = false;
     *why = self->session.info;
-    self->sink.put = on_event;
-    self->session.to = &self->sink;
     return err == ERR_NONE;
 }
 
@@ -238,6 +232,7 @@ static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
     for (; *budget > 0; --*budget) {
         if (session_next(&self->session, false, &event) != ENGINE_EVENT)
             return self->session.err == ERR_NONE;
+        history_add(&self->history, &event);
     }
     return false;
 }

@@ -58,7 +58,6 @@ static enum engine_answer next_record(struct recording *self, struct trace_line 
         int column;
         *err = read_trace_line(line, bytes, &self->header.elect, out, &column, info);
         if (*err == ERR_NONE) return ENGINE_EVENT;
-        if (*err != ERR_TRACE) return ENGINE_FAILED;
         (void)lines_refuse(&self->lines, column, info->text, info);
         return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
     }

@@ -179,14 +179,10 @@ void condition_print(const struct condition *self, struct text *out) {
     if (shape == TAKES_TERM) text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
     if (shape == TAKES_PROPERTY && self->property != PROPERTY_COUNT)
         text_addf(out, " %s", property_name(self->property));
-    if (shape == TAKES_LIMIT || shape == TAKES_DURATION) {
-        text_add(out, shape == TAKES_LIMIT ? " < " : " ");
-        text_add_counted(out, self->limit);
-    }
-    if (self->lasting && !condition_is_endless(self)) {
-        text_add(out, " for ");
-        text_add_counted(out, self->span);
-    }
+    if (shape == TAKES_LIMIT) text_addf(out, " < %s", short_counted(self->limit).at);
+    if (shape == TAKES_DURATION) text_addf(out, " %s", short_counted(self->limit).at);
+    if (self->lasting && !condition_is_endless(self))
+        text_addf(out, " for %s", short_counted(self->span).at);
 }
 
 /* ---- watching -------------------------------------------------------------------------------- */

@@ -19,10 +19,8 @@ struct errors {
 
 static void add_error(struct errors *errors, uint32_t line, uint32_t column, const char *message) {
     if (errors->count == errors->max) return;
-    struct statement_error *error = &errors->at[errors->count++];
-    error->line = line;
-    error->column = column;
-    text_copy(error->message, sizeof error->message, message);
+    (void)statement_fail(&errors->at[errors->count], column, "%s", message);
+    errors->at[errors->count++].line = line;
 }
 
 /* ---- one line -------------------------------------------------------------------------------- */

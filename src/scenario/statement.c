@@ -134,10 +134,8 @@ void statement_print(const struct statement *self, struct text *out) {
     text_add(out, self->command.note);
     if (condition->kind != CONDITION_NONE) condition_print(condition, out);
     if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
-        condition->kind != CONDITION_OUTAGE) {
-        text_add(out, " within ");
-        text_add_counted(out, condition->span);
-    }
+        condition->kind != CONDITION_OUTAGE)
+        text_addf(out, " within %s", short_counted(condition->span).at);
 }
 
 /* ---- from words to nodes --------------------------------------------------------------------- */

@@ -83,14 +83,13 @@ void command_print_unresolved(const struct command *command, const struct unreso
     if (shape == SHAPE_WHO && command->midway) text_addf(out, " %s", midway_words[command->kind]);
     if (shape == SHAPE_DRIFT) text_addf(out, " %d", command->drift_ppm);
     if (shape == SHAPE_DISK && command->fails) text_add(out, " fails");
-    if (shape == SHAPE_DURATION || slow) {
-        text_add(out, slow ? " slow " : " ");
-        if (counted) text_add_counted(out, open->delay);
-        else text_add(out, short_duration(command->delay_us).at);
-    } else if (shape == SHAPE_PERCENT) {
-        text_add_char(out, ' ');
-        text_add_decimal(out, command->ppm, PPM_PER_ONE / 100);
-    } else if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
+    if (slow) text_add(out, " slow");
+    if (shape == SHAPE_DURATION || slow)
+        text_addf(out, " %s",
+                  (counted ? short_counted(open->delay) : short_duration(command->delay_us)).at);
+    if (shape == SHAPE_PERCENT)
+        text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).at);
+    if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
         text_add_char(out, ' ');
         text_add(out, command->note);
     }

@@ -49,10 +49,9 @@ static void say_message(const struct event *event, struct text *out) {
     text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
               message_table[event->message].words, node_name(event->origin));
     if (heartbeat || event->message == MESSAGE_RELEASE) text_addf(out, ", term %u", event->term);
-    if (send && (heartbeat || event->message == MESSAGE_ELECTION)) {
-        text_add(out, heartbeat ? ", votes of " : ", passed on by ");
-        text_add_set(out, event->signatures, NULL);
-    }
+    if (send && (heartbeat || event->message == MESSAGE_ELECTION))
+        text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
+                  short_letters(event->signatures).at);
     if (send && event->need != 0) text_addf(out, ", needs term %u", event->need);
 }
 
@@ -130,9 +129,8 @@ static void say_timed(const struct event *event, struct text *out) {
         text_addf(out, "%s holds a lease for %s", node, left.at);
         term_say(", ", event->term, out);
     } else {
-        text_addf(out, "%s holds the lease of term %u for %s, by the votes of ", node, event->term,
-                  left.at);
-        text_add_set(out, event->signatures, NULL);
+        text_addf(out, "%s holds the lease of term %u for %s, by the votes of %s", node,
+                  event->term, left.at, short_letters(event->signatures).at);
     }
 }
 

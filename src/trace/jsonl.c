@@ -180,10 +180,10 @@ const char *engine_name(enum engine_kind kind) {
     return engine_names[kind];
 }
 
-void header_add_name(const struct trace_header *self, uint8_t node, struct text *out) {
+struct short_text header_name(const struct trace_header *self, uint8_t node) {
     const char *first = self->programs.names;
-    if (first[0] == '\0') text_add_char(out, node_letter(node));
-    else text_addf(out, "%.*s%u", (int)strlen(first) - 1, first, node);
+    if (first[0] == '\0') return (struct short_text){ { node_letter(node) } };
+    return short_format("%.*s%u", (int)strlen(first) - 1, first, node);
 }
 
 /* ---- writing ---- */

@@ -88,10 +88,10 @@ uint32_t speed_now(const struct dashboard *d) {
 }
 
 void speed_say(const struct dashboard *d, struct text *out) {
-    const uint32_t permille = speed_now(d);
+    uint32_t permille = speed_now(d);
     if (permille != 1000) text_add(out, permille < 1000 ? "slow " : "fast ");
-    text_add_decimal(out, permille < SPEED_MIN_PERMILLE ? permille : permille / 10 * 10, 1000);
-    text_add(out, "×");
+    if (permille >= SPEED_MIN_PERMILLE) permille -= permille % 10;
+    text_addf(out, "%s×", short_decimal(permille, 1000).at);
 }
 
 /* + - = */

@@ -475,7 +475,7 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
         if (*at == '@') {
             if (count == step->nodes) text_add(out, "all");
             else if (count > (brief ? 5 : 4)) text_addf(out, "%u", count);
-            else if (brief) text_add_set(out, step->who, NULL);
+            else if (brief) text_add(out, short_letters(step->who).at);
             else if (!set_is_empty(step->who)) text_add(out, short_names(step->who).at);
         } else if (*at == '$') {
             text_add(out, node_name(step->node));
@@ -498,10 +498,8 @@ static void say_cut(const struct story_step *step, struct text *out) {
         text_addf(out, "cut into %u sides", step->side_count);
     } else {
         const char *bar = step->side_count > 2 ? "|" : " | ";
-        for (uint8_t i = 0; i < step->side_count; i++) {
-            text_add(out, i == 0 ? "cut: " : bar);
-            text_add_set(out, step->side[i], NULL);
-        }
+        for (uint8_t i = 0; i < step->side_count; i++)
+            text_addf(out, "%s%s", i == 0 ? "cut: " : bar, short_letters(step->side[i]).at);
     }
 }
 
@@ -521,9 +519,7 @@ static void say_fault(const struct story_step *step, struct text *out) {
         if (count == 1) text_addf(out, "%s ", short_set(step->who).at);
         text_add_int(out, step->amount);
     } else {
-        text_addf(out, "%s ", command->word);
-        text_add_decimal(out, step->amount, PPM_PER_ONE / 100);
-        text_add_char(out, '%');
+        text_addf(out, "%s %s%%", command->word, short_decimal(step->amount, PPM_PER_ONE / 100).at);
     }
 }
 

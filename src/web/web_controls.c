@@ -241,8 +241,7 @@ static void say_node(const struct dashboard *d, uint8_t node, struct text *out) 
         if (other != node && !cuts_reach(&state->cuts, node, other))
             unreached = set_with(unreached, other);
     }
-    if (!set_is_empty(unreached)) text_add(out, ", does not reach ");
-    if (!set_is_empty(unreached)) text_add_set(out, unreached, " ");
+    if (!set_is_empty(unreached)) text_addf(out, ", does not reach %s", short_set(unreached).at);
     text_add(out, ". ");
 }
 

@@ -267,10 +267,8 @@ static const char *all_wait(const struct state *state, struct node_set waiting, 
         return "a vote outlasts the lease that it gives, so two never lead";
     if (bound) {
         const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
-        struct text who = text_local(NODES_MAX + 1);
-        text_add_set(&who, waiting, NULL);
         return why_words(
-            "%s %s to %s%s for %s", who.at,
+            "%s %s to %s%s for %s", short_letters(waiting).at,
             revived ? verb(waiting, "keeps an old promise", "keep an old promise")
                     : verb(waiting, "has promised its vote", "have promised their votes"),
             node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).at);
@@ -398,13 +396,12 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
 static enum beliefs_case describe_violation(const struct state *state, struct node_set leaders,
                                             struct node_set pair, struct text *says,
                                             struct text *means) {
-    const uint8_t one = set_first(leaders);
-    const uint8_t other = set_count(leaders) > 1 ? set_first(set_without(leaders, one)) : NODE_NONE;
-    if (other == NODE_NONE) {
+    if (set_count(leaders) < 2) {
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
                   why_names(pair), words_term(state->node[set_first(pair)].term).at);
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
     } else {
+        const uint8_t one = set_first(leaders), other = set_first(set_without(leaders, one));
         const bool same = state->node[one].lease_term == state->node[other].lease_term;
         text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
                   with_lease_terms(state, leaders),

@@ -169,20 +169,12 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     else why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
 }
 
-static void why_election_node(const struct state *state, uint8_t node, int64_t now_us,
-                              struct why *out) {
-    switch (state_status(state, node, now_us)) {
-    case STATUS_DOWN: explain_down(state, node, now_us, out); break;
-    case STATUS_STALLED: explain_stalled(state, node, now_us, out); break;
-    case STATUS_LEADER:
-    case STATUS_LAPSED: explain_leader(state, node, now_us, out); break;
-    case STATUS_ELECTED: explain_elected(state, node, now_us, out); break;
-    case STATUS_STANDING: explain_candidate(state, node, now_us, out); break;
-    case STATUS_FOLLOWER: explain_follower(state, node, now_us, out); break;
-    case STATUS_COUNT: UNREACHABLE();
-    }
-    why_sort(out);
-}
+static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t, struct why *) = {
+    [STATUS_DOWN] = explain_down,         [STATUS_STALLED] = explain_stalled,
+    [STATUS_LEADER] = explain_leader,     [STATUS_LAPSED] = explain_leader,
+    [STATUS_ELECTED] = explain_elected,   [STATUS_STANDING] = explain_candidate,
+    [STATUS_FOLLOWER] = explain_follower,
+};
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
@@ -248,5 +240,6 @@ void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why 
     if (elect->logs) why_member(view, node, now_us, out);
     else if (elect->programs)
         why_program_node(view->state, &view->reported[node], node, now_us, out);
-    else why_election_node(view->state, node, now_us, out);
+    else explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);
+    if (!elect->logs && !elect->programs) why_sort(out);
 }

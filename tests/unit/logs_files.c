@@ -20,7 +20,7 @@ static long ms_of(int64_t us) {
 
 static void add_seconds(struct text *out, const char *before, int64_t us) {
     text_add(out, before);
-    text_add_decimal(out, ms_of(us), 1000);
+    text_add(out, short_decimal(ms_of(us), 1000).at);
 }
 
 /* Each fact as SECOND, as EARLIEST..LATEST, or as FIRST-LASTxCOUNT; a / begins another log. */

@@ -20,11 +20,7 @@ static inline uint8_t node_of(const char *word) {
 }
 
 static inline struct short_text letters(struct node_set set) {
-    struct short_text out = { "-" };
-    if (set_is_empty(set)) return out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_set(&text, set, NULL);
-    return out;
+    return set_is_empty(set) ? short_format("-") : short_letters(set);
 }
 
 static inline struct short_text ms_of(int64_t us) {

@@ -231,9 +231,9 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
         role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
     else if (panel->status == STATUS_ELECTED || panel->status == STATUS_STANDING)
         role = "candidate";
-    struct text name = text_local(16);
+    struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
-        header_add_name(&scene->view->header, panel->node, &name);
+        name = header_name(&scene->view->header, panel->node);
 
     const char *const words[] = { node_name(panel->node), name.at,
                                   status_looks[panel->status].glyph, role };
@@ -260,7 +260,7 @@ static struct short_text side_label(const struct scene *self, int side, bool bri
                           ? ""
                           : text_temp(" %u:", links_group[self->in_first[set_first(members)]] + 1u);
     return short_format(brief ? "%s %s %u/%u " : "%s %s · %u of %u ", key,
-                        figure_letters(members).at, set_count(set_and(members, voters)),
+                        short_letters(members).at, set_count(set_and(members, voters)),
                         set_count(voters));
 }
 

@@ -14,7 +14,7 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     } else if (view->header.elect.programs) {
         text_addf(out, "%s sends %s to ", node_name(event->from), event->word);
         if (set_count(line->to) == view->nodes - 1) text_add(out, "all others");
-        else text_add_set(out, line->to, " ");
+        else text_add(out, short_set(line->to).at);
     } else {
         text_addf(out, "%s asks the others directly: %s", node_name(event->from),
                   event->message == MESSAGE_ELECTION ? "round the ring nobody was elected"

@@ -9,13 +9,6 @@ struct short_text figure_time(int64_t us) {
     return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
 }
 
-struct short_text figure_letters(struct node_set set) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_set(&text, set, NULL);
-    return out;
-}
-
 struct short_text figure_dots(int votes, int need) {
     votes = clamp(votes, 0, need);
     return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
@@ -45,7 +38,7 @@ static enum style say_candidates(const struct scene *self, struct text *out) {
     if (set_is_empty(all)) return STYLE_WARN;
     const bool one = set_count(all) == 1;
     const uint32_t term = self->state->node[set_first(all)].term;
-    text_addf(out, "◆ %s %s\n", figure_letters(all).at, one ? "is a candidate" : "are candidates");
+    text_addf(out, "◆ %s %s\n", short_letters(all).at, one ? "is a candidate" : "are candidates");
     if (one && term != TERM_NONE) text_addf(out, "in term %s\n", words_term(term).at);
     return STYLE_ELECTED;
 }
@@ -306,7 +299,7 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
         [SIDE_GONE] = { "✗", "confirmed write GONE", "confirmed, GONE", STYLE_BAD },
     };
     if (set_is_empty(client->side)) return;
-    const struct short_text side = figure_letters(client->side);
+    const struct short_text side = short_letters(client->side);
     const char *sign = looks[client->write].sign;
     const char *full = text_temp("%s %s's client: %s%s", sign, side.at, looks[client->write].text,
                                  client->write == SIDE_CONFIRMED ? node_name(client->leader) : "");

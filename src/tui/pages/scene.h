@@ -53,8 +53,7 @@ enum style scene_say_leaders(const struct scene *self, struct text *out);
 /* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers);
 
-struct short_text figure_time(int64_t us);             /* "0.2 s", "12 s": it changes calmly */
-struct short_text figure_letters(struct node_set set); /* "ABC" */
-struct short_text figure_dots(int votes, int need);    /* "●●○" */
+struct short_text figure_time(int64_t us);          /* "0.2 s", "12 s": it changes calmly */
+struct short_text figure_dots(int votes, int need); /* "●●○" */
 /* "2 of 5 votes" */
 struct short_text figure_votes(const struct state *state, struct node_set voters);

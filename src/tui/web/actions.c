@@ -7,11 +7,7 @@ enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean somethin
 /* ---- lines ------------------------------------------------------------------------------ */
 
 struct short_text actions_time(int64_t t_us) {
-    struct short_text out;
-    struct text text = text_in(out.at, sizeof out.at);
-    text_add_decimal(&text, t_us, US_PER_S);
-    text_add_char(&text, 's');
-    return out;
+    return short_format("%ss", short_decimal(t_us, US_PER_S).at);
 }
 
 /* The moment at t_us after `count` events: "2.5s", or "2.5s -3" before the last 3 of that time. */
@@ -147,10 +143,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
 
     if (d->page != &main_page || d->actions.looked) add_option(out, "view", d->page->name);
     if (d->selected != 0) add_option(out, "node", node_name(d->selected));
-    if (d->branch->speed_permille != 0) {
-        text_add(out, " --speed ");
-        text_add_decimal(out, d->branch->speed_permille, 1000);
-    }
+    if (d->branch->speed_permille != 0)
+        text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).at);
     if (d->projector) text_add(out, " --projector");
     if (d->readonly) text_add(out, " --readonly");
 
