@@ -110,8 +110,8 @@ void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *
 /* "A > C cut, C > A open: one way only, …" */
 void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct text *out);
 
-/* The programs to show as leaders.  One without a lease never stops leading while it is stalled, so
- * it counts only if no running node leads. */
+/* The nodes to show as leaders.  A program without a lease never stops leading while it is stalled,
+ * so it counts only if no running node leads. */
 struct node_set beliefs_leaders(const struct state *state, int64_t now_us);
 /* Do these programs lead in different terms, without leases?  Then the older ones have just not
  * heard of the newest yet, which is legal. */
@@ -151,9 +151,7 @@ struct short_text words_duration(int64_t us);
 struct short_text words_clock(int64_t us);   /* "12.3 s", "1:23.4", "1:02:03.4" */
 struct short_text words_hours(int64_t us);   /* "1:02:03" */
 struct short_text words_term(uint32_t term); /* at most five columns: "12345", "123k" */
-/* "A, B and C"; "nobody" for none, "7 nodes" for many. */
-struct short_text words_names(struct node_set set);
 
 /* For use as arguments of a format; each result is valid for 16 more calls. */
-const char *why_names(struct node_set set); /* as words_names() */
+const char *why_names(struct node_set set); /* "A, B and C", "nobody"; "7 nodes" for many */
 const char *why_clock(int64_t us);          /* "0.390 s" */

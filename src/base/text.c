@@ -254,14 +254,12 @@ void text_add_int(struct text *self, int64_t value) {
 }
 
 struct short_text short_decimal(int64_t value, int64_t unit) {
-    struct short_text out =
-        short_format("%" PRId64 "%s", value / unit, value % unit != 0 ? "." : "");
-    for (size_t end = strlen(out.at); (value %= unit) != 0; end++) {
-        unit /= 10;
-        out.at[end] = (char)('0' + value / unit);
-        out.at[end + 1] = '\0';
-    }
-    return out;
+    int digits = 0;
+    int64_t fraction = value % unit;
+    if (fraction == 0) return short_format("%" PRId64, value / unit);
+    for (int64_t rest = unit; rest > 1; rest /= 10) digits++;
+    for (; fraction % 10 == 0; fraction /= 10) digits--;
+    return short_format("%" PRId64 ".%0*" PRId64, value / unit, digits, fraction);
 }
 
 void text_add_separator(struct text *self, int index, int count, const char *last) {

@@ -59,9 +59,7 @@ void writer_string(struct writer *self, const char *key, const char *value, cons
 }
 
 void writer_number(struct writer *self, const char *key, int64_t value, const char *format) {
-    char digits[32];
-    snprintf(digits, sizeof digits, "%" PRId64, value);
-    writer_literal(self, key, digits, format);
+    writer_literal(self, key, short_format("%" PRId64, value).at, format);
 }
 
 void writer_double(struct writer *self, const char *key, double value, const char *format) {

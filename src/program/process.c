@@ -193,9 +193,8 @@ void launcher_close(struct launcher *self) {
 }
 
 static void notify_guard(const struct process *self, char sign) {
-    char line[32];
-    const int length = snprintf(line, sizeof line, "%c %ld\n", sign, (long)self->pid);
-    (void)!write(self->launcher->guard_in, line, (size_t)length);
+    const struct short_text line = short_format("%c %ld\n", sign, (long)self->pid);
+    (void)!write(self->launcher->guard_in, line.at, strlen(line.at));
 }
 
 /* ---- its files ---------------------------------------------------------------------- */

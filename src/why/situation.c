@@ -58,7 +58,7 @@ static struct node_set with_status(const struct state *state, enum node_status s
 struct node_set beliefs_leaders(const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set awake = set_and(leaders, state_awake(state));
-    return set_is_empty(awake) ? leaders : awake;
+    return set_is_empty(awake) || !state->elect.programs ? leaders : awake;
 }
 
 bool beliefs_old_leaders_linger(const struct state *state, struct node_set leaders) {
@@ -322,8 +322,7 @@ static const char *election(const struct state *state, int64_t now_us, struct su
 
 static const char *summarize(const struct state *state, int64_t now_us, struct summary *out) {
     const bool programs = state->elect.programs;
-    const struct node_set leaders =
-        programs ? beliefs_leaders(state, now_us) : state_leaders(state, now_us);
+    const struct node_set leaders = beliefs_leaders(state, now_us);
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
 
@@ -444,8 +443,7 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
 static enum beliefs_case describe(const struct state *state, int64_t now_us, struct text *says,
                                   struct text *means) {
     const bool programs = state->elect.programs;
-    const struct node_set leaders =
-        programs ? beliefs_leaders(state, now_us) : state_leaders(state, now_us);
+    const struct node_set leaders = beliefs_leaders(state, now_us);
     const struct node_set pair = pair_in_one_term(state, state_claimants(state));
     const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
     if (programs && set_count(leaders) > 1)

@@ -92,10 +92,6 @@ struct short_text words_term(uint32_t term) {
     return short_format("%uM", term / 1000000);
 }
 
-struct short_text words_names(struct node_set set) {
-    return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
-}
-
 const char *why_words(const char *format, ...) {
     static char buffers[17][WHY_TEXT_BYTES];
     static size_t next;
@@ -125,5 +121,6 @@ const char *why_votes(const struct state *state, struct node_set set) {
 }
 
 const char *why_names(struct node_set set) {
-    return why_words("%s", words_names(set).at);
+    if (set_count(set) > 5) return why_words("%u nodes", set_count(set));
+    return why_words("%s", short_names(set).at);
 }

@@ -23,8 +23,7 @@ struct short_text figure_votes(const struct state *state, struct node_set voters
 
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
     const bool programs = state->elect.programs;
-    const struct node_set leaders =
-        programs ? beliefs_leaders(state, now_us) : state_leaders(state, now_us);
+    const struct node_set leaders = beliefs_leaders(state, now_us);
     *lingers = programs && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
     return leaders;
 }
@@ -101,12 +100,11 @@ enum style scene_say_leaders(const struct scene *self, struct text *out) {
     const uint8_t leader = set_first(leaders);
     const struct state_node *node = &state->node[leader];
     if (lingers) {
-        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).at,
-                  since.at);
+        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", why_names(leaders), since.at);
         return STYLE_WARN;
     }
     if (set_count(leaders) > 1) {
-        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).at,
+        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", why_names(leaders),
                   set_count(leaders) == 2 ? "both" : "all", since.at);
         return STYLE_BAD;
     }

@@ -55,7 +55,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = shown_events(d);
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
-                words_names(leaders).at);
+                why_names(leaders));
     state.split = true;
     size_t at = end;
     do {
