@@ -35,8 +35,12 @@ void sys_close(int *fd) {
     *fd = -1;
 }
 
-/* Only --no-terminal needs it. */
+/* Only --no-terminal needs a manual clock. */
 void clock_still(void) {}
+
+bool clock_is_still(void) {
+    return false;
+}
 
 int tcgetpgrp(int fd) {
 
