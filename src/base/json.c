@@ -189,7 +189,7 @@ bool json_next(const char **at, struct json_member *out) {
 
 const char *json_find(const char *object, const char *name) {
     struct json_member member;
-    while (json_next(&object, &member)) {
+    while (json_next(&object, &member) && member.name != NULL) {
         if (json_string_is(member.name, name)) return member.value;
     }
     return NULL;

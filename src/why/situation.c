@@ -395,12 +395,13 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
 static enum beliefs_case describe_violation(const struct state *state, struct node_set leaders,
                                             struct node_set pair, struct text *says,
                                             struct text *means) {
-    if (set_count(leaders) < 2) {
+    const uint8_t one = set_first(leaders);
+    if (one == NODE_NONE || set_equal(leaders, set_of(one))) {
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
                   why_names(pair), words_term(state->node[set_first(pair)].term).at);
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
     } else {
-        const uint8_t one = set_first(leaders), other = set_first(set_without(leaders, one));
+        const uint8_t other = set_first(set_without(leaders, one));
         const bool same = state->node[one].lease_term == state->node[other].lease_term;
         text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
                   with_lease_terms(state, leaders),
