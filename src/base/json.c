@@ -209,28 +209,20 @@ static uint32_t hex_number(const char *digits) {
     return (uint32_t)strtoul(copy, NULL, 16);
 }
 
-/* *at follows "\u". */
-static uint32_t take_character(const char **at) {
-    uint32_t character = hex_number(*at);
-    *at += 4;
-    if (character >= 0xD800 && character < 0xDC00 && (*at)[0] == '\\' && (*at)[1] == 'u') {
-        const uint32_t low = hex_number(*at + 2);
-        if (low >= 0xDC00 && low < 0xE000) {
-            *at += 6;
-            return 0x10000 + ((character - 0xD800) << 10) + (low - 0xDC00);
-        }
-    }
-    const bool is_half = character >= 0xD800 && character < 0xE000;
-    return is_half || character == 0 ? 0xFFFD : character;
-}
-
 /* The code point of the escape at *at, which is moved behind it. */
 static uint32_t take_escape(const char **at) {
     static const char escaped[] = "bfnrt", meant[] = "\b\f\n\r\t";
     const char letter = (*at)[1], *control = strchr(escaped, letter);
-    *at += 2;
-    if (letter == 'u') return take_character(at);
-    return (uint32_t)(control != NULL ? meant[control - escaped] : letter);
+    *at += letter == 'u' ? 6 : 2;
+    if (letter != 'u') return (uint32_t)(control != NULL ? meant[control - escaped] : letter);
+
+    const uint32_t code = hex_number(*at - 4);
+    const uint32_t low = (*at)[0] == '\\' && (*at)[1] == 'u' ? hex_number(*at + 2) : 0;
+    if (code >= 0xD800 && code < 0xDC00 && low >= 0xDC00 && low < 0xE000) { /* a surrogate pair */
+        *at += 6;
+        return 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
+    }
+    return (code >= 0xD800 && code < 0xE000) || code == 0 ? 0xFFFD : code;
 }
 
 void json_string(const char *string, struct text *out) {

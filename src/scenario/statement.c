@@ -289,20 +289,6 @@ static size_t word_start(const char *text, size_t cursor, const char *separators
     return cursor;
 }
 
-static void offer_wanted(const struct reader *in, const char *text, size_t cursor,
-                         struct candidates *out) {
-    if (reader_more(in) || (in->failed && in->wanted_count == 0)) return;
-    for (int i = 0; i < in->wanted_count; i++) {
-        if (in->wanted[i].kind == WANT_WORD)
-            candidates_offer(out, in->wanted[i].words, text, cursor);
-        for (uint8_t node = 0; node < in->nodes && in->wanted[i].kind == WANT_NODE; node++) {
-            if (!set_has(in->named, node)) candidates_offer(out, node_name(node), text, cursor);
-        }
-    }
-    struct text hint = text_in(out->hint, sizeof out->hint);
-    reader_say_wanted(in, &hint);
-}
-
 void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
                      struct candidates *out) {
     struct reader in;
@@ -315,5 +301,14 @@ void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_
     if (settings) (void)settings_read(&(struct settings){ 0 }, &in, 1);
     else if (syntax == SYNTAX_STATEMENT) (void)statement_read(&in, &statement);
     else if (condition_read(&in, false, &statement.condition)) (void)reader_end(&in);
-    offer_wanted(&in, text, cursor, out);
+
+    if (reader_more(&in) || (in.failed && in.wanted_count == 0)) return;
+    for (int i = 0; i < in.wanted_count; i++) {
+        if (in.wanted[i].kind == WANT_WORD) candidates_offer(out, in.wanted[i].words, text, cursor);
+        for (uint8_t node = 0; node < in.nodes && in.wanted[i].kind == WANT_NODE; node++) {
+            if (!set_has(in.named, node)) candidates_offer(out, node_name(node), text, cursor);
+        }
+    }
+    struct text hint = text_in(out->hint, sizeof out->hint);
+    reader_say_wanted(&in, &hint);
 }
