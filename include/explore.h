@@ -74,8 +74,9 @@ struct explore_config {
     uint8_t reductions; /* a bit per enum reduction */
 
     /* Programs only. */
-    bool whole_answers; /* no crash in the middle of an answer */
-    bool symmetry;      /* explore one of all states that differ only in node names */
+    uint32_t first_pass; /* after so many states, message sets are tried; 0: never */
+    bool whole_answers;  /* no crash in the middle of an answer */
+    bool symmetry;       /* explore one of all states that differ only in node names */
 };
 
 /* ==== The search: breadth first, level by level, on several threads.

@@ -328,6 +328,7 @@ struct program_check {
     struct search_stats stats;
     uint32_t answers;     /* that the programs were asked for */
     bool symmetric;       /* the nodes are interchangeable, and the search used that */
+    bool sets;            /* it used message sets, which cover more than was asked */
     bool led;             /* some node leads in some state */
     bool has_terms;       /* some node reports one */
     uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */

@@ -4,6 +4,7 @@
 #include "commands/report.h"
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
+enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */
 
 static const struct option_row options[] = {
     { "nodes", "N", "number of nodes, 2 to 5 (default 3)", TAKES_NUMBER, 'n', .min = NODES_MIN,
@@ -115,6 +116,7 @@ static void read_options(struct check *self, const struct options *line) {
         .reductions = reduce ? REDUCE_ALL : 1 << REDUCE_TERMS, /* or states would never end */
         .whole_answers = options_has(line, "whole-answers"),
         .symmetry = reduce,
+        .first_pass = reduce ? FIRST_PASS : 0,
     };
 #define X(symbol, name, count, help) self->config.bound[BOUND_##symbol] = number(line, name, count);
     BOUNDS(X)
@@ -594,6 +596,7 @@ static void report_json(const struct check *self, struct writer *out) {
         if ((config->reductions >> i & 1) != 0) writer_put(out, NULL, reduction_names[i]);
     }
     if (self->program.symmetric) writer_put(out, NULL, "names");
+    if (self->program.sets) writer_put(out, NULL, "message sets");
     writer_end(out);
     writer_put(out, "limit", limit_names[self->stats.limit]);
 
@@ -679,10 +682,15 @@ static void print_caveats(const struct check *self, FILE *out) {
     print(out, "fingerprints of 64 bits: the chance that a state was missed is below %.1g\n",
           states * states / 0x1p65);
     if (self->programs) {
-        if (self->program.symmetric)
-            fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
-        print(out, "not explored: messages %sovertaken, chance (`seed` is always 0)%s",
-              c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "",
+        const bool symmetric = self->program.symmetric, sets = self->program.sets;
+        const char *twice = c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "";
+        if (symmetric) fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
+        if (sets) fputs(symmetric ? "            " : "reductions: ", out);
+        if (sets)
+            fputs("message sets (with any loss, duplication and order, on links of any size)\n",
+                  out);
+        print(out, "not explored: %s", sets ? "" : text_temp("messages %sovertaken, ", twice));
+        print(out, "chance (`seed` is always 0)%s",
               c->whole_answers ? ", a crash in the middle of an answer" : "");
         if (self->program.has_terms)
             print(out, ", terms above %d (%" PRIu64 " moves led there)", c->terms,

@@ -48,6 +48,7 @@ void cache_close(struct cache *self) {
     for (uint32_t i = 1; i <= self->values; i++) free(self->value[i]);
     free(self->step);
     free(self->value_index.entry);
+    free(self->set_index.entry);
     free(self->local_index.entry);
     free(self->step_index.entry);
 }
@@ -103,6 +104,21 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
     self->value[++self->values] = copy;
     self->bytes += text.length + 1 + sizeof copy;
     return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
+}
+
+uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
+    const uint32_t key = (uint32_t)set << 16 | value;
+    const struct value_set old = self->set[set];
+    uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
+    if (with != 0 || !alone || self->err != ERR_NONE) return with;
+    if (old.highest > value) {
+        with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
+    } else {
+        if (self->sets == NUMBERS_MAX) return cache_fail(self, ERR_BUDGET, "too many sets");
+        with = (uint16_t)++self->sets;
+        self->set[with] = (struct value_set){ value, set };
+    }
+    return (uint16_t)cache_index_add(self, &self->set_index, key, with);
 }
 
 uint16_t cache_local(struct cache *self, const struct local *local) {
@@ -230,6 +246,7 @@ static void parse_answer(struct cache *self, struct step *step) {
     step->claims = (reports & REPORTS_LEADS) != 0;
     step->term = after.reported.term;
     step->term_falls = term_is_newer(before->reported.term, step->term);
+    self->has_terms |= step->term != TERM_NONE;
     self->named_terms |= term_is_named(step->term);
     list_outcomes(self, step, &after, output, outputs);
 }
@@ -308,7 +325,7 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     }
     struct step *step = &self->step[++self->steps];
     const struct local *node = &self->local[local];
-    *step = (struct step){ .local = local, .input = input };
+    *step = (struct step){ .local = local, .input = input, .answer.is_probe = speculative };
 
     /* An `init` depends only on the node, its life and what it has stored: spare a process. */
     for (const struct step *twin = self->step + 1; input >= INPUT_INIT && twin < step; twin++) {

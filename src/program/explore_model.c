@@ -21,6 +21,7 @@ enum {
 _Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
 enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120 };
+enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* of one state; below successors_max */
 
 /* The expansion of one state. */
 struct expander {
@@ -28,8 +29,9 @@ struct expander {
     const uint16_t *state;
     uint16_t *next; /* the state after the current move */
     struct successors *out;
-    bool alone;   /* programs may be asked */
-    bool unknown; /* an answer is not in the cache */
+    bool alone;            /* programs may be asked */
+    bool unknown;          /* an answer is not in the cache; if alone, message sets have failed */
+    uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
     /* Without out->next, only one move is wanted: the first, or the first that matches. */
     struct transition *found;
     bool any;
@@ -126,7 +128,7 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
             if (whole || step->outcome[action->outcome].sends > 0) state[at] |= me << MAY_HAVE_LED;
             return false;
         }
-        if (!self->led) self->led = true;
+        if (!self->led && !self->check->sets) self->led = true;
         const bool second = (state[at] & SET) != 0 && step->term != TERM_NONE;
         state[at] = (uint16_t)((state[at] & ~(me << MAY_HAVE_LED | me << FOLLOWED)) | me);
         if (second && is_judged(self, PROPERTY_S1)) return true;
@@ -156,6 +158,7 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
         const unsigned followed = state[at] >> FOLLOWED;
         for (uint8_t leader = 0; followed >> leader != 0; leader++) {
             if ((followed >> leader & 1) == 0) continue;
+            if (self->check->sets) return true; /* they cannot tell whether news is still to come */
             const uint32_t number = (uint32_t)((at - self->terms) / self->names);
             const uint32_t name = (uint32_t)((at - self->terms) % self->names);
             const uint32_t in =
@@ -187,6 +190,7 @@ static void end_move(struct expander *self, const struct action *action) {
     struct successors *out = self->out;
     const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
     if (out->next != NULL && action->broken != PROPERTY_COUNT) {
+        if (self->scope.sets && out->violation != 0) return; /* one is enough */
         const uint32_t rank =
             (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
         if (out->violation == 0 || rank < out->violation) out->violation = rank;
@@ -194,6 +198,13 @@ static void end_move(struct expander *self, const struct action *action) {
         return;
     }
     if (out->next == NULL && self->found == NULL) return;
+    if (action->broken == PROPERTY_COUNT && action->step != 0 && self->scope.sets) {
+        if (memcmp(self->next, self->state, bytes) == 0) return;
+        self->unknown |= ++self->moves > SET_MOVES_MAX;
+        if (self->unknown) return;
+    }
+    const struct local *local = &explorer->cache.local[self->next[action->node]];
+    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_way) return;
 
     uint16_t *chosen = (uint16_t *)(out->states + out->used);
     if (self->scope.symmetric) (void)symmetry_choose(explorer, self->next, chosen);
@@ -219,18 +230,35 @@ static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highe
     return term_number(term) > highest || (term_is_named(term) && self->names == 1);
 }
 
+/* A node's answer to an input.  0: it is not known yet. */
+static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t input) {
+    struct cache *cache = &self->scope.explorer->cache;
+    uint32_t step = cache_lookup(cache, self->state[node], input);
+    if (step == 0 && self->alone)
+        step = cache_step(cache, self->state[node], input, self->scope.sets);
+    if (self->scope.sets && step != 0 && cache->step[step].wrong) step = 0;
+    self->unknown |= step == 0;
+    return step;
+}
+
+/* Message sets: adds a message to a link of self->next. */
+static inline void add_message(struct expander *self, uint8_t from, struct send send) {
+    struct explorer *explorer = self->scope.explorer;
+    uint16_t *set = self->next + link_at(explorer, from, send.to);
+    const uint16_t with = cache_set_with(&explorer->cache, *set, send.body, self->alone);
+    self->added += with != *set;
+    self->unknown |= with == 0 || self->added > SET_GROWTH_MAX;
+    *set = with;
+}
+
 /* Gives a node an input, and makes a move for each outcome of its answer. */
 static void give_input(struct expander *self, struct action action, uint32_t input) {
     struct explorer *explorer = self->scope.explorer;
-    struct cache *cache = &explorer->cache;
-    const uint16_t local = self->state[action.node];
     const bool calm = self->scope.calm;
-    action.step = cache_lookup(cache, local, input);
-    if (action.step == 0 && self->alone) action.step = cache_step(cache, local, input, false);
-    self->unknown |= action.step == 0;
+    action.step = step_for(self, action.node, input);
     if (action.step == 0) return;
 
-    const struct step *step = &cache->step[action.step];
+    const struct step *step = &explorer->cache.step[action.step];
     if (step->wrong || (step->term_falls && is_judged(explorer, PROPERTY_S3))) {
         if (calm && step->wrong) return;
         action.broken = step->wrong ? PROPERTY_N1 : PROPERTY_S3;
@@ -250,16 +278,21 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
     const bool crashes = may_fail(self, KILL) && !explorer->check->config.whole_answers;
     for (const uint32_t count = crashes ? step->outcomes : 1; action.outcome < count;
          action.outcome++) {
+        const struct outcome_of_step *outcome = &step->outcome[action.outcome];
         uint16_t *next = begin_move(self);
         if (action.kind == ACTION_DELIVER) take_first(explorer, next, &action);
         if (action.kind == ACTION_DUPLICATE) next[explorer->budget] -= DUPLICATE;
         if (action.kind == ACTION_RESIGN) next[explorer->budget] -= RESIGN;
         if (action.outcome > 0) next[explorer->budget] -= KILL;
-        next[action.node] = step->outcome[action.outcome].local;
-        const uint64_t lost = send_all(explorer, next, &action);
+        next[action.node] = outcome->local;
+        for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
+            add_message(self, action.node, step->send[i]);
+        const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action);
         if (lost != 0) self->out->no_room += (uint64_t)__builtin_popcountll(lost);
 
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
+        if (calm && step->claims && !is_beyond(explorer, term, explorer->check->config.terms))
+            explorer->led = true;
         if (calm) action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
         else if (note_leader(explorer, next, &action)) action.broken = PROPERTY_S1;
         else if (follows_no_leader(explorer, self->state, next, &action, term))
@@ -276,6 +309,13 @@ static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) 
     if (body == 0) return;
     struct action action = { ACTION_DELIVER, to, from, .broken = PROPERTY_COUNT };
     const bool alive = explorer->cache.local[self->state[to]].alive;
+    if (self->scope.sets) {
+        const struct value_set *sets = explorer->cache.set;
+        action.kind = ACTION_FROM_SET;
+        for (uint16_t set = body; alive && set != 0; set = sets[set].rest)
+            give_input(self, action, (uint32_t)from << 16 | sets[set].highest);
+        return;
+    }
     if (alive) {
         give_input(self, action, (uint32_t)from << 16 | body);
         action.kind = ACTION_DUPLICATE;
@@ -301,10 +341,85 @@ static void expand_node(struct expander *self, uint8_t node) {
     give_input(self, action, INPUT_INIT + 1 + kills);
 }
 
+/* ---- message sets ----
+ *
+ * Most states differ only in what is on the links, and most elections are safe whatever is there.
+ * So let a link be the set of all messages that were ever sent on it, each of which may arrive at
+ * any time, and again, or never (as `msgs` in Lamport's TLA+ specification of Paxos).
+ *
+ * Say that a state covers another if it has the same local states, crashes left and judges' memory,
+ * and at least its messages.  Then it has every step that the other has, to a state that covers
+ * the other's next one; a loss needs no step.  So if nothing is violated with sets, nothing is
+ * within any bounds on links.  The converse is false: what is found here is only a suspicion.
+ *
+ * Adding a message keeps a state covering.  That is used in three ways, to make states equal:
+ *   - A node that crashes after it has sent one message of an answer has sent them all.
+ *   - What a node can send without changing is sent at once, as the only move.
+ *   - So are stale messages: those that some step in the cache sends to this node in a lower term
+ *     than it has now.  Then it no longer matters which of them were really sent. */
+
+void model_start_sets(struct explorer *self) {
+    struct cache *cache = &self->cache;
+    uint16_t *start = self->path->state;
+    self->check->sets = self->tried_sets = true;
+    if (self->symmetry != NULL) (void)symmetry_holds(self); /* asks for the images of all steps */
+    memset(start + self->links, 0, (size_t)(self->length - self->links) * sizeof *start);
+    for (const struct step *step = cache->step + 1; step <= cache->step + cache->steps; step++) {
+        const uint8_t from = cache->local[step->local].node;
+        for (int i = 0; i < step->sends && !step->wrong; i++) {
+            const struct send send = step->send[i];
+            uint16_t *link = start + link_at(self, from, send.to);
+            uint16_t *stale = self->stale[from * self->nodes + send.to];
+            if (step->input == INPUT_INIT + 1)
+                *link = cache_set_with(cache, *link, send.body, true);
+            for (uint32_t term = EXPLORE_TERMS_MAX; term > term_number(step->term); term--)
+                stale[term] = cache_set_with(cache, stale[term], send.body, true);
+        }
+    }
+}
+
+/* Adds what a node sends on this input, if it stays as it is. */
+static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
+    const uint32_t number = step_for(self, node, input);
+    const struct step *step = &self->scope.explorer->cache.step[number];
+    if (number == 0 || step->sends == 0 || step->outcome[0].local != self->state[node]) return;
+    for (int i = 0; i < step->sends; i++) add_message(self, node, step->send[i]);
+}
+
+/* Makes the move that adds all stale messages and replies.  False: none is missing. */
+static bool add_missing(struct expander *self) {
+    const struct explorer *explorer = self->scope.explorer;
+    const struct value_set *sets = explorer->cache.set;
+    const uint16_t *next = begin_move(self);
+    for (uint32_t before = UINT32_MAX; self->added != before && !self->unknown;) {
+        before = self->added;
+        for (uint8_t to = 0; to < explorer->nodes; to++) {
+            const struct local *local = &explorer->cache.local[self->state[to]];
+            const uint32_t term = term_number(local->reported.term);
+            if (local->waits) add_replies(self, to, INPUT_WAKE);
+            for (uint8_t from = 0; from < explorer->nodes; from++) {
+                const uint16_t *stale = explorer->stale[from * explorer->nodes + to];
+                uint16_t set = term > EXPLORE_TERMS_MAX ? 0 : stale[term];
+                for (; set != 0; set = sets[set].rest)
+                    add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
+                set = local->alive ? next[link_at(explorer, from, to)] : 0;
+                for (; set != 0; set = sets[set].rest)
+                    add_replies(self, to, (uint32_t)from << 16 | sets[set].highest);
+            }
+        }
+    }
+    if (self->added == 0 || self->unknown) return self->unknown;
+    end_move(self, &(struct action){ .broken = PROPERTY_COUNT });
+    return true;
+}
+
+/* ---- all moves ---- */
+
 /* Plain crashes come first: of two shortest paths, the one that is found first is shown. */
 static void expand_all(struct expander *self) {
     struct explorer *explorer = self->scope.explorer;
     struct cache *cache = &explorer->cache;
+    if (self->scope.sets && add_missing(self)) return;
     for (uint8_t node = 0; node < explorer->nodes && may_fail(self, KILL); node++) {
         if (!cache->local[self->state[node]].alive) continue;
         begin_move(self)[node] = cache_killed(cache, self->state[node]);
@@ -390,7 +505,7 @@ bool model_start(struct explorer *self, struct transition *out) {
  * same with the names permuted.  Raft's nodes are interchangeable.  Where the best name wins, or a
  * ring has an order, they are not. */
 
-enum table { LOCALS, VALUES };
+enum table { LOCALS, VALUES, SETS, TABLES };
 
 struct symmetry {
     int count; /* of permutations; the first is the identity */
@@ -402,8 +517,8 @@ struct symmetry {
     uint32_t checked; /* steps */
     bool broken;
     /* Computed on demand; 0: not yet. */
-    uint16_t orbit[2][NUMBERS_MAX + 1]; /* [table][number]: the lowest of its images */
-    uint16_t image[];                   /* [number][table][permutation] */
+    uint16_t orbit[TABLES][NUMBERS_MAX + 1]; /* [table][number]: the lowest of its images */
+    uint16_t image[];                        /* [number][table][permutation] */
 };
 
 void symmetry_open(struct explorer *self) {
@@ -436,11 +551,11 @@ void symmetry_open(struct explorer *self) {
 
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number);
 
-/* A local state or a JSON value with the names permuted. */
+/* A local state, a JSON value or a set with the names permuted. */
 static inline uint16_t image_of(struct explorer *self, enum table table, int p, uint16_t number) {
     struct symmetry *symmetry = self->symmetry;
     if (number == 0) return 0;
-    uint16_t *image = &symmetry->image[(2 * number + (int)table) * symmetry->count + p];
+    uint16_t *image = &symmetry->image[(TABLES * number + (int)table) * symmetry->count + p];
     if (*image == 0) *image = compute_image(self, table, p, number);
     return *image;
 }
@@ -448,6 +563,11 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
     if (table == VALUES) return cache_value(&self->cache, self->cache.value[number], to);
+    if (table == SETS) {
+        const struct value_set set = self->cache.set[number];
+        const uint16_t rest = image_of(self, SETS, p, set.rest);
+        return cache_set_with(&self->cache, rest, image_of(self, VALUES, p, set.highest), true);
+    }
     struct local local;
     memcpy(&local, &self->cache.local[number], sizeof local);
     local.node = to[local.node];
@@ -535,9 +655,10 @@ void symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_
         out[i] |= set[sets >> FOLLOWED] << FOLLOWED;
     }
     const uint16_t *link = state + links;
+    const enum table table = self->check->sets ? SETS : VALUES;
     for (int i = 0; i < nodes * nodes; i++, link += channel) {
         uint16_t *image = out + permutation->link[i];
-        for (int k = 0; k < channel; k++) image[k] = image_of(self, VALUES, p, link[k]);
+        for (int k = 0; k < channel; k++) image[k] = image_of(self, table, p, link[k]);
     }
 }
 
@@ -546,12 +667,13 @@ void symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_
 int symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
     const int nodes = self->nodes, channel = self->channel;
     const uint16_t *link = state + self->links;
+    const enum table table = self->check->sets ? SETS : VALUES;
     uint32_t hash[EXPLORE_NODES_MAX];
     for (int i = 0; i < nodes; i++) hash[i] = orbit_of(self, LOCALS, state[i]) * 0x9e3779b1u;
     for (int from = 0; from < nodes; from++) {
         for (int to = 0; to < nodes; to++, link += channel) {
             for (int i = 0; i < channel && link[i] != 0; i++) {
-                const uint32_t message = orbit_of(self, VALUES, link[i]) * 16u + (uint32_t)i;
+                const uint32_t message = orbit_of(self, table, link[i]) * 16u + (uint32_t)i;
                 hash[from] += message * 0x85ebca6bu;
                 hash[to] += message * 0xc2b2ae35u;
             }
@@ -595,6 +717,8 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     (void)bytes;
     expand_all(&self);
     if (!alone) return self.unknown ? EXPAND_ALONE : EXPANDED;
+    if (self.unknown) cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
+    scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiet.end;
     if (scope->symmetric && !symmetry_holds(scope->explorer)) return EXPAND_ABORT;
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
 }
@@ -610,6 +734,9 @@ static bool prepare(void *context) {
     }
     for (uint32_t i = 1; scope->symmetric && i <= cache->values; i++)
         (void)orbit_of(self, VALUES, (uint16_t)i);
+    for (uint32_t i = 1; scope->symmetric && i <= cache->sets; i++)
+        (void)orbit_of(self, SETS, (uint16_t)i);
+    self->bytes = cache->bytes + self->quiet.end;
     return cache->err == ERR_NONE;
 }
 
@@ -621,8 +748,8 @@ struct model model_for_search(struct scope *scope) {
                            .successors_max = (nodes * nodes + nodes) * (2 * OUTCOMES_MAX + 1),
                            .bytes_max = (size_t)self->length * sizeof *scope->start,
                            .parallel_min = PARALLEL_MIN,
-                           .finish_level = !scope->calm, /* one leader is enough */
-                           .bytes = &self->cache.bytes,
+                           .finish_level = !scope->calm && !scope->sets, /* else any will do */
+                           .bytes = &self->bytes,
                            .start = start,
                            .expand = expand,
                            .prepare = prepare };

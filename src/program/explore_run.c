@@ -8,6 +8,8 @@ enum {
     SUSPECTS_MAX = 20,        /* states from which every continuation is tried, */
     SUSPECT_STATES = 1 << 20, /* with at most so many states each, */
     SUSPECT_TERMS = 2,        /* and so many more terms */
+    SET_STATES = 1 << 20,     /* with message sets, in the first pass */
+    PASS_GROWTH = 8,          /* each further one allows so many times more */
     ROUNDS_MAX = 8,           /* of wakes, in which a stuck ring may come back to a state */
 };
 
@@ -74,12 +76,12 @@ static size_t quiet_bytes(const struct explorer *self) {
     return sizeof(struct quiet_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
 }
 
-/* Keeps the states without a leader or a message. */
+/* Keeps the states without a leader or a message.  The messages of a set may all be gone. */
 static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     struct explorer *self = ((const struct scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->length * sizeof *state;
-    for (int i = self->links; i < self->length; i += self->channel) {
+    for (int i = self->links; i < self->length && !self->check->sets; i += self->channel) {
         if (state[i] != 0) return true;
     }
     for (int node = 0; node < self->nodes; node++) {
@@ -90,7 +92,8 @@ static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t
     if (room) {
         struct quiet_state *quiet = (struct quiet_state *)(self->quiet.at + self->quiet.end);
         *quiet = (struct quiet_state){ search_fingerprint(state, size), depth, number };
-        memcpy(quiet->state, state, size);
+        memset(quiet->state, 0, size);
+        memcpy(quiet->state, state, (size_t)self->links * sizeof *state);
         self->quiet.end += quiet_bytes(self);
     }
     pthread_mutex_unlock(&self->lock);
@@ -178,6 +181,7 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
     for (uint32_t i = 1; i <= cache->locals; i++) timers |= cache->local[i].waits;
 
     struct index tried = { 0 }; /* only the local states decide what follows */
+    enum search_limit *limit = &self->check->stats.limit;
     uint32_t stuck = STATE_NONE, suspects = 0;
     for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
         const struct quiet_state *quiet = (const struct quiet_state *)(self->quiet.at + i * stride);
@@ -186,8 +190,9 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0)) continue;
         if (index_find(&tried, key) != 0) continue;
         (void)cache_index_add(cache, &tried, key, 1);
-        if (leads_soon(self, state)) continue;
-        if (++suspects > SUSPECTS_MAX) {
+        if (limits->interrupted != NULL && limits->interrupted()) *limit = LIMIT_INTERRUPT;
+        if (*limit != LIMIT_INTERRUPT && leads_soon(self, state)) continue;
+        if (*limit == LIMIT_INTERRUPT || ++suspects > SUSPECTS_MAX) {
             self->check->unjudged.why[PROPERTY_L1] = UNJUDGED_MANY;
             break;
         }
@@ -222,37 +227,113 @@ static void show_stuck(struct explorer *self) {
 
 /* ---- the whole check ---- */
 
-/* False: it relied on symmetry, and the nodes turned out not to be interchangeable. */
-static bool search_states(struct explorer *self, const struct search_limits *limits,
-                          bool symmetric) {
+enum search_way { PLAIN, SYMMETRIC, GUIDED };
+
+/* One search.  If it stops at `states`, before the limit that was asked for, it does not judge L1.
+ * False: it relied on symmetry, and the nodes turned out not to be interchangeable. */
+static bool search_states(struct explorer *self, struct search_limits limits, uint64_t states,
+                          enum search_way way) {
     struct program_check *check = self->check;
+    const bool symmetric = way == SYMMETRIC;
     struct scope scope = { self, self->path->state, symmetric, .terms = check->config.terms };
+    scope.sets = check->sets;
+    scope.guided = way == GUIDED;
     struct model model = model_for_search(&scope);
     model.visit = visit;
-    self->quiet.end = 0;
+    self->quiet.end = self->stuck = self->loop = check->steps = 0;
+    self->race = false;
+    check->broken = PROPERTY_COUNT;
+    check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
     check->symmetric = symmetric;
     if (symmetric && !symmetry_holds(self)) return false;
-    struct search *search =
-        cache_allocated(&self->cache, search_run(&model, limits, &check->stats));
+    struct search_limits now = limits;
+    if (states < limits.states_max) now.states_max = states;
+    struct search *search = cache_allocated(&self->cache, search_run(&model, &now, &check->stats));
     check->led = self->led;
 
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_holds(self));
-    const bool judges_l1 = (check->config.properties >> PROPERTY_L1 & 1) != 0;
+    const bool cut = check->stats.limit == LIMIT_STATES && states < limits.states_max;
+    const bool judges_l1 = (check->config.properties >> PROPERTY_L1 & 1) != 0 && !cut;
     if (valid && check->stats.violation != 0) {
         check->broken = (enum property)((check->stats.violation >> 8) - 1);
         find_path(scope, search, check->stats.violating, (uint8_t)check->broken);
-    } else if (valid && judges_l1 && check->led && check->stats.limit != LIMIT_INTERRUPT) {
-        const uint32_t stuck = find_stuck(self, limits);
-        if (stuck != STATE_NONE && cache_depends_on_time(&self->cache)) {
+    } else if (valid && judges_l1 && check->led) {
+        const uint32_t stuck = find_stuck(self, &limits);
+        if (stuck != STATE_NONE && !check->sets && cache_depends_on_time(&self->cache)) {
             check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
         } else if (stuck != STATE_NONE) {
             check->broken = PROPERTY_L1;
             find_path(scope, search, stuck, PROPERTY_COUNT);
-            show_stuck(self);
+            if (!check->sets) show_stuck(self);
         }
     }
     search_close(search);
     return valid;
+}
+
+static void search_ring(struct explorer *self, struct search_limits limits, uint64_t states) {
+    const bool done = self->symmetry != NULL && search_states(self, limits, states, SYMMETRIC);
+    if (!done && self->cache.err == ERR_NONE) (void)search_states(self, limits, states, PLAIN);
+}
+
+/* Searches with message sets.  If that ends with a suspicion, it looks for a counterexample on real
+ * links, through only those local states that led to it; there may be a shorter one elsewhere.
+ * False: neither has decided; then *more says whether a larger scale might. */
+static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
+                        bool *more) {
+    struct program_check *check = self->check;
+    const struct transition start = *self->path;
+    const enum unjudged_reason *l1 = &check->unjudged.why[PROPERTY_L1];
+    model_start_sets(self);
+    search_ring(self, *limits, scale * SET_STATES);
+    *self->path = start;
+    const struct program_check found = *check;
+    const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
+    *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
+    if (self->cache.err != ERR_NONE) return true;
+    if (found.broken == PROPERTY_COUNT)
+        return found.stats.limit == LIMIT_INTERRUPT || (whole && *l1 == UNJUDGED_NOT);
+
+    for (uint32_t i = 0; i <= found.steps; i++) {
+        for (int node = 0; node < self->nodes; node++)
+            self->cache.local[self->path[i].state[node]].on_way = true;
+    }
+    check->sets = false;
+    struct search_limits near = *limits; /* the first pass has not looked for stuck states */
+    near.states_max = scale * check->config.first_pass;
+    if (safe) search_ring(self, near, UINT64_MAX);
+    if (!safe || (check->broken == PROPERTY_COUNT && *l1 != UNJUDGED_STILL))
+        (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
+    if (check->stats.limit == LIMIT_STATES) check->stats.limit = LIMIT_NONE;
+    if (check->broken != PROPERTY_COUNT)
+        return safe || check->broken != PROPERTY_L1; /* L1 is last */
+    if (!safe || *l1 != UNJUDGED_STILL) return false;
+    check->stats = found.stats; /* all states would not tell more */
+    check->symmetric = found.symmetric;
+    check->sets = true;
+    return true;
+}
+
+/* Most programs are decided long before all their states are seen: by a first pass, which finds the
+ * violations near the start, or with message sets.  Either may need far more states than the other,
+ * so they take turns. */
+static void search_in_passes(struct explorer *self, const struct search_limits *limits) {
+    struct program_check *check = self->check;
+    struct search_limits alone = *limits; /* so that a pass always ends at the same state */
+    alone.jobs = 1;
+    const uint64_t first = check->config.first_pass;
+    bool more = first > 0;
+    for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
+        search_ring(self, alone, scale * first);
+        if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE) return;
+        if (check->broken != PROPERTY_COUNT) break; /* its level may have one with fewer faults */
+        (void)leads_soon(self, self->path->state);  /* sets cannot show that a node really leads */
+        if (!self->cache.has_terms) break;          /* no message ever gets stale: sets only grow */
+        if (!self->led) continue;
+        if (search_sets(self, limits, scale, &more)) return;
+        check->sets = false;
+    }
+    search_ring(self, *limits, UINT64_MAX);
 }
 
 /* Terms need not be 1, 2, 3: finds the highest that a node takes when each is woken twice. */
@@ -284,6 +365,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes) {
 static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
+    check->sets = false;
     if (!model_start(self, self->path)) {
         check->broken = (enum property)self->path->action.broken;
         return;
@@ -299,12 +381,14 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     }
 
     if (check->config.symmetry) symmetry_open(self);
-    const bool done = self->symmetry != NULL && search_states(self, limits, true);
-    if (!done && cache->err == ERR_NONE) (void)search_states(self, limits, false);
+    search_in_passes(self, limits);
     free(self->symmetry);
     self->symmetry = NULL;
-    if (cache->err != ERR_NONE) return;
+}
 
+static void verify_memory(struct explorer *self) {
+    struct program_check *check = self->check;
+    struct cache *cache = &self->cache;
     uint32_t *steps = cache_allocated(cache, calloc(check->steps + 1, sizeof *steps));
     if (steps == NULL) return;
     for (uint32_t i = 0; i < check->steps; i++) steps[i] = self->path[i + 1].action.step;
@@ -317,16 +401,15 @@ static void summarize(struct explorer *self) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
     enum unjudged_reason *why = check->unjudged.why;
-    why[PROPERTY_S1] = why[PROPERTY_S3] = UNJUDGED_TERM;
+    check->has_terms = cache->has_terms;
+    why[PROPERTY_S1] = why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
     why[PROPERTY_S6] = UNJUDGED_LEADER;
     why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
     for (const struct local *local = cache->local + 1; local <= cache->local + cache->locals;
          local++) {
         const uint8_t leader = local->reported.leader;
-        if (local->reported.term != TERM_NONE) why[PROPERTY_S1] = why[PROPERTY_S3] = UNJUDGED_NOT;
         if (leader != NODE_NONE && leader != local->node) why[PROPERTY_S6] = UNJUDGED_NOT;
     }
-    check->has_terms = why[PROPERTY_S1] == UNJUDGED_NOT;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if ((check->config.properties >> i & 1) == 0) why[i] = UNJUDGED_NOT;
     }
@@ -353,7 +436,7 @@ static void summarize(struct explorer *self) {
 }
 
 static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
-                    const struct search_limits *limits, bool tracks_full, struct err_info *info) {
+                    const struct search_limits *limits, struct err_info *info) {
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
     if (self == NULL) return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
     struct cache *cache = &self->cache;
@@ -362,7 +445,6 @@ static enum err run(struct program_check *check, const char *command, struct lau
     };
     pthread_mutex_init(&self->lock, NULL);
     self->check = check;
-    self->tracks_full = tracks_full;
     self->path = cache_allocated(cache, malloc(sizeof *self->path));
     cache->header = &check->header;
     cache->command = command;
@@ -373,13 +455,16 @@ static enum err run(struct program_check *check, const char *command, struct lau
 
     if (cache->err == ERR_NONE && check->config.terms == 0)
         check->config.terms = derive_terms(cache, nodes);
-    if (cache->err == ERR_NONE) explore(self, limits);
-    /* it may turn out on the way that terms have names: then states need room for them */
-    const bool outgrown = cache->named_terms && self->names == 1;
-    if (cache->err == ERR_NONE && outgrown && check->broken == PROPERTY_COUNT) {
-        check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
+    for (bool again = true; again && cache->err == ERR_NONE;) {
         explore(self, limits);
+        /* A message that found no room may be to blame.  A slower search can tell. */
+        again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
+                check->stats.no_room > 0 && !self->tracks_full;
+        self->tracks_full |= again;
+        /* it may turn out on the way that terms have names: then states need room for them */
+        again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
     }
+    if (cache->err == ERR_NONE && check->stats.states > 0) verify_memory(self);
     if (cache->err == ERR_NONE) summarize(self);
     *info = cache->info;
     return cache->err;
@@ -389,13 +474,13 @@ enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info) {
     const struct program_check asked = *self;
-    const enum err err = run(self, command, launcher, limits, false, info);
-    const bool may_be_lost = self->broken == PROPERTY_S6 || self->broken == PROPERTY_L1;
-    if (err != ERR_NONE || !may_be_lost || self->stats.no_room == 0) return err;
-    /* A message that found no room may be to blame.  A slower search can tell. */
+    const enum err err = run(self, command, launcher, limits, info);
+    if (err == ERR_NONE || self->explorer == NULL || !self->explorer->tried_sets) return err;
+    /* With message sets the nodes may have been given more than they ever get within the bounds. */
     program_check_close(self);
     *self = asked;
-    return run(self, command, launcher, limits, true, info);
+    self->config.first_pass = 0;
+    return run(self, command, launcher, limits, info);
 }
 
 void program_check_close(struct program_check *self) {

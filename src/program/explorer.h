@@ -1,7 +1,7 @@
 /* program/explorer.h - what the parts of `check -- PROGRAM` share.
  *
  *   explore_cache.c  asks the programs, each question once, and checks that `memory` is complete
- *   explore_model.c  the states of a whole ring, their moves and their symmetry
+ *   explore_model.c  the states of a whole ring, their moves, message sets and symmetry
  *   explore_run.c    runs the search, looks for stuck states and replays a counterexample */
 #pragma once
 
@@ -35,11 +35,11 @@ static inline uint32_t index_find(const struct index *self, uint64_t key) {
  * is asked, with `memory` in every line, and from then on the answer is looked up.  Each `init`
  * goes to a new process, because a crash leaves nothing but what was stored.
  *
- * JSON values, local states and steps are numbered from 1.  Several threads may read the cache
- * while none writes.  After an error, functions return 0 and `err` says why. */
+ * JSON values, sets of them, local states and steps are numbered from 1.  Several threads may read
+ * the cache while none writes.  After an error, functions return 0 and `err` says why. */
 
 enum {
-    NUMBERS_MAX = UINT16_MAX, /* of JSON values, and of local states */
+    NUMBERS_MAX = UINT16_MAX, /* of JSON values, of local states, and of sets */
     OUTPUTS_MAX = 63,         /* messages and stores in one answer */
     OUTCOMES_MAX = 640,       /* of one answer */
 };
@@ -54,6 +54,7 @@ struct local {
     uint16_t memory, stored; /* JSON values; 0: none */
     struct reported reported;
     uint16_t killed; /* the local state after a crash; 0: not computed yet */
+    bool on_way;     /* to a violation that was found with message sets */
 };
 
 /* A node's answer to one input in one local state. */
@@ -92,18 +93,21 @@ struct cache {
     struct process process[EXPLORE_NODES_MAX];
     bool used[EXPLORE_NODES_MAX]; /* the process has been sent something */
     struct process spare;         /* started ahead, for the next `init` */
-    bool named_terms;             /* some node has reported a term with a name */
+    bool has_terms, named_terms;  /* some node has reported a term; one with a name */
     bool wrote_files;             /* a process that has ended left files */
     bool later;                   /* pretend that it is another time, with another seed */
     enum err err;
     struct err_info info;
     size_t bytes;
 
-    uint32_t values, locals, steps; /* the highest number of each */
-    struct index value_index, local_index, step_index;
+    uint32_t values, sets, locals, steps; /* the highest number of each */
+    struct index value_index, set_index, local_index, step_index;
     struct step *step;            /* owned */
     char *value[NUMBERS_MAX + 1]; /* owned; as first written, without blanks */
     struct local local[NUMBERS_MAX + 1];
+    struct value_set {
+        uint16_t highest, rest; /* a value, and the set of the others; set 0 is empty */
+    } set[NUMBERS_MAX + 1];
     char line[2 * HOST_LINE_BYTES];
 };
 
@@ -118,6 +122,8 @@ void cache_close(struct cache *self);
 /* Values that differ only in blanks and the order of keys get one number.  rename: a new place for
  * each node, whose names are replaced accordingly; or NULL. */
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename);
+/* The set with one more value.  alone: the cache may be written; else 0 says that it must be. */
+uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone);
 uint16_t cache_local(struct cache *self, const struct local *local);
 uint16_t cache_killed(struct cache *self, uint16_t number);
 
@@ -147,6 +153,7 @@ struct action {
     enum {
         ACTION_DELIVER,
         ACTION_DUPLICATE, /* the message arrives, and stays on its link */
+        ACTION_FROM_SET,  /* the same with message sets, where it is no fault */
         ACTION_WAKE,
         ACTION_REVIVE,
         ACTION_RESIGN,
@@ -169,6 +176,10 @@ struct explorer {
     struct program_check *check;
     bool tracks_full; /* states remember that a link has been full */
 
+    /* Message sets: see explore_model.c.  While check->sets, each link's first entry is a set. */
+    uint16_t stale[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX][EXPLORE_TERMS_MAX + 1]; /* link, term */
+    bool tried_sets; /* so the cache may have steps that no ring takes within the bounds */
+
     /* The layout: first the local state of each node, then at these offsets */
     int budget; /* the faults that are left */
     int full;   /* 1: a link has been full */
@@ -186,6 +197,7 @@ struct explorer {
 
     pthread_mutex_t lock; /* guards `quiet` */
     struct buffer quiet;  /* the states without a leader or a message: struct quiet_state */
+    size_t bytes;         /* of that and the cache, when last no other thread ran */
     struct cache cache;
 };
 
@@ -195,12 +207,16 @@ struct scope {
     const uint16_t *start;
     bool symmetric; /* uses explorer->symmetry */
     bool calm;      /* no faults and no judges; a move after which a node leads "violates" L1 */
+    bool sets;      /* links are message sets; never if calm */
+    bool guided;    /* only to local states that are `on_way` */
     uint32_t terms; /* higher ones are not followed */
 };
 
 /* Lays states out, and starts all nodes.  False: an error in the cache, terms turn out to have
  * names, or out->action violates something. */
 bool model_start(struct explorer *self, struct transition *out);
+/* Switches to message sets: sets check->sets and `stale`, and converts the start state. */
+void model_start_sets(struct explorer *self);
 /* The rank of a violation is (its property + 1) << 8 | the faults before it. */
 struct model model_for_search(struct scope *scope);
 /* The first move that violates `broken`; or, with PROPERTY_COUNT, that leads to the fingerprint. */
