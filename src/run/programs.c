@@ -193,9 +193,12 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
                  "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
                  "&& exec './%s'%s",
                  folder, name, name, name, name, arguments);
-    } else {
-        snprintf(command, PROGRAM_COMMAND_BYTES, "exec python3 '%s/%s.py'%s", folder, name,
-                 arguments);
+    } else { /* `python3` may be a slow wrapper, as with pyenv: the first node looks behind it */
+        snprintf(command, PROGRAM_COMMAND_BYTES,
+                 "p='%s/python3'; test -x \"$p\" || ln -s \"$(python3 -Sc 'import sys; "
+                 "print(sys.executable)')\" \"$p\" 2> /dev/null; test -x \"$p\" || p=python3; "
+                 "exec \"$p\" -S '%s/%s.py'%s",
+                 folder, folder, name, arguments);
     }
     struct text path = text_local(300);
     return programs_unpack(program, is_c(program) ? ".c" : ".py", &path, info);
