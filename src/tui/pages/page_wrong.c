@@ -70,11 +70,10 @@ static void make_branch(struct dashboard *d, const struct ways *ways) {
 bool wrong_continue(struct dashboard *d) {
     struct ways *ways = state.ways;
     if (ways == NULL || state.over) return false;
-    const int64_t spent_us = d->real_us - state.began_us;
+    const int64_t spent_us = d->real_us - state.began_us, until_us = clock_now_us() + TURN_US;
     const bool late = spent_us >= SEARCH_US + (ways->stage == WAYS_SHORTENING ? SHORTEN_US : 0);
-    while (
-        !late && ways->stage < WAYS_FOUND &&
-        (clock_is_still() ? (int64_t)ways->work < spent_us : clock_now_us() < d->real_us + TURN_US))
+    while (!late && ways->stage < WAYS_FOUND &&
+           (clock_is_still() ? (int64_t)ways->work < spent_us : clock_now_us() < until_us))
         ways_try(ways);
     d->changed = true;
     state.over = late || ways->stage >= WAYS_FOUND;
@@ -90,7 +89,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (ways->stage == WAYS_FAILED) text_addf(&says, "No answer: %s", ways->session.info.text);
     else if (ways->stage != WAYS_SEARCHING)
         text_addf(&says, "Yes: %s", state.over ? state.way : "looking for a shorter way...");
-    else if (!state.over) text_addf(&says, "Searching, at step %d... Esc cancels.", ways->depth);
+    else if (!state.over) text_addf(&says, "Searching at depth %d... Esc cancels.", ways->depth);
     else if (steps > 0) text_addf(&says, "None within %d step%s.", ways->covered, plural(steps));
     else text_add(&says, "None so far: the time was too short to try every first step.");
     sheet->shrinks = true;
