@@ -50,6 +50,8 @@ static uint8_t nodes;
 static struct plain_answer answer;
 static bool is_beyond; /* the move that is being made has led above the highest term */
 
+static uint32_t renewable_term; /* of the lease that the node held before this step, or 0 */
+
 #define EACH_NODE(i) for (uint8_t i = 0; i < nodes; i++)
 
 static void *resized(void *memory, size_t bytes) {
@@ -78,41 +80,70 @@ void decisions_add(struct decisions *self, struct decision decision) {
     self->v[at] = decision;
 }
 
+void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
+                       const struct elect_config *config, int64_t now, int64_t unit) {
+    const struct elect *e = all[i];
+    const uint8_t voted = e->stable.voted;
+    self->node[i].stands = e->role == ROLE_ELECTED ? '?' : '-';
+    if (self->node[i].status == 'x') return;
+    if (elect_leads(e, now)) {
+        self->node[i].stands = '*';
+        self->node[i].lasts = (uint8_t)((e->lease_us - now) / unit);
+    } else if (voted != i && elect_acknowledges(e, voted, now)) {
+        self->node[i].stands = (char)('A' + voted);
+        self->node[i].lasts = (uint8_t)((e->promise_us - now) / unit);
+    }
+    if (self->node[i].status == '~') return;
+
+    struct plan *plan = &self->node[i].plan;
+    plan->acts_in = (uint8_t)((elect_role_deadline(e, config) - now) / unit);
+    plan->is_direct =
+        e->role == ROLE_FOLLOWER ? e->stood_us != TIME_PAST : !set_is_empty(e->answers);
+    for (int k = 0; k < e->waiting_count && config->timers.hop_us == 0; k++) {
+        const uint8_t in = (uint8_t)((e->waiting[k].deadline_us - now) / unit);
+        if (plan->skips_in == 0 || in < plan->skips_in) plan->skips_in = in;
+    }
+    for (int other = 0; other < config->nodes; other++)
+        plan->behind |= (all[other]->stable.term < e->stable.term) << other;
+}
+
+static void print_nodes(const char *words, unsigned bits, FILE *out) {
+    if (bits != 0) fprintf(out, " %s %s", words, short_set((struct node_set){ bits }).at);
+}
+
+void decision_print(struct decision decision, FILE *out) {
+    for (int i = 0; i < N && decision.node[i].status != 0; i++) {
+        const struct plan plan = decision.node[i].plan;
+        fprintf(out, "%c%c %c%d", decision.node[i].status, 'A' + i, decision.node[i].stands,
+                decision.node[i].lasts);
+        if (plan.acts_in > 0)
+            fprintf(out, " %s in %d", plan.is_direct ? "direct" : "ring", plan.acts_in);
+        if (plan.skips_in > 0) fprintf(out, " skips in %d", plan.skips_in);
+        print_nodes("above", plan.behind, out);
+        print_nodes("cut to", decision.node[i].blocked, out);
+        fprintf(out, "%s;", decision.node[i].is_member ? "" : " no member");
+    }
+    fprintf(out, " faults left ");
+    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) fprintf(out, "%x", decision.left[k]);
+    fprintf(out, "\n");
+}
+
 static bool leads(const struct world *w, uint8_t i) {
     return w->node[i].status != DOWN && elect_leads(&w->node[i].elect, 0);
 }
 
 static struct decision decision_of(const struct world *w) {
     struct decision decision = { 0 };
+    const struct elect *all[N];
     memcpy(decision.left, w->left, sizeof decision.left);
+    EACH_NODE(i) all[i] = &w->node[i].elect;
     EACH_NODE(i) {
-        const struct node *node = &w->node[i];
-        char stands = '-';
-        int64_t lasts = 0;
-        EACH_NODE(other) {
-            if (other != i && node->status != DOWN && elect_acknowledges(&node->elect, other, 0))
-                stands = (char)('A' + other), lasts = node->elect.promise_us;
-        }
-        if (node->elect.role == ROLE_ELECTED) stands = '?';
-        if (leads(w, i)) stands = '*', lasts = node->elect.lease_us;
-        decision.node[i].status = " ~x"[node->status];
-        decision.node[i].stands = stands;
-        decision.node[i].lasts = (uint8_t)lasts;
+        decision.node[i].status = " ~x"[w->node[i].status];
         decision.node[i].blocked = (uint8_t)w->blocked[i].bits;
+        decision.node[i].is_member = set_has(w->active.members, i);
+        decision_describe(&decision, i, all, &question->config, 0, 1);
     }
     return decision;
-}
-
-void decision_print(struct decision decision, FILE *out) {
-    for (int i = 0; i < N && decision.node[i].status != 0; i++) {
-        fprintf(out, "%c%c:%c%-2d", decision.node[i].status, 'A' + i, decision.node[i].stands,
-                decision.node[i].lasts);
-        for (int to = 0; to < N; to++) {
-            if (decision.node[i].blocked >> to & 1) fprintf(out, " (cut to %c)", 'A' + to);
-        }
-    }
-    fprintf(out, " faults left:");
-    for (int k = 0; k < PLAIN_FAULT_COUNT; k++) fprintf(out, " %d", decision.left[k]);
 }
 
 /* ---- the judges ----------------------------------------------------------------- */
@@ -148,8 +179,9 @@ static void judge_lease(struct world *w, uint8_t leader, uint32_t term) {
     if (judges(1)) h->leaders[term] |= 1u << leader;
     demand(1, h->leaders[term] == 1u << leader);
 
-    demand(3, term > h->granted || (term == h->granted && leader == h->grantee) || !has_quorum());
-    if (judges(3)) h->granted = (uint8_t)term, h->grantee = leader;
+    const bool is_renewal = term == renewable_term;
+    demand(3, term > h->granted || leader == h->grantee || is_renewal || !has_quorum());
+    if (judges(3) && term > h->granted) h->granted = (uint8_t)term, h->grantee = leader;
 
     unsigned voters = 0;
     EACH_NODE(i) voters |= (h->votes[i][term] >> leader & 1u) << i;
@@ -487,12 +519,12 @@ static uint32_t find_or_add(struct world *w) {
     return *first - 1;
 }
 
-enum cause { BY_ITSELF, BY_TIME, BY_FAULT };
+enum cause { BY_ITSELF, BY_TIME, BY_FAULT, BY_TIME_AND_FAULT };
 
 /* A random walk keeps one of the states that it can reach, each with the same chance. */
 static struct {
     struct chooser chooser;
-    bool wants_fault;
+    bool is_on, wants_fault, has_ticked;
     uint32_t choices;
     uint8_t chosen[sizeof(struct world)];
 } walk;
@@ -506,13 +538,15 @@ static void reach(struct world *w, enum cause cause) {
     sort_letters(w);
     renumber_hops(w);
     judge_instant(w);
-    if (question->walks > 0) {
+    if (walk.is_on) {
+        if (choose(&walk.chooser, ++walk.choices) != 0) return;
         tape.at = walk.chosen, tape.reads = false;
-        if (choose(&walk.chooser, ++walk.choices) == 0) tape_world(w);
+        tape_world(w);
+        walk.has_ticked = cause == BY_TIME || cause == BY_TIME_AND_FAULT;
         return;
     }
     const uint32_t to = find_or_add(w);
-    if (cause == BY_FAULT || !question->liveness) return;
+    if (cause >= BY_FAULT || !question->liveness) return;
     if (seen.edge_count == seen.edge_capacity) {
         seen.edge_capacity = 2 * seen.edge_capacity + 1024;
         seen.edge = resized(seen.edge, seen.edge_capacity * sizeof *seen.edge);
@@ -531,7 +565,7 @@ static struct world *anew(void) {
 }
 
 static bool may_fail(void) {
-    return question->walks == 0 || walk.wants_fault;
+    return !walk.is_on || walk.wants_fault;
 }
 
 static bool may(enum plain_fault fault) {
@@ -545,6 +579,7 @@ static struct world *spend(enum plain_fault fault) {
 
 static void step(struct world *w, uint8_t i, struct input input, enum cause cause) {
     struct effects effects;
+    renewable_term = leads(w, i) ? w->node[i].elect.lease_term : 0;
     input.roster = active_roster(&w->active);
     elect_step(&w->node[i].elect, &question->config, &input, &effects);
     const uint32_t granted = perform(w, i, &effects);
@@ -641,9 +676,9 @@ static void move_links(void) {
     /* The last node is never in `group`, so each split comes once. */
     for (unsigned group = 1; group < 1u << (nodes - 1) && may(PLAIN_PARTITION); group++) {
         spend(PLAIN_PARTITION);
-        EACH_NODE(from) EACH_NODE(to) {
-            if ((group >> from ^ group >> to) & 1)
-                next.blocked[from] = set_with(next.blocked[from], to);
+        EACH_NODE(i) { /* like the statement `partition`, it replaces all earlier cuts */
+            next.blocked[i].bits =
+                (uint16_t)(group >> i & 1 ? set_all(nodes).bits & ~group : group);
         }
         reach(&next, BY_FAULT);
     }
@@ -656,11 +691,11 @@ static void make_all_moves(void) {
     EACH_NODE(i) must_wait |= move_node(i);
     if (may_fail()) move_links();
     if (must_wait) return;
-    decisions_add(&answer.decisions, decision_of(&now));
+    if (!walk.is_on) decisions_add(&answer.decisions, decision_of(&now));
     bool is_fault = false; /* to hold a message back any longer */
     for (int k = 0; k < now.letter_count; k++) is_fault |= now.letter[k].is_late && may_arrive(k);
     let_a_tick_pass(anew());
-    reach(&next, is_fault ? BY_FAULT : BY_TIME);
+    reach(&next, is_fault ? BY_TIME_AND_FAULT : BY_TIME);
 }
 
 /* ---- the search ----------------------------------------------------------------- */
@@ -703,47 +738,70 @@ static int longest_recovery(void) {
     return longest;
 }
 
-static void search(uint64_t clocks, uint64_t starts) {
-    seen.v = resized(NULL, question->states_max * sizeof *seen.v);
-    seen.bucket = calloc(question->states_max, sizeof *seen.bucket);
+static uint32_t clocks, starts;
+
+static void take_up(const struct plain_question *asked, bool is_walk) {
+    question = asked;
+    timers = &asked->config.timers;
+    nodes = asked->config.nodes;
+    if (nodes > N || timers->stagger_us != 0) abort();
+    answer = (struct plain_answer){ 0 };
+    walk.is_on = is_walk;
+    clocks = asked->drift ? 1u << nodes : 1;
+    starts = asked->begin_with != NULL ? (uint32_t)asked->starts : 1;
+}
+
+static void go_to(uint8_t *bytes) {
+    tape.at = bytes, tape.reads = true;
+    tape_world(&now);
+}
+
+struct plain_answer plain_search(const struct plain_question *asked) {
+    take_up(asked, false);
+    memset(&seen, 0, sizeof seen);
+    seen.v = resized(NULL, asked->states_max * sizeof *seen.v);
+    seen.bucket = calloc(asked->states_max, sizeof *seen.bucket);
     if (seen.bucket == NULL) abort();
-    for (uint64_t k = 0; k < clocks * starts; k++) begin((unsigned)(k % clocks), k / clocks);
+
+    for (uint32_t k = 0; k < clocks * starts; k++) begin(k % clocks, k / clocks);
     for (; seen.current < answer.states && !answer.violated && !answer.is_stopped; seen.current++) {
-        tape.at = seen.v[seen.current].bytes, tape.reads = true;
-        tape_world(&now);
+        go_to(seen.v[seen.current].bytes);
         make_all_moves();
     }
     if (!answer.violated && !answer.is_stopped) answer.recovery_ticks = longest_recovery();
 
     for (size_t k = 0; k < answer.states; k++) free(seen.v[k].bytes);
     free(seen.v), free(seen.bucket), free(seen.edge);
+    return answer;
 }
 
-/* Faults and their ends come more often on some walks than on others. */
-static void take_a_walk(uint32_t clocks, uint32_t starts) {
-    const uint32_t steps_per_fault = 2u << choose(&walk.chooser, 5);
-    walk.choices = 0;
-    begin(choose(&walk.chooser, clocks), choose(&walk.chooser, starts));
-    for (uint32_t k = 0; k < 60 + 8 * steps_per_fault && walk.choices > 0; k++) {
-        tape.at = walk.chosen, tape.reads = true;
-        tape_world(&now);
-        walk.choices = 0;
-        walk.wants_fault = choose(&walk.chooser, steps_per_fault) == 0;
-        make_all_moves();
+static void add_hint(struct plain_hint *hint) {
+    EACH_NODE(i) {
+        const uint8_t status = now.node[i].status;
+        *(status == UP ? &hint->up : status == DOWN ? &hint->down : &hint->stalled) |= 1u << i;
+        hint->blocked[i] |= now.blocked[i].bits;
     }
 }
 
-struct plain_answer plain_search(const struct plain_question *asked) {
-    question = asked;
-    timers = &asked->config.timers;
-    nodes = asked->config.nodes;
-    if (nodes > N || timers->stagger_us != 0) abort();
-    answer = (struct plain_answer){ 0 };
-    memset(&seen, 0, sizeof seen);
-    chooser_init(&walk.chooser, 1);
-    const uint32_t clocks = asked->drift ? 1u << nodes : 1;
-    const uint32_t starts = asked->begin_with != NULL ? (uint32_t)asked->starts : 1;
-    if (asked->walks == 0) search(clocks, starts);
-    for (int k = 0; k < asked->walks && !answer.violated; k++) take_a_walk(clocks, starts);
-    return answer;
+/* Faults and their ends come more often on some walks than on others. */
+void plain_walk(const struct plain_question *asked, uint64_t seed, struct plain_walk *out) {
+    take_up(asked, true);
+    chooser_init(&walk.chooser, seed);
+    const uint32_t steps_per_fault = 2u << choose(&walk.chooser, 5);
+    const int calm_ticks = (int)choose(&walk.chooser, 5);
+    const uint32_t fast_clocks = choose(&walk.chooser, clocks);
+    walk.choices = 0;
+    begin(fast_clocks, choose(&walk.chooser, starts));
+    memset(out, 0, sizeof *out);
+    for (uint32_t k = 0; k < 50 * nodes + 8 * steps_per_fault && walk.choices > 0; k++) {
+        go_to(walk.chosen);
+        add_hint(&out->hint[out->ticks]);
+        walk.choices = 0;
+        walk.wants_fault = out->ticks >= calm_ticks && choose(&walk.chooser, steps_per_fault) == 0;
+        make_all_moves();
+        if (answer.violated) break;
+        if (walk.choices > 0 && walk.has_ticked) out->decision[out->ticks++] = decision_of(&now);
+        if (out->ticks == PLAIN_WALK_TICKS_MAX) break;
+    }
+    out->violated = answer.violated;
 }

@@ -29,7 +29,7 @@ enum plain_fault {
     PLAIN_FAULT_COUNT
 };
 
-enum { PLAIN_NODES_MAX = 4, PLAIN_TERM_MAX = 7, PLAIN_NEVER = 250 };
+enum { PLAIN_NODES_MAX = 5, PLAIN_TERM_MAX = 7, PLAIN_NEVER = 250 };
 
 struct plain_question {
     struct elect_config config; /* no stagger; the timers in any unit */
@@ -41,22 +41,33 @@ struct plain_question {
     unsigned judged; /* bit i: the property Si, of S1-S6 and S8 */
     bool liveness;
     size_t states_max;
-    int walks; /* not 0: no search, but so many random walks, for rings that are too large */
     /* Optional: for each of `starts` numbers, changes the nodes that have just started. */
     void (*begin_with)(uint64_t start, struct elect nodes[]);
     uint64_t starts;
 };
 
-/* What the nodes have decided, in a state in which time may pass, and what it took to get there. */
+/* What the nodes have decided, in a state in which time may pass, and what it took to get there.
+ * Times are on the node's clock, from now.  It has nothing that a reduction may forget. */
 struct decision {
     struct {
         char status;     /* ' ' up, '~' stalled, 'x' down */
         char stands;     /* '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' nobody */
-        uint8_t lasts;   /* how long the lease or the promise still runs, on its clock */
+        uint8_t lasts;   /* how long that lease or promise still runs */
         uint8_t blocked; /* whom it does not reach, one bit each */
+        bool is_member;  /* of the active list */
+        struct plan {    /* of a node that is up */
+            uint8_t acts_in;  /* it stands, sends a heartbeat or gives up */
+            bool is_direct;   /* and then it asks all at once (rule 8) */
+            uint8_t skips_in; /* it gives up a hop; 0: there is none, or hops take time */
+            uint8_t behind;   /* the nodes that have a lower term, one bit each */
+        } plan;
     } node[PLAIN_NODES_MAX];
     uint8_t left[PLAIN_FAULT_COUNT];
 };
+
+/* Sets `stands`, `lasts` and `plan` of node i, whose `status` is set already. */
+void decision_describe(struct decision *self, uint8_t i, const struct elect *const nodes[],
+                       const struct elect_config *config, int64_t now, int64_t unit);
 
 /* Sorted, each once.  Starts as { 0 }; free `v` at the end. */
 struct decisions {
@@ -66,8 +77,7 @@ struct decisions {
 
 void decisions_add(struct decisions *self, struct decision decision);
 bool decisions_have(const struct decisions *self, struct decision decision);
-void decision_print(struct decision decision,
-                    FILE *out); /* "A* 3, ~BA 2, xC-; faults left 0100…" */
+void decision_print(struct decision decision, FILE *out);
 
 struct plain_answer {
     int violated; /* i of the first Si that was found violated, which ends the search; or 0 */
@@ -81,3 +91,18 @@ struct plain_answer {
 };
 
 struct plain_answer plain_search(const struct plain_question *question);
+
+enum { PLAIN_WALK_TICKS_MAX = 30 };
+
+/* One behaviour, chosen at random. */
+struct plain_walk {
+    int ticks;
+    struct decision decision[PLAIN_WALK_TICKS_MAX]; /* when each tick passed */
+    int violated;                                   /* after these ticks; as in plain_answer */
+    /* Hints for whoever follows it: what was so at some moment of each tick. */
+    struct plain_hint {
+        uint8_t up, stalled, down, blocked[PLAIN_NODES_MAX]; /* a bit for each node */
+    } hint[PLAIN_WALK_TICKS_MAX + 1];
+};
+
+void plain_walk(const struct plain_question *question, uint64_t seed, struct plain_walk *out);
