@@ -8,6 +8,7 @@
  *     agree '-n 2 --stalls 1'     this ring, in the options of `check`, with all three answers
  *     AGREE_SEEDS=1..5000 agree   these random elections
  *     AGREE_WALKS=1..5000 agree   these random walks
+ *     AGREE_ORDERS=1..5000 agree  the rest of a tick in every order, from states on these walks
  *     AGREE_STATES=1000000        with any of them: the most states of one search
  */
 #include <stdarg.h>
@@ -416,31 +417,95 @@ static void compare_random_elections(uint64_t first, uint64_t last) {
           "the verdicts are mixed: %" PRIu64 " hold%s", holding, told.at);
 }
 
-/* ---- following a walk ---- */
+/* ---- small searches, depth first ---- */
 
-enum { FOLLOW_SLOTS = 1 << 18 };
+enum { SLOTS = 1 << 18 };
+
+static struct {
+    uint32_t number; /* of the search */
+    uint32_t states;
+    struct slot {
+        uint64_t fingerprint;
+        uint32_t number; /* of the search that has used the slot */
+    } slot[SLOTS];
+} seen;
+
+static void forget_all(void) {
+    seen.number++;
+    seen.states = 0;
+}
+
+/* The slot of the state with this mark, or a free one for it. */
+static struct slot *slot_of(const uint8_t *packed, size_t bytes, int mark) {
+    const uint64_t fingerprint = search_fingerprint(packed, bytes) + (uint64_t)mark;
+    uint32_t at = fingerprint % SLOTS;
+    while (seen.slot[at].number == seen.number && seen.slot[at].fingerprint != fingerprint)
+        at = (at + 1) % SLOTS;
+    seen.slot[at].fingerprint = fingerprint;
+    return &seen.slot[at];
+}
+
+/* Has this search not yet seen it?  Then it has now. */
+static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
+    struct slot *slot = slot_of(packed, bytes, mark);
+    if (slot->number == seen.number) return false;
+    slot->number = seen.number;
+    REQUIRE(++seen.states < SLOTS);
+    return true;
+}
+
+/* The moves of a state, and where they lead. */
+struct ways {
+    int count; /* 0: one of them violates something */
+    struct move move[MOVES_MAX];
+    const uint8_t *to[MOVES_MAX];
+    uint16_t bytes[MOVES_MAX]; /* 0: it leaves the bounds */
+    uint8_t room[];
+};
+
+/* The caller frees them. */
+static struct ways *ways_from(struct explore_config *config, const uint8_t *packed, size_t bytes) {
+    static struct explore_state state;
+    static struct successor next[MOVES_MAX];
+    static uint8_t room[MOVES_MAX * PACK_BYTES_MAX];
+    struct successors out = { .next = next, .states = room };
+    election_model(config).expand(config, packed, bytes, true, &out);
+    struct ways *self = malloc(sizeof *self + out.used);
+    REQUIRE(self != NULL);
+    unpack_state(packed, bytes, config, &state);
+    self->count = out.violation != 0 ? 0 : explore_moves(&state, self->move);
+    REQUIRE(out.violation != 0 || out.count == (size_t)self->count);
+    const uint8_t *at = memcpy(self->room, room, out.used);
+    for (int k = 0; k < self->count; at += next[k++].bytes)
+        self->to[k] = at, self->bytes[k] = next[k].bytes;
+    return self;
+}
+
+static size_t pack_start(uint32_t start, uint8_t packed[PACK_BYTES_MAX]) {
+    struct successor first;
+    struct successors out = { .next = &first, .states = packed };
+    election_model(&asked).start(&asked, start, &out);
+    return out.used;
+}
+
+/* Makes `asked` a ring of three to five nodes with up to three faults.  One in three has flaws. */
+static void choose_large_ring(struct chooser *c, char *options, size_t size) {
+    do {
+        struct text text = text_in(options, size);
+        const uint32_t tenths = choose(c, 10);
+        add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
+        if (choose(c, 3) == 0) add_random_flaws(c, &text);
+    } while (!configure(&asked, options, REDUCE_ALL));
+    asked.liveness = false;
+}
+
+/* ---- following a walk ---- */
 
 static struct {
     struct plain_walk walk;
     bool may_save_faults; /* that had no effect on the walk */
     int ticks_max;        /* how far it could be followed */
-    uint32_t number, states;
-    struct {
-        uint64_t fingerprint;
-        uint32_t number; /* of the walk that has used the slot */
-    } seen[FOLLOW_SLOTS];
 } following;
-
-static bool is_new(const uint8_t *packed, size_t bytes, int tick) {
-    const uint64_t fingerprint = search_fingerprint(packed, bytes) + (uint64_t)tick;
-    uint32_t at = fingerprint % FOLLOW_SLOTS;
-    for (; following.seen[at].number == following.number; at = (at + 1) % FOLLOW_SLOTS) {
-        if (following.seen[at].fingerprint == fingerprint) return false;
-    }
-    following.seen[at].fingerprint = fingerprint;
-    following.seen[at].number = following.number;
-    return true;
-}
 
 /* Is the state as the walk was, while these ticks pass? */
 static bool is_as_walked(const struct explore_state *state, int tick, int ticks) {
@@ -477,70 +542,49 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
  * the walk ends in one?  An earlier violation will do, for that ends a search; so will a limit. */
 static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     static struct explore_state state;
-    static uint8_t room[MOVES_MAX * PACK_BYTES_MAX];
     const struct plain_walk *walk = &following.walk;
-    if (bytes == 0 || following.states > states_max) return true;
+    if (bytes == 0 || seen.states > states_max) return true;
     if (tick >= walk->ticks && !walk->violated) return true;
     if (tick > walk->ticks) return false;
     unpack_state(packed, bytes, &asked, &state);
     if (!is_near_walk(&state, tick) || !is_new(packed, bytes, tick)) return false;
-    following.states++;
 
-    struct move moves[MOVES_MAX];
-    struct successor next[MOVES_MAX];
-    struct successors out = { .next = next, .states = room };
-    const int count = explore_moves(&state, moves);
-    election_model(&asked).expand(&asked, packed, bytes, true, &out);
-    if (out.violation != 0) return true;
-    REQUIRE(out.count == (size_t)count);
+    struct ways *ways = ways_from(&asked, packed, bytes);
     int ticks[MOVES_MAX]; /* that each move takes; -1: it leaves the walk */
-    for (int k = 0; k < count; k++) {
-        ticks[k] = is_tick(moves[k]) ? moves[k].a : 0;
+    for (int k = 0; k < ways->count; k++) {
+        ticks[k] = is_tick(ways->move[k]) ? ways->move[k].a : 0;
         if (!is_as_walked(&state, tick, ticks[k])) ticks[k] = -1;
     }
-    uint8_t *states = malloc(out.used + 1), *at = states;
-    REQUIRE(states != NULL);
-    memcpy(states, room, out.used);
-    bool follows = false;
-    for (int k = 0; k < count && !follows; at += next[k++].bytes)
-        follows = ticks[k] >= 0 && can_follow(at, next[k].bytes, tick + ticks[k]);
-    free(states);
+    bool follows = ways->count == 0;
+    for (int k = 0; k < ways->count && !follows; k++)
+        follows = ticks[k] >= 0 && can_follow(ways->to[k], ways->bytes[k], tick + ticks[k]);
+    free(ways);
     return follows;
 }
 
 static bool can_follow_walk(bool may_save_faults) {
     following.may_save_faults = may_save_faults;
-    following.number++;
-    following.states = following.ticks_max = 0;
-    const struct model model = election_model(&asked);
-    for (uint32_t start = 0; start < model.starts; start++) {
+    following.ticks_max = 0;
+    forget_all();
+    for (uint32_t start = 0; start < explore_starts(&asked); start++) {
         uint8_t packed[PACK_BYTES_MAX];
-        struct successor first;
-        struct successors out = { .next = &first, .states = packed };
-        model.start(model.context, start, &out);
-        if (can_follow(packed, out.used, 0)) return true;
+        if (can_follow(packed, pack_start(start, packed), 0)) return true;
     }
     return false;
 }
 
 static enum result follow_a_walk(uint64_t seed) {
     struct chooser chooser;
-    struct text options = text_local(400);
+    char options[400];
     chooser_init(&chooser, seed);
-    do {
-        options = text_in(options.at, 400);
-        add_random_ring(&chooser, 3 + choose(&chooser, 10) / 6 + choose(&chooser, 10) / 9, 3,
-                        &options);
-        if (choose(&chooser, 3) == 0) add_random_flaws(&chooser, &options);
-    } while (!configure(&asked, options.at, REDUCE_ALL));
-    asked.liveness = false;
+    choose_large_ring(&chooser, options, sizeof options);
     const struct plain_question question = plain_question();
     plain_walk(&question, seed, &following.walk);
 
     /* the first try is much faster, and mostly enough */
-    if (can_follow_walk(false) && following.states <= states_max) return AGREE;
-    if (can_follow_walk(true)) return following.states <= states_max ? AGREE : TOO_LARGE;
-    printf("# walk %" PRIu64 ", %s: check cannot follow to its last line\n", seed, options.at);
+    if (can_follow_walk(false) && seen.states <= states_max) return AGREE;
+    if (can_follow_walk(true)) return seen.states <= states_max ? AGREE : TOO_LARGE;
+    printf("# walk %" PRIu64 ", %s: check cannot follow to its last line\n", seed, options);
     for (int tick = 0; tick <= following.ticks_max && tick < following.walk.ticks; tick++) {
         printf("# %4d ", tick);
         decision_print(following.walk.decision[tick], stdout);
@@ -560,6 +604,115 @@ static void follow_walks(uint64_t first, uint64_t last) {
           results[AGREE], results[TOO_LARGE]);
 }
 
+/* ---- the rest of a tick, in every order ----
+ *
+ * What one state loses by a wrong order, others mostly reach: a whole search seldom shows it. */
+
+enum { SOME_ORDERS, EVERY_ORDER };
+
+/* Do some orders reach the state, or the same one with more faults left? */
+static bool is_covered(const uint8_t *packed, size_t bytes) {
+    if (slot_of(packed, bytes, SOME_ORDERS)->number == seen.number) return true;
+    for (int k = 0; k < BOUND_COUNT; k++) {
+        struct explore_state state;
+        uint8_t better[PACK_BYTES_MAX];
+        unpack_state(packed, bytes, &asked, &state);
+        if (state.left[k]++ < asked.bound[k] && is_covered(better, pack_state(&state, better)))
+            return true;
+    }
+    return false;
+}
+
+/* Marks all states that can follow within the tick.  True: a move violates something. */
+static bool finish_tick(struct explore_config *config, const uint8_t *packed, size_t bytes,
+                        int mark, int *missed) {
+    if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark)) return false;
+    struct ways *ways = ways_from(config, packed, bytes);
+    bool violates = ways->count == 0;
+    for (int k = 0; k < ways->count && !violates; k++) {
+        if (is_tick(ways->move[k])) *missed += !is_covered(packed, bytes);
+        else violates = finish_tick(config, ways->to[k], ways->bytes[k], mark, missed);
+    }
+    free(ways);
+    return violates;
+}
+
+/* What `order of steps` loses from here, or NULL. */
+static const char *lost_from(struct explore_config *every, const uint8_t *packed, size_t bytes) {
+    int missed = 0;
+    forget_all();
+    if (finish_tick(&asked, packed, bytes, SOME_ORDERS, &missed)) return NULL;
+    if (finish_tick(every, packed, bytes, EVERY_ORDER, &missed)) return "a violation";
+    return missed > 0 ? "a state in which time may pass" : NULL;
+}
+
+static void print_state(const uint8_t *packed, size_t bytes) {
+    struct explore_state state;
+    struct move moves[MOVES_MAX];
+    unpack_state(packed, bytes, &asked, &state);
+    printf("#  ");
+    decision_print(decision_after(&state, 0), stdout);
+    for (int k = 0; k < state.flight_count; k++) {
+        const struct message *m = &state.flight[k].message;
+        printf("#   %d: %s > %s %s%s of %s, term %u, signed by %s\n", k, node_name(m->from),
+               node_name(state.flight[k].to), m->direct ? "direct " : "",
+               message_table[m->kind].name, node_name(m->origin), m->term,
+               short_set(m->signatures).at);
+    }
+    printf("#   check tries (enum move_kind, a, b):");
+    for (int k = 0, count = explore_moves(&state, moves); k < count; k++)
+        printf(" %d,%d,%d", moves[k].kind, moves[k].a, moves[k].b);
+    printf("\n");
+}
+
+/* Walks through the states of `check`, and tries some of those in which it leaves out a move. */
+static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
+    struct chooser chooser;
+    char options[400];
+    uint8_t packed[PACK_BYTES_MAX];
+    chooser_init(&chooser, seed);
+    choose_large_ring(&chooser, options, sizeof options);
+    struct explore_config every = asked;
+    every.reductions &= ~(1u << REDUCE_ORDER);
+    size_t bytes = pack_start(choose(&chooser, (uint32_t)explore_starts(&asked)), packed);
+    const uint32_t steps_per_fault = 2u << choose(&chooser, 4);
+
+    for (int step = 0; step < 120 && bytes > 0; step++) {
+        struct ways *all = ways_from(&every, packed, bytes),
+                    *some = ways_from(&asked, packed, bytes);
+        const bool tries =
+            some->count != all->count && (all->count == 0 || choose(&chooser, 2) == 0);
+        const char *lost = tries ? lost_from(&every, packed, bytes) : NULL;
+        if (lost != NULL) {
+            printf("# order %" PRIu64 ", %s: %s is lost from\n", seed, options, lost);
+            print_state(packed, bytes);
+        }
+        *tried += tries;
+        const bool wants_fault = choose(&chooser, steps_per_fault) == 0;
+        int k = 0, choices = 0;
+        for (int other = 0; other < all->count; other++) {
+            const bool is_fault = all->move[other].kind >= MOVE_FIRST_FAULT;
+            if ((wants_fault || !is_fault) && choose(&chooser, ++choices) == 0) k = other;
+        }
+        bytes = all->count > 0 ? all->bytes[k] : 0;
+        if (bytes > 0) memcpy(packed, all->to[k], bytes);
+        free(all), free(some);
+        if (lost != NULL) return false;
+    }
+    return true;
+}
+
+static void try_orders(uint64_t first, uint64_t last) {
+    uint64_t tried = 0, failed = 0;
+    limit_states(300);
+    for (uint64_t seed = first; seed <= last && failed < 5; seed++)
+        failed += !keeps_all_orders(seed, &tried);
+    claim(failed == 0 && tried > 0,
+          "from %" PRIu64
+          " states on random walks, every order ends its tick as some order of check does",
+          tried);
+}
+
 /* ---- what is compared ---- */
 
 static void compare_all(bool all) {
@@ -571,6 +724,7 @@ static void compare_all(bool all) {
     }
     compare_random_elections(1, all ? 200 : 100);
     follow_walks(1, all ? 2000 : 500);
+    try_orders(1, 1000);
 }
 
 static bool is_range(const char *variable, uint64_t *first, uint64_t *last) {
@@ -593,6 +747,8 @@ int main(int count, char **arguments) {
         compare_random_elections(first, last);
     } else if (is_range("AGREE_WALKS", &first, &last)) {
         follow_walks(first, last);
+    } else if (is_range("AGREE_ORDERS", &first, &last)) {
+        try_orders(first, last);
     } else {
         compare_all(all != NULL && *all != '\0');
     }
