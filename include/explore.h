@@ -95,7 +95,7 @@ struct search_stats {
     uint64_t expanded, judged; /* states whose moves were made; and those that L1 has judged */
     uint64_t beyond_terms;     /* moves not followed because a term got too high */
     uint64_t no_room;          /* messages that did not fit into a state */
-    uint32_t depth;            /* of the last level that was expanded */
+    uint32_t depth;            /* of the last level begun: all paths so long have been judged */
     size_t bytes;              /* peak memory */
     enum search_limit limit;   /* what ended the search early */
     uint32_t violation;        /* the best rank that the model reported, or 0 */
@@ -156,6 +156,10 @@ struct model {
     bool (*prepare)(void *context);
     /* Optional: called once for each state, by any thread.  False: out of memory. */
     bool (*visit)(void *context, const uint8_t *state, uint32_t number, uint32_t depth);
+    /* Optional: called on the calling thread as a level begins, while the others are at work.
+     * True: it has found a violation in another way, so the search goes on only for a while. */
+    bool (*scout)(void *scout_context, const struct search_stats *stats);
+    void *scout_context;
 };
 
 /* Searches until all states are seen, one is violating, or a limit is reached; memory that runs
@@ -189,8 +193,10 @@ struct explore_path {
     struct violation violation;
     uint32_t start;
     int length;
-    int loop;  /* L1: the moves from here on repeat for ever; -1: they do not */
-    bool race; /* L1: terms rise without end */
+    int loop;                  /* L1: the moves from here on repeat for ever; -1: they do not */
+    bool race;                 /* L1: terms rise without end */
+    bool walked;               /* found by a random walk: there may be a shorter one */
+    uint8_t left[BOUND_COUNT]; /* if so, the faults that it did not use */
     uint8_t move[EXPLORE_PATH_MAX];
 };
 
@@ -209,7 +215,8 @@ struct explore_result {
     struct explore_path path; /* if violated */
 };
 
-/* False: out of memory.  Reaching a limit is a result. */
+/* False: out of memory.  Reaching a limit is a result.  Beside a large search there are random
+ * walks; limits->progress can see in *out what they have found. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out);
 /* Replaces the path by a shorter one to the same property, with fewer faults or nodes, if a few

@@ -1,4 +1,5 @@
 /* `check`: explores every behaviour of a small ring, of the built-in election or of programs. */
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "commands/report.h"
@@ -34,6 +35,7 @@ static const struct option_row options[] = {
     { "states", "MAX", "stop after this many states", TAKES_NUMBER, .min = 1,
       .max = UINT32_MAX / 2 },
     { "memory", "SIZE", "stop at this much memory, 512M or 4G (default 4G)", .type = TAKES_BYTES },
+    { "time", "DUR", "stop after this much real time", TAKES_DURATION, .min = 1 },
     JOBS_OPTION,
     { "no-shorten", "", .help = "print the counterexample as found, without shortening it" },
     { "trace", "FILE", .help = "write the counterexample (JSON Lines; - = stdout)" },
@@ -59,10 +61,98 @@ struct check {
     bool fails;           /* it is broken, or no program ever leads */
     char detail[EVENT_TEXT_BYTES];
     struct unjudged unjudged;
+    bool walked;     /* a random walk found the violation */
     int steps_found; /* before the election's counterexample was shortened */
     struct explore_result election;
     struct program_check program; /* one of these two stays zero */
 };
+
+/* ---- progress ---- */
+
+enum {
+    BASE_BYTES = 6 << 20, /* resident beside the search */
+    LOG_EVERY_S = 30,
+};
+
+static struct progress {
+    const struct check *check;
+    bool terminal; /* else there is a line now and then, for a log */
+    bool told;     /* what a walk has found */
+    int64_t began_us, shown_us;
+    struct sample {
+        struct search_stats stats;
+        int64_t us;
+    } older, newer; /* two moments of this search, for its recent pace */
+} progress;
+
+static struct short_text roughly(double seconds) {
+    if (seconds < 100) return short_format("%.0f s", seconds < 1 ? 1 : seconds);
+    return seconds < 6000 ? short_format("%.0f min", seconds / 60)
+                          : short_format("%.0f h", seconds / 3600);
+}
+
+/* While the queue grows, nothing tells when the search will end.  Once it shrinks, it is taken to
+ * go on shrinking as it has of late, but to last no more levels than there have been.  On twelve
+ * searches, nine in ten of these estimates were within a factor of four. */
+static void add_outlook(const struct search_stats *now, int64_t now_us, bool wide,
+                        struct text *out) {
+    const struct search_stats *then = &progress.older.stats;
+    const double seconds = (double)(now_us - progress.older.us) / US_PER_S;
+    const double queue = (double)now->states - (double)now->expanded;
+    const double shrunk = (double)then->states - (double)then->expanded - queue;
+    if (progress.check->searched) {
+        text_add(out, "; shortening");
+    } else if (now->judged > 0) {
+        text_addf(out, "; L1 %" PRIu64 "%%", 100 * now->judged / (now->states + 1));
+    } else if (shrunk > 0) {
+        const double by_levels = (double)now->depth / (double)(now->expanded - then->expanded);
+        const double left = seconds * queue * (by_levels < 1 / shrunk ? by_levels : 1 / shrunk);
+        text_addf(out, "; %s to %s left", roughly(left / 4).at, roughly(left * 4).at);
+    } else {
+        text_add(out, wide ? "; still growing" : "; growing");
+        if (!wide || now->bytes <= then->bytes) return;
+        const double room = (double)progress.check->limits.memory_max - (double)now->bytes;
+        text_addf(out, ", memory lasts %s",
+                  roughly(seconds * room / (double)(now->bytes - then->bytes)).at);
+    }
+}
+
+static void show_progress(const struct search_stats *stats) {
+    const struct explore_result *result = &progress.check->election;
+    const int64_t now_us = clock_now_us();
+    if (result->violated && result->path.walked && !progress.told) {
+        const enum property broken = result->path.violation.property;
+        print(stderr, "%sa random walk violates %s (%s) in %d steps; looking for a shorter path\n",
+              progress.terminal ? "\r\033[K" : "", property_name(broken),
+              property_info[broken].title, result->path.length);
+        progress.told = true;
+    }
+    const struct sample now = { *stats, now_us };
+    if (stats->expanded < progress.newer.stats.expanded) progress.newer = progress.older = now;
+    if (stats->expanded > progress.newer.stats.expanded / 8 * 9) {
+        progress.older = progress.newer;
+        progress.newer = now;
+    }
+    if (now_us - progress.shown_us < (progress.terminal ? US_PER_S / 5 : LOG_EVERY_S * US_PER_S))
+        return;
+    progress.shown_us = now_us;
+
+    int columns = INT16_MAX;
+#ifdef TIOCGWINSZ
+    struct winsize size;
+    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) columns = size.ws_col;
+#endif
+    struct text line = text_local(200);
+    text_addf(&line, "%" PRIu64 " states", stats->states);
+    if (columns >= 100)
+        text_addf(&line, " in %s", roughly((double)(now_us - progress.began_us) / US_PER_S).at);
+    if (columns >= 80) text_addf(&line, ", all paths of %" PRIu32 " steps", stats->depth);
+    else if (columns >= 50) text_addf(&line, ", depth %" PRIu32, stats->depth);
+    add_outlook(stats, now_us, columns >= 80, &line);
+    if (progress.terminal) print(stderr, "\r%.*s\033[K", columns - 1, line.at);
+    else print(stderr, "%s\n", line.at);
+    fflush(stderr);
+}
 
 /* ---- from the command line to a search ---- */
 
@@ -74,32 +164,17 @@ static bool is_asked(const struct check *self, enum property property) {
     return (self->config.properties >> property & 1) != 0;
 }
 
-static int64_t began_us, shown_us; /* the search, and the last progress line */
-
-static void show_progress(const struct search_stats *stats) {
-    const int64_t now_us = clock_now_us();
-    if (now_us - shown_us < US_PER_S / 5) return;
-    shown_us = now_us;
-    const double seconds = (double)(now_us - began_us) / US_PER_S;
-    print(stderr,
-          "\r%" PRIu64 " states, %" PRIu64 " transitions, depth %" PRIu32
-          ", %.0f s, %.2f M/s\033[K",
-          stats->states, stats->transitions, stats->depth, seconds,
-          (double)stats->transitions / seconds / 1e6);
-    fflush(stderr);
-}
-
 static void read_options(struct check *self, const struct options *line) {
     const bool programs = settings_have(&line->settings, SETTING_PROGRAM);
     const bool reduce = !options_has(line, "no-reduction");
-    const uint64_t bytes = options_number(line, "memory", UINT64_C(4) << 30);
+    uint64_t bytes = options_number(line, "memory", UINT64_C(4) << 30);
+    bytes = bytes > BASE_BYTES ? bytes - BASE_BYTES : 0;
     *self = (struct check){ .line = line, .programs = programs };
     self->limits = (struct search_limits){
         .jobs = options_jobs(line, SEARCH_JOBS_MAX),
         .states_max = options_number(line, "states", UINT32_MAX / 2),
         .memory_max = bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4,
         .interrupted = signals_interrupt,
-        .progress = isatty(STDERR_FILENO) != 0 ? show_progress : NULL,
     };
     self->config = (struct explore_config){
         .elect = { .nodes = number(line, "nodes", 3),
@@ -162,6 +237,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
     self->stats = result->stats;
     self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
     self->fails = result->violated;
+    self->walked = result->path.walked;
     /* without --terms, no move was meant to be left out */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.no_room == 0 &&
                      (self->stats.beyond_terms == 0 || options_has(self->line, "terms"));
@@ -173,7 +249,7 @@ static enum err search_election(struct check *self, struct err_info *info) {
 static enum err search_programs(struct check *self, struct err_info *info) {
     static const char allowed[] =
         " nodes resigns kills losses terms duplicates channel property states "
-        "memory jobs trace format force quiet no-reduction judge whole-answers ";
+        "memory time jobs trace format force quiet no-reduction judge whole-answers ";
     const struct options *line = self->line;
     for (int i = 0; i < line->value_count; i++) {
         if (strstr(allowed, text_temp(" %s ", line->value[i].name)) != NULL) continue;
@@ -372,6 +448,12 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
               path->config.tick_us / US_PER_MS);
         print_shortened(self->check, out);
+        if (self->check->walked)
+            print(
+                out,
+                "found by a random walk; within the bounds asked for, every path of up to %" PRIu32
+                " steps was seen\n",
+                self->check->stats.depth);
     }
     /* That something never ends shows only in the graph of all states; the rest the judges of the
      * trace must confirm. */
@@ -474,15 +556,25 @@ static enum err write_counterexample(struct check *check, FILE *out, struct err_
 static enum err check_run(struct check *self, const struct options *line, FILE *out,
                           struct err_info *info) {
     read_options(self, line);
-    began_us = shown_us = clock_now_us();
+    const int64_t began_us = clock_now_us();
+    progress = (struct progress){ self,
+                                  isatty(STDERR_FILENO) != 0,
+                                  .began_us = began_us,
+                                  .shown_us = began_us,
+                                  .older.us = began_us,
+                                  .newer.us = began_us };
+    if (progress.terminal || (out != NULL && !options_has(line, "quiet")))
+        self->limits.progress = show_progress;
     signals_install();
+    if (options_has(line, "time"))
+        signals_interrupt_after((int64_t)options_number(line, "time", 0));
     enum err err = self->programs ? search_programs(self, info) : search_election(self, info);
     self->searched = err == ERR_NONE;
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
     self->steps_found = self->election.path.length;
     if (self->searched && self->election.violated && !options_has(line, "no-shorten"))
         explore_shorten(&self->election, &self->limits);
-    if (shown_us > began_us) fputs("\r\033[K", stderr);
+    if (progress.terminal && progress.shown_us > began_us) fputs("\r\033[K", stderr);
     if (self->searched && self->broken != PROPERTY_COUNT && !self->program.forgets)
         err = write_counterexample(self, out, info);
     program_check_close(&self->program);
@@ -505,7 +597,11 @@ enum err check_silently(const struct options *line, struct finding *out, struct 
 
 /* ---- the report ---- */
 
-static const char *const limit_names[] = { "none", "states", "memory", "interrupted" };
+static const char *limit_name(const struct check *self) {
+    static const char *const names[] = { "none", "states", "memory", "interrupted" };
+    const bool timed = self->stats.limit == LIMIT_INTERRUPT && signals_pending() == 0;
+    return timed ? "time" : names[self->stats.limit];
+}
 
 static bool is_program_bound(int bound) {
     return bound == BOUND_KILLS || bound == BOUND_LOSSES || bound == BOUND_DUPLICATES ||
@@ -527,6 +623,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_rules(out, "broken", config->elect.broken);
     writer_unjudged(out, "not_judged", &self->unjudged);
     if (self->fails) writer_put(out, "steps", path->length);
+    if (self->walked) writer_put(out, "random_walk", self->walked);
     if (path->length == self->steps_found) return;
     writer_begin(out, "shortened", '{');
     writer_put(out, "from_steps", self->steps_found);
@@ -598,7 +695,7 @@ static void report_json(const struct check *self, struct writer *out) {
     if (self->program.symmetric) writer_put(out, NULL, "names");
     if (self->program.sets) writer_put(out, NULL, "message sets");
     writer_end(out);
-    writer_put(out, "limit", limit_names[self->stats.limit]);
+    writer_put(out, "limit", limit_name(self));
 
     if (programs) json_of_programs(self, out);
     else json_of_election(self, out);
@@ -719,7 +816,10 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     FILE *out = writer->out;
     if (stats->limit != LIMIT_NONE) {
         const bool advise = self->programs && stats->limit != LIMIT_INTERRUPT;
-        print(out, "NOT complete: stopped by a limit (%s)", limit_names[stats->limit]);
+        print(out,
+              "NOT complete: stopped by a limit (%s); every path of up to %" PRIu32
+              " step%s was seen",
+              limit_name(self), stats->depth, plural(stats->depth));
         if (advise) fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
         if (self->programs) writer_unjudged(writer, NULL, &self->unjudged);
         if (advise && self->program.answers > MANY_ANSWERS) {

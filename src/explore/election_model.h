@@ -241,6 +241,17 @@ enum agreement state_judge_agreement(const struct explore_state *state);
 /* The recovery time that L1 allows from this state, in ticks, rounded up. */
 int state_judge_bound_ticks(const struct explore_state *state);
 
+/* ---- walks.c ---- */
+
+struct walks {
+    struct explore_result *result; /* borrowed; gets the shortest violating walk */
+    bool (*interrupted)(void);     /* may be NULL */
+    struct chooser chance;
+    uint64_t steps, transitions; /* of all walks; of the search, when the last level began */
+};
+/* A model's `scout`: walks as far as the growth of the search warrants. */
+bool walks_scout(void *walks, const struct search_stats *stats);
+
 /* ---- search_election.c ---- */
 
 /* The model for search_run(); borrows the config. */

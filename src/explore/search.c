@@ -16,6 +16,7 @@ enum {
     PREFETCH = 16,       /* how far ahead of its use an element is fetched */
     NUMBERS_TAKEN = 256, /* by a worker at a time */
     EDGES_TAKEN = 1 << 14,
+    GO_ON_STATES = 250000, /* in search of a shorter path than the scout's */
 };
 
 struct worker {
@@ -284,12 +285,12 @@ static void flush(struct worker *worker) {
         stats->no_room += batch->no_room;
     }
     if (!search_poll(self) || !inserted) reach_limit(self, LIMIT_MEMORY);
-    if (stats->states >= limits->states_max) reach_limit(self, LIMIT_STATES);
+    if (stats->states >= self->states_max) reach_limit(self, LIMIT_STATES);
     if (is_crowded(self)) self->crowded = true;
     const struct search_stats now = *stats;
+    const uint64_t states_left = self->states_max - now.states;
     pthread_mutex_unlock(&self->lock);
 
-    const uint64_t states_left = limits->states_max - now.states;
     worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
     worker->expanded = 0;
     *batch = (struct successors){ .next = batch->next, .states = batch->states };
@@ -380,14 +381,21 @@ static void *work(void *argument) {
 }
 
 /* If a thread cannot be started, the others do its work. */
-static void expand_level(struct search *self, int threads) {
+static void expand_level(struct search *self, int threads, bool scouts) {
+    const struct search_stats before = self->stats;
     self->threads = threads;
-    while (self->level.first != NULL && !self->stop) {
+    for (; self->level.first != NULL && !self->stop; scouts = false) {
         make_room(self);
         struct worker *started = self->worker + 1;
         while (started < self->worker + threads &&
                pthread_create(&started->thread, NULL, work, started) == 0) {
             started++;
+        }
+        if (scouts && self->model->scout(self->model->scout_context, &before)) {
+            pthread_mutex_lock(&self->lock);
+            if (before.states + GO_ON_STATES < self->states_max)
+                self->states_max = before.states + GO_ON_STATES;
+            pthread_mutex_unlock(&self->lock);
         }
         work(self->worker);
         while (--started > self->worker) pthread_join(started->thread, NULL);
@@ -417,9 +425,9 @@ static void search(struct search *self) {
         self->stats.depth = self->level_depth++;
         if (parallel && model->prepare != NULL && !model->prepare(model->context)) break;
         for (int i = 0; i < jobs; i++) blocks_join(&self->level, &self->worker[i].found);
-        expand_level(self, parallel ? jobs : 1);
+        expand_level(self, parallel ? jobs : 1, model->scout != NULL);
         for (int i = 0; i < jobs; i++) blocks_join(&self->level, &self->worker[i].deferred);
-        expand_level(self, 1);
+        expand_level(self, 1, false);
     }
 }
 
@@ -437,6 +445,7 @@ struct search *search_run(const struct model *model, const struct search_limits 
         .model = model, .limits = limits, .worker = workers, .pages_max = (uint32_t)pages
     };
     for (size_t i = 0; i < ARRAY_COUNT; i++) self->block[i] = self->pointers + pages + i * blocks;
+    self->states_max = limits->states_max;
     pthread_mutex_init(&self->lock, NULL);
     bool ready = true;
     const size_t room = BATCH + model->successors_max; /* most of it is never touched */

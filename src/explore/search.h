@@ -85,6 +85,7 @@ struct search {
 
     pthread_mutex_t lock; /* guards the rest */
     struct search_stats stats;
+    uint64_t states_max;          /* the limit, or less after the scout's success */
     uint32_t taken[ARRAY_COUNT];  /* elements that workers have taken */
     uint32_t blocks[ARRAY_COUNT]; /* that it has */
     uint32_t pages, pages_max;

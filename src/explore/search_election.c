@@ -5,6 +5,7 @@
 enum {
     PARALLEL_MIN = 1024,
     SHORTEN_STATES_MAX = 1000000, /* for a search that only shortens a path */
+    SHORTEN_WALK_STATES = 50000,  /* a walk, which takes many searches that reach no end */
 };
 
 /* ---- the model ---- */
@@ -100,7 +101,7 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
     uint8_t state[PACK_BYTES_MAX], *room = malloc(MOVES_MAX * sizeof state);
     if (room == NULL) return false;
     struct successors out = { .next = next, .states = state };
-    path->start = states->start;
+    *path = (struct explore_path){ .config = path->config, .start = states->start, .loop = -1 };
     start(&path->config, path->start, &out);
     size_t bytes = out.used;
 
@@ -131,10 +132,11 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     /* the full range of terms is not meant as a bound: to leave it without a fault is a race */
     search_liveness(search, path->config.terms == EXPLORE_TERMS_MAX, &out->liveness, &livelock);
     out->stats = search->stats;
-    out->violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
-    const bool found = !out->violated || find_moves(&livelock.path, livelock.calm, path);
+    const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
+    const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);
     free(livelock.path.fingerprint);
-    if (!out->violated) return true;
+    if (!violated) return true;
+    out->violated = true;
 
     struct violations violations = { 0 };
     struct text text = violations_add(&violations, PROPERTY_L1, "without any further fault ");
@@ -159,7 +161,12 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out) {
     *out = (struct explore_result){ .path = { .config = *config, .loop = -1 } };
-    const struct model model = election_model(&out->path.config);
+    struct explore_config fixed = *config; /* the path changes while threads run */
+    struct walks walks = { .result = out, .interrupted = limits->interrupted };
+    struct model model = election_model(&fixed);
+    chooser_init(&walks.chance, 0);
+    model.scout = walks_scout;
+    model.scout_context = &walks;
     struct search *search = search_run(&model, limits, &out->stats);
     bool done = search != NULL;
     if (done && out->stats.violation != 0) {
@@ -314,21 +321,26 @@ static void cut_race(struct explore_path *path) {
 
 /* The search finds the nearest violation that its bounds allow.  But it may use faults that are not
  * needed, and a path to a livelock is far from the shortest.  So search again with each bound as
- * low as it goes, then with fewer nodes, and keep every path that is no longer than the last. */
+ * low as it goes, then with fewer nodes, and keep every path that is no longer than the last.
+ * A walk comes from a ring that is too large for that: then the nodes go first. */
 void explore_shorten(struct explore_result *result, const struct search_limits *limits) {
     struct explore_path *best = &result->path;
     const enum property property = best->violation.property;
+    const bool walked = best->walked;
     struct search_limits brief = *limits;
-    brief.states_max = SHORTEN_STATES_MAX;
+    brief.states_max = walked ? SHORTEN_WALK_STATES : SHORTEN_STATES_MAX;
     brief.jobs = 1; /* the same path every time */
 
-    for (int i = 0; i <= BOUND_COUNT && result->stats.states <= SHORTEN_STATES_MAX; i++) {
+    for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {
         struct explore_config config = best->config;
+        for (int k = 0; k < BOUND_COUNT; k++) config.bound[k] -= best->left[k];
         config.properties = UINT32_C(1) << property;
         config.liveness = property_is_liveness(property);
-        uint8_t *value = i < BOUND_COUNT ? &config.bound[i] : &config.elect.nodes;
-        const uint8_t most = *value;
-        for (*value = i < BOUND_COUNT ? 0 : NODES_MIN; *value < most; ++*value) {
+        const int bound = walked ? i - 1 : i;
+        const bool nodes = bound < 0 || bound == BOUND_COUNT;
+        uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
+        const int most = *value + (bound < 0); /* as many nodes, with only the faults it used */
+        for (*value = nodes ? NODES_MIN : 0; *value < most; ++*value) {
             struct explore_result again;
             if (!explore_configure(&config, EXPLORE_UNIT_US)) continue;
             if (!explore_run(&config, &brief, &again) || !again.violated) continue;

@@ -1,0 +1,120 @@
+/* Random walks through the states of the built-in election, beside the search.
+ *
+ * With many faults, a breadth-first search runs out of memory before the first leader is elected.
+ * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
+ * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
+ * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run. */
+#include "explore/election_model.h"
+
+enum {
+    WALK_STEPS_MAX = 600,
+    SHARE = 64,          /* transitions of the search for each step of a walk */
+    AHEAD_MIN = 1 << 20, /* transitions: a search with fewer answers soon enough by itself */
+    AHEAD_MAX = 1 << 25, /* walks get no further ahead of the search: half a second */
+};
+#define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_WAKE | 1u << MOVE_HEAL)
+
+/* Of the faults in `kinds` (a bit each) first a kind is drawn, then a move: there are many more
+ * cuts than kills.  If there is none, it is a move that needs no new fault. */
+static uint8_t choose_move(struct chooser *chance, const struct move *moves, int count,
+                           uint32_t kinds) {
+    const uint64_t order = chooser_next(chance);
+    uint32_t best = 0;
+    for (int i = 0; i < count; i++) {
+        uint32_t rank = moves[i].kind <= MOVE_TICK_LATE ? 1 : 0;
+        if (rank == 0 && (kinds >> moves[i].kind & 1) != 0)
+            rank = 2 + (uint32_t)(order >> 3 * moves[i].kind % 62 & 7);
+        rank = rank << 24 | choose(chance, 1 << 16) << 8 | (uint32_t)i;
+        if (rank > best) best = rank;
+    }
+    return (uint8_t)best;
+}
+
+/* L1 along one path: the bound that ends first, of all states since the last fault. */
+struct recovery {
+    int64_t from_us, until_us;
+    int64_t missed_us; /* the last moment without agreement */
+};
+
+static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool fault,
+                        struct violation *out) {
+    const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
+    const int64_t until_us = now_us + state_judge_bound_ticks(state) * tick_us;
+    if (fault || until_us < self->until_us) *self = (struct recovery){ now_us, until_us, now_us };
+    const enum agreement agreement = state_judge_agreement(state);
+    if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING) return false;
+    self->missed_us = now_us;
+    if (now_us <= self->until_us) return false;
+    struct violations violations = { 0 };
+    (void)violations_add(
+        &violations, PROPERTY_L1,
+        "without any further fault agreement is still missing after %d ticks; the bound is %d",
+        (int)((now_us - self->from_us) / tick_us),
+        (int)((self->until_us - self->from_us) / tick_us));
+    *out = violations.v[0];
+    return true;
+}
+
+/* Returns whether it violates something.  Else it ends when the ring has come to rest. */
+static bool walk(struct chooser *chance, struct explore_path *path, int steps_max) {
+    const struct explore_config *config = &path->config;
+    struct explore_state state;
+    struct move_log log;
+    log.complete = false;
+    path->start = choose(chance, (uint32_t)explore_starts(config));
+    explore_start(&state, config, path->start, &log);
+    reduce_normalize(&state);
+
+    struct recovery recovery = { .until_us = TIME_NEVER };
+    uint32_t kinds = (uint32_t)chooser_next(chance) | REPAIRS;
+    int pause = (int)choose(chance, 40); /* steps until the next fault */
+    for (path->length = 0; path->length < steps_max; pause--) {
+        const bool rests = state.now_us - recovery.missed_us > config->elect.timers.promise_us;
+        if (rests && (pause < 0 || kinds == 0)) break;
+        struct move moves[MOVES_MAX];
+        struct judge_safety judge;
+        uint8_t packed[PACK_BYTES_MAX];
+        const int count = explore_moves(&state, moves);
+        const uint8_t at = choose_move(chance, moves, count, pause > 0 ? 0 : kinds);
+        path->move[path->length++] = at;
+        state_judge_resume(&judge, &state);
+        explore_apply(&state, moves[at], &log);
+        memcpy(path->left, state.left, sizeof path->left);
+        if (state_judge_move(&judge, &state, &log, &path->violation)) return true;
+        reduce_normalize(&state);
+        if (pack_state(&state, packed) == 0) break; /* beyond the bounds */
+        const bool fault = moves[at].kind >= MOVE_FIRST_FAULT;
+        if (config->liveness && is_too_slow(&recovery, &state, fault, &path->violation))
+            return true;
+        if (moves[at].kind <= MOVE_TICK_LATE) continue;
+        recovery.missed_us = state.now_us;
+        pause = 1 + (int)choose(chance, 2u << choose(chance, 5));
+        if (choose(chance, 8) == 0) kinds = 0; /* what is broken now stays so */
+    }
+    return false;
+}
+
+bool walks_scout(void *context, const struct search_stats *stats) {
+    struct walks *self = context;
+    struct explore_result *result = self->result;
+    /* where the search will be after four more levels */
+    const double now = (double)stats->transitions;
+    const double growth = self->transitions > 0 ? now / (double)self->transitions : 1;
+    double ahead = now * growth * growth * growth * growth;
+    if (ahead > AHEAD_MAX) ahead = now > AHEAD_MAX ? now : AHEAD_MAX;
+    self->transitions = stats->transitions;
+
+    struct explore_path path = { .config = result->path.config, .loop = -1, .walked = true };
+    while (ahead >= AHEAD_MIN && (double)self->steps * SHARE < ahead &&
+           (self->interrupted == NULL || !self->interrupted())) {
+        const bool first = !result->violated;
+        const bool found =
+            walk(&self->chance, &path, first ? WALK_STEPS_MAX : result->path.length - 1);
+        self->steps += (uint64_t)path.length + 1;
+        if (!found) continue;
+        result->path = path;
+        result->violated = true;
+        if (first) return true;
+    }
+    return false;
+}

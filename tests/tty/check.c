@@ -1,0 +1,54 @@
+/* Goal: on a terminal `check` says how far it is, within the width, and ^C keeps what it knows.
+ * Method: searches that reach no end, read until they say it, then ^C. */
+#include <string.h>
+#include <sys/wait.h>
+
+#include "tty/lib_pty.h"
+
+#define ENDLESS "check", "-n", "5", "--kills", "3", "--losses", "3", "--partitions", "2"
+
+static struct pty pty;
+
+static int interrupt(void) {
+    pty_type(&pty, "\003");
+    const int status = pty_end(&pty);
+    return status != -1 && WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+}
+
+/* Of the lines that are written over. */
+static long widest_line(void) {
+    long widest = 0;
+    for (const char *end = pty.output; (end = strstr(end + 1, "\033[K")) != NULL;) {
+        const char *begin = end;
+        while (begin > pty.output && begin[-1] != '\r') begin--;
+        if (end - begin > widest) widest = end - begin;
+    }
+    return widest;
+}
+
+int main(void) {
+    static const struct {
+        int columns;
+        const char *says;
+    } widths[] = { { 20, " states; " },
+                   { 40, " states; growing" },
+                   { 80, " steps; still growing, memory lasts " } };
+    for (int i = 0; i < 3; i++) {
+        const int columns = widths[i].columns;
+        pty_start(&pty, &(struct pty_setting){ .rows = 24, .cols = columns },
+                  (const char *const[]){ ENDLESS, NULL });
+        ok(pty_wait_for(&pty, 0, widths[i].says), "%d columns say `%s`", columns, widths[i].says);
+        ok(interrupt() == 130 && pty_has(&pty, 0, "(interrupted); every path of up to "),
+           "after ^C it says what is covered");
+        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[K5 nodes"),
+           "the line fits, and is taken away");
+        pty_close(&pty);
+    }
+
+    pty_start(&pty, &(struct pty_setting){ .rows = 24 },
+              (const char *const[]){ ENDLESS, "--break", "promise", NULL });
+    ok(pty_wait_for(&pty, 0, "a random walk violates S"), "what a walk finds is said");
+    ok(interrupt() == 130 && pty_has(&pty, 0, "VIOLATED: S"), "and ^C does not lose it");
+    pty_close(&pty);
+    return tap_end();
+}
