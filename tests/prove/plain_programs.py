@@ -5,9 +5,10 @@ It was written from assets/manual/nodes.md and from what `check` prints, without
 src/program, and shares no code with it. No symmetry, no reduction, whole states are compared.
 
 Links are FIFO. One holds `channel` messages, and none twice in a row; more are lost, and so are
-those to a dead node. A timer that runs may fire at any time. A node may be killed between two
-answers or between two lines of one, and revived at any time. A move to a term above `terms` is not
-followed. It judges S1 (a term has one leader) and S3 (a node's term never falls).
+those to a dead node. The first on a link may be lost, or arrive twice. A timer that runs may fire at
+any time. A node may be killed between two answers or between two lines of one, and revived at any
+time. A move to a term above `terms` is not followed. It judges S1 (a term has one leader) and S3 (a
+node's term never falls). A program that exits ends the search with N1.
 
     plain_programs.py -n 3 --terms 1 -- python3 raft.py
 """
@@ -44,10 +45,12 @@ class Search:
     def talk(self, i, sender, body, **more):
         line = dict(src=sender, dest=self.names[i], now_ms=0, seed=0, body=body, **more)
         process = self.processes[i]
-        print(json.dumps(line), file=process.stdin, flush=True)
+        print(json.dumps(line, separators=(",", ":")), file=process.stdin, flush=True)
         lines = []
         while not lines or (lines[-1][0], lines[-1][1]["type"]) != ("ringleader", "state"):
-            line = json.loads(process.stdout.readline())
+            line = json.loads(process.stdout.readline() or "null")
+            if line is None:
+                raise Violation("N1")
             lines.append((line["dest"], line["body"], text(line["body"])))
         return lines
 
@@ -143,9 +146,8 @@ class Search:
             if state.duplicates:
                 twice = state._replace(duplicates=state.duplicates - 1)
                 yield from self.told(twice, to, sender, link[0])
-            for k in range(len(link) if state.losses else 0):
-                links = put(state.links, at, link[:k] + link[k + 1:])
-                yield state._replace(links=links, losses=state.losses - 1)
+            if state.losses:
+                yield rest._replace(losses=state.losses - 1)
 
     def verdict(self):
         options = self.options
@@ -157,6 +159,8 @@ class Search:
                 (state,) = self.started(state, i, may_crash=False)
             seen, queue = {state}, collections.deque([state])
             while queue:
+                if len(seen) > options.states:
+                    return "stopped"
                 for state in self.moves(queue.popleft()):
                     if state not in seen:
                         seen.add(state)
@@ -170,10 +174,12 @@ class Search:
 
 
 def search(arguments):
-    """"holds", or the name of a violated property. The arguments are those of `check`."""
+    """Returns "holds", "stopped" or a violated property. The arguments are those of `check`."""
     parser = argparse.ArgumentParser()
     parser.add_argument("-n", "--nodes", type=int, default=3)
-    for name, default in dict(kills=1, losses=0, duplicates=1, resigns=0, terms=2, channel=2).items():
+    defaults = dict(kills=1, losses=0, duplicates=1, resigns=0, terms=2, channel=2,
+                    states=10**7)
+    for name, default in defaults.items():
         parser.add_argument("--" + name, type=int, default=default)
     parser.add_argument("--whole-answers", action="store_true")
     parser.add_argument("--property", action="append", choices=["S1", "S3"])
