@@ -746,8 +746,8 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
         if (!judged || property_is_liveness(p) || !is_asked(self, p)) continue;
         if (self->unjudged.why[p] == UNJUDGED_NOT) print(out, "%s ", property_name(p));
     }
-    print(out, "%shold in every state%s\n", self->programs ? "N1 " : "",
-          self->complete ? "" : " seen");
+    const bool verified = self->programs && self->stats.limit != LIMIT_INTERRUPT;
+    print(out, "%shold in every state%s\n", verified ? "N1 " : "", self->complete ? "" : " seen");
 
     if (self->program.led && is_asked(self, PROPERTY_L1) &&
         self->unjudged.why[PROPERTY_L1] == UNJUDGED_NOT) {

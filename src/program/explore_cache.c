@@ -416,6 +416,7 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
                          struct memory_gap *gap) {
     size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
     for (; last < count; last++) {
+        if (self->gives_up != NULL && self->gives_up()) return true;
         const uint16_t local = self->step[steps[last]].local;
         if (last > 0 && local_after(self, steps[last - 1]) != local) given = last;
         if (!repeats(self, steps[last], given == last, gap)) break;

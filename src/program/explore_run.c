@@ -386,13 +386,16 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     self->symmetry = NULL;
 }
 
-static void verify_memory(struct explorer *self) {
+/* A violation counts only if `memory` is complete, so then no limit cuts this short. */
+static void verify_memory(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
     uint32_t *steps = cache_allocated(cache, calloc(check->steps + 1, sizeof *steps));
     if (steps == NULL) return;
     for (uint32_t i = 0; i < check->steps; i++) steps[i] = self->path[i + 1].action.step;
+    if (check->broken == PROPERTY_COUNT) cache->gives_up = limits->interrupted;
     check->forgets = !cache_verify(cache, steps, check->steps, &check->gap);
+    if (cache->gives_up != NULL && cache->gives_up()) check->stats.limit = LIMIT_INTERRUPT;
     free(steps);
 }
 
@@ -464,7 +467,7 @@ static enum err run(struct program_check *check, const char *command, struct lau
         /* it may turn out on the way that terms have names: then states need room for them */
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
     }
-    if (cache->err == ERR_NONE && check->stats.states > 0) verify_memory(self);
+    if (cache->err == ERR_NONE && check->stats.states > 0) verify_memory(self, limits);
     if (cache->err == ERR_NONE) summarize(self);
     *info = cache->info;
     return cache->err;

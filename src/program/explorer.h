@@ -96,6 +96,7 @@ struct cache {
     bool has_terms, named_terms;  /* some node has reported a term; one with a name */
     bool wrote_files;             /* a process that has ended left files */
     bool later;                   /* pretend that it is another time, with another seed */
+    bool (*gives_up)(void);       /* ends cache_verify() early; may be NULL */
     enum err err;
     struct err_info info;
     size_t bytes;
