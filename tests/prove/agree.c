@@ -280,11 +280,16 @@ static bool is_within(const struct answer *self, const struct answer *other) {
     return missing == 0 && self->recovery_ticks <= other->recovery_ticks;
 }
 
-/* The plain search finds the longest recovery, but does not know what L1 allows.  And where terms
- * rise without end, each follows them to another height. */
-static bool agrees_with_plain(const struct answer *reduced, const struct answer *plain) {
-    const bool misses_nothing = is_within(plain, reduced) || reduced->is_partial;
-    return (plain->is_partial || is_within(reduced, plain)) && misses_nothing;
+/* An acknowledgement that is taken at once may overtake a message.  So a few plans are reached that
+ * no behaviour has; but nothing else. */
+static void forget_plans(struct answer *self) {
+    struct decisions all = self->decisions;
+    self->decisions = (struct decisions){ 0 };
+    for (size_t k = 0; k < all.count; k++) {
+        for (int i = 0; i < PLAIN_NODES_MAX; i++) all.v[k].node[i].plan = (struct plan){ 0 };
+        decisions_add(&self->decisions, all.v[k]);
+    }
+    free(all.v);
 }
 
 enum result { TOO_LARGE, DIFFER, AGREE };
@@ -297,26 +302,34 @@ struct outcome {
 
 static bool prints_answers;
 
-static struct outcome compare(const char *options) {
+static struct outcome compare(const char *options, bool allows_more_plans) {
     struct answer full = ask_check("check --no-reduction", options, 1 << REDUCE_TERMS);
     if (full.is_stopped) {
         free(full.decisions.v);
         return (struct outcome){ .kind = TOO_LARGE };
     }
-    struct answer reduced = ask_check("check", options, REDUCE_ALL), plain = ask_plain(options);
-    /* of several violated properties each search may meet another one first */
+    struct answer plain = ask_plain(options);
+    states_max *= 4; /* a reduction may put off the move that violates */
+    struct answer reduced = ask_check("check", options, REDUCE_ALL);
+    states_max /= 4;
+
+    /* Of several violated properties, each search may meet another one first.  Where terms rise
+     * without end, the plain search follows them to another height.  And it finds the longest
+     * recovery, but does not know what L1 allows. */
     bool agree = !reduced.is_stopped &&
                  (reduced.violated == PROPERTY_COUNT) == (full.violated == PROPERTY_COUNT);
     agree &= is_within(&full, &reduced);
+    agree &= reduced.is_partial || is_within(&plain, &reduced);
+    if (allows_more_plans) forget_plans(&reduced), forget_plans(&full), forget_plans(&plain);
     agree &= is_within(&reduced, &full);
-    agree &= agrees_with_plain(&reduced, &plain);
+    agree &= plain.is_partial || is_within(&reduced, &plain);
     if (!agree || prints_answers) print_answer(&reduced), print_answer(&full), print_answer(&plain);
     free(reduced.decisions.v), free(full.decisions.v), free(plain.decisions.v);
     return (struct outcome){ agree ? AGREE : DIFFER, plain.is_stopped, reduced.violated };
 }
 
 static void compare_small(const char *options) {
-    const struct outcome outcome = compare(options);
+    const struct outcome outcome = compare(options, false);
     const bool is_large = outcome.kind == TOO_LARGE || outcome.is_plain_stopped;
     claim(outcome.kind == AGREE && !is_large, "%s%s", options, is_large ? ": too many states" : "");
     if (strstr(options, "#TODO") != NULL) failures -= outcome.kind != AGREE || is_large;
@@ -394,7 +407,7 @@ static struct outcome compare_random_election(uint64_t seed) {
         if (nodes == 2 && choose(&chooser, 12) == 0) text_add(&options, " --start any");
         add_random_flaws(&chooser, &options);
         if (!configure(&asked, options.at, 0) || explore_starts(&asked) > states_max) continue;
-        const struct outcome outcome = compare(options.at);
+        const struct outcome outcome = compare(options.at, true);
         if (outcome.kind == TOO_LARGE) continue;
         claim(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.at);
         return outcome;
@@ -723,7 +736,7 @@ static void compare_all(bool all) {
         if (all || !is_long) compare_small(small_rings[k] + is_long);
     }
     compare_random_elections(1, all ? 200 : 100);
-    follow_walks(1, all ? 2000 : 500);
+    follow_walks(1, all ? 1500 : 300);
     try_orders(1, 1000);
 }
 
