@@ -280,8 +280,8 @@ static bool is_within(const struct answer *self, const struct answer *other) {
     return missing == 0 && self->recovery_ticks <= other->recovery_ticks;
 }
 
-/* An acknowledgement that is taken at once may overtake a message.  So a few plans are reached that
- * no behaviour has; but nothing else. */
+/* With broken rules, `dead acks` may reach a plan that no behaviour has (seed 997).  That hides no
+ * violation. */
 static void forget_plans(struct answer *self) {
     struct decisions all = self->decisions;
     self->decisions = (struct decisions){ 0 };

@@ -66,7 +66,7 @@ struct decision {
 };
 
 /* Sets `stands`, `lasts` and `plan` of node i, whose `status` is set already. */
-void decision_describe(struct decision *self, uint8_t i, const struct elect *const nodes[],
+void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
                        const struct elect_config *config, int64_t now, int64_t unit);
 
 /* Sorted, each once.  Starts as { 0 }; free `v` at the end. */
@@ -90,7 +90,7 @@ struct plain_answer {
     struct decisions decisions; /* the caller's */
 };
 
-struct plain_answer plain_search(const struct plain_question *question);
+struct plain_answer plain_search(const struct plain_question *asked);
 
 enum { PLAIN_WALK_TICKS_MAX = 30 };
 
@@ -105,4 +105,4 @@ struct plain_walk {
     } hint[PLAIN_WALK_TICKS_MAX + 1];
 };
 
-void plain_walk(const struct plain_question *question, uint64_t seed, struct plain_walk *out);
+void plain_walk(const struct plain_question *asked, uint64_t seed, struct plain_walk *out);

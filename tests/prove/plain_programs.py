@@ -5,10 +5,10 @@ It was written from assets/manual/nodes.md and from what `check` prints, without
 src/program, and shares no code with it. No symmetry, no reduction, whole states are compared.
 
 Links are FIFO. One holds `channel` messages, and none twice in a row; more are lost, and so are
-those to a dead node. The first on a link may be lost, or arrive twice. A timer that runs may fire at
-any time. A node may be killed between two answers or between two lines of one, and revived at any
-time. A move to a term above `terms` is not followed. It judges S1 (a term has one leader) and S3 (a
-node's term never falls). A program that exits ends the search with N1.
+those to a dead node. The first on a link may be lost, or arrive twice. A timer that runs may fire
+at any time. A node may be killed between two answers or between two lines of one, and revived at
+any time. A move to a term above `terms` is not followed. It judges S1 (a term has one leader) and
+S3 (a node's term never falls). A program that exits ends the search with N1.
 
     plain_programs.py -n 3 --terms 1 -- python3 raft.py
 """
