@@ -73,7 +73,10 @@ static inline bool set_has(struct node_set set, uint8_t node) {
 }
 /* NODE_NONE for the empty set. */
 static inline uint8_t set_first(struct node_set set) {
-    return set.bits == 0 ? NODE_NONE : (uint8_t)__builtin_ctz(set.bits);
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if ((set.bits >> i & 1u) != 0) return i;
+    }
+    return NODE_NONE;
 }
 static inline struct node_set set_with(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits | 1u << node) };

@@ -34,6 +34,14 @@ TEST(l2_a_leader_is_due_two_rounds_after_the_start_and_l1_much_later) {
                  "100\n");
 }
 
+TEST(l2_is_judged_while_l1_has_no_deadline) {
+    trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){ 0 }), put_to_monitor);
+    judge_from_start(LIVENESS);
+    STORY(judge, "0 A starts\n"
+                 "62\n"
+                 "63 => L2\n");
+}
+
 TEST(l1_counts_from_the_last_fault) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(judge, "0 cut A B\n"
