@@ -30,7 +30,7 @@ int main(void) {
     static const struct {
         int columns;
         const char *says;
-    } widths[] = { { 20, " states; " },
+    } widths[] = { { 16, " states" },
                    { 40, " states; growing" },
                    { 80, " steps; still growing, memory lasts " } };
     for (int i = 0; i < 3; i++) {
