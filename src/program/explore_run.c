@@ -452,12 +452,9 @@ static enum err run(struct program_check *check, const char *command, struct lau
     cache->header = &check->header;
     cache->command = command;
     cache->launcher = launcher;
-    const uint8_t nodes = check->config.elect.nodes;
-    for (uint8_t node = 0; node < nodes && cache->err == ERR_NONE; node++)
-        cache->err = process_start(&cache->process[node], launcher, command, &cache->info);
 
     if (cache->err == ERR_NONE && check->config.terms == 0)
-        check->config.terms = derive_terms(cache, nodes);
+        check->config.terms = derive_terms(cache, check->config.elect.nodes);
     for (bool again = true; again && cache->err == ERR_NONE;) {
         explore(self, limits);
         /* A message that found no room may be to blame.  A slower search can tell. */
