@@ -259,7 +259,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
         find_path(scope, search, check->stats.violating, (uint8_t)check->broken);
     } else if (valid && judges_l1 && check->led) {
         const uint32_t stuck = find_stuck(self, &limits);
-        if (stuck != STATE_NONE && !check->sets && cache_depends_on_time(&self->cache)) {
+        if (stuck != STATE_NONE && cache_depends_on_time(&self->cache)) {
             check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
         } else if (stuck != STATE_NONE) {
             check->broken = PROPERTY_L1;
@@ -283,7 +283,6 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
                         bool *more) {
     struct program_check *check = self->check;
     const struct transition start = *self->path;
-    const enum unjudged_reason *l1 = &check->unjudged.why[PROPERTY_L1];
     model_start_sets(self);
     search_ring(self, *limits, scale * SET_STATES);
     *self->path = start;
@@ -291,8 +290,8 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
     if (self->cache.err != ERR_NONE) return true;
-    if (found.broken == PROPERTY_COUNT)
-        return found.stats.limit == LIMIT_INTERRUPT || (whole && *l1 == UNJUDGED_NOT);
+    const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
+    if (found.broken == PROPERTY_COUNT) return decided || found.stats.limit == LIMIT_INTERRUPT;
 
     for (uint32_t i = 0; i <= found.steps; i++) {
         for (int node = 0; node < self->nodes; node++)
@@ -302,16 +301,10 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;
     if (safe) search_ring(self, near, UINT64_MAX);
-    if (!safe || (check->broken == PROPERTY_COUNT && *l1 != UNJUDGED_STILL))
+    if (!safe || check->broken == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
     if (check->stats.limit == LIMIT_STATES) check->stats.limit = LIMIT_NONE;
-    if (check->broken != PROPERTY_COUNT)
-        return safe || check->broken != PROPERTY_L1; /* L1 is last */
-    if (!safe || *l1 != UNJUDGED_STILL) return false;
-    check->stats = found.stats; /* all states would not tell more */
-    check->symmetric = found.symmetric;
-    check->sets = true;
-    return true;
+    return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
 }
 
 /* Most programs are decided long before all their states are seen: by a first pass, which finds the

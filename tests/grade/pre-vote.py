@@ -19,6 +19,7 @@ for line in sys.stdin:
         others = [node for node in nodes if node != name]
         role, leader, ayes = "follower", None, {}
         term, vote = body["stored"] or [0, None]
+        send(sender, type="init_ok", in_reply_to=body["msg_id"])
     elif "memory" in message:
         role, leader, ayes, term, vote = message["memory"]
     stored, theirs = [term, vote], body.get("term", 0)
