@@ -50,6 +50,7 @@ enum reduction {
     REDUCE_TERMS,
     REDUCE_HOPS,
     REDUCE_ORDER,
+    REDUCE_CUTS,
     REDUCTION_COUNT,
     REDUCE_ALL = (1 << REDUCTION_COUNT) - 1
 };
@@ -65,13 +66,15 @@ struct explore_config {
     /* The built-in election only. */
     struct explore_ticks {
         uint8_t hop, hop_timeout, heartbeat, lease, promise, stand;
-    } ticks;            /* the timers asked for; 0: derive (a hop: within its tick) */
-    int64_t unit_us;    /* the smallest time that matters */
-    int64_t tick_us;    /* one unit, or five with drifting clocks */
-    bool drift;         /* each clock runs a fifth fast or slow, in every combination */
-    bool any;           /* start from arbitrary local states */
-    bool liveness;      /* judge L1 */
-    uint8_t reductions; /* a bit per enum reduction */
+    } ticks;             /* the timers asked for; 0: derive (a hop: within its tick) */
+    int64_t unit_us;     /* the smallest time that matters */
+    int64_t tick_us;     /* one unit, or five with drifting clocks */
+    bool drift;          /* each clock runs a fifth fast or slow, in every combination */
+    bool any;            /* start from arbitrary local states */
+    bool between_ticks;  /* nodes and links fail and recover only when nothing is due */
+    bool intact;         /* derived: votes count, no rule is broken, and promises cover leases */
+    bool liveness;       /* judge L1 */
+    uint16_t reductions; /* a bit per enum reduction */
 
     /* Programs only. */
     uint32_t first_pass; /* after so many states, message sets are tried; 0: never */

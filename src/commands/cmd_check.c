@@ -23,6 +23,7 @@ static const struct option_row options[] = {
     { "liveness", "", .help = "judge L1, too: a leader emerges from every state once faults stop" },
     { "start", "boot|any", "begin at the start, or in arbitrary local states", TAKES_WORD,
       .words = WORD_LIST("boot", "any") },
+    { "between-ticks", "", .help = "nodes and links fail and recover only between two ticks" },
     { "clocks", "exact|drift", "drift: each clock may be a fifth fast or slow, and P allows for it",
       TAKES_WORD, .words = WORD_LIST("exact", "drift") },
     { "terms", "T", "how far terms may spread, 1 to 14 (default 2); for programs the highest",
@@ -188,6 +189,7 @@ static void read_options(struct check *self, const struct options *line) {
                    number(line, "promise", 0), number(line, "stand", 0) },
         .drift = number(line, "clocks", 0) == 1,
         .any = number(line, "start", 0) == 1,
+        .between_ticks = options_has(line, "between-ticks"),
         .reductions = reduce ? REDUCE_ALL : 1 << REDUCE_TERMS, /* or states would never end */
         .whole_answers = options_has(line, "whole-answers"),
         .symmetry = reduce,
@@ -686,6 +688,7 @@ static void report_json(const struct check *self, struct writer *out) {
     if (programs || options_has(self->line, "terms")) writer_put(out, "terms", config->terms);
     if (!programs) writer_put(out, "clocks", config->drift ? "drift" : "exact");
     if (!programs) writer_put(out, "start", config->any ? "any" : "boot");
+    if (config->between_ticks) writer_put(out, "between_ticks", config->between_ticks);
     writer_put(out, "channel", config->channel);
     writer_end(out);
     writer_begin(out, "reduction", '[');
@@ -802,6 +805,8 @@ static void print_caveats(const struct check *self, FILE *out) {
         print(out, "%s%s", listed++ > 0 ? ", " : "", reduction_names[i]);
     }
     fputs("\n", out);
+    if (c->between_ticks)
+        fputs("not explored: nodes and links that fail or recover in the middle of a tick\n", out);
     /* A step stores its vote before its token leaves.  A kill in between is like a whole step whose
      * tokens are lost, which --losses explores.  But the acknowledgement leaves before the vote is
      * stored: killed there, a node has answered for a token that it never took. */

@@ -79,6 +79,11 @@ static inline bool has_slow_hops(const struct explore_config *config) {
            config->bound[BOUND_STALLS] > 0;
 }
 
+/* Is a quorum always more than half of all nodes, if votes count at all? */
+static inline bool has_fixed_quorum(const struct explore_config *config) {
+    return config->elect.policy != QUORUM_ACTIVE || config->bound[BOUND_KILLS] == 0;
+}
+
 /* Old terms may be forgotten, unless a broken rule lets a node return to one. */
 static inline bool terms_only_rise(const struct explore_config *config) {
     return !rule_broken(config->elect.broken, RULE_STABLE_STORAGE) &&
@@ -171,42 +176,46 @@ static inline bool faults_are_spent(const struct explore_state *self) {
     return memcmp(self->left, none, sizeof none) == 0;
 }
 
-/* Is no fault left to choose, and is every node up and connected? */
-bool reduce_is_healthy(const struct explore_state *self);
-/* `safe hops`: forgets waits and backoffs that cannot matter.  False: hops can still time out. */
-bool reduce_safe_hops(struct explore_state *self);
+/* The faults that may still begin while a message is under way: a bit per enum bound. */
+static inline unsigned interruptions(const struct explore_state *self) {
+    unsigned bits = 0;
+    if (faults_are_spent(self)) return 0;
+    for (int i = 0; i < BOUND_COUNT; i++) bits |= (unsigned)(self->left[i] > 0) << i;
+    if (!self->config->between_ticks || self->config->ticks.hop > 0) return bits;
+    return bits & (1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES | 1u << BOUND_LATE);
+}
+
+/* Is no link cut, and just one cut left?  Then no healing can come before that cut. */
+static inline bool has_one_cut_left(const struct explore_state *self) {
+    static const struct node_set none[EXPLORE_NODES_MAX];
+    return self->left[BOUND_CUTS] == 1 && memcmp(self->blocked, none, sizeof none) == 0;
+}
+
+static inline bool has_flight(const struct explore_state *self, uint8_t from, uint8_t to) {
+    for (int i = 0; i < self->flight_count; i++) {
+        if (self->flight[i].message.from == from && self->flight[i].to == to) return true;
+    }
+    return false;
+}
+
+/* `safe hops`: forgets waits and backoffs that cannot matter. */
+void reduce_safe_hops(struct explore_state *self);
 /* `acks`: does the acknowledgement of this hop end a wait of the node, at once? */
 bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
                           const struct message *hop);
 /* `acks` and `dead acks`: may the node take the acknowledgement of this hop at once? */
 bool reduce_ack_at_once(const struct explore_state *self, uint8_t node, const struct message *hop);
+/* Is the node bound by its promise for the rest of this tick, unless a RELEASE comes? */
+bool reduce_stays_bound(const struct explore_state *self, uint8_t node);
+/* Will the node drop this token without any effect, whenever in this tick it comes?  Requires that
+ * no RELEASE comes, and that the node is not killed and revived before. */
+bool reduce_token_ends(const struct explore_state *self, const struct message *token, uint8_t node);
 bool reduce_is_dead_token(const struct explore_state *self, const struct flight *flight);
-bool reduce_hop_is_overdue(const struct explore_state *self, uint8_t node);
 /* May a promise end early, because a leader has resigned or still may? */
 bool reduce_release_may_come(const struct explore_state *self);
 
 /* ---- order.c ---- */
 
-/* What may still happen in this tick. */
-struct dependence {
-    uint8_t nodes;
-    struct node_set dead;    /* may be revived */
-    struct node_set busy;    /* have something to do before time passes */
-    struct node_set overdue; /* have a hop to give up */
-    struct node_set judged;  /* may take a step that is judged, even without a token */
-    /* [node]: who receives a token that may go on to the node and be judged there */
-    struct node_set tokens[EXPLORE_NODES_MAX];
-    /* [from]: whom it may send to.  By rule 7 a token goes to the next node of the ring, and
-     * further only when a hop is given up; an answer goes back to the sender. */
-    struct node_set sends[EXPLORE_NODES_MAX];
-    struct node_set full[EXPLORE_NODES_MAX]; /* [to]: whose messages are in flight to it */
-};
-
-/* False, and *self is not set, unless all that is left in this tick is steps of single nodes and
- * revivals that change no list. */
-bool order_survey(struct dependence *self, const struct explore_state *state);
-/* May a step be judged (elect a node, grant or end a lease) while only these nodes move? */
-bool order_may_be_judged(const struct dependence *self, struct node_set set);
 /* `order of steps`: keeps only the moves that go first, and returns their number.  Requires that
  * something must happen before time passes. */
 int order_reduce(const struct explore_state *state, struct move *moves, int count);

@@ -45,7 +45,29 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
     if (token && self->left[BOUND_DUPLICATES] > 0) add(moves, MOVE_DOUBLE, at, 0);
 }
 
-static void add_faults(struct moves *moves) {
+/* `idle cuts`: within a tick, a link is cut only when that loses a message, or the acknowledgement
+ * of one.  An earlier cut has the same effect then, or none until time passes. */
+static void add_cuts(struct moves *moves, bool due) {
+    const struct explore_state *self = moves->state;
+    const uint8_t nodes = self->config->elect.nodes;
+    const bool every = !due || !reduces(self->config, REDUCE_CUTS);
+    struct node_set busy[EXPLORE_NODES_MAX] = { 0 }; /* [from] */
+    for (int i = 0; i < self->flight_count; i++) {
+        const struct message *message = &self->flight[i].message;
+        const uint8_t from = message->from, to = self->flight[i].to;
+        busy[from] = set_with(busy[from], to);
+        if (message->kind != MESSAGE_HOPACK && !message->direct)
+            busy[to] = set_with(busy[to], from);
+    }
+    for (uint8_t from = 0; from < nodes; from++) {
+        for (uint8_t to = 0; to < nodes; to++) {
+            if (from == to || set_has(self->blocked[from], to)) continue;
+            if (every || set_has(busy[from], to)) add(moves, MOVE_CUT, from, to);
+        }
+    }
+}
+
+static void add_faults(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes, *left = self->left;
     bool cut = false;
@@ -68,22 +90,19 @@ static void add_faults(struct moves *moves) {
         for (uint8_t group = 1; group < set_all(nodes).bits; group += 2)
             add(moves, MOVE_PARTITION, group, 0);
     }
-    for (uint8_t from = 0; left[BOUND_CUTS] > 0 && from < nodes; from++) {
-        for (uint8_t to = 0; to < nodes; to++) {
-            if (from != to && !set_has(self->blocked[from], to)) add(moves, MOVE_CUT, from, to);
-        }
-    }
+    if (left[BOUND_CUTS] > 0) add_cuts(moves, due);
 }
 
-/* One, or with `time jump` all the ticks until something is due. */
+/* One, or with `time jump` all the ticks until something is due, if no fault can begin or end. */
 static uint8_t ticks_to_pass(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     const int64_t tick_us = self->config->tick_us;
     if (!reduces(self->config, REDUCE_JUMP) || self->flight_count > 0) return 1;
-    if (!reduce_is_healthy(self)) return 1;
+    if (!faults_are_spent(self)) return 1;
     int64_t next_us = self->now_us + 100 * tick_us;
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &self->node[i];
+        if (node->life != LIFE_UP || !set_is_empty(self->blocked[i])) return 1;
         const int64_t due_us = elect_deadline(&node->elect, config);
         next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
     }
@@ -112,7 +131,7 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
         due = true;
     }
     if (!due) add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
-    add_faults(&moves);
+    if (!due || !self->config->between_ticks) add_faults(&moves, due);
     return due ? order_reduce(self, out, moves.count) : moves.count;
 }
 
@@ -407,11 +426,11 @@ static void pass_time(struct explore_state *self, int ticks) {
 static void take_idle_messages(struct moving *m) {
     struct explore_state *state = m->state;
     m->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
-    (void)reduce_safe_hops(state);
+    reduce_safe_hops(state);
     for (int i = 0; i < state->flight_count; i++) {
         if (reduce_is_dead_token(state, &state->flight[i])) deliver(m, i--);
     }
-    if (!faults_are_spent(state)) return;
+    if (interruptions(state) != 0) return;
     for (int i = 0; i < state->flight_count; i++) {
         const struct flight *flight = &state->flight[i];
         if (flight->message.kind == MESSAGE_HOPACK && take_ack(m, flight))
@@ -488,6 +507,8 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     for (uint8_t i = 0; i < elect->nodes; i++) {
         struct explore_node *node = &self->node[i];
         start_node(&m, i, false);
+        /* the first tick is empty, so that faults can come before the first election */
+        if (config->between_ticks) node->elect.promise_us += config->unit_us;
         if (config->any) explore_any_state(config, &index, &node->elect);
         describe_start(next_event(&m), 0, &node->elect, &node->clock, false);
     }

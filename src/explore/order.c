@@ -1,215 +1,241 @@
 /* The reduction `order of steps`: where the order of steps does not matter, one order is enough.
  *
  * These are persistent sets (Godefroid, Partial-Order Methods for the Verification of Concurrent
- * Systems, LNCS 1032, 1996, chapter 4).  Once no fault is left, no link is cut, and no RELEASE can
- * end a promise, all that can happen within a tick is steps of single nodes and revivals.  Then a
- * set of nodes may go first if one of them has something to do before time passes, and if, until
- * one of them has moved, no step of the others
+ * Systems, LNCS 1032, 1996, chapter 4).  Each move within a tick has an actor: a node, or the
+ * healer of links.  A set of actors may go first if one of them has something to do before time
+ * passes, and if, until one of them has moved, nothing that the others do
  *   - gives the set another message to take: links are FIFO, so each link into the set must hold a
  *     message already or stay unused in this tick;
- *   - decides what becomes of a message: the set sends to no dead node outside it, and no node
- *     outside sends to a dead one inside;
- *   - is judged, when a step of the set may be judged too.
+ *   - decides what becomes of a message of the set (by healing its link, or by reviving or waking
+ *     its receiver), or depends on the set in that way;
+ *   - is judged, when the first step of the set may be judged too.
+ * To know what the others can do, each token that exists or is due is followed as far as it may
+ * get in this tick, and so is each token that it may cause.
  *
  * No state is missed.  Take any path through the rest of the tick.  The set moves on it, or the
  * tick would not end.  Its first move is possible right now, since nothing before it has given the
  * set anything or taken anything away, and making it first changes neither what the others do nor
  * where the path leads.  The rest of the path is one move shorter, and the same holds for it.
  *
- * No violation is missed.  Judged steps keep their order, so the judges see the same sequence of
- * events.  That is needed: when one step ends a lease and another grants one in the same tick, S2
- * is violated only if the grant comes first.  So elections and grants of different nodes are tried
- * in every order.  Agreement on a leader changes only in judged steps and with time, so recoveries
- * take as long as in any other order.
+ * No violation is missed.  Steps that may grant a lease keep their order.  If a rule is broken or
+ * the timers are unsafe, so do all steps that the judges see: when one step ends a lease and
+ * another grants one in the same tick, S2 is violated only if the grant comes first.  Otherwise no
+ * step ends a running lease or promise, so no step can hide a violation by coming earlier.  Nor is
+ * agreement on a leader lost within a tick, so recoveries take as long as in any other order.
  *
- * Nothing is put off for ever.  A tick has no cycle, because each move uses up something that only
- * time gives back.  A node is revived once, as no kill is left; it stands once (E > 0); it sends a
- * LEADER token once for each of its ELECTION tokens that comes home and for each heartbeat (H > 0);
- * after giving up a hop it waits until a later tick (TH > 0); and each hop brings a token nearer to
- * its origin, where it ends. */
+ * Nothing is put off for ever.  A tick has no cycle, because each move uses up a fault or something
+ * that only time gives back.  A node stands once (E > 0); it sends a LEADER token once for each
+ * term and for each heartbeat (H > 0); after giving up a hop it waits until a later tick (TH > 0);
+ * and each hop brings a token nearer to its origin, where it ends. */
 #include "explore/election_model.h"
 
-/* Is nothing left in this tick but steps of nodes, and revivals that change no list? */
-static bool is_calm(const struct explore_state *self) {
-    const struct explore_config *config = self->config;
-    bool dead = false;
-    if (!faults_are_spent(self) || config->ticks.hop > 0) return false;
-    if (reduce_release_may_come(self)) return false;
-    for (int i = 0; i < config->elect.nodes; i++) {
-        if (self->node[i].life == LIFE_STALLED || !set_is_empty(self->blocked[i])) return false;
-        if (self->node[i].elect.backoff > 0) return false;
-        dead |= self->node[i].life == LIFE_DOWN;
-    }
-    for (int i = 0; i < self->flight_count; i++) {
-        /* a slow acknowledgement would raise its receiver's backoff */
-        const int64_t age_us = essence_of_flight(self, &self->flight[i]).age * config->unit_us;
-        if (self->flight[i].late || age_us > config->elect.timers.hop_timeout_us) return false;
-    }
-    /* every step reads the active list, so it must not change */
-    if (config->elect.policy != QUORUM_ACTIVE) return true;
-    return !dead && active_next_us(&self->active) > self->now_us;
+enum { HEALER = EXPLORE_NODES_MAX, ACTORS };
+#define TERM_RAISED UINT32_MAX /* of a heartbeat that is sent again in some higher term */
+
+struct survey {
+    const struct explore_state *state;
+    bool cuts;                               /* a link may still be cut in this tick */
+    struct node_set contenders;              /* may be granted a lease in this tick */
+    struct node_set full[EXPLORE_NODES_MAX]; /* [to]: whose messages are in flight to it */
+
+    uint8_t source;                /* the node whose tokens are being followed */
+    struct node_set needs[ACTORS]; /* [actor]: who must be in any set with it */
+    struct node_set judged_first;  /* whose next step may be judged */
+    struct node_set judged_later;  /* who may cause such a step of any node */
+};
+
+/* In all that follows, `first` says that it may happen in the very next step of the source. */
+
+static void note_judged(struct survey *self, bool first) {
+    self->judged_later = set_with(self->judged_later, self->source);
+    if (first) self->judged_first = set_with(self->judged_first, self->source);
 }
 
-/* Will the node send a token of its own in this tick, or could it once revived? */
-static bool may_start_token(const struct explore_state *state, uint8_t at) {
-    const struct elect *elect = &state->node[at].elect;
-    if (state->node[at].life == LIFE_DOWN) return elect->stable.voted == NODE_NONE;
-    if (elect->role != ROLE_FOLLOWER) return elect->beat_us <= local_us(state, at);
-    return elect_stand_deadline(elect, &state->config->elect) <= local_us(state, at);
+/* matters: the receiver may notice whether this message comes before another. */
+static void note_message(struct survey *self, uint8_t from, uint8_t to, bool matters, bool first) {
+    const bool full = set_has(self->full[to], from), up = self->state->node[to].life == LIFE_UP;
+    struct node_set *mine = &self->needs[self->source];
+    if (!up || (matters && !full)) self->needs[to] = set_with(self->needs[to], self->source);
+    if (first && (!up || (full && self->cuts))) *mine = set_with(*mine, to);
+    if (!set_has(self->state->blocked[from], to) || self->state->config->between_ticks) return;
+    self->needs[HEALER] = set_with(self->needs[HEALER], self->source);
+    if (first) *mine = set_with(*mine, HEALER);
 }
 
-/* Notes where a token may be judged that is on its way to `to`, and may go on to any node.
- *
- * A node that is bound by a promise stays bound until time passes: it signs for no other node
- * (rule 3) and is not elected (rule 2).  With quorum none it may still step down. */
-static void note_token(struct dependence *self, const struct explore_state *state,
-                       const struct message *message, uint8_t to) {
-    for (uint8_t i = 0; i < self->nodes; i++) {
-        const struct elect *elect = &state->node[i].elect;
-        if (message->kind == MESSAGE_ELECTION && message->origin != i) continue;
-        if (state->node[i].life == LIFE_UP && !elect_free(elect, local_us(state, i))) {
-            const bool quorum = state->config->elect.policy != QUORUM_NONE;
-            if (message->kind == MESSAGE_ELECTION) continue;
-            if (quorum && elect->stable.voted != message->origin) continue;
-        }
-        self->tokens[i] = set_with(self->tokens[i], to);
-    }
+static void take(struct survey *self, struct message token, uint8_t at, bool first);
+
+static void send(struct survey *self, struct message token, uint8_t from, uint8_t to, bool first) {
+    if (self->state->config->between_ticks && set_has(self->state->blocked[from], to)) return;
+    const bool ends = reduce_token_ends(self->state, &token, to);
+    if (from != to) note_message(self, from, to, !ends || !token.direct, first);
+    if (from != to && !token.direct) note_message(self, to, from, false, false);
+    if (!ends) take(self, token, to, first && from == to);
 }
 
-/* Notes which links new tokens may use: the ring's, and those of nodes that ask all directly. */
-static void note_links(struct dependence *self, const struct explore_state *state) {
-    const struct elect_config *config = &state->config->elect;
-    struct node_set askers = SET_EMPTY;
-    bool ring = false;
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct message *message = &state->flight[i].message;
-        if (message->direct) askers = set_with(askers, message->origin);
-        else ring |= message->kind != MESSAGE_HOPACK;
-    }
-    for (uint8_t i = 0; i < self->nodes; i++) {
-        const struct elect *elect = &state->node[i].elect;
-        ring = ring || reduce_hop_is_overdue(state, i);
-        if (!may_start_token(state, i)) continue;
-        const bool follower = elect->role == ROLE_FOLLOWER;
-        const bool asks = config->policy != QUORUM_NONE && state->node[i].life != LIFE_DOWN &&
-                          (follower ? elect->stood_us != TIME_PAST : !set_is_empty(elect->answers));
-        if (asks) askers = set_with(askers, i);
-        ring |= !asks || !follower;
-    }
-    for (uint8_t i = 0; i < self->nodes; i++) {
-        self->sends[i] = set_has(askers, i) ? set_all(self->nodes) : askers;
-        if (ring) self->sends[i] = set_with(self->sends[i], config->next[i]);
+/* A node sends a token of its own: round the ring, directly, or either way. */
+static void originate(struct survey *self, struct message token, bool ring, bool direct,
+                      bool first) {
+    const struct explore_config *config = self->state->config;
+    const uint8_t at = token.origin;
+    const bool leader = token.kind == MESSAGE_LEADER;
+    if (leader && !config->intact) note_judged(self, first);
+    if (ring) send(self, token, at, config->elect.next[at], first);
+    token.direct = true;
+    for (uint8_t to = leader ? 0 : at; direct && to < config->elect.nodes; to++) {
+        /* it counts its own answer at once, but that seldom elects it */
+        if (to != at || leader || !config->intact || !has_fixed_quorum(config))
+            send(self, token, at, to, first);
     }
 }
 
-bool order_survey(struct dependence *self, const struct explore_state *state) {
-    const struct elect_config *config = &state->config->elect;
-    if (!is_calm(state)) return false;
-    *self = (struct dependence){ .nodes = config->nodes };
-    note_links(self, state);
-
-    for (uint8_t at = 0; at < self->nodes; at++) {
-        const struct elect *elect = &state->node[at].elect;
-        if (state->node[at].life == LIFE_DOWN) {
-            self->dead = set_with(self->dead, at);
-            self->judged = set_with(self->judged, at);
-            continue;
-        }
-        if (elect_deadline(elect, config) > local_us(state, at)) continue;
-        self->busy = set_with(self->busy, at);
-        if (elect->role != ROLE_FOLLOWER) self->judged = set_with(self->judged, at);
-        for (int i = 0; i < elect->waiting_count; i++) {
-            const struct waiting *hop = &elect->waiting[i];
-            if (hop->deadline_us > local_us(state, at)) continue;
-            self->overdue = set_with(self->overdue, at);
-            self->sends[at] = set_with(self->sends[at], config->next[hop->to]);
-            note_token(self, state, &hop->message, config->next[hop->to]);
-        }
-        /* it may stand, and that token may come home */
-        self->tokens[at] = set_or(self->tokens[at], self->sends[at]);
-    }
-
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct message *message = &state->flight[i].message;
-        const uint8_t from = message->from, to = state->flight[i].to;
-        self->full[to] = set_with(self->full[to], from);
-        if (!set_has(self->dead, to)) self->busy = set_with(self->busy, to);
-        if (message->kind == MESSAGE_HOPACK) continue;
-        note_token(self, state, message, to);
-        /* any other sender takes the acknowledgement at once, and it only ends a wait */
-        if (set_has(self->overdue, from)) self->sends[to] = set_with(self->sends[to], from);
-    }
-    return true;
+static struct message heartbeat(uint8_t origin, uint32_t term) {
+    return (struct message){ .kind = MESSAGE_LEADER, .origin = origin, .term = term };
 }
 
-bool order_may_be_judged(const struct dependence *self, struct node_set set) {
-    if (!set_is_empty(set_and(self->judged, set))) return true;
-    for (uint8_t i = 0; i < self->nodes; i++) {
-        if (set_has(set, i) && !set_is_empty(set_and(self->tokens[i], set))) return true;
-    }
-    return false;
+/* Rule 4: may a heartbeat that is back be sent again at once? */
+static bool may_raise_term(const struct survey *self, const struct message *token) {
+    const struct explore_state *state = self->state;
+    const uint32_t granted = state->active.granted;
+    if (token->term == TERM_RAISED) return false; /* that one goes everywhere already */
+    if (token->need > token->term || !state->config->intact) return true;
+    if (state->config->elect.policy != QUORUM_ACTIVE) return false;
+    return !set_is_empty(set_without(self->contenders, token->origin)) ||
+           (token->term <= granted && state->node[token->origin].elect.lease_term != granted);
 }
 
-/* Do all judged steps of this tick bring the same node nearer to a lease? */
-static bool has_one_contender(const struct explore_state *state) {
-    struct node_set origins = SET_EMPTY; /* of the tokens that exist, or may */
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct message *message = &state->flight[i].message;
-        if (message->kind != MESSAGE_HOPACK) origins = set_with(origins, message->origin);
+/* A node takes a token that does not simply end there. */
+static void take(struct survey *self, struct message token, uint8_t at, bool first) {
+    const struct explore_config *config = self->state->config;
+    const struct stable stable = self->state->node[at].elect.stable;
+    const bool home = token.origin == at, leader = token.kind == MESSAGE_LEADER;
+    if (leader && (home || !config->intact)) note_judged(self, first);
+    if (!home) {
+        const bool refuses =
+            token.term < stable.term || (token.term == stable.term && token.origin != stable.voted);
+        if (leader && refuses && !reduce_stays_bound(self->state, at) && token.need <= stable.term)
+            token.need = stable.term + 1;
+        send(self, token, at, token.direct ? token.origin : config->elect.next[at], first);
+    } else if (!leader) { /* rule 5: directly if it was elected so; round if all have answered */
+        const bool ring = !token.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
+        originate(self, heartbeat(at, stable.term + 1), ring, token.direct, first);
+    } else if (may_raise_term(self, &token)) {
+        originate(self, heartbeat(at, TERM_RAISED), true, true, first);
     }
-    for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
-        const struct elect *elect = &state->node[i].elect;
-        if (elect->role != ROLE_FOLLOWER || may_start_token(state, i))
-            origins = set_with(origins, i);
-        for (int k = 0; k < elect->waiting_count; k++) {
-            if (elect->waiting[k].deadline_us > local_us(state, i)) continue;
-            origins = set_with(origins, elect->waiting[k].message.origin);
-        }
-    }
-    return state->config->elect.policy != QUORUM_NONE && set_count(origins) <= 1;
 }
 
-int order_reduce(const struct explore_state *state, struct move *moves, int count) {
-    struct dependence order;
-    if (count < 2 || !reduces(state->config, REDUCE_ORDER)) return count;
-    if (!order_survey(&order, state)) return count;
-
-    /* needs[i]: the nodes that must be in any set with i, at first directly, then transitively */
-    struct node_set needs[EXPLORE_NODES_MAX];
-    for (uint8_t i = 0; i < order.nodes; i++) {
-        needs[i] = set_with(set_and(order.sends[i], order.dead), i);
-        for (uint8_t from = 0; from < order.nodes; from++) {
-            if (!set_has(order.sends[from], i) || set_has(order.full[i], from)) continue;
-            needs[i] = set_with(needs[i], from);
-        }
+/* Follows the tokens that the source sends because its time has come, or once it is revived. */
+static void survey_timers(struct survey *self) {
+    const uint8_t at = self->source;
+    const struct explore_config *config = self->state->config;
+    const struct explore_node *node = &self->state->node[at];
+    const struct elect *elect = &node->elect;
+    const int64_t now_us = local_us(self->state, at);
+    const struct message candidacy = { .kind = MESSAGE_ELECTION, .origin = at };
+    const bool up = node->life == LIFE_UP, retry = elect->stood_us != TIME_PAST;
+    if (!up && config->between_ticks) return;
+    if (!up && !config->intact) note_judged(self, true);
+    if (node->life == LIFE_DOWN) {
+        originate(self, candidacy, elect->stable.voted == NODE_NONE || !config->intact, false, up);
+        return;
     }
-    for (uint8_t via = 0; via < order.nodes; via++) {
-        for (uint8_t i = 0; i < order.nodes; i++) {
+
+    for (const struct waiting *hop = elect->waiting; hop < elect->waiting + elect->waiting_count;
+         hop++) {
+        if (hop->deadline_us <= now_us && hop->to != hop->message.origin)
+            send(self, hop->message, at, config->elect.next[hop->to], up);
+    }
+    if (elect_role_deadline(elect, &config->elect) > now_us) return;
+    if (elect->role != ROLE_FOLLOWER)
+        originate(self, heartbeat(at, elect->stable.term), true, !set_is_empty(elect->answers), up);
+    if (elect_free(elect, now_us)) originate(self, candidacy, !retry || !config->intact, retry, up);
+}
+
+/* Computes self->needs. */
+static void survey(struct survey *self) {
+    const struct explore_state *state = self->state;
+    const struct flight *begin = state->flight, *end = begin + state->flight_count;
+    const uint8_t nodes = state->config->elect.nodes;
+    for (const struct flight *flight = begin; flight < end; flight++)
+        self->full[flight->to] = set_with(self->full[flight->to], flight->message.from);
+    for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
+        const struct message own = { .kind = MESSAGE_ELECTION, .origin = i };
+        if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_token_ends(state, &own, i))
+            self->contenders = set_with(self->contenders, i);
+    }
+
+    for (self->source = 0; self->source < nodes; self->source++) survey_timers(self);
+    for (const struct flight *flight = begin; flight < end; flight++) {
+        const struct message *token = &flight->message;
+        const uint8_t from = token->from, at = self->source = flight->to;
+        if (token->kind == MESSAGE_HOPACK) continue;
+        if (state->node[at].life != LIFE_UP && state->config->between_ticks) continue;
+        const bool behind =
+            flight > begin && flight[-1].to == at && flight[-1].message.from == from;
+        const bool first = state->node[at].life == LIFE_UP && !behind;
+        if (!token->direct)
+            note_message(self, at, from, !reduce_ack_at_once(state, from, token), first);
+        if (!reduce_token_ends(state, token, at)) take(self, *token, at, first);
+    }
+
+    struct node_set *needs = self->needs;
+    for (uint8_t i = 0; i < ACTORS; i++) {
+        needs[i] = set_with(needs[i], i);
+        if (set_has(self->judged_first, i)) needs[i] = set_or(needs[i], self->judged_later);
+    }
+    for (uint8_t via = 0; via < ACTORS; via++) {
+        for (uint8_t i = 0; i < ACTORS; i++) {
             if (set_has(needs[i], via)) needs[i] = set_or(needs[i], needs[via]);
         }
     }
+}
 
-    uint8_t mover[MOVES_MAX];
-    for (int k = 0; k < count; k++)
-        mover[k] = moves[k].kind == MOVE_DELIVER ? state->flight[moves[k].a].to : moves[k].a;
-    struct node_set first = set_all(order.nodes);
-    int fewest = count;
-    for (uint8_t i = 0; i < order.nodes; i++) {
-        if (!set_has(order.busy, i)) continue;
-        int size = 0;
-        for (int k = 0; k < count; k++) size += set_has(needs[i], mover[k]);
-        if (size >= fewest) continue;
-        const struct node_set others = set_minus(set_all(order.nodes), needs[i]);
-        if (order_may_be_judged(&order, needs[i]) && order_may_be_judged(&order, others) &&
-            !has_one_contender(state))
-            continue;
-        fewest = size;
-        first = needs[i];
+/* Is the rest of this tick as the survey assumes? */
+static bool can_survey(const struct explore_state *self) {
+    const struct elect_config *config = &self->config->elect;
+    unsigned unforeseen = interruptions(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
+    if (has_one_cut_left(self)) unforeseen &= ~(1u << BOUND_CUTS);
+    if (unforeseen != 0 || self->config->ticks.hop > 0) return false;
+    /* a node might become free to stand in any step */
+    if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_PROMISE)) return false;
+    if (self->flight_count > 0 && self->flight[self->flight_count - 1].late) return false;
+    if (config->policy != QUORUM_ACTIVE) return true;
+    /* every step reads the active list, so it must not change */
+    for (int i = 0; i < config->nodes; i++) {
+        if (self->node[i].life == LIFE_DOWN) return false;
     }
+    return active_next_us(&self->active) > self->now_us;
+}
 
-    int kept = 0;
-    for (int k = 0; k < count; k++) {
-        if (set_has(first, mover[k])) moves[kept++] = moves[k];
+static uint8_t actor_of(const struct explore_state *state, struct move move) {
+    if (move.kind == MOVE_HEAL) return HEALER;
+    if (move.kind == MOVE_CUT) return has_flight(state, move.a, move.b) ? move.b : move.a;
+    const bool of_node = move.kind == MOVE_TIMER || move.kind >= MOVE_KILL;
+    return of_node ? move.a : state->flight[move.a].to;
+}
+
+int order_reduce(const struct explore_state *state, struct move *moves, int count) {
+    if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state)) return count;
+    uint8_t actor[MOVES_MAX];
+    struct node_set actors = SET_EMPTY;
+    for (int i = 0; i < count; i++) {
+        actor[i] = actor_of(state, moves[i]);
+        actors = set_with(actors, actor[i]);
+    }
+    if (set_count(actors) == 1) return count;
+    struct survey self = { .state = state, .cuts = (interruptions(state) >> BOUND_CUTS & 1) != 0 };
+    survey(&self);
+
+    int fewest = count, kept = 0;
+    for (int i = 0; i < count; i++) {
+        if (moves[i].kind >= MOVE_FIRST_FAULT) continue;
+        int size = 0;
+        for (int k = 0; k < count; k++) size += set_has(self.needs[actor[i]], actor[k]);
+        if (size >= fewest) continue;
+        fewest = size;
+        actors = self.needs[actor[i]];
+    }
+    for (int i = 0; i < count; i++) {
+        if (set_has(actors, actor[i])) moves[kept++] = moves[i];
     }
     return kept;
 }

@@ -25,6 +25,12 @@ static bool has_travel(const struct explore_config *config) {
     return config->ticks.hop > 0 || config->bound[BOUND_LATE] > 0;
 }
 
+/* Rule 4 tells the last heartbeat by when the next was due.  So that matters even when it is
+ * overdue, for as long as the last can grant a lease. */
+static int64_t beat_memory_us(const struct elect_config *config) {
+    return time_max(0, config->timers.lease_us - config->timers.heartbeat_us);
+}
+
 /* ---- packing ---- */
 
 /* The write position is passed by value, not kept here: bytes may alias anything, so the compiler
@@ -123,7 +129,7 @@ static uint8_t *put_node(const struct packer *p, uint8_t *at, const struct explo
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        at = put_left(at, elect->beat_us - now_us);
+        at = put_left(at, elect->beat_us + beat_memory_us(config) - now_us);
         at = put(at, node->signers.bits);
     }
     if (elect->role == ROLE_ELECTED) {
@@ -268,7 +274,7 @@ static void get_node(struct unpacker *u, struct explore_node *node, uint8_t me) 
     elect->backoff = (uint8_t)(hops >> 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        elect->beat_us = get_deadline(u);
+        elect->beat_us = get_deadline(u) - beat_memory_us(config);
         node->signers.bits = (uint16_t)get(u);
     }
     if (elect->role == ROLE_ELECTED) {

@@ -196,6 +196,10 @@ int state_judge_bound_ticks(const struct explore_state *state) {
     const struct timers *t = &state->config->elect.timers;
     const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - t->drift_ppm;
     int64_t bound_us = is_handing_over(state) ? timers_hand_over_us(t) : timers_recovery_us(t);
+    /* as in a trace, cuts that do not split the ring cleanly may split the votes once */
+    const struct node_set all = set_all(state->config->elect.nodes);
+    if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
+        bound_us = timers_half_connected_recovery_us(t);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
         bound_us += state->active.pending_count * timers_hold_off_us(t);
         if (!set_is_empty(active_joining(&state->active))) bound_us += timers_join_us(t);

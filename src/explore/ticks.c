@@ -16,6 +16,7 @@ const char *const reduction_names[] = {
     [REDUCE_TERMS] = "relative terms",
     [REDUCE_HOPS] = "order of hops",
     [REDUCE_ORDER] = "order of steps",
+    [REDUCE_CUTS] = "idle cuts",
 };
 
 /* value * times / over, rounded up. */
@@ -69,7 +70,7 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     const int64_t tick = self->drift ? 5 : 1;
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
-    if (!terms_only_rise(self)) self->reductions &= (uint8_t) ~(1 << REDUCE_TERMS);
+    if (!terms_only_rise(self)) self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
     elect_ring(&self->elect, order, self->elect.nodes);
 
     struct timers *t = &self->elect.timers;
@@ -81,6 +82,8 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         *all[i] *= unit_us;
         longest_us = time_max(longest_us, *all[i]);
     }
+    self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
+                   timers_hold(t, INEQUALITY_PROMISE_COVERS_LEASE);
     longest_us = time_max(longest_us, time_max(timers_join_us(t), timers_hold_off_us(t)));
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }

@@ -309,9 +309,10 @@ static struct outcome compare(const char *options, bool allows_more_plans) {
         return (struct outcome){ .kind = TOO_LARGE };
     }
     struct answer plain = ask_plain(options);
-    states_max *= 4; /* a reduction may put off the move that violates */
+    /* a reduction may put off the move that violates, and a random walk may have found it */
+    states_max *= 64;
     struct answer reduced = ask_check("check", options, REDUCE_ALL);
-    states_max /= 4;
+    states_max /= 64;
 
     /* Of several violated properties, each search may meet another one first.  Where terms rise
      * without end, the plain search follows them to another height.  And it finds the longest
@@ -332,7 +333,6 @@ static void compare_small(const char *options) {
     const struct outcome outcome = compare(options, false);
     const bool is_large = outcome.kind == TOO_LARGE || outcome.is_plain_stopped;
     claim(outcome.kind == AGREE && !is_large, "%s%s", options, is_large ? ": too many states" : "");
-    if (strstr(options, "#TODO") != NULL) failures -= outcome.kind != AGREE || is_large;
 }
 
 /* Stalls and late messages have the most states: the sample has no two of them. */
@@ -342,11 +342,7 @@ static void compare_pairs(bool all) {
         for (int b = a; b < BOUND_COUNT; b++) {
             if (!all && (slow >> a & slow >> b & 1) != 0) continue;
             const char *second = a == b ? "2" : text_temp("1 --%s 1", bound_names[b]);
-            /* pack.c forgets how long a heartbeat is overdue, which rule 4 can tell */
-            const bool is_known =
-                a == BOUND_STALLS && b != a && b != BOUND_DUPLICATES && b != BOUND_RESIGNS;
-            compare_small(text_temp("-n 2 --quorum majority --%s %s%s", bound_names[a], second,
-                                    is_known ? " #TODO" : ""));
+            compare_small(text_temp("-n 2 --quorum majority --%s %s", bound_names[a], second));
         }
     }
 }
@@ -737,7 +733,7 @@ static void compare_all(bool all) {
     }
     compare_random_elections(1, all ? 200 : 100);
     follow_walks(1, all ? 1500 : 300);
-    try_orders(1, 1000);
+    try_orders(1, all ? 10000 : 4000);
 }
 
 static bool is_range(const char *variable, uint64_t *first, uint64_t *last) {

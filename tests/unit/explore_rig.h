@@ -10,7 +10,7 @@ struct setup {
     enum quorum_policy policy;
     const char *faults;         /* "2 kills, 1 late" */
     uint8_t bound[BOUND_COUNT]; /* further faults, by their numbers */
-    bool drift, any, liveness;
+    bool drift, any, between_ticks, liveness;
     bool full; /* no reductions */
     bool slow; /* only for ALL=1 */
     uint8_t hop;
@@ -33,6 +33,7 @@ static inline struct explore_config config_for(struct setup setup) {
                                      .ticks = { .hop = setup.hop },
                                      .drift = setup.drift,
                                      .any = setup.any,
+                                     .between_ticks = setup.between_ticks,
                                      .liveness = setup.liveness,
                                      .reductions = setup.full ? 1 << REDUCE_TERMS : REDUCE_ALL,
                                      .properties = UINT32_MAX };
