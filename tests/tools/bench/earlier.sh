@@ -1,6 +1,7 @@
 #!/bin/bash
-# `check` and `sweep` beside a build of an earlier commit, made from this repository's history:
-# each pair runs in turn, and what can be counted is counted.
+# `check` and `sweep` beside a build of an earlier commit, made from this repository's history.
+# Each figure is the median of PAIRS alternating pairs (default 3; then it takes half an hour).
+# PARTS='row sweep' measures only these.
 set -u
 cd "$(dirname "$0")/../../.." || exit 2
 . tests/tools/bench/lib.sh
@@ -8,12 +9,8 @@ commit=2ea4cd5d8cc2ce3e342b1d8383e45a72978a6087
 short=${commit:0:7}
 source=build/earlier/$short
 earlier=$source/build/ringleader
-
-seconds() { # FILE COMMAND...: user CPU time of it; what it prints goes into FILE
-    local TIMEFORMAT=%U file=$1
-    shift
-    { time "$@" > "$file" 2> /dev/null; } 2>&1
-}
+pairs=${PAIRS:-3}
+slowest='check -n 3 --quorum majority --kills 1 --stalls 1 --liveness'
 
 if ! git cat-file -e "$commit^{commit}" 2> /dev/null; then
     echo "beside commit $short | not measured | this copy has no such commit in its history; if it is a shallow clone, \`git fetch --unshallow\` fetches it"
@@ -29,35 +26,106 @@ if [ ! -x "$earlier" ]; then
     fi
 fi
 
-row='-n 3 --quorum majority --kills 1 --stalls 1 --liveness'
-# shellcheck disable=SC2086
-{
-    new=$(seconds "$work/new" "$program" check $row --jobs 1 --format json)
-    old=$(seconds "$work/old" "$earlier" check $row --jobs 1 --format json)
+# measure NAME COMMAND: runs it, with its output in $work/NAME.json, and appends to $work/NAME
+# "wall seconds, user seconds (with its children), peak resident MB".
+measure() {
+    python3 - "$work/$1" "$2" << 'EOF'
+import os, subprocess, sys, time
+name, command = sys.argv[1:]
+began = time.monotonic()
+with open(name + ".json", "w") as out:
+    usage = os.wait4(subprocess.Popen(command.split(), stdout=out).pid, 0)[2]
+megabytes = usage.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
+with open(name, "a") as out:
+    print(f"{time.monotonic() - began:.3f} {usage.ru_utime:.3f} {megabytes:.0f}", file=out)
+EOF
 }
-echo "\`check $row\`, transitions | $(ratio "$(field transitions "$work/old")" "$(field transitions "$work/new")") times fewer than commit $short | $(field transitions "$work/new") instead of $(field transitions "$work/old")"
-echo "the same, user CPU time | $(ratio "$old" "$new") times less | $new s instead of $old s, one job"
-
-sweep='sweep --jobs 1 --format json --seeds'
-new=0 old=0
-for _ in 1 2 3 4 5; do
-    # shellcheck disable=SC2086
-    {
-        new="$new + $(seconds "$work/new" "$program" $sweep 1..200)"
-        old="$old + $(seconds "$work/old" "$earlier" $sweep 1..200)"
-    }
-done
-new=$(awk "BEGIN { print $new }") old=$(awk "BEGIN { print $old }")
-echo "\`sweep --seeds 1..200\`, user CPU time | $(ratio "$old" "$new") times less than commit $short | $new s instead of $old s for five runs, one job"
-
-if ! command -v valgrind > /dev/null; then
-    echo "\`sweep --seeds 1..40\`, instructions for each event | not measured | valgrind is not installed"
-    exit 0
-fi
-instructions() { # FILE PROGRAM: for each event
-    # shellcheck disable=SC2086
-    valgrind --tool=callgrind --callgrind-out-file="$work/calls" "$2" $sweep 1..40 > "$1" 2> /dev/null
-    ratio "$(sed -n 's/^\(summary\|totals\): //p' "$work/calls" | head -n 1)" "$(field events "$1")"
+alternate() { # OLD NEW: two commands
+    rm -f "$work/old" "$work/new"
+    for _ in $(seq "$pairs"); do
+        measure old "$1"
+        measure new "$2"
+    done
 }
-new=$(instructions "$work/new" "$program") old=$(instructions "$work/old" "$earlier")
-echo "\`sweep --seeds 1..40\`, instructions for each event | $(ratio "$old" "$new") times fewer than commit $short | ${new%.*} instead of ${old%.*}, callgrind, one job"
+middle() { sort -g | awk '{ v[NR] = $1 } END { printf "%.2f", (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2 }'; }
+median() { cut -d' ' -f"$2" "$work/$1" | middle; }                                 # NAME COLUMN
+gain() { paste -d' ' "$work/old" "$work/new" | awk "{ print \$$1 / \$($1 + 3) }" | middle; } # COLUMN
+instead() { echo "$(median new "$1") $2 instead of $(median old "$1") $2"; }       # COLUMN UNIT
+counted() { echo "$(field "$1" "$work/new.json") $1 instead of $(field "$1" "$work/old.json")"; }
+
+instructions() { # NAME COMMAND
+    # shellcheck disable=SC2086
+    valgrind --tool=callgrind --callgrind-out-file="$work/calls" $2 > "$work/$1.json" 2> /dev/null
+    sed -n 's/^\(summary\|totals\): //p' "$work/calls" | head -n 1
+}
+count() { # OPTIONS: for both programs
+    if ! command -v valgrind > /dev/null; then
+        echo "\`$1\`, instructions | not measured | valgrind is not installed"
+        return
+    fi
+    local old new
+    old=$(instructions old "$earlier $1 --jobs 1 --format json")
+    new=$(instructions new "$program $1 --jobs 1 --format json")
+    echo "\`$1\`, instructions | $(ratio "$old" "$new") times fewer | $((new / 1000000)) million instead of $((old / 1000000)) million, callgrind"
+}
+
+part_row() {
+    alternate "$earlier $slowest --jobs 1 --format json" "$program $slowest --jobs 1 --format json"
+    echo "\`$slowest\`, user CPU | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states), $(counted transitions)"
+    count 'check -n 3 --quorum majority --kills 0 --stalls 1 --liveness'
+}
+
+part_jobs() {
+    alternate "$program $slowest --jobs 1 --format json" "$program $slowest --jobs 2 --format json"
+    echo "\`$slowest\`, two jobs | $(gain 1) times as fast as one | $(instead 1 s) of wall time"
+}
+
+part_sweep() {
+    local sweep='sweep --seeds 1..3000 --jobs 1 --format json'
+    alternate "$earlier $sweep" "$program $sweep"
+    local events
+    events=$(ratio "$(field events "$work/new.json")" "$(field events "$work/old.json")")
+    echo "\`sweep --seeds 1..3000\`, events for each second of user CPU | $(awk "BEGIN { printf \"%.2f\", $(gain 2) * $events }") times as many as commit $short | $(instead 2 s); $(counted events)"
+    count 'sweep --seeds 1..40'
+}
+
+# That commit had no duplicates for programs.  Both get the same Python command, not the gallery's
+# name, so that they start it alike.
+part_raft() {
+    local python raft
+    python=$(python3 -c 'import sys; print(sys.executable)')
+    raft="--jobs 1 --format json -- $python assets/nodes/raft.py"
+    alternate "$earlier check -n 4 $raft" "$program check -n 4 --duplicates 0 $raft"
+    echo "\`check -n 4 -- raft\`, user CPU with that of the nodes | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states)"
+}
+
+part_prevote() {
+    rm -f "$work/new"
+    for _ in $(seq "$pairs"); do measure new "$program check -n 3 --format json -- perl tests/grade/pre-vote.pl"; done
+    echo "\`check -n 3\` of a Raft with pre-vote | $(median new 1) s | $(grep -o '"complete":[a-z]*' "$work/new.json"), $(field states "$work/new.json") states; commit $short comes to no end, and is not run"
+}
+
+# The earlier commit runs the rows of its own table, two of which stop at a limit; this one runs all
+# of today's, which has more.
+rows_of() { # NAME PROGRAM TABLE
+    rm -f "$work/rows"
+    sed -n 's/^| `\(-n [^`]*\)`.*/\1/p' "$3" | while IFS= read -r row; do
+        measure rows "$2 check $row --format json"
+        echo "$row $(grep -o '"violations":[0-9]*' "$work/rows.json")"
+    done > "$work/$1.verdicts"
+    awk '{ wall += $1; user += $2; if ($3 > peak) peak = $3 } END { print wall, user, peak }' "$work/rows" >> "$work/$1"
+}
+part_prove() {
+    rm -f "$work/old" "$work/new"
+    for _ in $(seq "$pairs"); do
+        rows_of old "$earlier" "$source/tests/prove/README.md"
+        rows_of new "$program" tests/prove/README.md
+    done
+    local rows="$(wc -l < "$work/new.verdicts") rows instead of $(wc -l < "$work/old.verdicts")"
+    echo "all rows of \`make prove\` in which nothing is broken, wall time | $(gain 1) times less than commit $short | $(instead 1 s), $rows; $(cat "$work"/*.verdicts | grep -vc ':0$') of them violated"
+    echo "the same, user CPU | $(gain 2) times less | $(instead 2 s)"
+    echo "the same, peak resident memory | $(gain 3) times less | $(instead 3 MB)"
+    echo "the longest of today's rows | $(cut -d' ' -f1 "$work/rows" | sort -g | tail -n 1) s | wall time, with a job for each core"
+}
+
+for part in ${PARTS:-row jobs sweep raft prevote prove}; do "part_$part"; done
