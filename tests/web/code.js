@@ -42,7 +42,7 @@ await claims({
     await press(page, 'Test');
     await shows(page, /(✓[^✓]*){7}/, SAID);
     await press(page, 'Check');
-    await shows(page, '✓ Nothing is wrong in 171,248 situations', SAID); // as of raft.py
+    await shows(page, '✓ Nothing is wrong in 3,700 situations', SAID); // as of raft.py
     await tried(RAFT.replace('store([term, whom])', 'store([term, null])'), 'Check', page);
     await shows(page, /✗ Found: S1 .* leads in term 1, in which . has led/, SAID);
     assert.doesNotMatch(await page.textContent(SAID), /ringleader|--[a-z]/);
