@@ -15,7 +15,7 @@ static const struct option_row options[] = {
     { 0 },
 };
 
-/* These bound all work.  Raft's three nodes have 171248 states. */
+/* These bound all work.  Without message sets, Raft's three nodes have 171248 states. */
 #define THREE " -n 3 --states 400000"
 #define NARROW THREE " --duplicates 0 --channel 1"
 #define MORE " --kills 0 --states 30000"
