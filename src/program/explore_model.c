@@ -191,6 +191,9 @@ static void end_move(struct expander *self, const struct action *action) {
     const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
     if (out->next != NULL && action->broken != PROPERTY_COUNT) {
         if (self->scope.sets && out->violation != 0) return; /* one is enough */
+        if (self->scope.sets && explorer->share > 0 &&
+            search_fingerprint(self->next, bytes) % SHARES != explorer->share - 1)
+            return;
         const uint32_t rank =
             (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
         if (out->violation == 0 || rank < out->violation) out->violation = rank;

@@ -276,16 +276,27 @@ static void search_ring(struct explorer *self, struct search_limits limits, uint
     if (!done && self->cache.err == ERR_NONE) (void)search_states(self, limits, states, PLAIN);
 }
 
-/* Searches with message sets.  If that ends with a suspicion, it looks for a counterexample on real
- * links, through only those local states that led to it; there may be a shorter one elsewhere.
- * False: neither has decided; then *more says whether a larger scale might. */
+/* Searches with message sets, and marks the local states on the way to what it suspects. */
+static void find_suspicion(struct explorer *self, struct search_limits limits, uint64_t states) {
+    const struct transition start = *self->path;
+    model_start_sets(self);
+    search_ring(self, limits, states);
+    *self->path = start;
+    for (uint32_t i = 1; i <= self->cache.locals; i++) self->cache.local[i].on_way = false;
+    for (uint32_t i = 0; i <= self->check->steps; i++) {
+        for (int node = 0; node < self->nodes; node++)
+            self->cache.local[self->path[i].state[node]].on_way = true;
+    }
+}
+
+/* If message sets end with a suspicion, this looks for a counterexample on real links, through only
+ * those local states that led to it; there may be a shorter one elsewhere.  Some suspicions need a
+ * message to overtake another.  Then it looks for others, in one share of the states at a time.
+ * False: nothing is decided; then *more says whether a larger scale might do. */
 static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
                         bool *more) {
     struct program_check *check = self->check;
-    const struct transition start = *self->path;
-    model_start_sets(self);
-    search_ring(self, *limits, scale * SET_STATES);
-    *self->path = start;
+    find_suspicion(self, *limits, scale * SET_STATES);
     const struct program_check found = *check;
     const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
@@ -293,16 +304,19 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
     if (found.broken == PROPERTY_COUNT) return decided || found.stats.limit == LIMIT_INTERRUPT;
 
-    for (uint32_t i = 0; i <= found.steps; i++) {
-        for (int node = 0; node < self->nodes; node++)
-            self->cache.local[self->path[i].state[node]].on_way = true;
-    }
     check->sets = false;
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;
     if (safe) search_ring(self, near, UINT64_MAX);
     if (!safe || check->broken == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
+    while (found.broken != PROPERTY_L1 && check->broken == PROPERTY_COUNT &&
+           self->cache.err == ERR_NONE && ++self->share <= SHARES) {
+        find_suspicion(self, *limits, 2 * found.stats.states);
+        check->sets = false;
+        (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
+    }
+    self->share = 0;
     if (check->stats.limit == LIMIT_STATES) check->stats.limit = LIMIT_NONE;
     return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
 }

@@ -150,6 +150,8 @@ enum {
                        EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * CHANNEL_MAX
 };
 
+enum { SHARES = 4 };
+
 struct action {
     enum {
         ACTION_DELIVER,
@@ -180,6 +182,7 @@ struct explorer {
     /* Message sets: see explore_model.c.  While check->sets, each link's first entry is a set. */
     uint16_t stale[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX][EXPLORE_TERMS_MAX + 1]; /* link, term */
     bool tried_sets; /* so the cache may have steps that no ring takes within the bounds */
+    unsigned share;  /* 1 to SHARES: only that part of the violations is seen; 0: all are */
 
     /* The layout: first the local state of each node, then at these offsets */
     int budget; /* the faults that are left */
