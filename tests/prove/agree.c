@@ -10,14 +10,18 @@
  *     AGREE_WALKS=1..5000 agree   these random walks
  *     AGREE_ORDERS=1..5000 agree  the rest of a tick in every order, from states on these walks
  *     AGREE_STATES=1000000        with any of them: the most states of one search
+ *
+ * With AGREE_WALKS or AGREE_ORDERS, all walks are on the ring that is given, if one is.
  */
 #include <stdarg.h>
 #include <stdlib.h>
 
 #include "explore/election_model.h"
 #include "lib_plain.h"
+#include "lib_rings.h"
 
-/* Besides these, two nodes with every fault and every pair of faults.  `+`: only with ALL=1. */
+/* Besides these, two nodes with every fault and every pair of faults, at any step and between
+ * ticks.  `+`: only with ALL=1. */
 static const char *const small_rings[] = {
     "-n 3 --quorum majority --kills 1",
     "-n 3 --quorum majority --partitions 1",
@@ -36,6 +40,15 @@ static const char *const small_rings[] = {
     "-n 2 --quorum majority --start any",
     "-n 2 --kills 2 --break granted-term --property S8",
     "-n 3 --quorum majority --kills 1 --losses 1 --break vote-once --property S1",
+    "-n 2 --quorum active --kills 2 --between-ticks",
+    "-n 2 --quorum active --stalls 1 --cuts 1 --between-ticks",
+    "-n 2 --quorum active --stalls 1 --hop 1 --between-ticks",
+    "-n 2 --quorum active --kills 1 --clocks drift --between-ticks",
+    "-n 2 --quorum majority --kills 1 --start any --between-ticks",
+    "-n 2 --quorum majority --cuts 1 --between-ticks --break home-quorum --property S4",
+    "-n 3 --quorum majority --stalls 1 --between-ticks",
+    "-n 3 --quorum majority --partitions 1 --between-ticks",
+    "-n 3 --quorum active --kills 1 --between-ticks",
     "+-n 2 --quorum active --kills 2",
     "+-n 2 --quorum active --kills 1 --late 1",
     "+-n 2 --quorum active --kills 1 --hop 1",
@@ -47,56 +60,17 @@ static const char *const small_rings[] = {
     "+-n 3 --quorum majority --cuts 2",
     "+-n 3 --quorum majority --losses 1 --resigns 1",
     "+-n 4 --quorum majority --losses 1",
+    "+-n 2 --quorum majority --hop 1 --start any --between-ticks",
+    "+-n 3 --quorum majority --stalls 1 --cuts 1 --between-ticks",
+    "+-n 5 --quorum majority --stalls 1 --between-ticks",
+    "+-n 4 --quorum majority --cuts 1 --between-ticks",
 };
 
-/* ---- a ring, from the options of `check` ---- */
-
-static bool set_option(struct explore_config *config, const char *name, const char *value) {
-    const struct {
-        const char *name;
-        uint8_t *value;
-    } numbers[] = {
-        { "-n", &config->elect.nodes },      { "--channel", &config->channel },
-        { "--hop", &config->ticks.hop },     { "--hop-timeout", &config->ticks.hop_timeout },
-        { "--lease", &config->ticks.lease }, { "--heartbeat", &config->ticks.heartbeat },
-        { "--stand", &config->ticks.stand }, { "--promise", &config->ticks.promise },
-    };
-    for (size_t i = 0; i < COUNT_OF(numbers); i++) {
-        if (text_equal(name, numbers[i].name)) return *numbers[i].value = atoi(value), true;
-    }
-    for (int i = 0; i < BOUND_COUNT; i++) {
-        if (text_equal(name + 2, bound_names[i])) return config->bound[i] = atoi(value), true;
-    }
-    for (int i = 0; i < QUORUM_COUNT && text_equal(name, "--quorum"); i++) {
-        if (text_equal(value, quorum_table[i].name)) return config->elect.policy = i, true;
-    }
-    for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "--property"); i++) {
-        if (text_equal(value, property_name(i))) return config->properties = 1u << i, true;
-    }
-    if (text_equal(name, "--clocks")) return config->drift = text_equal(value, "drift");
-    if (text_equal(name, "--start")) return config->any = text_equal(value, "any");
-    if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT) return false;
-    config->elect.broken = rule_break(config->elect.broken, rule_by_name(value));
-    return true;
-}
-
-/* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: times too long.
- */
-static bool configure(struct explore_config *config, const char *options, unsigned reductions) {
-    *config = (struct explore_config){ .elect = { .nodes = 3, .policy = QUORUM_ACTIVE },
-                                       .channel = 2,
-                                       .terms = EXPLORE_TERMS_MAX,
-                                       .properties = UINT32_MAX,
-                                       .reductions = reductions };
-    char name[32], value[32];
-    for (int used; sscanf(options, "%31s %31s%n", name, value, &used) == 2; options += used) {
-        if (set_option(config, name, value)) continue;
-        printf("Bail out! %s %s: no such option\n", name, value);
-        exit(2);
-    }
-    config->liveness = config->elect.policy != QUORUM_NONE && config->properties >> PROPERTY_L1 & 1;
-    return explore_configure(config, EXPLORE_UNIT_US);
-}
+/* Rows of README.md that have walks of their own. */
+static const char *const large_rings[] = {
+    "-n 5 --quorum majority --stalls 1 --cuts 1 --between-ticks",
+    "-n 5 --quorum active --stalls 1 --cuts 1 --between-ticks",
+};
 
 /* ---- the three answers ---- */
 
@@ -207,6 +181,7 @@ static struct plain_question plain_question(void) {
                                        .hop_ticks = asked.ticks.hop,
                                        .drift = asked.drift,
                                        .channel = asked.channel,
+                                       .between_ticks = asked.between_ticks,
                                        .liveness = asked.liveness,
                                        .states_max = 4 * states_max,
                                        .begin_with = asked.any ? begin_anywhere : NULL };
@@ -336,60 +311,22 @@ static void compare_small(const char *options) {
 }
 
 /* Stalls and late messages have the most states: the sample has no two of them. */
-static void compare_pairs(bool all) {
+static void compare_pairs(bool all, const char *ring) {
     const unsigned slow = 1u << BOUND_STALLS | 1u << BOUND_LATE;
     for (int a = 0; a < BOUND_COUNT; a++) {
         for (int b = a; b < BOUND_COUNT; b++) {
             if (!all && (slow >> a & slow >> b & 1) != 0) continue;
             const char *second = a == b ? "2" : text_temp("1 --%s 1", bound_names[b]);
-            compare_small(text_temp("-n 2 --quorum majority --%s %s", bound_names[a], second));
+            compare_small(text_temp("%s --%s %s", ring, bound_names[a], second));
         }
     }
 }
 
 /* ---- random broken elections ---- */
 
-/* Mostly one that the rule is there for. */
-static const char *random_property(struct chooser *c, const char *caught, bool has_quorum) {
-    static const char *const names[] = { "S1", "S2", "S3", "S8", "S6", "S4", "S5", "L1" };
-    const uint32_t count = has_quorum ? COUNT_OF(names) : 5;
-    if (strchr(caught, 'S') == NULL) caught = "L1";
-    const char *name = names[choose(c, count)];
-    for (int tries = 0; tries < 10 && strstr(caught, name) == NULL; tries++)
-        name = names[choose(c, count)];
-    return name;
-}
-
-static void add_random_ring(struct chooser *c, uint32_t nodes, uint32_t faults_max,
-                            struct text *out) {
-    static const enum quorum_policy policies[] = { QUORUM_MAJORITY, QUORUM_MAJORITY, QUORUM_ACTIVE,
-                                                   QUORUM_ACTIVE, QUORUM_NONE };
-    const enum quorum_policy policy = policies[choose(c, COUNT_OF(policies))];
-    text_addf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
-    uint8_t bound[BOUND_COUNT] = { 0 };
-    for (uint32_t left = 1 + choose(c, faults_max); left > 0; left--)
-        bound[choose(c, 4) == 0 ? BOUND_KILLS : choose(c, BOUND_COUNT)]++;
-    for (int k = 0; k < BOUND_COUNT; k++) {
-        if (bound[k] > 0) text_addf(out, " --%s %d", bound_names[k], bound[k]);
-    }
-    if (choose(c, 8) == 0) text_add(out, " --hop 1");
-    if (choose(c, 12) == 0) text_add(out, " --clocks drift");
-}
-
-/* Broken rules and timers that may be unsafe, and one property. */
-static void add_random_flaws(struct chooser *c, struct text *out) {
-    const char *caught = "S1/S2/S3/S5/S8/L1";
-    for (uint32_t left = choose(c, 6); left > 0; left--) {
-        const struct rule_row *rule = &rule_table[choose(c, RULE_COUNT)];
-        text_addf(out, " --break %s", rule->name);
-        caught = rule->caught;
-    }
-    if (choose(c, 3) == 0) text_addf(out, " --lease %u", 2 + choose(c, 5));
-    if (choose(c, 3) == 0) text_addf(out, " --promise %u", 1 + choose(c, 5));
-    if (choose(c, 5) == 0) text_addf(out, " --heartbeat %u", 1 + choose(c, 4));
-    if (choose(c, 5) == 0) text_addf(out, " --stand %u", 1 + choose(c, 4));
-    if (choose(c, 8) == 0) text_addf(out, " --hop-timeout %u", 1 + choose(c, 3));
-    text_addf(out, " --property %s", random_property(c, caught, strstr(out->at, "none") == NULL));
+/* Of the random elections and of the random walks, one in five. */
+static bool is_between_ticks(uint64_t seed) {
+    return seed % 5 == 0;
 }
 
 /* The first of this seed that is small enough. */
@@ -401,6 +338,7 @@ static struct outcome compare_random_election(uint64_t seed) {
         const uint32_t nodes = 2 + choose(&chooser, 9) / 4;
         add_random_ring(&chooser, nodes, 5 - nodes, &options);
         if (nodes == 2 && choose(&chooser, 12) == 0) text_add(&options, " --start any");
+        if (is_between_ticks(seed)) text_add(&options, " --between-ticks");
         add_random_flaws(&chooser, &options);
         if (!configure(&asked, options.at, 0) || explore_starts(&asked) > states_max) continue;
         const struct outcome outcome = compare(options.at, true);
@@ -497,12 +435,23 @@ static size_t pack_start(uint32_t start, uint8_t packed[PACK_BYTES_MAX]) {
     return out.used;
 }
 
-/* Makes `asked` a ring of three to five nodes with up to three faults.  One in three has flaws. */
-static void choose_large_ring(struct chooser *c, char *options, size_t size) {
+static const char *given_ring; /* for all walks; NULL: each has its own */
+
+/* Seeds `c`, and makes `asked` the given ring, or else one of three to five nodes with up to three
+ * faults.  One in three of those has flaws. */
+static void choose_large_ring(struct chooser *c, uint64_t seed, char *options, size_t size) {
+    chooser_init(c, seed);
+    if (given_ring != NULL) {
+        snprintf(options, size, "%s", given_ring);
+        REQUIRE(configure(&asked, options, REDUCE_ALL));
+        asked.liveness = false;
+        return;
+    }
     do {
         struct text text = text_in(options, size);
         const uint32_t tenths = choose(c, 10);
         add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
+        if (is_between_ticks(seed)) text_add(&text, " --between-ticks");
         if (choose(c, 3) == 0) add_random_flaws(c, &text);
     } while (!configure(&asked, options, REDUCE_ALL));
     asked.liveness = false;
@@ -585,8 +534,7 @@ static bool can_follow_walk(bool may_save_faults) {
 static enum result follow_a_walk(uint64_t seed) {
     struct chooser chooser;
     char options[400];
-    chooser_init(&chooser, seed);
-    choose_large_ring(&chooser, options, sizeof options);
+    choose_large_ring(&chooser, seed, options, sizeof options);
     const struct plain_question question = plain_question();
     plain_walk(&question, seed, &following.walk);
 
@@ -603,14 +551,15 @@ static enum result follow_a_walk(uint64_t seed) {
     return DIFFER;
 }
 
-static void follow_walks(uint64_t first, uint64_t last) {
+static void follow_walks(const char *ring, uint64_t first, uint64_t last) {
     uint64_t results[AGREE + 1] = { 0 };
+    given_ring = ring;
     limit_states(1000);
     for (uint64_t seed = first; seed <= last && results[DIFFER] < 5; seed++)
         results[follow_a_walk(seed)]++;
     claim(results[DIFFER] == 0 && results[TOO_LARGE] <= results[AGREE] / 4,
-          "check can follow %" PRIu64 " random walks; %" PRIu64 " more take too long to tell",
-          results[AGREE], results[TOO_LARGE]);
+          "%s: check can follow %" PRIu64 " random walks; %" PRIu64 " more take too long to tell",
+          ring != NULL ? ring : "random rings", results[AGREE], results[TOO_LARGE]);
 }
 
 /* ---- the rest of a tick, in every order ----
@@ -679,8 +628,7 @@ static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
     struct chooser chooser;
     char options[400];
     uint8_t packed[PACK_BYTES_MAX];
-    chooser_init(&chooser, seed);
-    choose_large_ring(&chooser, options, sizeof options);
+    choose_large_ring(&chooser, seed, options, sizeof options);
     struct explore_config every = asked;
     every.reductions &= ~(1u << REDUCE_ORDER);
     size_t bytes = pack_start(choose(&chooser, (uint32_t)explore_starts(&asked)), packed);
@@ -711,29 +659,35 @@ static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
     return true;
 }
 
-static void try_orders(uint64_t first, uint64_t last) {
+static void try_orders(const char *ring, uint64_t first, uint64_t last) {
     uint64_t tried = 0, failed = 0;
+    given_ring = ring;
     limit_states(300);
     for (uint64_t seed = first; seed <= last && failed < 5; seed++)
         failed += !keeps_all_orders(seed, &tried);
     claim(failed == 0 && tried > 0,
-          "from %" PRIu64
+          "%s: from %" PRIu64
           " states on random walks, every order ends its tick as some order of check does",
-          tried);
+          ring != NULL ? ring : "random rings", tried);
 }
 
 /* ---- what is compared ---- */
 
 static void compare_all(bool all) {
     limit_states(400000);
-    compare_pairs(all);
+    compare_pairs(all, "-n 2 --quorum majority");
+    compare_pairs(all, "-n 2 --quorum majority --between-ticks");
     for (size_t k = 0; k < COUNT_OF(small_rings); k++) {
         const bool is_long = small_rings[k][0] == '+';
         if (all || !is_long) compare_small(small_rings[k] + is_long);
     }
-    compare_random_elections(1, all ? 200 : 100);
-    follow_walks(1, all ? 1500 : 300);
-    try_orders(1, all ? 10000 : 4000);
+    compare_random_elections(1, all ? 250 : 125);
+    follow_walks(NULL, 1, all ? 1875 : 375);
+    try_orders(NULL, 1, all ? 12500 : 5000);
+    for (size_t k = 0; k < COUNT_OF(large_rings); k++) {
+        follow_walks(large_rings[k], 1, all ? 3000 : 300);
+        try_orders(large_rings[k], 1, all ? 1000 : 100);
+    }
 }
 
 static bool is_range(const char *variable, uint64_t *first, uint64_t *last) {
@@ -748,16 +702,16 @@ int main(int count, char **arguments) {
     const char *all = getenv("ALL");
     uint64_t first, last;
     setvbuf(stdout, NULL, _IOLBF, 0);
-    if (count > 1) {
+    if (is_range("AGREE_WALKS", &first, &last)) {
+        follow_walks(arguments[1], first, last);
+    } else if (is_range("AGREE_ORDERS", &first, &last)) {
+        try_orders(arguments[1], first, last);
+    } else if (count > 1) {
         prints_answers = true;
         limit_states(2000000);
         for (int k = 1; k < count; k++) compare_small(arguments[k]);
     } else if (is_range("AGREE_SEEDS", &first, &last)) {
         compare_random_elections(first, last);
-    } else if (is_range("AGREE_WALKS", &first, &last)) {
-        follow_walks(first, last);
-    } else if (is_range("AGREE_ORDERS", &first, &last)) {
-        try_orders(first, last);
     } else {
         compare_all(all != NULL && *all != '\0');
     }

@@ -108,7 +108,7 @@ static void judge_vote(struct world *w, uint8_t voter, struct stable vote) {
     demand(3, h->votes[voter][vote.term] == 1u << vote.voted);
 }
 
-static void judge_lease(struct world *w, uint8_t leader, uint32_t term) {
+static void judge_lease(struct world *w, uint8_t leader, uint32_t term, unsigned signatures) {
     struct history *h = &w->history;
     if (judges(1)) h->leaders[term] |= 1u << leader;
     demand(1, h->leaders[term] == 1u << leader);
@@ -119,7 +119,8 @@ static void judge_lease(struct world *w, uint8_t leader, uint32_t term) {
 
     unsigned voters = 0;
     EACH_NODE(i) voters |= (h->votes[i][term] >> leader & 1u) << i;
-    demand(4, is_majority(voters, w->active.members.bits));
+    /* a vote for an earlier heartbeat does not carry this lease */
+    demand(4, is_majority(voters & signatures, w->active.members.bits));
     if (judges(5)) h->voters[leader] = (uint8_t)w->active.members.bits;
 }
 
@@ -143,7 +144,7 @@ static void judge_effect(struct world *w, uint8_t i, const struct effect *effect
         judge_vote(w, i, effect->stable);
     if (effect->kind == EFFECT_SIGN) judge_promise(w, i, effect->stable.voted, effect->until_us);
     if (effect->kind == EFFECT_RELEASE) w->node[i].promised = 0;
-    if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term);
+    if (effect->kind == EFFECT_LEASE) judge_lease(w, i, effect->term, effect->signatures.bits);
     if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_LEADER && message->origin == i &&
         judges(6))
         h->announced[i] |= 1u << message->term;
@@ -517,7 +518,7 @@ static void step(struct world *w, uint8_t i, struct input input, enum cause caus
     input.roster = active_roster(&w->active);
     elect_step(&w->node[i].elect, &question->config, &input, &effects);
     const uint32_t granted = perform(w, i, &effects);
-    if (granted != 0 && w->left[PLAIN_STALL] > 0 && may_fail()) {
+    if (granted != 0 && w->left[PLAIN_STALL] > 0 && may_fail() && !question->between_ticks) {
         struct world stalled = *w;
         stalled.left[PLAIN_STALL]--;
         stalled.node[i].status = STALLED;
@@ -563,15 +564,21 @@ static void change_list(struct world *w) {
 }
 
 /* True: time must wait for this node's timer. */
-static bool move_node(uint8_t i) {
+static bool move_timer(uint8_t i) {
+    const struct node *node = &now.node[i];
+    if (node->status != UP || elect_deadline(&node->elect, &question->config) > 0) return false;
+    step(anew(), i, (struct input){ .kind = INPUT_TIME }, BY_ITSELF);
+    return true;
+}
+
+static void fail_or_recover(uint8_t i) {
     const struct node *node = &now.node[i];
     const bool is_listed = question->config.policy == QUORUM_ACTIVE;
-    if (node->status != UP && !may_fail()) return false;
     if (node->status == DOWN) {
         start(anew(), i);
         if (is_listed) active_revived(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
-        return false;
+        return;
     }
     if (may(PLAIN_KILL)) {
         spend(PLAIN_KILL)->node[i] = (struct node){ .elect.stable = node->elect.stable,
@@ -586,7 +593,7 @@ static bool move_node(uint8_t i) {
         next.node[i].unwritten = 0;
         if (node->unwritten != 0) write_to_fence(&next, i, node->unwritten);
         reach(&next, BY_FAULT);
-        return false;
+        return;
     }
     if (may(PLAIN_STALL)) {
         spend(PLAIN_STALL)->node[i].status = STALLED;
@@ -594,9 +601,6 @@ static bool move_node(uint8_t i) {
     }
     if (may(PLAIN_RESIGN) && leads(&now, i))
         step(spend(PLAIN_RESIGN), i, (struct input){ .kind = INPUT_RESIGN }, BY_FAULT);
-    const bool is_due = elect_deadline(&node->elect, &question->config) <= 0;
-    if (is_due) step(anew(), i, (struct input){ .kind = INPUT_TIME }, BY_ITSELF);
-    return is_due;
 }
 
 static void move_links(void) {
@@ -622,8 +626,11 @@ static void make_all_moves(void) {
     bool must_wait = active_advance(&anew()->active, 0);
     if (must_wait) reach(&next, BY_ITSELF);
     for (int k = 0; k < now.letter_count; k++) must_wait |= may_arrive(k) && move_letter(k);
-    EACH_NODE(i) must_wait |= move_node(i);
-    if (may_fail()) move_links();
+    EACH_NODE(i) must_wait |= move_timer(i);
+    if (may_fail() && !(question->between_ticks && must_wait)) {
+        EACH_NODE(i) fail_or_recover(i);
+        move_links();
+    }
     if (must_wait) return;
     if (!walk.is_on) decisions_add(&answer.decisions, decision_of(&now));
     bool is_fault = false; /* to hold a message back any longer */
@@ -649,6 +656,10 @@ static void begin(unsigned fast_clocks, uint64_t number) {
         EACH_NODE(i) chosen[i] = now.node[i].elect;
         question->begin_with(number, chosen);
         EACH_NODE(i) now.node[i].elect = chosen[i], judge_start(&now, i);
+    }
+    EACH_NODE(i) { /* the first tick is empty */
+        struct elect *e = &now.node[i].elect;
+        if (question->between_ticks && e->stable.voted == NODE_NONE) e->promise_us = 1;
     }
     reach(anew(), BY_FAULT);
 }

@@ -10,6 +10,10 @@
  * nothing more must happen.  Faults strike between any two steps, and are counted.  Their ends are
  * free, and come at any time or never: a revival, a waking, the healing of all links, the arrival
  * of a late message.  A leader writes to the fence whenever it is granted a lease.
+ *
+ * With `between_ticks`, nodes and links fail and recover, and leaders resign, only where time could
+ * pass.  Messages are still lost, doubled and held back at any step.  And at the start a node that
+ * has not voted waits one unit before it stands, so that a fault can come before any election.
  */
 #pragma once
 
@@ -38,6 +42,7 @@ struct plain_question {
     bool drift;  /* each clock is a fifth fast or a fifth slow */
     int channel; /* messages that wait for a stalled node; more are lost */
     int faults[PLAIN_FAULT_COUNT];
+    bool between_ticks;
     unsigned judged; /* bit i: the property Si, of S1-S6 and S8 */
     bool liveness;
     size_t states_max;

@@ -1,0 +1,97 @@
+/* See lib_rings.h. */
+#include "lib_rings.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static bool set_option(struct explore_config *config, const char *name, const char *value) {
+    const struct {
+        const char *name;
+        uint8_t *value;
+    } numbers[] = {
+        { "-n", &config->elect.nodes },      { "--channel", &config->channel },
+        { "--hop", &config->ticks.hop },     { "--hop-timeout", &config->ticks.hop_timeout },
+        { "--lease", &config->ticks.lease }, { "--heartbeat", &config->ticks.heartbeat },
+        { "--stand", &config->ticks.stand }, { "--promise", &config->ticks.promise },
+    };
+    for (size_t i = 0; i < COUNT_OF(numbers); i++) {
+        if (text_equal(name, numbers[i].name)) return *numbers[i].value = atoi(value), true;
+    }
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        if (text_equal(name + 2, bound_names[i])) return config->bound[i] = atoi(value), true;
+    }
+    for (int i = 0; i < QUORUM_COUNT && text_equal(name, "--quorum"); i++) {
+        if (text_equal(value, quorum_table[i].name)) return config->elect.policy = i, true;
+    }
+    for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "--property"); i++) {
+        if (text_equal(value, property_name(i))) return config->properties = 1u << i, true;
+    }
+    if (text_equal(name, "--clocks")) return config->drift = text_equal(value, "drift");
+    if (text_equal(name, "--start")) return config->any = text_equal(value, "any");
+    if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT) return false;
+    config->elect.broken = rule_break(config->elect.broken, rule_by_name(value));
+    return true;
+}
+
+bool configure(struct explore_config *config, const char *options, unsigned reductions) {
+    *config = (struct explore_config){ .elect = { .nodes = 3, .policy = QUORUM_ACTIVE },
+                                       .channel = 2,
+                                       .terms = EXPLORE_TERMS_MAX,
+                                       .properties = UINT32_MAX,
+                                       .reductions = reductions };
+    char name[32], value[32];
+    for (int used; sscanf(options, "%31s%n", name, &used) == 1; options += used) {
+        if (text_equal(name, "--between-ticks")) {
+            config->between_ticks = true;
+            continue;
+        }
+        if (sscanf(options, "%*s %31s%n", value, &used) == 1 && set_option(config, name, value))
+            continue;
+        printf("Bail out! %s: no such option, or a bad value\n", name);
+        exit(2);
+    }
+    config->liveness = config->elect.policy != QUORUM_NONE && config->properties >> PROPERTY_L1 & 1;
+    return explore_configure(config, EXPLORE_UNIT_US);
+}
+
+/* Mostly one that the rule is there for. */
+static const char *random_property(struct chooser *c, const char *caught, bool has_quorum) {
+    static const char *const names[] = { "S1", "S2", "S3", "S8", "S6", "S4", "S5", "L1" };
+    const uint32_t count = has_quorum ? COUNT_OF(names) : 5;
+    if (strchr(caught, 'S') == NULL) caught = "L1";
+    const char *name = names[choose(c, count)];
+    for (int tries = 0; tries < 10 && strstr(caught, name) == NULL; tries++)
+        name = names[choose(c, count)];
+    return name;
+}
+
+void add_random_ring(struct chooser *c, uint32_t nodes, uint32_t faults_max, struct text *out) {
+    static const enum quorum_policy policies[] = { QUORUM_MAJORITY, QUORUM_MAJORITY, QUORUM_ACTIVE,
+                                                   QUORUM_ACTIVE, QUORUM_NONE };
+    const enum quorum_policy policy = policies[choose(c, COUNT_OF(policies))];
+    text_addf(out, "-n %u --quorum %s", nodes, quorum_table[policy].name);
+    uint8_t bound[BOUND_COUNT] = { 0 };
+    for (uint32_t left = 1 + choose(c, faults_max); left > 0; left--)
+        bound[choose(c, 4) == 0 ? BOUND_KILLS : choose(c, BOUND_COUNT)]++;
+    for (int k = 0; k < BOUND_COUNT; k++) {
+        if (bound[k] > 0) text_addf(out, " --%s %d", bound_names[k], bound[k]);
+    }
+    if (choose(c, 8) == 0) text_add(out, " --hop 1");
+    if (choose(c, 12) == 0) text_add(out, " --clocks drift");
+}
+
+void add_random_flaws(struct chooser *c, struct text *out) {
+    const char *caught = "S1/S2/S3/S5/S8/L1";
+    for (uint32_t left = choose(c, 6); left > 0; left--) {
+        const struct rule_row *rule = &rule_table[choose(c, RULE_COUNT)];
+        text_addf(out, " --break %s", rule->name);
+        caught = rule->caught;
+    }
+    if (choose(c, 3) == 0) text_addf(out, " --lease %u", 2 + choose(c, 5));
+    if (choose(c, 3) == 0) text_addf(out, " --promise %u", 1 + choose(c, 5));
+    if (choose(c, 5) == 0) text_addf(out, " --heartbeat %u", 1 + choose(c, 4));
+    if (choose(c, 5) == 0) text_addf(out, " --stand %u", 1 + choose(c, 4));
+    if (choose(c, 8) == 0) text_addf(out, " --hop-timeout %u", 1 + choose(c, 3));
+    text_addf(out, " --property %s", random_property(c, caught, strstr(out->at, "none") == NULL));
+}

@@ -1,0 +1,14 @@
+/* Rings in the options of `check`: reading them, and drawing random ones. */
+#pragma once
+
+#include "explore.h"
+
+/* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: the times are too
+ * long.  An unknown option ends the program. */
+bool configure(struct explore_config *config, const char *options, unsigned reductions);
+
+/* A policy, and from one to `faults_max` faults. */
+void add_random_ring(struct chooser *c, uint32_t nodes, uint32_t faults_max, struct text *out);
+
+/* Broken rules and timers that may be unsafe, and one property. */
+void add_random_flaws(struct chooser *c, struct text *out);
