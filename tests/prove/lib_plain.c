@@ -612,7 +612,7 @@ static void move_links(void) {
         reach(&next, BY_FAULT);
     }
     /* The last node is never in `group`, so each split comes once. */
-    for (unsigned group = 1; group < 1u << (nodes - 1) && may(PLAIN_PARTITION); group++) {
+    for (unsigned group = 1; group < (1u << nodes) / 2 && may(PLAIN_PARTITION); group++) {
         spend(PLAIN_PARTITION);
         EACH_NODE(i) { /* like the statement `partition`, it replaces all earlier cuts */
             next.blocked[i].bits =
