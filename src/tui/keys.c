@@ -93,8 +93,8 @@ void key_undo(struct dashboard *d) {
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
     if (undone.kind == COMMAND_KILL && !state->elect.system)
-        text_addf(&answer, "; %s %s", why_names(undone.who),
-                  set_count(undone.who) > 1 ? "return as followers" : "returns as a follower");
+        text_addf(&answer, "; %s %s", why_names(repairs->who),
+                  set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
 }
 

@@ -24,6 +24,10 @@ static bool open_wrong(struct dashboard *d) {
     ways->past = &d->playhead->history;
     ways->count = shown_events(d);
     ways->t_us = d->now_us;
+    struct event last = { .kind = EVENT_START }; /* a kill that does not show yet is left out */
+    if (ways->count > ways->past->first) (void)history_get(ways->past, ways->count - 1, &last);
+    if (last.kind == EVENT_COMMAND && !set_is_empty(last.command.who))
+        ways->count -= !state_reflects(d->view->state, &last.command);
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const int64_t first_us = present_view(d)->property[i].first_us;
         if (first_us != TIME_PAST && first_us <= d->now_us) ways->ignored |= 1u << i;
