@@ -38,6 +38,7 @@ struct text violations_add(struct violations *self, enum property property, cons
     X(LEADER, "no node tells whom it follows")                                                     \
     X(RECOVER, "give --recover")                                                                   \
     X(LIVENESS, "give --liveness")                                                                 \
+    X(STOPPED, "the search was stopped")                                                           \
     X(STILL, "answers depend on `now_ms` or `seed`, which stand still here")                       \
     X(MANY, "some states have too many ways on to try all")                                        \
     X(SWEEP, "check has no clock for leases")                                                      \

@@ -329,6 +329,8 @@ struct program_check {
     uint32_t answers;     /* that the programs were asked for */
     bool symmetric;       /* the nodes are interchangeable, and the search used that */
     bool sets;            /* it used message sets, which cover more than was asked */
+    bool sets_fail;       /* with them the programs went wrong, so it did without */
+    bool walked;          /* a random walk found the violation */
     bool led;             /* some node leads in some state */
     bool has_terms;       /* some node reports one */
     uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */

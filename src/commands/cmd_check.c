@@ -88,8 +88,7 @@ static struct progress {
 
 static struct short_text roughly(double seconds) {
     if (seconds < 100) return short_format("%.0f s", seconds < 1 ? 1 : seconds);
-    return seconds < 6000 ? short_format("%.0f min", seconds / 60)
-                          : short_format("%.0f h", seconds / 3600);
+    return short_format("%.0f min", seconds / 60);
 }
 
 /* While the queue grows, nothing tells when the search will end.  Once it shrinks, it is taken to
@@ -108,10 +107,10 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
     } else if (shrunk > 0) {
         const double by_levels = (double)now->depth / (double)(now->expanded - then->expanded);
         const double left = seconds * queue * (by_levels < 1 / shrunk ? by_levels : 1 / shrunk);
-        text_addf(out, "; %s to %s left", roughly(left / 4).at, roughly(left * 4).at);
+        text_addf(out, "; %s to %s left", roughly(left / 4).at, roughly(left * 4 + 1).at);
     } else {
         text_add(out, wide ? "; still growing" : "; growing");
-        if (!wide || now->bytes <= then->bytes) return;
+        if (!wide || now->bytes <= then->bytes || options_has(progress.check->line, "time")) return;
         const double room = (double)progress.check->limits.memory_max - (double)now->bytes;
         text_addf(out, ", memory lasts %s",
                   roughly(seconds * room / (double)(now->bytes - then->bytes)).at);
@@ -123,9 +122,9 @@ static void show_progress(const struct search_stats *stats) {
     const int64_t now_us = clock_now_us();
     if (result->violated && result->path.walked && !progress.told) {
         const enum property broken = result->path.violation.property;
-        print(stderr, "%sa random walk violates %s (%s) in %d steps; looking for a shorter path\n",
+        print(stderr, "%sa random walk violates %s (%s); looking for a shorter path\n",
               progress.terminal ? "\r\033[K" : "", property_name(broken),
-              property_info[broken].title, result->path.length);
+              property_info[broken].title);
         progress.told = true;
     }
     const struct sample now = { *stats, now_us };
@@ -239,12 +238,12 @@ static enum err search_election(struct check *self, struct err_info *info) {
     self->stats = result->stats;
     self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
     self->fails = result->violated;
-    self->walked = result->path.walked;
     /* without --terms, no move was meant to be left out */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.no_room == 0 &&
                      (self->stats.beyond_terms == 0 || options_has(self->line, "terms"));
+    const enum unjudged_reason why = config->liveness ? UNJUDGED_STOPPED : UNJUDGED_LIVENESS;
     if (is_asked(self, PROPERTY_L1) && !result->liveness.judged)
-        self->unjudged.why[PROPERTY_L1] = no_quorum ? UNJUDGED_QUORUM : UNJUDGED_LIVENESS;
+        self->unjudged.why[PROPERTY_L1] = no_quorum ? UNJUDGED_QUORUM : why;
     return ERR_NONE;
 }
 
@@ -431,6 +430,12 @@ static void print_shortened(const struct check *check, FILE *out) {
           check->steps_found, path->length, changes.at);
 }
 
+static void print_walked(const struct check *check, FILE *out) {
+    if (out == NULL || !check->walked) return;
+    fputs("found by a random walk; within the bounds asked for, ", out);
+    print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
+}
+
 static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
                                struct err_info *info) {
     struct explore_path *path = &self->path;
@@ -450,12 +455,7 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
         print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
               path->config.tick_us / US_PER_MS);
         print_shortened(self->check, out);
-        if (self->check->walked)
-            print(
-                out,
-                "found by a random walk; within the bounds asked for, every path of up to %" PRIu32
-                " steps was seen\n",
-                self->check->stats.depth);
+        print_walked(self->check, out);
     }
     /* That something never ends shows only in the graph of all states; the rest the judges of the
      * trace must confirm. */
@@ -500,6 +500,7 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     struct program_check *check = &self->check->program;
     if (out != NULL)
         print(out, "\ncounterexample, %u step%s\n", check->steps, plural(check->steps));
+    print_walked(self->check, out);
     if (self->text != NULL) print(out, "   0  %8s  all start at once\n", short_time(0).at);
     self->lines = 1;
     monitor_init(&self->monitor, &check->header, &self->judged);
@@ -574,6 +575,7 @@ static enum err check_run(struct check *self, const struct options *line, FILE *
     self->searched = err == ERR_NONE;
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
     self->steps_found = self->election.path.length;
+    self->walked = self->election.path.walked || self->program.walked;
     if (self->searched && self->election.violated && !options_has(line, "no-shorten"))
         explore_shorten(&self->election, &self->limits);
     if (progress.terminal && progress.shown_us > began_us) fputs("\r\033[K", stderr);
@@ -625,7 +627,6 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_rules(out, "broken", config->elect.broken);
     writer_unjudged(out, "not_judged", &self->unjudged);
     if (self->fails) writer_put(out, "steps", path->length);
-    if (self->walked) writer_put(out, "random_walk", self->walked);
     if (path->length == self->steps_found) return;
     writer_begin(out, "shortened", '{');
     writer_put(out, "from_steps", self->steps_found);
@@ -702,6 +703,7 @@ static void report_json(const struct check *self, struct writer *out) {
 
     if (programs) json_of_programs(self, out);
     else json_of_election(self, out);
+    if (self->walked) writer_put(out, "random_walk", self->walked);
     writer_put(out, "version", program_version);
     writer_end(out);
 }
@@ -778,7 +780,7 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
 /* What the bounds do not say. */
 static void print_caveats(const struct check *self, FILE *out) {
     const struct explore_config *c = &self->config;
-    const double states = (double)self->stats.states; /* the birthday bound: n^2 / 2 / 2^64 */
+    const double states = (double)self->stats.states + 1; /* the birthday bound: n^2 / 2 / 2^64 */
     print(out, "fingerprints of 64 bits: the chance that a state was missed is below %.1g\n",
           states * states / 0x1p65);
     if (self->programs) {
@@ -826,7 +828,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
               " step%s was seen",
               limit_name(self), stats->depth, plural(stats->depth));
         if (advise) fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
-        if (self->programs) writer_unjudged(writer, NULL, &self->unjudged);
+        if (self->programs || self->config.liveness) writer_unjudged(writer, NULL, &self->unjudged);
         if (advise && self->program.answers > MANY_ANSWERS) {
             fputs("\nnodes had very many different memories: only what decides belongs there, no "
                   "clock and no counter",

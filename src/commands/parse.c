@@ -155,6 +155,8 @@ static enum err refuse_value(const struct option_row *row, const char *text,
         text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
         if (row->type == TAKES_MOMENT && strchr(text, ':') != NULL)
             text_add(&expected, "; of logs also 22:03:11 or 2026-12-23T22:03:11");
+    } else if (row->type == TAKES_BYTES) {
+        text_add(&expected, "a whole number above 0 and K, M, G or T (1500M, 4G)");
     } else if (row->type == TAKES_NUMBER && row->max == UINT64_MAX) {
         text_addf(&expected, "a number from %" PRIu64 " on", row->min);
     } else if (row->type == TAKES_NUMBER) {

@@ -340,10 +340,9 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     self->bytes += sizeof *step + step->outcomes * sizeof *step->outcome;
 
     if (self->err != ERR_NONE) return 0;
-    if (step->wrong && speculative) {
-        process_kill(&self->process[node->node]);
-        return self->steps;
-    }
+    /* one that hangs would be blamed for the next question, too; its first `init` is the last */
+    if (step->wrong && input != INPUT_INIT + 1) process_kill(&self->process[node->node]);
+    if (step->wrong && speculative) return self->steps;
     return cache_index_add(self, &self->step_index, (uint64_t)local << 32 | input, self->steps);
 }
 

@@ -20,7 +20,7 @@ enum {
 };
 _Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
-enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120 };
+enum { PARALLEL_MIN = 8192, PERMUTATIONS_MAX = 120, ANY_MOVE = PROPERTY_COUNT + 1 };
 enum { SET_MOVES_MAX = 5000, SET_GROWTH_MAX = 2000 }; /* of one state; below successors_max */
 
 /* The expansion of one state. */
@@ -34,9 +34,9 @@ struct expander {
     uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
     /* Without out->next, only one move is wanted: the first, or the first that matches. */
     struct transition *found;
-    bool any;
-    uint8_t broken;
+    uint8_t broken; /* or ANY_MOVE */
     uint64_t fingerprint;
+    uint32_t rank; /* of the move that has been drawn so far */
 };
 
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
@@ -184,6 +184,19 @@ static inline uint16_t *begin_move(const struct expander *self) {
                   (size_t)self->scope.explorer->length * sizeof *self->next);
 }
 
+/* Of the moves so far, is this the one to take at random?  A fault is the last resort. */
+static bool is_drawn(struct expander *self, const struct action *action) {
+    enum { FAULT, OF_NODE, OF_LINK, WANTED, VIOLATION };
+    const int budget = self->scope.explorer->budget;
+    uint32_t sort = action->from == NODE_NONE ? OF_NODE : OF_LINK;
+    if (self->next[budget] != self->state[budget]) sort = FAULT;
+    if (sort == self->scope.wanted) sort = WANTED;
+    if (action->broken != PROPERTY_COUNT) sort = VIOLATION;
+    const uint32_t rank = sort << 24 | (1 + choose(self->scope.chance, 1 << 16));
+    if (rank > self->rank) self->rank = rank;
+    return rank == self->rank;
+}
+
 /* The move is complete, and has led to self->next. */
 static void end_move(struct expander *self, const struct action *action) {
     struct explorer *explorer = self->scope.explorer;
@@ -191,9 +204,6 @@ static void end_move(struct expander *self, const struct action *action) {
     const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
     if (out->next != NULL && action->broken != PROPERTY_COUNT) {
         if (self->scope.sets && out->violation != 0) return; /* one is enough */
-        if (self->scope.sets && explorer->share > 0 &&
-            search_fingerprint(self->next, bytes) % SHARES != explorer->share - 1)
-            return;
         const uint32_t rank =
             (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
         if (out->violation == 0 || rank < out->violation) out->violation = rank;
@@ -216,12 +226,12 @@ static void end_move(struct expander *self, const struct action *action) {
         successors_add(out, (struct successor){ .bytes = bytes });
         return;
     }
-    const bool arrives =
-        self->fingerprint == 0 || self->fingerprint == search_fingerprint(chosen, bytes);
-    if (!self->any && !(arrives && action->broken == self->broken)) return;
+    bool matches = self->broken == ANY_MOVE || self->broken == action->broken;
+    if (self->fingerprint != 0) matches &= self->fingerprint == search_fingerprint(chosen, bytes);
+    if (self->scope.chance != NULL ? !is_drawn(self, action) : !matches) return;
     self->found->action = *action;
     memcpy(self->found->state, self->next, bytes);
-    self->found = NULL;
+    if (self->scope.chance == NULL) self->found = NULL;
 }
 
 static bool may_fail(const struct expander *self, unsigned unit) {
@@ -440,15 +450,16 @@ static void expand_all(struct expander *self) {
     }
 }
 
-void model_find(const struct scope *scope, const uint16_t *state, uint8_t broken,
-                uint64_t fingerprint, struct transition *out) {
+bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
+                uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = { *scope, state, next, &none, .alone = true, .found = out };
+    struct expander self = { *scope, at->state, next, &none, .alone = true, .found = at + 1 };
     self.broken = broken;
     self.fingerprint = fingerprint;
     expand_all(&self);
-    ENSURE(self.found == NULL || scope->explorer->cache.err != ERR_NONE);
+    ENSURE(self.found == NULL || scope->chance != NULL || scope->explorer->cache.err != ERR_NONE);
+    return self.rank > 0;
 }
 
 bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
@@ -456,9 +467,8 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
     const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = {
-        calm, at->state, next, &none, .alone = true, .found = at, .any = true
-    };
+    struct expander self = { calm, at->state, next, &none, .alone = true, .found = at };
+    self.broken = ANY_MOVE;
     if (from == NODE_NONE) expand_node(&self, node);
     else expand_link(&self, from, node);
     *lost |= none.no_room > 0;

@@ -10,7 +10,9 @@ enum {
     SUSPECT_TERMS = 2,        /* and so many more terms */
     SET_STATES = 1 << 20,     /* with message sets, in the first pass */
     PASS_GROWTH = 8,          /* each further one allows so many times more */
-    ROUNDS_MAX = 8,           /* of wakes, in which a stuck ring may come back to a state */
+    WALK_STEPS_MAX = 50,
+    SHORTEN = 50000, /* steps of walks after one has found something, then states of a search */
+    ROUNDS_MAX = 8,  /* of wakes, in which a stuck ring may come back to a state */
 };
 
 /* ---- the path to a violation ---- */
@@ -41,7 +43,7 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
     if (scope.symmetric && self->cache.err == ERR_NONE) {
         uint16_t renamed[STATE_LENGTH_MAX];
         for (uint32_t i = 0; i < states.length; i++)
-            model_find(&scope, path[i].state, PROPERTY_COUNT, states.fingerprint[i], &path[i + 1]);
+            (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
         const int permutation = symmetry_choose(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             symmetry_apply(self, permutation, path[i + 1].state, renamed);
@@ -51,8 +53,8 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
         scope.symmetric = false;
     }
     for (uint32_t i = 0; i < steps && self->cache.err == ERR_NONE; i++) {
-        if (i == states.length) model_find(&scope, path[i].state, broken, 0, &path[i + 1]);
-        else model_find(&scope, path[i].state, PROPERTY_COUNT, states.fingerprint[i], &path[i + 1]);
+        if (i == states.length) (void)model_find(&scope, &path[i], broken, 0);
+        else (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
     }
     free(states.fingerprint);
 }
@@ -193,7 +195,8 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         if (limits->interrupted != NULL && limits->interrupted()) *limit = LIMIT_INTERRUPT;
         if (*limit != LIMIT_INTERRUPT && leads_soon(self, state)) continue;
         if (*limit == LIMIT_INTERRUPT || ++suspects > SUSPECTS_MAX) {
-            self->check->unjudged.why[PROPERTY_L1] = UNJUDGED_MANY;
+            self->check->unjudged.why[PROPERTY_L1] =
+                *limit == LIMIT_INTERRUPT ? UNJUDGED_STOPPED : UNJUDGED_MANY;
             break;
         }
         if (never_leads(self, state, *limits)) stuck = quiet->number;
@@ -276,27 +279,61 @@ static void search_ring(struct explorer *self, struct search_limits limits, uint
     if (!done && self->cache.err == ERR_NONE) (void)search_states(self, limits, states, PLAIN);
 }
 
-/* Searches with message sets, and marks the local states on the way to what it suspects. */
-static void find_suspicion(struct explorer *self, struct search_limits limits, uint64_t states) {
-    const struct transition start = *self->path;
-    model_start_sets(self);
-    search_ring(self, limits, states);
-    *self->path = start;
+static void mark_way(struct explorer *self, const struct transition *way, uint32_t steps) {
     for (uint32_t i = 1; i <= self->cache.locals; i++) self->cache.local[i].on_way = false;
-    for (uint32_t i = 0; i <= self->check->steps; i++) {
+    for (uint32_t i = 0; i <= steps; i++) {
         for (int node = 0; node < self->nodes; node++)
-            self->cache.local[self->path[i].state[node]].on_way = true;
+            self->cache.local[way[i].state[node]].on_way = true;
     }
 }
 
-/* If message sets end with a suspicion, this looks for a counterexample on real links, through only
- * those local states that led to it; there may be a shorter one elsewhere.  Some suspicions need a
- * message to overtake another.  Then it looks for others, in one share of the states at a time.
- * False: nothing is decided; then *more says whether a larger scale might do. */
+/* Random walks on real links, of so many steps in all, first in low terms.  Each has its own rate
+ * of faults (Groce and others, "Swarm testing", 2012).  If one violates something, more of them and
+ * then a search look for a shorter way through its local states.  seen: by the last pass. */
+static bool search_at_random(struct explorer *self, struct search_limits limits, uint64_t steps,
+                             struct search_stats seen) {
+    struct program_check *check = self->check;
+    struct transition way[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
+    struct chooser chance;
+    struct scope scope = { .explorer = self, .chance = &chance };
+    chooser_init(&chance, steps);
+    uint32_t length = WALK_STEPS_MAX + 1;
+    for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
+        if (limits.interrupted != NULL && limits.interrupted()) break;
+        const uint32_t pace = 3 + choose(&chance, 2u << choose(&chance, 4));
+        if (!scope.guided) scope.terms = 1 + (uint32_t)(done * check->config.terms / steps);
+        for (uint32_t i = 1; i < length; i++, done++) {
+            scope.wanted = choose(&chance, pace);
+            if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0)) break;
+            if (way[i].action.broken == PROPERTY_COUNT) continue;
+            memcpy(best, way, sizeof best);
+            mark_way(self, best, length = i);
+            steps = done + SHORTEN;
+            scope.guided = true;
+        }
+    }
+    if (!scope.guided) return false;
+    (void)search_states(self, limits, SHORTEN, GUIDED);
+    check->stats = seen;
+    check->stats.limit = LIMIT_NONE;
+    check->walked = true;
+    if (check->broken != PROPERTY_COUNT) return true;
+    check->broken = (enum property)best[length].action.broken;
+    while (check->steps < length && extend_path(self) != NULL)
+        self->path[check->steps] = best[check->steps];
+    return true;
+}
+
+/* Searches with message sets.  If that ends with a suspicion, it looks for a counterexample on real
+ * links, through only those local states that led to it; there may be a shorter one elsewhere.
+ * False: neither has decided; then *more says whether a larger scale might. */
 static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
                         bool *more) {
     struct program_check *check = self->check;
-    find_suspicion(self, *limits, scale * SET_STATES);
+    const struct transition start = *self->path;
+    model_start_sets(self);
+    search_ring(self, *limits, scale * SET_STATES);
+    *self->path = start;
     const struct program_check found = *check;
     const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
@@ -304,26 +341,20 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
     if (found.broken == PROPERTY_COUNT) return decided || found.stats.limit == LIMIT_INTERRUPT;
 
+    mark_way(self, self->path, found.steps);
     check->sets = false;
     struct search_limits near = *limits; /* the first pass has not looked for stuck states */
     near.states_max = scale * check->config.first_pass;
     if (safe) search_ring(self, near, UINT64_MAX);
     if (!safe || check->broken == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
-    while (found.broken != PROPERTY_L1 && check->broken == PROPERTY_COUNT &&
-           self->cache.err == ERR_NONE && ++self->share <= SHARES) {
-        find_suspicion(self, *limits, 2 * found.stats.states);
-        check->sets = false;
-        (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
-    }
-    self->share = 0;
     if (check->stats.limit == LIMIT_STATES) check->stats.limit = LIMIT_NONE;
     return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
 }
 
 /* Most programs are decided long before all their states are seen: by a first pass, which finds the
- * violations near the start, or with message sets.  Either may need far more states than the other,
- * so they take turns. */
+ * violations near the start, by random walks, or with message sets.  Each may need far more states
+ * than the others, so they take turns. */
 static void search_in_passes(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct search_limits alone = *limits; /* so that a pass always ends at the same state */
@@ -334,29 +365,33 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
         search_ring(self, alone, scale * first);
         if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE) return;
         if (check->broken != PROPERTY_COUNT) break; /* its level may have one with fewer faults */
-        (void)leads_soon(self, self->path->state);  /* sets cannot show that a node really leads */
-        if (!self->cache.has_terms) break;          /* no message ever gets stale: sets only grow */
-        if (!self->led) continue;
-        if (search_sets(self, limits, scale, &more)) return;
+        const struct search_stats seen = check->stats;
+        const uint64_t steps = scale * first * (uint64_t)(self->nodes - 1) / 2;
+        if (search_at_random(self, alone, steps, seen)) return;
+        (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
+        more = self->cache.has_terms && !check->sets_fail; /* without terms, sets only grow */
+        if (more && self->led && search_sets(self, limits, scale, &more)) return;
         check->sets = false;
+        if (!more && search_at_random(self, alone, PASS_GROWTH * steps, seen)) return;
     }
     search_ring(self, *limits, UINT64_MAX);
 }
 
-/* Terms need not be 1, 2, 3: finds the highest that a node takes when each is woken twice. */
-static uint8_t derive_terms(struct cache *cache, uint8_t nodes) {
+/* Starts the nodes, and returns the bound on terms unless one is given.  Terms need not be 1, 2, 3:
+ * it is the highest that a node takes when each is woken twice. */
+static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
     uint16_t local[EXPLORE_NODES_MAX];
-    uint32_t highest = CANDIDACIES;
+    uint32_t highest = given > 0 ? given : CANDIDACIES;
     for (uint8_t node = 0; node < nodes; node++) {
         const uint32_t first = cache_first_step(cache, node);
-        if (first == 0 || cache->step[first].wrong) return CANDIDACIES; /* reported later */
+        if (first == 0 || cache->step[first].wrong) return (uint8_t)highest; /* reported later */
         local[node] = cache->step[first].outcome[0].local;
-        if (cache->local[local[node]].memory == 0) return CANDIDACIES;
+        if (cache->local[local[node]].memory == 0) return (uint8_t)highest;
     }
-    for (int i = 0; i < CANDIDACIES * nodes; i++) {
+    for (int i = 0; i < CANDIDACIES * nodes && given == 0; i++) {
         uint16_t *at = &local[i % nodes];
-        const uint32_t woken =
-            cache->local[*at].waits ? cache_step(cache, *at, INPUT_WAKE, false) : 0;
+        if (!cache->local[*at].waits) continue;
+        const uint32_t woken = cache_step(cache, *at, INPUT_WAKE, false);
         if (woken == 0 || cache->step[woken].wrong) continue;
         *at = cache->step[woken].outcome[0].local;
         const uint32_t term = term_number(cache->step[woken].term);
@@ -372,7 +407,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes) {
 static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    check->sets = false;
+    check->sets = check->walked = false;
     if (!model_start(self, self->path)) {
         check->broken = (enum property)self->path->action.broken;
         return;
@@ -415,12 +450,13 @@ static void summarize(struct explorer *self) {
     why[PROPERTY_S1] = why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
     why[PROPERTY_S6] = UNJUDGED_LEADER;
     why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
-    for (const struct local *local = cache->local + 1; local <= cache->local + cache->locals;
-         local++) {
-        const uint8_t leader = local->reported.leader;
-        if (leader != NODE_NONE && leader != local->node) why[PROPERTY_S6] = UNJUDGED_NOT;
+    for (uint32_t i = 1; i <= cache->locals; i++) {
+        const uint8_t leader = cache->local[i].reported.leader;
+        if (leader != NODE_NONE && leader != cache->local[i].node) why[PROPERTY_S6] = UNJUDGED_NOT;
     }
+    const bool early = check->stats.limit != LIMIT_NONE && !check->led; /* nothing to tell yet */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (early && why[i] != UNJUDGED_NOT && i != PROPERTY_S2) why[i] = UNJUDGED_STOPPED;
         if ((check->config.properties >> i & 1) == 0) why[i] = UNJUDGED_NOT;
     }
 
@@ -450,9 +486,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
     if (self == NULL) return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
     struct cache *cache = &self->cache;
-    *check = (struct program_check){
-        .header = check->header, .config = check->config, .broken = PROPERTY_COUNT, .explorer = self
-    };
+    check->broken = PROPERTY_COUNT;
+    check->explorer = self;
     pthread_mutex_init(&self->lock, NULL);
     self->check = check;
     self->path = cache_allocated(cache, malloc(sizeof *self->path));
@@ -460,13 +495,17 @@ static enum err run(struct program_check *check, const char *command, struct lau
     cache->command = command;
     cache->launcher = launcher;
 
-    if (cache->err == ERR_NONE && check->config.terms == 0)
-        check->config.terms = derive_terms(cache, check->config.elect.nodes);
-    for (bool again = true; again && cache->err == ERR_NONE;) {
+    /* A program may take long to start.  Later, an answer that is cut short would be blamed. */
+    bool (*const gives_up)(void) = launcher->gives_up;
+    launcher->gives_up = limits->interrupted;
+    check->config.terms = derive_terms(cache, check->config.elect.nodes, check->config.terms);
+    launcher->gives_up = gives_up;
+    if (limits->interrupted != NULL && limits->interrupted()) check->stats.limit = LIMIT_INTERRUPT;
+    for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
         explore(self, limits);
         /* A message that found no room may be to blame.  A slower search can tell. */
         again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
-                check->stats.no_room > 0 && !self->tracks_full;
+                (check->stats.no_room > 0 || check->walked) && !self->tracks_full;
         self->tracks_full |= again;
         /* it may turn out on the way that terms have names: then states need room for them */
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
@@ -486,7 +525,7 @@ enum err program_check_run(struct program_check *self, const char *command,
     /* With message sets the nodes may have been given more than they ever get within the bounds. */
     program_check_close(self);
     *self = asked;
-    self->config.first_pass = 0;
+    self->sets_fail = true;
     return run(self, command, launcher, limits, info);
 }
 

@@ -2,7 +2,7 @@
  *
  *   explore_cache.c  asks the programs, each question once, and checks that `memory` is complete
  *   explore_model.c  the states of a whole ring, their moves, message sets and symmetry
- *   explore_run.c    runs the search, looks for stuck states and replays a counterexample */
+ *   explore_run.c    runs searches and walks, looks for stuck states, replays a counterexample */
 #pragma once
 
 #include "program/host.h"
@@ -150,8 +150,6 @@ enum {
                        EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * CHANNEL_MAX
 };
 
-enum { SHARES = 4 };
-
 struct action {
     enum {
         ACTION_DELIVER,
@@ -182,7 +180,6 @@ struct explorer {
     /* Message sets: see explore_model.c.  While check->sets, each link's first entry is a set. */
     uint16_t stale[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX][EXPLORE_TERMS_MAX + 1]; /* link, term */
     bool tried_sets; /* so the cache may have steps that no ring takes within the bounds */
-    unsigned share;  /* 1 to SHARES: only that part of the violations is seen; 0: all are */
 
     /* The layout: first the local state of each node, then at these offsets */
     int budget; /* the faults that are left */
@@ -214,6 +211,8 @@ struct scope {
     bool sets;      /* links are message sets; never if calm */
     bool guided;    /* only to local states that are `on_way` */
     uint32_t terms; /* higher ones are not followed */
+    struct chooser *chance; /* for a random walk; else NULL */
+    uint32_t wanted;        /* in its next step: 0 a fault, 1 a wake or revival, else a message */
 };
 
 /* Lays states out, and starts all nodes.  False: an error in the cache, terms turn out to have
@@ -223,9 +222,10 @@ bool model_start(struct explorer *self, struct transition *out);
 void model_start_sets(struct explorer *self);
 /* The rank of a violation is (its property + 1) << 8 | the faults before it. */
 struct model model_for_search(struct scope *scope);
-/* The first move that violates `broken`; or, with PROPERTY_COUNT, that leads to the fingerprint. */
-void model_find(const struct scope *scope, const uint16_t *state, uint8_t broken,
-                uint64_t fingerprint, struct transition *out);
+/* Makes a move from at[0] to at[1]: the first that violates `broken`; or, with PROPERTY_COUNT, that
+ * leads to the fingerprint.  With scope->chance it draws one, and returns whether there is any. */
+bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
+                uint64_t fingerprint);
 /* Makes a calm move in place: delivers the first message of a link, or with NODE_NONE as `from`
  * wakes or revives the node.  False: there is no such move.  Sets *lost if a link is full. */
 bool model_advance(struct explorer *self, struct transition *at, uint8_t from, uint8_t node,

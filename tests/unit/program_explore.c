@@ -72,7 +72,7 @@ static const char *verdict(void) {
 }
 
 TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) {
-    int found[PROPERTY_COUNT + 1] = { 0 }, proved = 0, guided = 0;
+    int found[PROPERTY_COUNT + 1] = { 0 }, proved = 0, guided = 0, walks = 0;
     const int seeds = unless_all(23, 102);
     for (int seed = 0; seed < seeds; seed++) {
         struct explore_config config = ring_for(seed);
@@ -83,7 +83,9 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
         const bool fails = broken != PROPERTY_COUNT;
         found[broken]++;
         proved += check.sets;
-        guided += fails && check.explorer->tried_sets && check.stats.states < 200;
+        const bool walked = check.walked; /* then its length is left to chance */
+        walks += walked;
+        guided += fails && !walked && check.explorer->tried_sets && check.stats.states < 200;
         if (fails && (check.sets || !is_confirmed())) fail_msg("seed %d: no counterexample", seed);
 
         check_seed(seed, config, false);
@@ -92,14 +94,16 @@ TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) 
             config.properties = UINT32_C(1) << broken;
             check_seed(seed, config, false);
         }
-        if (!text_equal(reduced, verdict()) || steps > check.steps + 2) {
+        if (walked && check.broken == PROPERTY_N1) continue; /* nearer, and always judged */
+        if (!text_equal(reduced, verdict()) || (!walked && steps > check.steps + 2)) {
             fail_msg("seed %d: %s in %u steps, but without reductions %s in %u", seed, reduced,
                      steps, verdict(), check.steps);
         }
     }
     assert_true(found[PROPERTY_S1] > 0 && found[PROPERTY_S3] > 0 && found[PROPERTY_S6] > 0);
     assert_true(found[PROPERTY_L1] > 0 && found[PROPERTY_N1] > 0);
-    assert_true(proved >= seeds / 5 && guided > 0 && found[PROPERTY_COUNT] < seeds * 3 / 5);
+    assert_true(proved >= seeds / 5 && guided > 0 && walks > 0 &&
+                found[PROPERTY_COUNT] < seeds * 3 / 5);
 }
 
 /* ---- states ---- */
@@ -224,7 +228,7 @@ TEST(what_goes_wrong_only_beyond_the_bounds_is_no_violation) {
     EXPECT_TEXT(verdict(), "N1");
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || exit 1");
     EXPECT_TEXT(verdict(), "holds");
-    assert_true(!check.sets && check.config.first_pass == 0);
+    assert_true(!check.sets && check.sets_fail);
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || role=leader; [ $n -le 3 ] || n=3");
     EXPECT_TEXT(verdict(), "holds");
     assert_true(!check.sets && check.explorer->tried_sets);
