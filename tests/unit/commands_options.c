@@ -131,7 +131,7 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "run --break promis x   => [...]did you mean `promise`?[...]\n"
           "check --start bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
           "check --property S7    => [...]S6, S8 or L1[...]\n"
-          "check --memory 5       => [...]512M or 4G[...]\n"
+          "check --memory 5       => [...]K, M, G or T[...]\n"
           "check --kills 16       => [...]from 0 to 15[...]\n"
           "sweep --seeds 9..1     => [...]from A to B[...]\n"
           "sweep --shard 3/2      => [...]1/8 to 8/8[...]\n"
