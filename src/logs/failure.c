@@ -133,8 +133,35 @@ int contact_witnesses(const struct contact *self, const struct analysis *analysi
     return count;
 }
 
+/* What is logged about the leader after since_us. */
+struct aftermath {
+    int64_t since_us;
+    int64_t next_us;           /* its next line of any kind, or TIME_NEVER */
+    const struct entry *own;   /* its next line that means something, or NULL */
+    const struct entry *heard; /* the next line in which another member hears it, or NULL */
+};
+
+static struct aftermath look_ahead(const struct analysis *analysis, uint8_t member,
+                                   int64_t since_us, const struct entry *won) {
+    enum { LINES_MAX = 5000 };
+    struct aftermath after = { since_us,
+                               .next_us = member_next_us(&analysis->member[member], since_us) };
+    const struct entry *first = entries_from(analysis, since_us);
+    for (const struct entry *e = first; e < entries_end(analysis) && e - first < LINES_MAX; e++) {
+        const bool hiccup = entry_means(e, MEANS(WOKE)) && e->fact->long_us < US_PER_S;
+        if (after.own == NULL && entry_is_of(e, member) && entry_means(e, ~MEANS_NOTHING) &&
+            !hiccup)
+            after.own = e;
+        if (after.heard == NULL && (won == NULL || e >= won) && entry_hears(e, member))
+            after.heard = e;
+        if (after.own != NULL && (after.heard != NULL || entry_means(after.own, MEANS(START))))
+            break;
+    }
+    return after;
+}
+
 bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us) {
-    const bool would_notice = notices_within_us(analysis) != TIME_NEVER;
+    const int64_t within_us = notices_within_us(analysis);
     int64_t last_us = TIME_PAST;
     for (const struct suspicion *s = self->suspicion; s < self->suspicion + NODES_MAX; s++) {
         if (s->count == 0) continue;
@@ -142,8 +169,13 @@ bool contact_is_lost(const struct contact *self, const struct analysis *analysis
         /* one suspicion is enough if the leader would have noticed but has written nothing since */
         const int64_t since_us = s->line[0]->at.to_us;
         const int64_t next_us = member_next_us(&analysis->member[self->leader], since_us);
-        if (would_notice && next_us != TIME_NEVER &&
-            next_us > time_max(now_us - US_PER_S, since_us + US_PER_S))
+        if (within_us == TIME_NEVER || next_us == TIME_NEVER ||
+            next_us <= time_max(now_us - US_PER_S, since_us + US_PER_S))
+            continue;
+        /* unless it only misses that member in turn, shortly before it ends */
+        const struct entry *own = look_ahead(analysis, self->leader, since_us, NULL).own;
+        if (own == NULL || !entry_means(own, MEANS(GONE)) || own->who != s - self->suspicion ||
+            own->at.from_us - since_us > within_us)
             return true;
     }
     return contact_suspicions(self) >= quorum_loss(analysis) &&
@@ -364,33 +396,6 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
 }
 
 /* ---- how it failed --------------------------------------------------------------------------- */
-
-/* What is logged about the leader after since_us. */
-struct aftermath {
-    int64_t since_us;
-    int64_t next_us;           /* its next line of any kind, or TIME_NEVER */
-    const struct entry *own;   /* its next line that means something, or NULL */
-    const struct entry *heard; /* the next line in which another member hears it, or NULL */
-};
-
-static struct aftermath look_ahead(const struct analysis *analysis, uint8_t member,
-                                   int64_t since_us, const struct entry *won) {
-    enum { LINES_MAX = 5000 };
-    struct aftermath after = { since_us,
-                               .next_us = member_next_us(&analysis->member[member], since_us) };
-    const struct entry *first = entries_from(analysis, since_us);
-    for (const struct entry *e = first; e < entries_end(analysis) && e - first < LINES_MAX; e++) {
-        const bool hiccup = entry_means(e, MEANS(WOKE)) && e->fact->long_us < US_PER_S;
-        if (after.own == NULL && entry_is_of(e, member) && entry_means(e, ~MEANS_NOTHING) &&
-            !hiccup)
-            after.own = e;
-        if (after.heard == NULL && (won == NULL || e >= won) && entry_hears(e, member))
-            after.heard = e;
-        if (after.own != NULL && (after.heard != NULL || entry_means(after.own, MEANS(START))))
-            break;
-    }
-    return after;
-}
 
 /* The failure lasts until another member hears it. */
 static struct diagnosis until_heard(enum ending ending, const struct entry *heard) {

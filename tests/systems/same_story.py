@@ -100,7 +100,10 @@ def wrong_outages():
                 if abs(seconds(one["from"]) - fault) <= one["most_s"] - one["least_s"] + SLACK_S]
         least_s = after.begin - fault
         most_s = min((time for time in run.writes if time > after.begin), default=run.end) - fault
-        if not any(covers(one, least_s, most_s) for one in near):
+        parts = [one for one in story["outages"]  # between them, reigns too short for the trace
+                 if one in near or fault < seconds(one["from"]) < after.begin]
+        whole = {key: sum(one[key] for one in parts) for key in ("least_s", "most_s")}
+        if not any(covers(one, least_s, most_s) for one in (near + [whole] if near else [])):
             yield f"{least_s:.1f} to {most_s:.1f} s from {fault:.1f} on, not {story['outages']}"
 
 
