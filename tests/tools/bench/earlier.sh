@@ -105,8 +105,6 @@ part_prevote() {
     echo "\`check -n 3\` of a Raft with pre-vote | $(median new 1) s | $(grep -o '"complete":[a-z]*' "$work/new.json"), $(field states "$work/new.json") states; commit $short comes to no end, and is not run"
 }
 
-# The earlier commit runs the rows of its own table, two of which stop at a limit; this one runs all
-# of today's, which has more.
 rows_of() { # NAME PROGRAM TABLE
     rm -f "$work/rows"
     sed -n 's/^| `\(-n [^`]*\)`.*/\1/p' "$3" | while IFS= read -r row; do
@@ -115,16 +113,24 @@ rows_of() { # NAME PROGRAM TABLE
     done > "$work/$1.verdicts"
     awk '{ wall += $1; user += $2; if ($3 > peak) peak = $3 } END { print wall, user, peak }' "$work/rows" >> "$work/$1"
 }
-part_prove() {
-    rm -f "$work/old" "$work/new"
-    for _ in $(seq "$pairs"); do
-        rows_of old "$earlier" "$source/tests/prove/README.md"
-        rows_of new "$program" tests/prove/README.md
-    done
-    local rows="$(wc -l < "$work/new.verdicts") rows instead of $(wc -l < "$work/old.verdicts")"
-    echo "all rows of \`make prove\` in which nothing is broken, wall time | $(gain 1) times less than commit $short | $(instead 1 s), $rows; $(cat "$work"/*.verdicts | grep -vc ':0$') of them violated"
+say_rows() { # WHICH
+    echo "$1, wall time | $(gain 1) times less than commit $short | $(instead 1 s), $(wc -l < "$work/new.verdicts") rows and $(wc -l < "$work/old.verdicts"); $(cat "$work"/{old,new}.verdicts | grep -vc ':0$') of them violated"
     echo "the same, user CPU | $(gain 2) times less | $(instead 2 s)"
     echo "the same, peak resident memory | $(gain 3) times less | $(instead 3 MB)"
+}
+# The earlier commit runs the rows of its own table, two of which stop at a limit.  This one runs
+# the same, and then those of today's table, which has more.
+part_prove() {
+    rm -f "$work"/{old,new,today}
+    for _ in $(seq "$pairs"); do
+        rows_of old "$earlier" "$source/tests/prove/README.md"
+        rows_of new "$program" "$source/tests/prove/README.md"
+        rows_of today "$program" tests/prove/README.md
+    done
+    say_rows "that commit's rows of \`make prove\` in which nothing is broken"
+    mv "$work/today" "$work/new"
+    mv "$work/today.verdicts" "$work/new.verdicts"
+    say_rows "today's rows beside those"
     echo "the longest of today's rows | $(cut -d' ' -f1 "$work/rows" | sort -g | tail -n 1) s | wall time, with a job for each core"
 }
 
