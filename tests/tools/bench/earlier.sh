@@ -1,6 +1,6 @@
 #!/bin/bash
 # `check` and `sweep` beside a build of an earlier commit, made from this repository's history.
-# Each figure is the median of PAIRS alternating pairs (default 3; then it takes half an hour).
+# Each figure is the median of PAIRS alternating pairs (default 3; then it takes over 20 minutes).
 # PARTS='row sweep' measures only these.
 set -u
 cd "$(dirname "$0")/../../.." || exit 2
