@@ -19,7 +19,7 @@ extern const struct builtin builtins[];     /* the scenarios, in the order of th
 extern const struct builtin gallery[];      /* the programs, likewise */
 extern const struct builtin manual_pages[]; /* laid out for a terminal */
 extern const struct builtin help_texts[];   /* for --help, and the scripts for shells */
-extern const struct builtin systems[];      /* the real systems, for run/systems/systems.c */
+extern const struct builtin systems[];      /* the real systems, for run/systems.c */
 extern const struct builtin log_rules[];    /* what their logs mean (logs.h); names end in .logs */
 extern const int builtin_count, gallery_count, manual_page_count, system_count, log_rules_count;
 extern const char *const dashboard_help; /* assets/dashboard-help.txt */

@@ -310,7 +310,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
 
 /* ==== `check -- PROGRAM`: every order of messages, wakes and crashes (see explore.h).
  *
- * The programs must hand over their `memory`.  program/explorer.h says how it works. */
+ * The programs must hand over their `memory`.  check/explorer.h says how it works. */
 
 /* Something that changes a node's answer, but is not in its `memory`. */
 struct memory_gap {

@@ -1,4 +1,4 @@
-// A link is a situation: what follows # is a command line of the dashboard (src/tui/web/actions.c
+// A link is a situation: what follows # is a command line of the dashboard (src/tui/model/actions.c
 // writes it).  It is a stranger's, so it may only set up a ring and say what is shown.
 import { begin } from './dashboard.js';
 import { isEmbedded } from './input.js';

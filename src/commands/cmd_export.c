@@ -2,7 +2,7 @@
  *
  * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
  * and is escaped by the rules of the format. */
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("mermaid", "perfetto"),

@@ -1,5 +1,5 @@
 /* `replay`: a trace or logs, in the dashboard or as text. */
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 #include "tui.h"
 
 static const struct option_row options[] = {

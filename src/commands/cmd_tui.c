@@ -1,7 +1,7 @@
 /* `tui`, the default command: the dashboard. */
 #include <unistd.h>
 
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 #include "tui.h"
 
 const struct option_row screen_options[] = {

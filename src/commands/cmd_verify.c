@@ -1,5 +1,5 @@
 /* `verify`: judges recorded traces again, with the same monitor as a live run. */
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */

@@ -1,5 +1,5 @@
 /* `why`: the dashboard's answers to "why?", for a recorded run. */
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "json"),

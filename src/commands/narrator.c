@@ -1,4 +1,4 @@
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 
 void narrator_broken(FILE *out, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {

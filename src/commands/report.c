@@ -1,6 +1,6 @@
 #include <unistd.h>
 
-#include "commands/logs/log_text.h"
+#include "commands/log_text.h"
 
 const struct option_row report_options[] = {
     FORMAT_OPTION("text", "json", "tap", "junit"),

@@ -1,5 +1,5 @@
 /* The four sources of events: the simulator, a cluster in real time, a recording, growing logs. */
-#include "run/logs/operands.h"
+#include "run/operands.h"
 
 #define WAIT_MAX_NS INT64_C(100000000)
 

@@ -1,7 +1,7 @@
 /* Traces as files: writing and reading them. */
 #include <errno.h>
 
-#include "run/logs/operands.h"
+#include "run/operands.h"
 
 static void write_line(struct trace_file *self, const struct text *line) {
     ENSURE(!line->cut);

@@ -1,5 +1,5 @@
 /* The keys that pages share, and how a key or a click finds its function. */
-#include "tui/logs/logs_pages.h"
+#include "tui/pages/logs_pages.h"
 
 /* ---- faults ---------------------------------------------------------------------------------- */
 

@@ -1,5 +1,5 @@
 /* The stack of open pages, and the whole screen drawn from it. */
-#include "tui/logs/logs_pages.h"
+#include "tui/pages/logs_pages.h"
 
 /* ---- which pages are open -------------------------------------------------------------------- */
 

@@ -1,7 +1,7 @@
 /* web/page.h - where the program ends and the page begins: functions of assets/web/system.js. */
 #pragma once
 
-#include "tui/dashboard.h"
+#include "tui/model/dashboard.h"
 #include "tui/terminal/display.h"
 
 #ifdef __wasm__

@@ -1,5 +1,5 @@
 /* tests/fuzz/analysis.c - any bytes as the logs of up to four members: whatever they say, in
- * whatever order and by whatever clocks, the analysis keeps the promises of logs/analysis.c.
+ * whatever order and by whatever clocks, the analysis keeps the promises of logs/analyse/analysis.c.
  *
  * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.

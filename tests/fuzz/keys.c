@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "tui/dashboard.h"
+#include "tui/model/dashboard.h"
 
 static void must(int holds, const char *what) {
     if (holds) return;

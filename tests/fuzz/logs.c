@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
-#include "logs/parsing.h"
+#include "logs/read/parsing.h"
 
 static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
                                   "leads  I lead\n"

@@ -2,7 +2,7 @@
 #ifndef UNIT_LOGS_READING_H
 #define UNIT_LOGS_READING_H
 
-#include "logs/parsing.h"
+#include "logs/read/parsing.h"
 #include "unit/test.h"
 
 #define FEW_RULES                                                                                  \

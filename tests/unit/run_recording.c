@@ -3,7 +3,7 @@
 #include <unistd.h>
 
 #include "run.h"
-#include "run/logs/feeds.h"
+#include "run/feeds.h"
 #include "unit/test.h"
 
 /* ---- a trace file ---- */

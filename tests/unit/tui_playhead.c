@@ -1,7 +1,7 @@
 /* Looking back: the playhead, the space-time diagram and the folds of the timeline show what the
  * events say, however one got there. */
 #include "tui/pages/diagram.h"
-#include "tui/playhead.h"
+#include "tui/model/playhead.h"
 #include "unit/test.h"
 
 enum { MANY = 12000, MS = 1000 };

@@ -1,5 +1,5 @@
 /* Main page: the panel of each node, for the built-in election and for programs alike. */
-#include "tui/systems/system_parts.h"
+#include "tui/pages/system_parts.h"
 
 enum {
     BAR_COLS_MIN = 4,

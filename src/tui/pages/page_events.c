@@ -1,5 +1,5 @@
 /* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
-#include "tui/logs/logs_pages.h"
+#include "tui/pages/logs_pages.h"
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 

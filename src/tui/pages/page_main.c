@@ -1,6 +1,6 @@
 /* The main page: the ring, and in its middle a headline and the story of the last incident. */
-#include "tui/logs/logs_pages.h"
-#include "tui/systems/system_parts.h"
+#include "tui/pages/logs_pages.h"
+#include "tui/pages/system_parts.h"
 
 struct story_cursor story_cursor;
 

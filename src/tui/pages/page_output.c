@@ -1,5 +1,5 @@
 /* The end of what the selected node's program has written to stderr. */
-#include "tui/systems/system_parts.h"
+#include "tui/pages/system_parts.h"
 
 enum {
     TAIL_BYTES = 32768,

@@ -1,7 +1,7 @@
 /* The space-time diagram: one lane a node, time downwards; messages are lines, leases are bars.
  * The first lane is repeated on the right, so that tokens go left to right all round the ring. */
 #include "tui/pages/diagram.h"
-#include "tui/systems/system_parts.h"
+#include "tui/pages/system_parts.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */

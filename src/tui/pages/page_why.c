@@ -1,6 +1,6 @@
 /* The answers to "why?": why a node leads or does not, and why an event happened.
  * They are worked out once, when a key asks; the sheet only draws them. */
-#include "tui/logs/logs_pages.h"
+#include "tui/pages/logs_pages.h"
 
 static struct {
     uint8_t node;

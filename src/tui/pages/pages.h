@@ -36,7 +36,7 @@
  */
 #pragma once
 
-#include "tui/dashboard.h"
+#include "tui/model/dashboard.h"
 
 /* ==== The list.  The first page is home; the help lists the others in this order. */
 

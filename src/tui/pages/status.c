@@ -1,7 +1,7 @@
 /* The rows around every page of a ring: the title, the status line, and the sentence below.
  *
  * The number before each item's style is its weight: narrow screens leave out the lightest. */
-#include "tui/systems/system_parts.h"
+#include "tui/pages/system_parts.h"
 
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {

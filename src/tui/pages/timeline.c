@@ -1,6 +1,6 @@
 /* The whole run as one line: marks, the playhead, and what lies ahead.
  * Times on the line are folded ones: in logs, long quiet periods are shortened. */
-#include "tui/logs/logs_pages.h"
+#include "tui/pages/logs_pages.h"
 
 enum { LABEL_COLS = 9 };
 

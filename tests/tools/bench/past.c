@@ -6,7 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "tui/playhead.h"
+#include "tui/model/playhead.h"
 
 enum { NODES = 10, LOOKS = 1000, HOURS = 24, KILL_EVERY_S = 600 };
 

@@ -1,0 +1,517 @@
+/* The cache of answers for `check -- PROGRAM`: see check/explorer.h. */
+#include "check/explorer.h"
+
+enum {
+    FIRST_ENTRIES = 1024,
+    SUBSETS_MAX = 6,    /* of up to so many messages any subset may leave; of more, any prefix */
+    RANDOM_STEPS = 100, /* in cache_verify() */
+};
+
+uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
+    if (self->err != ERR_NONE) return 0;
+    if (text == NULL) text = "out of memory for the search";
+    self->err = err_say(&self->info, err, "%s", text);
+    return 0;
+}
+
+void *cache_allocated(struct cache *self, void *memory) {
+    if (memory == NULL) cache_fail(self, ERR_NO_MEMORY, NULL);
+    return memory;
+}
+
+uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
+    const struct index old = *index;
+    const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
+    if (old.entry == NULL || 2 * (old.count + 1) > size) {
+        const uint32_t larger = size == 0 ? FIRST_ENTRIES : 2 * size;
+        struct index_entry *entry = calloc(larger, sizeof *entry);
+        if (entry == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
+        *index = (struct index){ entry, larger - 1, old.count };
+        for (uint32_t i = 0; i < size; i++) *index_entry(index, old.entry[i].key) = old.entry[i];
+        free(old.entry);
+    }
+    *index_entry(index, key) = (struct index_entry){ key, number };
+    index->count++;
+    return number;
+}
+
+static void free_step(struct step *step) {
+    if (!step->shares_answer) answer_free(&step->answer);
+    free(step->outcome);
+    free(step->exit);
+}
+
+void cache_close(struct cache *self) {
+    for (int node = 0; node < EXPLORE_NODES_MAX; node++) process_close(&self->process[node]);
+    process_close(&self->spare);
+    for (uint32_t i = 1; i <= self->steps; i++) free_step(&self->step[i]);
+    for (uint32_t i = 1; i <= self->values; i++) free(self->value[i]);
+    free(self->step);
+    free(self->value_index.entry);
+    free(self->set_index.entry);
+    free(self->local_index.entry);
+    free(self->step_index.entry);
+}
+
+/* ---- JSON values and local states ---- */
+
+/* Copies a value without its blanks.  Returns a fingerprint that ignores the order of keys. */
+static uint64_t copy_json(const struct cache *self, const char *value, const uint8_t *rename,
+                          struct text *out) {
+    const enum json_type type = json_type_of(value);
+    const size_t start = out->length;
+    if (type == JSON_OBJECT || type == JSON_LIST) {
+        uint64_t sum = type;
+        struct json_member member;
+        text_add_char(out, type == JSON_OBJECT ? '{' : '[');
+        for (uint64_t i = 0; json_next(&value, &member); i++) {
+            uint64_t pair[2] = { i, 0 };
+            if (i > 0) text_add_char(out, ',');
+            if (type == JSON_OBJECT) {
+                pair[0] = copy_json(self, member.name, rename, out);
+                text_add_char(out, ':');
+            }
+            pair[1] = copy_json(self, member.value, rename, out);
+            sum += search_fingerprint(pair, sizeof pair);
+        }
+        text_add_char(out, type == JSON_OBJECT ? '}' : ']');
+        return search_fingerprint(&sum, sizeof sum);
+    }
+
+    const bool string = type == JSON_STRING;
+    for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
+        if (json_string_is(value, peer_name(self->header, node).at))
+            text_addf(out, "\"%s\"", peer_name(self->header, rename[node]).at);
+    }
+    if (out->length == start) { /* a number may be the whole text, and end with its NUL */
+        text_add_n(out, value, string ? json_length(value) : strcspn(value, ",]} \t\r\n"));
+    }
+    return search_fingerprint(out->at + start, out->length - start);
+}
+
+uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
+    struct text text = text_in(self->line, sizeof self->line);
+    const uint64_t key = copy_json(self, json, rename, &text);
+    const uint32_t known = index_find(&self->value_index, key);
+    if (known != 0) return (uint16_t)known;
+    if (self->values == NUMBERS_MAX) {
+        return cache_fail(self, ERR_BUDGET,
+                          "the nodes send more than 65,000 different values: keep clocks and "
+                          "counters out of messages and `memory`");
+    }
+    char *copy = strdup(text.at);
+    if (copy == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
+    self->value[++self->values] = copy;
+    self->bytes += text.length + 1 + sizeof copy;
+    return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
+}
+
+uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
+    const uint32_t key = (uint32_t)set << 16 | value;
+    const struct value_set old = self->set[set];
+    uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
+    if (with != 0 || !alone || self->err != ERR_NONE) return with;
+    if (old.highest > value) {
+        with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
+    } else {
+        if (self->sets == NUMBERS_MAX) return cache_fail(self, ERR_BUDGET, "too many sets");
+        with = (uint16_t)++self->sets;
+        self->set[with] = (struct value_set){ value, set };
+    }
+    return (uint16_t)cache_index_add(self, &self->set_index, key, with);
+}
+
+uint16_t cache_local(struct cache *self, const struct local *local) {
+    const uint64_t key = search_fingerprint(local, offsetof(struct local, killed));
+    const uint32_t known = index_find(&self->local_index, key);
+    if (known != 0) return (uint16_t)known;
+    if (self->locals == NUMBERS_MAX) {
+        return cache_fail(self, ERR_BUDGET,
+                          "the nodes have more than 65,000 different memories: keep clocks and "
+                          "counters out of `memory`");
+    }
+    memcpy(&self->local[++self->locals], local, offsetof(struct local, killed));
+    self->bytes += sizeof *local;
+    return (uint16_t)cache_index_add(self, &self->local_index, key, self->locals);
+}
+
+/* The local state of a node that does not run. */
+static uint16_t dead_local(struct cache *self, uint8_t node, struct reported reported,
+                           uint16_t stored) {
+    struct local dead;
+    memset(&dead, 0, sizeof dead);
+    dead.node = node;
+    dead.reported = reported_dead(&reported);
+    dead.stored = stored;
+    return cache_local(self, &dead);
+}
+
+uint16_t cache_killed(struct cache *self, uint16_t number) {
+    struct local *local = &self->local[number];
+    if (local->killed == 0)
+        local->killed = dead_local(self, local->node, local->reported, local->stored);
+    return local->killed;
+}
+
+/* ---- understanding an answer ---- */
+
+/* Fills in the outcomes.  output: messages, and stores as messages to NODE_NONE. */
+static void list_outcomes(struct cache *self, struct step *step, const struct local *after,
+                          const struct send *output, int outputs) {
+    const struct local *before = &self->local[step->local];
+    struct outcome_of_step outcome[OUTCOMES_MAX];
+    uint32_t count = 0;
+    outcome[count++] = (struct outcome_of_step){ (UINT64_C(1) << outputs) - 1,
+                                                 cache_local(self, after), step->sends };
+
+    /* A crash in each run [first, end) of messages between two stores.  One before anything is
+     * done, or after everything, is a move of its own. */
+    uint16_t stored = before->stored;
+    for (int first = 0, end = 0; end <= outputs; end++) {
+        if (end < outputs && output[end].to != NODE_NONE) continue;
+        const bool subsets = end - first <= SUBSETS_MAX;
+        const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
+        for (uint64_t some = first == 0; some < all + (end < outputs); some++) {
+            const uint64_t left = subsets ? some : (UINT64_C(1) << some) - 1;
+            struct outcome_of_step crash = { .done = ((UINT64_C(1) << first) - 1) | left << first };
+            struct node_set missed = SET_EMPTY;
+            bool in_order = true; /* on a link, no message overtakes another */
+            for (const struct send *send = step->send; send < step->send + step->sends; send++) {
+                const bool sent = (crash.done >> send->bit & 1) != 0;
+                if (!sent) missed = set_with(missed, send->to);
+                else if (set_has(missed, send->to)) in_order = false;
+                crash.sends += sent;
+            }
+            if (!in_order) continue;
+            crash.local = dead_local(self, before->node, before->reported, stored);
+            outcome[count++] = crash;
+        }
+        if (end < outputs) stored = output[end].body;
+        first = end + 1;
+    }
+
+    step->outcome = cache_allocated(self, malloc(count * sizeof outcome[0]));
+    if (step->outcome == NULL) return;
+    memcpy(step->outcome, outcome, count * sizeof outcome[0]);
+    step->outcomes = count;
+}
+
+/* Fills in a step from its answer. */
+static void parse_answer(struct cache *self, struct step *step) {
+    const struct local *before = &self->local[step->local];
+    struct local after;
+    memcpy(&after, before, sizeof after);
+    if (step->input == INPUT_WAKE) after.waits = false;
+    if (step->input >= INPUT_INIT) {
+        after.alive = true;
+        reported_restart(&after.reported);
+    }
+    step->wrong = step->end != ANSWER_WHOLE;
+
+    struct send output[OUTPUTS_MAX];
+    uint8_t outputs = 0;
+    unsigned reports = 0;
+    const char *line;
+    for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
+        struct parsed_line parsed;
+        if (!program_parse(self->header, line, length, &parsed, NULL)) step->wrong = true;
+        if (parsed.kind == PARSED_UNKNOWN) step->wrong = true;
+        if (parsed.kind == PARSED_STATE) {
+            if ((parsed.fields & STATE_HAS_WAKE) != 0) after.waits = parsed.wake_us != TIME_NEVER;
+            if ((parsed.fields & STATE_HAS_MEMORY) != 0)
+                after.memory = cache_value(self, parsed.memory, NULL);
+            reports |= reported_update(&after.reported, after.node, &parsed);
+        }
+        if (parsed.kind != PARSED_MESSAGE && parsed.kind != PARSED_STORE) continue;
+        if (outputs == OUTPUTS_MAX) {
+            cache_fail(self, ERR_BUDGET,
+                       "an answer has more than 63 messages: too many for `check`");
+            return;
+        }
+        const bool stores = parsed.kind == PARSED_STORE;
+        const struct send send = { stores ? NODE_NONE : parsed.to, outputs,
+                                   cache_value(self, parsed.body, NULL) };
+        output[outputs++] = send;
+        if (stores) after.stored = send.body;
+    }
+    for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
+        for (int i = 0; i < outputs; i++) {
+            if (output[i].to == to) step->send[step->sends++] = output[i];
+        }
+    }
+
+    const bool follows = (reports & REPORTS_FOLLOW) != 0 && after.reported.leader != after.node;
+    step->follows = follows ? after.reported.leader : NODE_NONE;
+    step->leads = reported_leads(&after.reported);
+    step->claims = (reports & REPORTS_LEADS) != 0;
+    step->term = after.reported.term;
+    step->term_falls = term_is_newer(before->reported.term, step->term);
+    self->has_terms |= step->term != TERM_NONE;
+    self->named_terms |= term_is_named(step->term);
+    list_outcomes(self, step, &after, output, outputs);
+}
+
+/* ---- asking a program ---- */
+
+/* Time stands still, and the seed is always the same. */
+static void write_input(struct cache *self, const struct local *local, uint32_t input,
+                        bool with_memory) {
+    struct text line = text_in(self->line, sizeof self->line);
+    const struct line_head head = { .from = input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
+                                    .to = local->node,
+                                    .now_ms = self->later ? 1000000000 : 0,
+                                    .seed = self->later ? 1000003 : 0,
+                                    .memory = with_memory ? self->value[local->memory] : NULL };
+    program_begin_line(self->header, &head, &line);
+    if (input < INPUT_WAKE) {
+        text_add(&line, self->value[(uint16_t)input]);
+    } else if (input < INPUT_INIT) {
+        text_add(&line, input == INPUT_WAKE ? "{\"type\":\"wake\"}" : "{\"type\":\"resign\"}");
+    } else {
+        program_add_init(self->header, local->node, self->value[local->stored], input - INPUT_INIT,
+                         &line);
+    }
+    text_add_char(&line, '}');
+    REQUIRE(!line.cut);
+    if (!process_write_line(&self->process[local->node], line.at, line.length))
+        cache_fail(self, ERR_NO_MEMORY, NULL);
+}
+
+/* Replaces a process by the spare one, and starts another while this one answers. */
+static void replace_process(struct cache *self, struct process *process) {
+    self->wrote_files |= process_has_files(process);
+    process_close(process);
+    while (process->pid == 0 && self->err == ERR_NONE) { /* twice, if there was no spare one yet */
+        *process = self->spare;
+        memset(&self->spare, 0, sizeof self->spare);
+        self->err = process_start(&self->spare, self->launcher, self->command, &self->info);
+    }
+}
+
+/* Fills in a step that has only `local` and `input`.  Without its memory, the node goes on from
+ * where it is. */
+static void ask(struct cache *self, struct step *step, bool with_memory) {
+    const struct local *local = &self->local[step->local];
+    struct process *process = &self->process[local->node];
+    const bool init = step->input >= INPUT_INIT, gone = process->pid == 0;
+    if (gone || (init && self->used[local->node])) replace_process(self, process);
+    if (self->err != ERR_NONE) return;
+    self->used[local->node] = true;
+    if (gone && !init) { /* the new process must learn its name first */
+        write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, false);
+        (void)answer_read(&step->answer, process, ANSWER_INIT_NS);
+    }
+
+    write_input(self, local, step->input, with_memory);
+    step->end = answer_read(&step->answer, process, init ? ANSWER_INIT_NS : ANSWER_STEP_NS);
+    if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0) step->end = ANSWER_EXTRA;
+    if (step->end == ANSWER_ENDED) {
+        struct text exit = text_local(EVENT_TEXT_BYTES);
+        process_describe_exit(process, &exit);
+        step->exit = strdup(exit.at);
+        if (step->exit == NULL) step->end = ANSWER_NO_MEMORY;
+    }
+    if (step->end == ANSWER_NO_MEMORY) cache_fail(self, ERR_NO_MEMORY, NULL);
+    parse_answer(self, step);
+}
+
+uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative) {
+    const uint32_t known = cache_lookup(self, local, input);
+    if (known != 0 || self->err != ERR_NONE) return known;
+    if ((self->steps & (self->steps + 1)) == 0) { /* the next number is a power of two */
+        struct step *larger = realloc(self->step, 2 * (self->steps + 1) * sizeof *larger);
+        if (larger == NULL) return cache_fail(self, ERR_NO_MEMORY, NULL);
+        self->step = larger;
+    }
+    struct step *step = &self->step[++self->steps];
+    const struct local *node = &self->local[local];
+    *step = (struct step){ .local = local, .input = input, .answer.is_probe = speculative };
+
+    /* An `init` depends only on the node, its life and what it has stored: spare a process. */
+    for (const struct step *twin = self->step + 1; input >= INPUT_INIT && twin < step; twin++) {
+        const struct local *other = &self->local[twin->local];
+        if (twin->input != input || twin->end != ANSWER_WHOLE) continue;
+        if (other->node != node->node || other->stored != node->stored) continue;
+        step->answer = twin->answer;
+        step->shares_answer = true;
+    }
+    if (step->shares_answer) parse_answer(self, step);
+    else ask(self, step, true);
+    self->bytes += sizeof *step + step->outcomes * sizeof *step->outcome;
+
+    if (self->err != ERR_NONE) return 0;
+    /* one that hangs would be blamed for the next question, too; its first `init` is the last */
+    if (step->wrong && input != INPUT_INIT + 1) process_kill(&self->process[node->node]);
+    if (step->wrong && speculative) return self->steps;
+    return cache_index_add(self, &self->step_index, (uint64_t)local << 32 | input, self->steps);
+}
+
+uint32_t cache_first_step(struct cache *self, uint8_t node) {
+    return cache_step(self, dead_local(self, node, reported_none(), 0), INPUT_INIT + 1, false);
+}
+
+/* ---- is `memory` all that a node needs? ---- */
+
+static uint16_t local_after(const struct cache *self, uint32_t step) {
+    return self->step[step].outcome[0].local;
+}
+
+/* Asks again.  True: the answer is the same, or there was an error.  Otherwise gap, unless it is
+ * NULL, gets the first line in which the answers differ. */
+static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
+    const struct step *step = &self->step[number];
+    struct step again = { .local = step->local, .input = step->input };
+    ask(self, &again, with_memory);
+    if (self->err != ERR_NONE) {
+        free_step(&again);
+        return true;
+    }
+    bool same = again.outcome[0].local == step->outcome[0].local &&
+                again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
+    for (int i = 0; same && i < step->sends; i++)
+        same = again.send[i].to == step->send[i].to && again.send[i].body == step->send[i].body;
+
+    for (int i = 0; i < 2 && !same && gap != NULL; i++) {
+        const struct step *one = i == 0 ? step : &again;
+        struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
+        size_t at = answer_difference(&step->answer, &again.answer), length;
+        const char *line;
+        if (answer_next(&one->answer, &at, &line, &length)) text_add_n(&text, line, length);
+        else text_add(&text, one->exit != NULL ? one->exit : "nothing");
+    }
+    free_step(&again);
+    return same;
+}
+
+bool cache_depends_on_time(struct cache *self) {
+    bool same = true;
+    self->later = true;
+    for (uint32_t i = 1; i <= self->steps && same; i++) {
+        if (self->step[i].wrong || self->step[i].input >= INPUT_INIT) continue;
+        same = repeats(self, i, true, NULL);
+    }
+    self->later = false;
+    return !same;
+}
+
+/* "\"vote\" from B" */
+static void describe_input(const struct cache *self, uint32_t input, struct text out) {
+    if (input >= INPUT_INIT) {
+        text_add(&out, "\"init\"");
+    } else if (input >= INPUT_WAKE) {
+        text_add(&out, input == INPUT_WAKE ? "\"wake\"" : "\"resign\"");
+    } else {
+        struct json_member member;
+        for (const char *body = self->value[(uint16_t)input]; json_next(&body, &member);) {
+            if (json_string_is(member.name, "type")) json_quote(member.value, &out);
+        }
+        text_addf(&out, " from %s", peer_name(self->header, (uint8_t)(input >> 16)).at);
+    }
+}
+
+/* Lets one node take these steps, and gives it its memory only where one step does not follow from
+ * the last.  False: it answers differently, as *gap says. */
+static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count,
+                         struct memory_gap *gap) {
+    size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
+    for (; last < count; last++) {
+        if (self->gives_up != NULL && self->gives_up()) return true;
+        const uint16_t local = self->step[steps[last]].local;
+        if (last > 0 && local_after(self, steps[last - 1]) != local) given = last;
+        if (!repeats(self, steps[last], given == last, gap)) break;
+    }
+    if (last == count) return true;
+
+    const struct step *step = &self->step[steps[last]];
+    const struct local *local = &self->local[step->local];
+    gap->node = local->node;
+    text_copy(gap->memory, sizeof gap->memory,
+              local->memory != 0 ? self->value[local->memory] : "");
+    describe_input(self, step->input, text_in(gap->input, sizeof gap->input));
+
+    /* What is missing was learned in the latest step from which the difference still shows. */
+    for (size_t first = last; first-- > given && self->step[steps[first]].input < INPUT_INIT;) {
+        bool same = true;
+        for (size_t i = first; i <= last; i++) same = repeats(self, steps[i], i == first, NULL);
+        if (same) continue;
+        describe_input(self, self->step[steps[first]].input,
+                       text_in(gap->missing, sizeof gap->missing));
+        break;
+    }
+    return false;
+}
+
+/* A sequence of steps for one node that covers all of its steps. */
+struct tour {
+    uint32_t *step;
+    size_t count;
+    uint32_t *first, *next; /* [local], [step]: lists of the steps from each local state */
+    uint32_t *pending;      /* [step]: not in the tour yet */
+};
+
+static uint32_t first_pending(const struct tour *tour, uint16_t local) {
+    uint32_t step = tour->first[local];
+    while (step != 0 && !tour->pending[step]) step = tour->next[step];
+    return step;
+}
+
+/* Appends every step of the node, in chains as long as possible, and then a random walk, because
+ * the same may have to happen often. */
+static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node) {
+    memset(tour->first, 0, (self->locals + 1) * sizeof *tour->first);
+    for (uint32_t i = self->steps; i > 0; i--) {
+        const struct step *step = &self->step[i];
+        if (self->local[step->local].node != node) continue;
+        if (step->wrong || step->input >= INPUT_INIT) continue;
+        tour->next[i] = tour->first[step->local];
+        tour->first[step->local] = i;
+        tour->pending[i] = true;
+    }
+    for (uint32_t i = 1; i <= self->steps; i++) {
+        while (tour->pending[i]) {
+            /* a pending step from here, or a detour to one, or else a jump */
+            const uint16_t here = local_after(self, tour->step[tour->count - 1]);
+            uint32_t step = first_pending(tour, here);
+            for (uint32_t via = tour->first[here]; via != 0 && step == 0; via = tour->next[via]) {
+                if (first_pending(tour, local_after(self, via)) != 0) step = via;
+            }
+            if (step == 0) step = i;
+            tour->step[tour->count++] = step;
+            tour->pending[step] = false;
+        }
+    }
+
+    struct chooser chooser;
+    chooser_init(&chooser, 0);
+    for (int i = 0; i < RANDOM_STEPS; i++) {
+        uint32_t step = tour->first[local_after(self, tour->step[tour->count - 1])], choices = 0;
+        for (uint32_t each = step; each != 0; each = tour->next[each]) choices++;
+        if (choices == 0) return;
+        for (uint32_t skip = choose(&chooser, choices); skip > 0; skip--) step = tour->next[step];
+        tour->step[tour->count++] = step;
+    }
+}
+
+bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap) {
+    const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
+    struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
+    if (cache_allocated(self, tour.step) == NULL) return true;
+    tour.next = tour.step + longest;
+    tour.pending = tour.next + steps;
+    tour.first = tour.pending + steps;
+
+    bool same = true;
+    for (uint8_t node = 0; node < self->header->elect.nodes && same; node++) {
+        tour.count = 0;
+        tour.step[tour.count++] = cache_first_step(self, node);
+        for (size_t i = 0; i < length; i++) {
+            const struct step *step = &self->step[path[i]];
+            if (path[i] == 0 || step->wrong || self->local[step->local].node != node) continue;
+            tour.step[tour.count++] = path[i];
+        }
+        plan_tour(self, &tour, node);
+        same = verify_steps(self, tour.step, tour.count, gap);
+    }
+    free(tour.step);
+    return same;
+}

@@ -1,0 +1,644 @@
+/* `check -- PROGRAM`: runs the search, looks for stuck states, and replays a counterexample. */
+#include "check/explorer.h"
+
+#define STUCK_US (100 * US_PER_S) /* longer than any counterexample lasts */
+enum {
+    CANDIDACIES = 2,          /* of each node: the default bound on terms allows so many */
+    ARRIVALS_MAX = 1000,      /* nodes that still send after so many will go on for ever */
+    SUSPECTS_MAX = 20,        /* states from which every continuation is tried, */
+    SUSPECT_STATES = 1 << 20, /* with at most so many states each, */
+    SUSPECT_TERMS = 2,        /* and so many more terms */
+    SET_STATES = 1 << 20,     /* with message sets, in the first pass */
+    PASS_GROWTH = 8,          /* each further one allows so many times more */
+    WALK_STEPS_MAX = 50,
+    SHORTEN = 50000, /* steps of walks after one has found something, then states of a search */
+    ROUNDS_MAX = 8,  /* of wakes, in which a stuck ring may come back to a state */
+};
+
+/* ---- the path to a violation ---- */
+
+/* Makes room for one more step.  NULL: out of memory. */
+static struct transition *extend_path(struct explorer *self) {
+    struct transition *path =
+        cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
+    if (path == NULL) return NULL;
+    self->path = path;
+    path += ++self->check->steps;
+    *path = path[-1];
+    return path;
+}
+
+/* Finds the moves to a state of the search, and the one from it that violates `broken`, unless that
+ * is PROPERTY_COUNT. */
+static void find_path(struct scope scope, const struct search *search, uint32_t state,
+                      uint8_t broken) {
+    struct explorer *self = scope.explorer;
+    struct search_path states;
+    if (!search_path(search, state, &states)) cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
+    const uint32_t steps = states.length + (broken != PROPERTY_COUNT);
+    while (self->check->steps < steps && self->cache.err == ERR_NONE) (void)extend_path(self);
+    struct transition *path = self->path;
+
+    /* With symmetry, the moves lead to a renaming of that state.  Undo it all along the path. */
+    if (scope.symmetric && self->cache.err == ERR_NONE) {
+        uint16_t renamed[STATE_LENGTH_MAX];
+        for (uint32_t i = 0; i < states.length; i++)
+            (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+        const int permutation = symmetry_choose(self, path[states.length].state, renamed);
+        for (uint32_t i = 0; i < states.length; i++) {
+            symmetry_apply(self, permutation, path[i + 1].state, renamed);
+            states.fingerprint[i] =
+                search_fingerprint(renamed, (size_t)self->length * sizeof *renamed);
+        }
+        scope.symmetric = false;
+    }
+    for (uint32_t i = 0; i < steps && self->cache.err == ERR_NONE; i++) {
+        if (i == states.length) (void)model_find(&scope, &path[i], broken, 0);
+        else (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+    }
+    free(states.fingerprint);
+}
+
+/* ---- L1: states from which no node can ever lead, although the faults are over ----
+ *
+ * Every message arrives some time, so it is enough to look at the states without one.  From most of
+ * them a leader comes as soon as the timers run out one by one.  From the others every
+ * continuation is tried; dead nodes may return in it.
+ *
+ * A cycle that can be left does not count: timers that always run out at the wrong moment can keep
+ * any election from ending (Fischer, Lynch and Paterson, 1985). */
+
+struct quiet_state {
+    uint64_t fingerprint;
+    uint32_t depth, number;
+    uint16_t state[];
+};
+
+static size_t quiet_bytes(const struct explorer *self) {
+    return sizeof(struct quiet_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
+}
+
+/* Keeps the states without a leader or a message.  The messages of a set may all be gone. */
+static bool visit(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+    struct explorer *self = ((const struct scope *)context)->explorer;
+    const uint16_t *state = (const uint16_t *)bytes;
+    const size_t size = (size_t)self->length * sizeof *state;
+    for (int i = self->links; i < self->length && !self->check->sets; i += self->channel) {
+        if (state[i] != 0) return true;
+    }
+    for (int node = 0; node < self->nodes; node++) {
+        if (reported_leads(&self->cache.local[state[node]].reported)) return true;
+    }
+    pthread_mutex_lock(&self->lock);
+    const bool room = buffer_room(&self->quiet, quiet_bytes(self));
+    if (room) {
+        struct quiet_state *quiet = (struct quiet_state *)(self->quiet.at + self->quiet.end);
+        *quiet = (struct quiet_state){ search_fingerprint(state, size), depth, number };
+        memset(quiet->state, 0, size);
+        memcpy(quiet->state, state, (size_t)self->links * sizeof *state);
+        self->quiet.end += quiet_bytes(self);
+    }
+    pthread_mutex_unlock(&self->lock);
+    return room;
+}
+
+static int compare_quiet(const void *a, const void *b) {
+    const struct quiet_state *one = a, *other = b;
+    if (one->depth != other->depth) return one->depth < other->depth ? -1 : 1;
+    return (one->fingerprint > other->fingerprint) - (one->fingerprint < other->fingerprint);
+}
+
+/* One continuation without faults. */
+struct walk {
+    struct explorer *explorer;
+    struct transition at;
+    bool records;   /* its steps are appended to the path */
+    bool led, lost; /* a node has led; a message has found no room */
+};
+
+static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
+    if (self->led || !model_advance(self->explorer, &self->at, from, node, &self->lost))
+        return false;
+    self->led = self->at.action.broken == PROPERTY_L1;
+    struct transition *last = self->records ? extend_path(self->explorer) : NULL;
+    if (last != NULL) *last = self->at;
+    return true;
+}
+
+/* Wakes or revives a node, and delivers all the messages that come of it. */
+static void walk_wake(struct walk *self, int node) {
+    const int nodes = self->explorer->nodes;
+    bool moved = walk_step(self, NODE_NONE, (uint8_t)node);
+    for (int i = 0; i < ARRIVALS_MAX && moved; i += nodes * nodes) {
+        moved = false;
+        for (int link = 0; link < nodes * nodes; link++)
+            moved |= walk_step(self, (uint8_t)(link / nodes), (uint8_t)(link % nodes));
+    }
+}
+
+/* Begins in a state, and revives its dead nodes. */
+static void walk_begin(struct walk *self, const uint16_t *state) {
+    const struct explorer *explorer = self->explorer;
+    memcpy(self->at.state, state, (size_t)explorer->length * sizeof *state);
+    for (int node = 0; node < explorer->nodes; node++) {
+        if (!explorer->cache.local[self->at.state[node]].alive) walk_wake(self, node);
+    }
+}
+
+/* Does a leader come when one node alone is woken, or all in turn?  A message that found no room
+ * might have made one. */
+static bool leads_soon(struct explorer *self, const uint16_t *state) {
+    struct walk walk = { .explorer = self };
+    for (int way = 0; way < 2 * self->nodes && !walk.led; way++) {
+        walk_begin(&walk, state);
+        for (int i = 0; i < 2 * self->nodes; i++)
+            walk_wake(&walk, (way < self->nodes ? way : way + i) % self->nodes);
+    }
+    return walk.led || walk.lost;
+}
+
+/* Tries every continuation.  If there are too many, L1 is marked as not judged. */
+static bool never_leads(struct explorer *self, const uint16_t *state, struct search_limits limits) {
+    struct scope calm = { .explorer = self, .start = state, .calm = true, .terms = SUSPECT_TERMS };
+    for (int node = 0; node < self->nodes; node++) {
+        const uint32_t term = term_number(self->cache.local[state[node]].reported.term);
+        if (term != TERM_NONE && term + SUSPECT_TERMS > calm.terms)
+            calm.terms = term + SUSPECT_TERMS;
+    }
+    if (limits.states_max > SUSPECT_STATES) limits.states_max = SUSPECT_STATES;
+    const struct model model = model_for_search(&calm);
+    struct search_stats stats = { .limit = LIMIT_MEMORY };
+    search_close(search_run(&model, &limits, &stats));
+    if (stats.violation >> 8 == PROPERTY_L1 + 1) return false;
+    if (stats.limit != LIMIT_NONE) self->check->unjudged.why[PROPERTY_L1] = UNJUDGED_MANY;
+    return stats.limit == LIMIT_NONE;
+}
+
+/* Returns the number of the stuck state that is nearest to the start, or STATE_NONE. */
+static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
+    struct cache *cache = &self->cache;
+    const size_t stride = quiet_bytes(self), count = self->quiet.end / stride;
+    if (count > 0) qsort(self->quiet.at, count, stride, compare_quiet);
+    bool timers = false; /* without them, a node cannot notice that something was lost */
+    for (uint32_t i = 1; i <= cache->locals; i++) timers |= cache->local[i].waits;
+
+    struct index tried = { 0 }; /* only the local states decide what follows */
+    enum search_limit *limit = &self->check->stats.limit;
+    uint32_t stuck = STATE_NONE, suspects = 0;
+    for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
+        const struct quiet_state *quiet = (const struct quiet_state *)(self->quiet.at + i * stride);
+        const uint16_t *state = quiet->state;
+        const uint64_t key = search_fingerprint(state, (size_t)self->nodes * sizeof *state);
+        if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0)) continue;
+        if (index_find(&tried, key) != 0) continue;
+        (void)cache_index_add(cache, &tried, key, 1);
+        if (limits->interrupted != NULL && limits->interrupted()) *limit = LIMIT_INTERRUPT;
+        if (*limit != LIMIT_INTERRUPT && leads_soon(self, state)) continue;
+        if (*limit == LIMIT_INTERRUPT || ++suspects > SUSPECTS_MAX) {
+            self->check->unjudged.why[PROPERTY_L1] =
+                *limit == LIMIT_INTERRUPT ? UNJUDGED_STOPPED : UNJUDGED_MANY;
+            break;
+        }
+        if (never_leads(self, state, *limits)) stuck = quiet->number;
+    }
+    free(tried.entry);
+    return cache->err == ERR_NONE ? stuck : STATE_NONE;
+}
+
+/* Extends the path to a stuck state: each timer runs out in turn, until a state repeats. */
+static void show_stuck(struct explorer *self) {
+    uint32_t *steps = &self->check->steps, first_round = 0;
+    struct walk walk = { .explorer = self, .records = true };
+    self->stuck = *steps;
+    walk_begin(&walk, self->path[*steps].state);
+    const uint32_t revived = *steps;
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+        const uint32_t before = *steps;
+        for (int node = 0; node < self->nodes; node++) walk_wake(&walk, node);
+        if (*steps == before) return; /* nothing can happen any more */
+        for (uint32_t i = revived; i < *steps; i++) {
+            const size_t bytes = (size_t)self->length * sizeof *walk.at.state;
+            if (memcmp(self->path[i].state, walk.at.state, bytes) != 0) continue;
+            self->loop = *steps - i;
+            return;
+        }
+        if (round == 0) first_round = *steps;
+    }
+    *steps = first_round;
+    self->race = true;
+}
+
+/* ---- the whole check ---- */
+
+enum search_way { PLAIN, SYMMETRIC, GUIDED };
+
+/* One search.  If it stops at `states`, before the limit that was asked for, it does not judge L1.
+ * False: it relied on symmetry, and the nodes turned out not to be interchangeable. */
+static bool search_states(struct explorer *self, struct search_limits limits, uint64_t states,
+                          enum search_way way) {
+    struct program_check *check = self->check;
+    const bool symmetric = way == SYMMETRIC;
+    struct scope scope = { self, self->path->state, symmetric, .terms = check->config.terms };
+    scope.sets = check->sets;
+    scope.guided = way == GUIDED;
+    struct model model = model_for_search(&scope);
+    model.visit = visit;
+    self->quiet.end = self->stuck = self->loop = check->steps = 0;
+    self->race = false;
+    check->broken = PROPERTY_COUNT;
+    check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
+    check->symmetric = symmetric;
+    if (symmetric && !symmetry_holds(self)) return false;
+    struct search_limits now = limits;
+    if (states < limits.states_max) now.states_max = states;
+    struct search *search = cache_allocated(&self->cache, search_run(&model, &now, &check->stats));
+    check->led = self->led;
+
+    const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_holds(self));
+    const bool cut = check->stats.limit == LIMIT_STATES && states < limits.states_max;
+    const bool judges_l1 = (check->config.properties >> PROPERTY_L1 & 1) != 0 && !cut;
+    if (valid && check->stats.violation != 0) {
+        check->broken = (enum property)((check->stats.violation >> 8) - 1);
+        find_path(scope, search, check->stats.violating, (uint8_t)check->broken);
+    } else if (valid && judges_l1 && check->led) {
+        const uint32_t stuck = find_stuck(self, &limits);
+        if (stuck != STATE_NONE && cache_depends_on_time(&self->cache)) {
+            check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
+        } else if (stuck != STATE_NONE) {
+            check->broken = PROPERTY_L1;
+            find_path(scope, search, stuck, PROPERTY_COUNT);
+            if (!check->sets) show_stuck(self);
+        }
+    }
+    search_close(search);
+    return valid;
+}
+
+static void search_ring(struct explorer *self, struct search_limits limits, uint64_t states) {
+    const bool done = self->symmetry != NULL && search_states(self, limits, states, SYMMETRIC);
+    if (!done && self->cache.err == ERR_NONE) (void)search_states(self, limits, states, PLAIN);
+}
+
+static void mark_way(struct explorer *self, const struct transition *way, uint32_t steps) {
+    for (uint32_t i = 1; i <= self->cache.locals; i++) self->cache.local[i].on_way = false;
+    for (uint32_t i = 0; i <= steps; i++) {
+        for (int node = 0; node < self->nodes; node++)
+            self->cache.local[way[i].state[node]].on_way = true;
+    }
+}
+
+/* Random walks on real links, of so many steps in all, first in low terms.  Each has its own rate
+ * of faults (Groce and others, "Swarm testing", 2012).  If one violates something, more of them and
+ * then a search look for a shorter way through its local states.  seen: by the last pass. */
+static bool search_at_random(struct explorer *self, struct search_limits limits, uint64_t steps,
+                             struct search_stats seen) {
+    struct program_check *check = self->check;
+    struct transition way[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
+    struct chooser chance;
+    struct scope scope = { .explorer = self, .chance = &chance };
+    chooser_init(&chance, steps);
+    uint32_t length = WALK_STEPS_MAX + 1;
+    for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
+        if (limits.interrupted != NULL && limits.interrupted()) break;
+        const uint32_t pace = 3 + choose(&chance, 2u << choose(&chance, 4));
+        if (!scope.guided) scope.terms = 1 + (uint32_t)(done * check->config.terms / steps);
+        for (uint32_t i = 1; i < length; i++, done++) {
+            scope.wanted = choose(&chance, pace);
+            if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0)) break;
+            if (way[i].action.broken == PROPERTY_COUNT) continue;
+            memcpy(best, way, sizeof best);
+            mark_way(self, best, length = i);
+            steps = done + SHORTEN;
+            scope.guided = true;
+        }
+    }
+    if (!scope.guided) return false;
+    (void)search_states(self, limits, SHORTEN, GUIDED);
+    check->stats = seen;
+    check->stats.limit = LIMIT_NONE;
+    check->walked = true;
+    if (check->broken != PROPERTY_COUNT) return true;
+    check->broken = (enum property)best[length].action.broken;
+    while (check->steps < length && extend_path(self) != NULL)
+        self->path[check->steps] = best[check->steps];
+    return true;
+}
+
+/* Searches with message sets.  If that ends with a suspicion, it looks for a counterexample on real
+ * links, through only those local states that led to it; there may be a shorter one elsewhere.
+ * False: neither has decided; then *more says whether a larger scale might. */
+static bool search_sets(struct explorer *self, const struct search_limits *limits, uint64_t scale,
+                        bool *more) {
+    struct program_check *check = self->check;
+    const struct transition start = *self->path;
+    model_start_sets(self);
+    search_ring(self, *limits, scale * SET_STATES);
+    *self->path = start;
+    const struct program_check found = *check;
+    const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
+    *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
+    if (self->cache.err != ERR_NONE) return true;
+    const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
+    if (found.broken == PROPERTY_COUNT) return decided || found.stats.limit == LIMIT_INTERRUPT;
+
+    mark_way(self, self->path, found.steps);
+    check->sets = false;
+    struct search_limits near = *limits; /* the first pass has not looked for stuck states */
+    near.states_max = scale * check->config.first_pass;
+    if (safe) search_ring(self, near, UINT64_MAX);
+    if (!safe || check->broken == PROPERTY_COUNT)
+        (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
+    if (check->stats.limit == LIMIT_STATES) check->stats.limit = LIMIT_NONE;
+    return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT; /* L1 is last */
+}
+
+/* Most programs are decided long before all their states are seen: by a first pass, which finds the
+ * violations near the start, by random walks, or with message sets.  Each may need far more states
+ * than the others, so they take turns. */
+static void search_in_passes(struct explorer *self, const struct search_limits *limits) {
+    struct program_check *check = self->check;
+    struct search_limits alone = *limits; /* so that a pass always ends at the same state */
+    alone.jobs = 1;
+    const uint64_t first = check->config.first_pass;
+    bool more = first > 0;
+    for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
+        search_ring(self, alone, scale * first);
+        if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE) return;
+        if (check->broken != PROPERTY_COUNT) break; /* its level may have one with fewer faults */
+        const struct search_stats seen = check->stats;
+        const uint64_t steps = scale * first * (uint64_t)(self->nodes - 1) / 2;
+        if (search_at_random(self, alone, steps, seen)) return;
+        (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
+        more = self->cache.has_terms && !check->sets_fail; /* without terms, sets only grow */
+        if (more && self->led && search_sets(self, limits, scale, &more)) return;
+        check->sets = false;
+        if (!more && search_at_random(self, alone, PASS_GROWTH * steps, seen)) return;
+    }
+    search_ring(self, *limits, UINT64_MAX);
+}
+
+/* Starts the nodes, and returns the bound on terms unless one is given.  Terms need not be 1, 2, 3:
+ * it is the highest that a node takes when each is woken twice. */
+static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
+    uint16_t local[EXPLORE_NODES_MAX];
+    uint32_t highest = given > 0 ? given : CANDIDACIES;
+    for (uint8_t node = 0; node < nodes; node++) {
+        const uint32_t first = cache_first_step(cache, node);
+        if (first == 0 || cache->step[first].wrong) return (uint8_t)highest; /* reported later */
+        local[node] = cache->step[first].outcome[0].local;
+        if (cache->local[local[node]].memory == 0) return (uint8_t)highest;
+    }
+    for (int i = 0; i < CANDIDACIES * nodes && given == 0; i++) {
+        uint16_t *at = &local[i % nodes];
+        if (!cache->local[*at].waits) continue;
+        const uint32_t woken = cache_step(cache, *at, INPUT_WAKE, false);
+        if (woken == 0 || cache->step[woken].wrong) continue;
+        *at = cache->step[woken].outcome[0].local;
+        const uint32_t term = term_number(cache->step[woken].term);
+        if (term != TERM_NONE && term > highest) highest = term;
+    }
+    if (highest <= EXPLORE_TERMS_MAX) return (uint8_t)highest;
+    return (uint8_t)cache_fail(cache, ERR_USAGE,
+                               text_temp("check: the nodes reach term %u, but the limit is %d: let "
+                                         "terms start lower and rise in smaller steps",
+                                         highest, EXPLORE_TERMS_MAX));
+}
+
+static void explore(struct explorer *self, const struct search_limits *limits) {
+    struct program_check *check = self->check;
+    struct cache *cache = &self->cache;
+    check->sets = check->walked = false;
+    if (!model_start(self, self->path)) {
+        check->broken = (enum property)self->path->action.broken;
+        return;
+    }
+    for (int node = 0; node < self->nodes; node++) {
+        if (cache->local[self->path->state[node]].memory != 0) continue;
+        cache_fail(cache, ERR_USAGE,
+                   text_temp("check: `%s` does not hand over its memory: every `state` needs a "
+                             "field `memory` with all that the node knows, and every line may "
+                             "have one to go on from",
+                             check->header.programs.command));
+        return;
+    }
+
+    if (check->config.symmetry) symmetry_open(self);
+    search_in_passes(self, limits);
+    free(self->symmetry);
+    self->symmetry = NULL;
+}
+
+/* A violation counts only if `memory` is complete, so then no limit cuts this short. */
+static void verify_memory(struct explorer *self, const struct search_limits *limits) {
+    struct program_check *check = self->check;
+    struct cache *cache = &self->cache;
+    uint32_t *steps = cache_allocated(cache, calloc(check->steps + 1, sizeof *steps));
+    if (steps == NULL) return;
+    for (uint32_t i = 0; i < check->steps; i++) steps[i] = self->path[i + 1].action.step;
+    if (check->broken == PROPERTY_COUNT) cache->gives_up = limits->interrupted;
+    check->forgets = !cache_verify(cache, steps, check->steps, &check->gap);
+    if (cache->gives_up != NULL && cache->gives_up()) check->stats.limit = LIMIT_INTERRUPT;
+    free(steps);
+}
+
+/* Fills in what follows from the cache, and the header for the counterexample. */
+static void summarize(struct explorer *self) {
+    struct program_check *check = self->check;
+    struct cache *cache = &self->cache;
+    enum unjudged_reason *why = check->unjudged.why;
+    check->has_terms = cache->has_terms;
+    why[PROPERTY_S1] = why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
+    why[PROPERTY_S6] = UNJUDGED_LEADER;
+    why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
+    for (uint32_t i = 1; i <= cache->locals; i++) {
+        const uint8_t leader = cache->local[i].reported.leader;
+        if (leader != NODE_NONE && leader != cache->local[i].node) why[PROPERTY_S6] = UNJUDGED_NOT;
+    }
+    const bool early = check->stats.limit != LIMIT_NONE && !check->led; /* nothing to tell yet */
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (early && why[i] != UNJUDGED_NOT && i != PROPERTY_S2) why[i] = UNJUDGED_STOPPED;
+        if ((check->config.properties >> i & 1) == 0) why[i] = UNJUDGED_NOT;
+    }
+
+    check->answers = cache->steps;
+    check->first_term = TERM_NONE;
+    for (uint32_t i = 1; i <= cache->steps; i++) {
+        const uint32_t term = term_number(cache->step[i].term);
+        if (cache->step[i].leads && term < check->first_term) check->first_term = term;
+    }
+
+    for (int node = 0; node < check->config.elect.nodes; node++)
+        cache->wrote_files |= process_has_files(&cache->process[node]);
+    if (cache->wrote_files && (check->broken != PROPERTY_COUNT || check->forgets)) {
+        cache_fail(cache, ERR_USAGE,
+                   "check: the nodes keep files, which the search cannot roll back: `store` "
+                   "what has to survive a crash, or use `sweep`");
+    }
+
+    /* Time plays no part here, but the judge of a trace waits a while before it asks whether a node
+     * has led, and how long two have. */
+    if (check->broken == PROPERTY_L1) check->header.programs.recover_us = STUCK_US;
+    check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US;
+}
+
+static enum err run(struct program_check *check, const char *command, struct launcher *launcher,
+                    const struct search_limits *limits, struct err_info *info) {
+    struct explorer *self = calloc(1, sizeof *self); /* large, but mostly untouched */
+    if (self == NULL) return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
+    struct cache *cache = &self->cache;
+    check->broken = PROPERTY_COUNT;
+    check->explorer = self;
+    pthread_mutex_init(&self->lock, NULL);
+    self->check = check;
+    self->path = cache_allocated(cache, malloc(sizeof *self->path));
+    cache->header = &check->header;
+    cache->command = command;
+    cache->launcher = launcher;
+
+    /* A program may take long to start.  Later, an answer that is cut short would be blamed. */
+    bool (*const gives_up)(void) = launcher->gives_up;
+    launcher->gives_up = limits->interrupted;
+    check->config.terms = derive_terms(cache, check->config.elect.nodes, check->config.terms);
+    launcher->gives_up = gives_up;
+    if (limits->interrupted != NULL && limits->interrupted()) check->stats.limit = LIMIT_INTERRUPT;
+    for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {
+        explore(self, limits);
+        /* A message that found no room may be to blame.  A slower search can tell. */
+        again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
+                (check->stats.no_room > 0 || check->walked) && !self->tracks_full;
+        self->tracks_full |= again;
+        /* it may turn out on the way that terms have names: then states need room for them */
+        again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
+    }
+    if (cache->err == ERR_NONE && check->stats.states > 0) verify_memory(self, limits);
+    if (cache->err == ERR_NONE) summarize(self);
+    *info = cache->info;
+    return cache->err;
+}
+
+enum err program_check_run(struct program_check *self, const char *command,
+                           struct launcher *launcher, const struct search_limits *limits,
+                           struct err_info *info) {
+    const struct program_check asked = *self;
+    const enum err err = run(self, command, launcher, limits, info);
+    if (err == ERR_NONE || self->explorer == NULL || !self->explorer->tried_sets) return err;
+    /* With message sets the nodes may have been given more than they ever get within the bounds. */
+    program_check_close(self);
+    *self = asked;
+    self->sets_fail = true;
+    return run(self, command, launcher, limits, info);
+}
+
+void program_check_close(struct program_check *self) {
+    struct explorer *explorer = self->explorer;
+    if (explorer == NULL) return;
+    cache_close(&explorer->cache);
+    pthread_mutex_destroy(&explorer->lock);
+    free(explorer->path);
+    free(explorer->quiet.at);
+    free(explorer);
+    self->explorer = NULL;
+}
+
+/* ---- replaying the path in a host, which makes the events of any other run ---- */
+
+/* before: the state before the action; NULL at the start. */
+static void replay_answer(struct explorer *self, struct host *host, const uint16_t *before,
+                          struct action action) {
+    const struct step *step = &self->cache.step[action.step];
+    const uint64_t done = step->outcome[action.outcome].done;
+    const uint64_t overflow = model_overflow(self, before, action);
+    struct sim *sim = &host->sim;
+    const char *line;
+    int bit = 0; /* of the next message or store */
+    for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
+        if (action.outcome > 0 && done >> bit == 0) break;
+        const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
+        const bool left = (done >> bit & 1) != 0;
+        if (kind == PARSED_MESSAGE && (!left || (overflow >> bit & 1) != 0))
+            ENSURE(sim_lose(sim, sim->ring.last_id, action.node, left ? DROP_FULL : DROP_LOSS));
+        bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
+    }
+    if (action.outcome > 0) host_kill(host, action.node, false);
+    if (step->end == ANSWER_WHOLE) return;
+
+    /* the host needs the process, for what it wrote to stderr */
+    struct host_node *node = &host->node[action.node];
+    if (node->asked[0] == '\0') text_copy(node->asked, sizeof node->asked, "init");
+    node->process = self->cache.process[action.node];
+    memset(&self->cache.process[action.node], 0, sizeof node->process);
+    if (step->end == ANSWER_ENDED) host_ended(host, action.node, step->exit);
+    else
+        host_report_answer(host, action.node, step->end,
+                           node->lines == 0 ? ANSWER_INIT_NS : ANSWER_STEP_NS);
+}
+
+/* Everything but the node's answer. */
+static void replay_action(struct host *host, struct action action) {
+    struct sim *sim = &host->sim;
+    struct command command = command_for(COMMAND_KILL, set_of(action.node));
+    command.midway = action.outcome > 0;
+    if (action.kind == ACTION_KILL || command.midway) ring_command(&sim->ring, &command);
+    if (action.kind == ACTION_KILL) host_kill(host, action.node, false);
+    if (action.kind == ACTION_WAKE) sim_time(sim, action.node);
+    if (action.kind == ACTION_REVIVE || action.kind == ACTION_RESIGN) {
+        command.kind = action.kind == ACTION_REVIVE ? COMMAND_REVIVE : COMMAND_RESIGN;
+        ring_command(&sim->ring, &command);
+    }
+    if (action.kind == ACTION_REVIVE) {
+        host->node[action.node].begun = true; /* start no program: its answer is in the cache */
+        ring_start(&sim->ring, action.node);
+    }
+    if (action.from == NODE_NONE) return;
+
+    const struct sim_flight *oldest = sim->first[action.node];
+    while (oldest->frame.id == 0 || oldest->frame.message.from != action.from)
+        oldest = oldest->next;
+    const uint64_t id = oldest->frame.id;
+    if (action.kind == ACTION_LOSE) ENSURE(sim_lose(sim, id, action.from, DROP_LOSS));
+    else ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
+}
+
+bool program_check_replay(struct program_check *check, struct event_sink *sink) {
+    struct explorer *self = check->explorer;
+    const bool stuck = check->broken == PROPERTY_L1;
+    struct host *host = calloc(1, sizeof *host); /* large */
+    if (host == NULL) return false;
+    struct ring *ring = &host->sim.ring;
+    host_init(host, &check->header, self->cache.command, self->cache.launcher);
+    ring->sink = sink;
+    /* messages stay in flight until the path says what becomes of them */
+    struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
+    slow.delay_us = TIME_NEVER / 2;
+    (void)ring_set_links(ring, &slow);
+
+    for (uint8_t node = 0; node < self->nodes; node++) {
+        host->node[node].begun = true;
+        ring_start(ring, node);
+    }
+    /* the first steps are the nodes' `init`, up to one that went wrong */
+    for (uint8_t node = 0; node < self->nodes && node < self->cache.steps; node++) {
+        const struct action init = { .kind = ACTION_REVIVE, .node = node, .step = node + 1u };
+        replay_answer(self, host, NULL, init);
+    }
+    for (uint32_t i = 0; i <= check->steps; i++) {
+        const struct action action = self->path[i].action;
+        ring->now_us = i * PROGRAM_CHECK_STEP_US;
+        if (i > 0) replay_action(host, action);
+        if (i > 0 && action.step != 0) replay_answer(self, host, self->path[i - 1].state, action);
+        if (stuck && i == self->stuck) ring_note(ring, "from here on nobody can ever lead");
+        if (self->loop > 0 && i == check->steps - self->loop)
+            ring_note(ring, text_temp("the next %u steps can repeat for ever", self->loop));
+    }
+
+    /* nothing is violated at any one moment, so let time pass until L1 is */
+    const char *end =
+        "nothing can happen any more: nothing is under way, and nobody waits for a wake";
+    if (self->loop > 0) end = "and so on for ever";
+    if (self->race) end = "and so on, in higher and higher terms";
+    ring->now_us += STUCK_US + 1;
+    if (stuck) ring_note(ring, end);
+    host_close(host, 0);
+    free(host);
+    return true;
+}

@@ -1,0 +1,384 @@
+/* From facts to an analysis: the choice of system and election, and the order of the steps. */
+#include "logs/analyse/steps.h"
+
+const struct ending_row ending_table[] = {
+    [ENDING_NONE] = { "open", false, LOGGED_VANISHES, "" },
+    [ENDING_UNKNOWN] = { "unknown", true, LOGGED_VANISHES, "" },
+    [ENDING_GAVE_WAY] = { "gave way", false, LOGGED_GIVES_WAY, "" },
+    [ENDING_RESIGNED] = { "resigned", false, LOGGED_STEPS_DOWN, "" },
+    [ENDING_STOPPED] = { "stopped", false, LOGGED_STOPS, "was shut down" },
+    [ENDING_PAUSED] = { "paused", false, LOGGED_PAUSES, "was paused" },
+    [ENDING_DIED] = { "died", true, LOGGED_DIES, "probably died" },
+    [ENDING_FROZEN] = { "frozen", true, LOGGED_FREEZES, "probably froze" },
+    [ENDING_CUT_OFF] = { "cut off", true, LOGGED_CUT_OFF, "was probably cut off" },
+    [ENDING_SILENT] = { "silent", true, LOGGED_SILENT, "probably fell silent" },
+    [ENDING_REPLACED] = { "replaced", true, LOGGED_REPLACED,
+                          "probably fell silent or handed over" },
+};
+
+/* ---- look-ups by time ------------------------------------------------------------------------ */
+
+size_t count_before(const void *rows, size_t count, size_t row_bytes, size_t offset, int64_t t_us) {
+    size_t low = 0, high = count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        int64_t row_us;
+        memcpy(&row_us, (const char *)rows + middle * row_bytes + offset, sizeof row_us);
+        if (row_us < t_us) low = middle + 1;
+        else high = middle;
+    }
+    return low;
+}
+
+const struct entry *entries_from(const struct analysis *self, int64_t t_us) {
+    return self->entries.at + count_before(self->entries.at, self->entries.count,
+                                           sizeof(struct entry), offsetof(struct entry, at.from_us),
+                                           t_us);
+}
+
+/* The index of the first span that ends after t_us. */
+static size_t span_after(const span_list *spans, int64_t t_us) {
+    return count_before(spans->at, spans->count, sizeof(struct span), offsetof(struct span, to_us),
+                        time_plus(t_us, 1));
+}
+
+int64_t member_next_us(const struct member *self, int64_t t_us) {
+    const size_t i = span_after(&self->activity, t_us);
+    return i < self->activity.count ? time_max(self->activity.at[i].from_us, t_us) : TIME_NEVER;
+}
+
+int64_t member_last_us(const struct member *self, int64_t t_us) {
+    const size_t i = span_after(&self->activity, t_us);
+    if (i < self->activity.count && self->activity.at[i].from_us < t_us) return t_us;
+    return i > 0 ? self->activity.at[i - 1].to_us : TIME_PAST;
+}
+
+struct span member_downtime(const struct member *self, const struct entry *start) {
+    enum { STARTUP_US = 15000000 }; /* it may log this long before its `start` line */
+    const span_list *spans = &self->activity;
+    struct span longest = span_at(start->at.from_us);
+    for (size_t i = span_after(spans, start->at.from_us - STARTUP_US); i < spans->count; i++) {
+        if (spans->at[i].from_us > start->at.to_us) break;
+        if (i == 0) continue;
+        const struct span pause = { spans->at[i - 1].to_us, spans->at[i].from_us };
+        if (pause.to_us - pause.from_us >= longest.to_us - longest.from_us) longest = pause;
+    }
+    return longest;
+}
+
+/* ---- which system, which election ------------------------------------------------------------ */
+
+struct tally {
+    const struct log_system *system;
+    const struct log *log; /* the last one counted */
+    uint64_t logs, lines;  /* logs that name a leader, lines about the election */
+};
+
+static bool outweighs(const struct tally *a, const struct tally *b) {
+    return b == NULL || (a->logs != b->logs ? a->logs > b->logs : a->lines > b->lines);
+}
+
+/* Chooses the system whose leaders appear in the most logs. */
+static enum err choose_system(struct analysis *self, const char *wanted, struct err_info *info) {
+    const uint32_t leading = MEANS(LEADER) | MEANS(LEADS) | MEANS(DOWN) | MEANS_WHO_LEADS;
+    struct tally tally[64], *end = tally;
+    for (size_t i = 0; i < self->facts->log_count; i++) {
+        const struct log *log = &self->facts->logs[i];
+        for (size_t k = 0; k < log->fact_count; k++) {
+            const struct log_rule *rule = log->facts[k].rule;
+            if ((rule->means & (MEANS_ROLE | leading)) == 0) continue;
+            struct tally *t = tally;
+            while (t < end && t->system != rule->system) t++;
+            if (t == tally + COUNT_OF(tally)) continue;
+            if (t == end) *end++ = (struct tally){ .system = rule->system };
+            t->lines += log->facts[k].times;
+            if ((rule->means & leading) == 0 || t->log == log) continue;
+            t->log = log;
+            t->logs++;
+        }
+    }
+
+    const struct tally *best = NULL, *also = NULL;
+    for (const struct tally *t = tally; t < end; t++) {
+        if ((wanted == NULL || text_equal(wanted, t->system->name)) && outweighs(t, best)) best = t;
+    }
+    for (const struct tally *t = tally; t < end; t++) {
+        if (t != best && outweighs(t, also)) also = t;
+    }
+    if (best == NULL && also != NULL)
+        return err_say(info, ERR_TRACE,
+                       "no line is about an election of `%.40s`, but some are from %s", wanted,
+                       also->system->name);
+    if (best == NULL)
+        return err_say(info, ERR_TRACE,
+                       "no line (of %lu) is about an election of a known system; for rules of "
+                       "your own see ringleader help logs",
+                       (unsigned long)self->facts->lines);
+    self->system = best->system;
+    self->also = also != NULL && also->logs > 0 ? also->system : NULL;
+    return ERR_NONE;
+}
+
+/* Makes an entry of each fact of the system, log by log.  Refuses logs of a foreign system. */
+static enum err make_entries(struct analyzer *self, struct err_info *info) {
+    struct analysis *analysis = self->analysis;
+    const struct facts *facts = analysis->facts;
+    for (size_t i = 0; i < facts->log_count; i++) {
+        const struct log *log = &facts->logs[i];
+        for (size_t k = 0; k < log->fact_count; k++) {
+            const struct fact *fact = &log->facts[k];
+            const struct log_rule *rule = fact->rule;
+            if (rule->system != analysis->system) continue;
+            if ((rule->means & MEANS(FOREIGN)) != 0)
+                return err_say(info, ERR_TRACE,
+                               "%.80s:%lu is from %s, which the rules for %s would misread; for "
+                               "rules of your own see ringleader help logs",
+                               log->path, (unsigned long)fact->line_no,
+                               rule->words[0] != '\0' ? rule->words : "another system",
+                               rule->system->title);
+            const struct entry entry = { fact->at,
+                                         fact->last_us,
+                                         fact,
+                                         log,
+                                         rule->means,
+                                         fact->term,
+                                         .member = NODE_NONE,
+                                         .who = NODE_NONE };
+            if (!list_add(&analysis->entries, entry)) return ERR_NO_MEMORY;
+            self->logs[i].count++;
+        }
+    }
+    for (size_t i = 0, first = 0; i < facts->log_count; first += self->logs[i++].count) {
+        self->logs[i].member = NODE_NONE;
+        self->logs[i].entries = analysis->entries.at + first;
+    }
+    return ERR_NONE;
+}
+
+/* Chooses the shortest name that contains `wanted`, or else the group with the most changes of
+ * leader.  Minor groups come last. */
+static enum err choose_group(struct analysis *self, const char *wanted, struct err_info *info) {
+    struct group {
+        const char *name;
+        uint64_t score;
+    };
+    LIST(struct group) groups = { 0 };
+    const char *minor = self->system->minor;
+    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
+        const char *name = e->fact->group;
+        if (name[0] == '\0') continue;
+        size_t i = 0;
+        while (i < groups.count && groups.at[i].name != name) i++;
+        const bool major = minor[0] == '\0' || strstr(name, minor) == NULL;
+        if (i == groups.count &&
+            !list_add(&groups, (struct group){ name, major ? UINT32_MAX : 0 })) {
+            free(groups.at);
+            return ERR_NO_MEMORY;
+        }
+        groups.at[i].score += entry_means(e, MEANS(LEADER) | MEANS(NAMES) | MEANS(FOLLOWS));
+    }
+
+    const struct group *best = NULL;
+    for (size_t i = 0; i < groups.count; i++) {
+        struct group *group = &groups.at[i];
+        if (wanted != NULL && strstr(group->name, wanted) == NULL) continue;
+        if (wanted != NULL) group->score = UINT32_MAX - strlen(group->name);
+        if (best == NULL || group->score > best->score) best = group;
+    }
+    const bool found = best != NULL;
+    self->other_groups = (int)groups.count - found;
+    if (self->other_groups > 0) self->other_group = groups.at[best == groups.at].name;
+    if (found && self->other_groups > 0) self->group = best->name;
+    free(groups.at);
+    if (wanted == NULL || found) return ERR_NONE;
+    if (self->other_groups == 0)
+        return err_say(info, ERR_TRACE, "--group: these logs contain only one election");
+    return err_say(info, ERR_TRACE, "--group: no election has `%.40s` in its name; one is %.100s",
+                   wanted, self->other_group);
+}
+
+/* Compares pointers to entries; lines of one log keep their order. */
+static int by_time(const void *left, const void *right) {
+    const struct entry *a = *(const struct entry *const *)left;
+    const struct entry *b = *(const struct entry *const *)right;
+    return a->at.from_us != b->at.from_us ? compare(a->at.from_us, b->at.from_us)
+                                          : compare(a - b, 0);
+}
+
+/* Sorts the entries by time, and drops those without a member or of another group. */
+static bool sort_entries(struct analysis *self) {
+    struct entry *old = self->entries.at;
+    const size_t all = self->entries.count;
+    const struct entry **order = malloc(all * sizeof(const struct entry *));
+    const struct entry **moved = calloc(all, sizeof(const struct entry *));
+    struct entry *sorted = malloc(all * sizeof *sorted);
+    const bool ok = order != NULL && moved != NULL && sorted != NULL;
+    size_t count = 0;
+    for (size_t i = 0; ok && i < all; i++) {
+        const char *group = old[i].fact->group;
+        const bool chosen = self->group[0] == '\0' || group[0] == '\0' || group == self->group;
+        if (old[i].member != NODE_NONE && chosen) order[count++] = &old[i];
+    }
+    if (ok) qsort(order, count, sizeof(const struct entry *), by_time);
+    for (size_t i = 0; i < count; i++) moved[order[i] - old] = &sorted[i];
+    for (size_t i = 0; i < count; i++) {
+        sorted[i] = *order[i];
+        if (order[i]->cause != NULL) sorted[i].cause = moved[order[i]->cause - old];
+    }
+    free(order);
+    free(moved);
+    free(old);
+    self->entries.at = sorted;
+    self->entries.count = self->entries.capacity = count;
+    return ok;
+}
+
+/* ---- the timeout ----------------------------------------------------------------------------- */
+
+/* A watcher restarts its timer when it switches to a new leader.  If the old leader is still
+ * silent, the watcher reports that exactly one timeout later. */
+static void measure_watchers_timeout(struct analysis *self) {
+    enum { TICK_US = 150000 };
+    const struct entry *switched[NODES_MAX] = { NULL };
+    uint8_t old[NODES_MAX] = { 0 };
+    int64_t least_us = TIME_NEVER;
+    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
+        const struct entry *last = switched[e->member];
+        if (!e->watcher) continue;
+        if (entry_means(e, MEANS(NAMES))) {
+            old[e->member] = last != NULL && last->who != e->who ? last->who : NODE_NONE;
+            switched[e->member] = e;
+        } else if (last != NULL && e->who == old[e->member] && e->who != NODE_NONE) {
+            if (entry_means(e, MEANS(MISSED)))
+                least_us = time_min(least_us, e->at.to_us - last->at.from_us);
+            old[e->member] = NODE_NONE;
+        }
+    }
+    if (least_us < 2 * TICK_US || least_us > 2 * self->timeout.to_us) return;
+    self->timeout = (struct span){ least_us - TICK_US, least_us };
+    self->timeout_from = TIMEOUT_MEASURED;
+}
+
+/* In order of preference: given by the user, logged, measured, the system's default. */
+static void find_timeout(struct analysis *self, int64_t given_us) {
+    self->timeout = (struct span){ self->system->timeout_least_us, self->system->timeout_most_us };
+    if (self->system->leading == LEADS_WATCHED) measure_watchers_timeout(self);
+    int64_t logged_us = 0, times = 1;
+    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
+        const struct fact *fact = e->fact;
+        const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
+        if (entry_means(e, MEANS(TIMES)) && fact->count > 0) times = time_min(fact->count, 1000);
+        if (entry_means(e, MEANS(TIMEOUT)) && fact->long_us > 0)
+            logged_us = time_min(fact->long_us, HOUR_US) * permille / 1000;
+    }
+    if (given_us <= 0 && logged_us <= 0) return;
+    self->timeout = span_at(given_us > 0 ? given_us : logged_us * times);
+    self->timeout_from = given_us > 0 ? TIMEOUT_GIVEN : TIMEOUT_LOGGED;
+}
+
+/* ---- the analysis ---------------------------------------------------------------------------- */
+
+static enum err run_steps(struct analyzer *self, const struct analysis_options *options,
+                          struct err_info *info) {
+    struct analysis *analysis = self->analysis;
+    /* the lists are walked with pointers, so even an empty one needs an address */
+    if (self->logs == NULL || !list_grow(&analysis->tenures) || !list_grow(&analysis->gaps) ||
+        !list_grow(&analysis->overlaps) || !list_grow(&analysis->absences))
+        return ERR_NO_MEMORY;
+    enum err err = make_entries(self, info);
+    if (err == ERR_NONE) err = choose_group(analysis, options->group, info);
+    if (err == ERR_NONE) err = members_find(self, info);
+    if (err != ERR_NONE) return err;
+    clocks_align(self);
+    if (self->no_memory || !sort_entries(analysis)) return ERR_NO_MEMORY;
+    find_timeout(analysis, options->timeout_us);
+    tenures_find(self);
+    if (!self->no_memory) gaps_find(self);
+    return self->no_memory ? ERR_NO_MEMORY : ERR_NONE;
+}
+
+enum err analysis_open(struct analysis *self, const struct facts *facts,
+                       const struct analysis_options *options, struct err_info *info) {
+    *self = (struct analysis){ .facts = facts, .group = "" };
+    enum err err = choose_system(self, options->system, info);
+    if (err != ERR_NONE) return err;
+    struct analyzer analyzer = { self, .logs = calloc(facts->log_count, sizeof *analyzer.logs) };
+    err = run_steps(&analyzer, options, info);
+    free(analyzer.logs);
+    free(analyzer.periods.at);
+    return err == ERR_NO_MEMORY ? err_say(info, err, "out of memory") : err;
+}
+
+void analysis_close(struct analysis *self) {
+    for (int i = 0; i < NODES_MAX; i++) free(self->member[i].activity.at);
+    free(self->entries.at);
+    free(self->tenures.at);
+    free(self->gaps.at);
+    free(self->overlaps.at);
+    free(self->absences.at);
+    memset(self, 0, sizeof *self);
+}
+
+enum err analysis_new(struct analysis **out, struct log_reader *reader,
+                      const struct analysis_options *options, struct err_info *info) {
+    const struct facts *facts = log_reader_facts(reader);
+    *out = calloc(1, sizeof **out);
+    if (facts == NULL || *out == NULL) return ERR_NO_MEMORY;
+    return analysis_open(*out, facts, options, info);
+}
+
+void analysis_free(struct analysis *self) {
+    if (self != NULL) analysis_close(self);
+    free(self);
+}
+
+/* While a cluster starts up, a member may lead for a moment and step down.  That is not an
+ * incident. */
+static bool is_startup(const struct analysis *self, const struct tenure *tenure) {
+    enum { MOMENT_US = 2000000, STARTUP_US = 10000000 };
+    const struct entry *e = entries_from(self, tenure->from.from_us - STARTUP_US);
+    bool started = false;
+    if (e != self->entries.at || tenure->until.to_us - tenure->from.from_us > MOMENT_US)
+        return false;
+    for (; e < tenure->began; e++) started |= entry_means(e, MEANS(START));
+    return started && (tenure->ending == ENDING_GAVE_WAY || tenure->ending == ENDING_RESIGNED);
+}
+
+int64_t analysis_incident_us(const struct analysis *self) {
+    int64_t t_us = TIME_NEVER;
+    for (size_t i = 0; i < self->tenures.count; i++) {
+        const struct tenure *tenure = &self->tenures.at[i];
+        if (tenure->began != NULL && is_startup(self, tenure)) continue;
+        if (tenure->isolated.to_us != 0) t_us = time_min(t_us, span_middle(tenure->isolated));
+        if (tenure->ending != ENDING_NONE) t_us = time_min(t_us, span_middle(tenure->until));
+    }
+    return t_us;
+}
+
+bool analysis_assumes_clocks(const struct analysis *self) {
+    bool assumes = false;
+    for (size_t i = 1; i < self->tenures.count; i++) { /* the order of the leaders */
+        const struct member *a = &self->member[self->tenures.at[i - 1].member];
+        const struct member *b = &self->member[self->tenures.at[i].member];
+        assumes |= a != b && a->has_log && b->has_log &&
+                   time_max(member_within_us(a), member_within_us(b)) == TIME_NEVER;
+    }
+    for (size_t i = 0; i < self->gaps.count; i++) assumes |= self->gaps.at[i].length.assumed;
+    for (size_t i = 0; i < self->overlaps.count; i++)
+        assumes |= self->overlaps.at[i].length.assumed;
+    return assumes;
+}
+
+uint64_t analysis_lines(const struct analysis *self) {
+    uint64_t lines = 0;
+    for (const struct entry *e = self->entries.at; e < entries_end(self); e++) {
+        const bool message = e->fact->rule->sends[0] != '\0' || e->fact->rule->receives[0] != '\0';
+        if (message || entry_means(e, ~(MEANS_NOTHING | MEANS(WATCHER)))) lines += e->fact->times;
+    }
+    return lines;
+}
+
+int64_t member_within_us(const struct member *self) {
+    if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER) return TIME_NEVER;
+    return time_max(self->ahead_us - self->ahead.from_us, self->ahead.to_us - self->ahead_us);
+}

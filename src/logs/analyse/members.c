@@ -1,0 +1,362 @@
+/* Who is who: which logs, ids, addresses and names belong to the same member. */
+#include <strings.h>
+
+#include "logs/analyse/steps.h"
+
+enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
+
+struct alias {
+    const char *name;
+    struct piece host;
+    uint8_t member;
+    bool watcher; /* it is the name of the member's watcher */
+    bool of_file; /* it is only a file name and appears in no line */
+};
+
+struct resolver {
+    struct analysis *analysis;
+    const struct facts *facts;
+    struct log_info *logs;
+    struct alias alias[ALIASES_MAX];
+    int alias_count;
+    struct node_set named;                 /* members with a name other than that of their file */
+    struct piece shared[SHARED_HOSTS_MAX]; /* hosts with several members on different ports */
+    int shared_count;
+    bool by_watchers; /* match the hosts of watchers, too */
+    bool full;        /* there are more members with a log than fit */
+};
+
+/* ---- names ----------------------------------------------------------------------------------- */
+
+/* "b" of rabbit@b, "10.0.0.2" of http://10.0.0.2:2380, "" of a port alone */
+static struct piece host_of(const char *name) {
+    const char *scheme = strstr(name, "://"), *user = strrchr(name, '@');
+    const char *at = user != NULL ? user + 1 : scheme != NULL ? scheme + 3 : name;
+    const char *colon = strrchr(at, ':');
+    const bool port = colon != NULL && colon[1 + strspn(colon + 1, "0123456789")] == '\0';
+    return (struct piece){ at, port ? (size_t)(colon - at) : strlen(at) };
+}
+
+static bool same_host(struct piece a, struct piece b) {
+    return a.length == b.length && a.length > 0 && strncasecmp(a.at, b.at, a.length) == 0;
+}
+
+/* "b" is short for b.example.org and for b_7f3a, but "10" is not short for 10.0.0.2. */
+static bool is_short_for(struct piece a, struct piece b) {
+    return a.length > 0 && a.length < b.length &&
+           (b.at[a.length] == '.' || b.at[a.length] == '_') &&
+           strspn(a.at, "0123456789.") < a.length && strncasecmp(a.at, b.at, a.length) == 0;
+}
+
+/* 4: the same name, 3: the name of its file, 2: the same host, 1: a similar host, 0: no match. */
+static int match_score(const struct resolver *self, const struct alias *alias, const char *name,
+                       struct piece host) {
+    if (alias->name == name || strcasecmp(alias->name, name) == 0) return alias->of_file ? 3 : 4;
+    if (alias->of_file && set_has(self->named, alias->member)) return 0;
+    if (alias->watcher && !self->by_watchers) return 0;
+    for (int i = 0; i < self->shared_count; i++) {
+        if (same_host(self->shared[i], host)) return 0;
+    }
+    if (same_host(alias->host, host)) return alias->watcher ? 1 : 2;
+    return is_short_for(alias->host, host) || is_short_for(host, alias->host);
+}
+
+/* NODE_NONE: the name is unknown or ambiguous. */
+static uint8_t find_member(const struct resolver *self, const char *name) {
+    const struct piece host = host_of(name);
+    uint8_t found = NODE_NONE;
+    int best = 0;
+    for (int i = 0; i < self->alias_count && name[0] != '\0'; i++) {
+        const int score = match_score(self, &self->alias[i], name, host);
+        if (score == 0 || score < best) continue;
+        found = score > best || found == self->alias[i].member ? self->alias[i].member : NODE_NONE;
+        best = score;
+    }
+    return found;
+}
+
+/* False: nothing was added. */
+static bool add_alias(struct resolver *self, const char *name, uint8_t member, bool watcher) {
+    if (name[0] == '\0' || member == NODE_NONE || self->alias_count == ALIASES_MAX) return false;
+    for (int i = 0; i < self->alias_count; i++) {
+        if (self->alias[i].member != member || !text_equal(self->alias[i].name, name)) continue;
+        self->alias[i].of_file = false;
+        return false;
+    }
+    self->alias[self->alias_count++] =
+        (struct alias){ name, host_of(name), member, watcher, false };
+    return true;
+}
+
+/* The same for a name that appears in the lines. */
+static bool add_name(struct resolver *self, const char *name, uint8_t member, bool watcher) {
+    if (name[0] != '\0' && member != NODE_NONE && !watcher)
+        self->named = set_with(self->named, member);
+    return add_alias(self, name, member, watcher);
+}
+
+/* Returns the member with exactly this name, and adds it if it is new. */
+static uint8_t add_member(struct resolver *self, const char *name, bool has_log) {
+    struct analysis *analysis = self->analysis;
+    struct member member = { .has_log = has_log };
+    text_copy(member.name, sizeof member.name, name);
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        if (text_equal(analysis->member[i].name, member.name)) return i;
+    }
+    self->full |= has_log && analysis->members == NODES_MAX;
+    if (analysis->members == NODES_MAX) return NODE_NONE;
+    analysis->member[analysis->members] = member;
+    if (add_alias(self, name, analysis->members, false))
+        self->alias[self->alias_count - 1].of_file = has_log;
+    return analysis->members++;
+}
+
+/* ---- whose log it is ------------------------------------------------------------------------- */
+
+/* The first fact with a {me}, of this rule unless that is NULL. */
+static const struct fact *first_me(const struct log_info *log, const struct log_rule *rule) {
+    for (size_t i = 0; i < log->count; i++) {
+        const struct fact *fact = log->entries[i].fact;
+        if (fact->me[0] != '\0' && (rule == NULL || fact->rule == rule)) return fact;
+    }
+    return NULL;
+}
+
+/* Do two logs give different {me} in the same kind of line? */
+static bool writers_differ(const struct log_info *one, const struct log_info *other) {
+    enum { LINES_MAX = 200 };
+    for (size_t i = 0; i < one->count && i < LINES_MAX; i++) {
+        const struct fact *own = one->entries[i].fact;
+        const struct fact *its = own->me[0] != '\0' ? first_me(other, own->rule) : NULL;
+        if (its != NULL) return its->me != own->me;
+    }
+    return false;
+}
+
+/* The name of its file, unless that has several writers or is a pipe. */
+static const char *writer_name(const struct resolver *self, size_t index) {
+    const struct facts *facts = self->facts;
+    const struct log *log = &facts->logs[index];
+    const struct log_info *info = &self->logs[index];
+    const bool piped = text_equal(log->path, "stdin");
+    for (size_t i = 0; i < facts->log_count && log->source[0] != '\0'; i++) {
+        const struct log *other = &facts->logs[i];
+        if (piped || (other->source[0] != '\0' && !text_equal(other->source, log->source) &&
+                      text_equal(other->path, log->path)))
+            return log->source;
+    }
+    const struct fact *me = first_me(info, NULL);
+    const bool joined =
+        (log->resumes && writers_differ(info, info - 1)) ||
+        (index + 1 < facts->log_count && log[1].resumes && writers_differ(info, info + 1));
+    return me != NULL && (joined || piped) ? me->me : log->stem;
+}
+
+/* A log without facts is a rotated part, a quiet member, or something unrelated. */
+static void assign_quiet_log(struct resolver *self, size_t index) {
+    enum { QUIET_MEMBERS_MAX = 5 };
+    const struct log *log = &self->facts->logs[index];
+    struct log_info *info = &self->logs[index];
+    const char *name = writer_name(self, index);
+    size_t longest = 0; /* common prefix of the paths */
+    bool file_has_facts = false;
+    for (size_t i = 0; i < self->facts->log_count; i++) {
+        const char *path = self->facts->logs[i].path;
+        size_t common = 0;
+        if (self->logs[i].count == 0) continue;
+        file_has_facts |= text_equal(path, log->path);
+        if (!text_equal(writer_name(self, i), name)) continue;
+        while (path[common] != '\0' && path[common] == log->path[common]) common++;
+        if (++common <= longest) continue;
+        longest = common;
+        info->member = self->logs[i].member;
+        info->watcher = self->logs[i].watcher;
+    }
+    if (longest > 0 || log->fact_count > 0 || (file_has_facts && log->source[0] == '\0')) return;
+    if (self->facts->log_count <= QUIET_MEMBERS_MAX) info->member = add_member(self, name, true);
+}
+
+/* Does it interleave several members that only {me} tells apart: A, B, and A again? */
+static bool is_mixed(const struct log_info *log) {
+    const struct fact *first = first_me(log, NULL);
+    bool other = false;
+    for (size_t i = 0; first != NULL && i < log->count; i++) {
+        const struct fact *fact = log->entries[i].fact;
+        if (fact->rule != first->rule) continue;
+        if (fact->me == first->me ? other : fact->at.from_us < first->last_us) return true;
+        other |= fact->me != first->me;
+    }
+    return false;
+}
+
+static void assign_log(struct resolver *self, size_t index, bool only_log) {
+    const struct log *log = &self->facts->logs[index];
+    struct log_info *info = &self->logs[index];
+    struct entry *const end = info->entries + info->count;
+    const bool mixed = only_log && is_mixed(info);
+    const bool continues = log->resumes && info[-1].count > 0 && !writers_differ(info, info - 1);
+    const char *name = mixed ? first_me(info, NULL)->me : writer_name(self, index);
+    uint8_t member = continues ? info[-1].member : add_member(self, name, true);
+    bool watches = false, has_role = false, campaigns = false;
+    for (const struct entry *e = info->entries; e < end; e++) {
+        if (entry_means(e, MEANS(WATCHER))) watches = true;
+        else has_role |= entry_means(e, MEANS_ROLE);
+    }
+    info->watcher = watches && !has_role;
+    info->member = mixed ? NODE_NONE : member;
+    (void)add_alias(self, log->source, info->member, info->watcher);
+    for (struct entry *e = info->entries; e < end; e++) {
+        if (mixed && e->fact->me[0] != '\0') member = add_member(self, e->fact->me, true);
+        e->member = member;
+        e->watcher = info->watcher || entry_means(e, MEANS(WATCHER));
+        (void)add_name(self, e->fact->me, member, e->watcher);
+        /* the first vote of a watcher that is a candidate is for itself */
+        const bool votes = e->fact->rule->sends[0] != '\0';
+        if (campaigns && votes) (void)add_name(self, e->fact->who, member, true);
+        campaigns = !votes && (campaigns || (e->watcher && entry_means(e, MEANS(CANDIDATE))));
+    }
+}
+
+/* ---- whose name it is ------------------------------------------------------------------------ */
+
+static void find_shared_hosts(struct resolver *self) {
+    const char *seen[4 * NODES_MAX];
+    int count = 0;
+    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
+        const char *own = e->watcher ? "" : e->fact->me;
+        const char *name = entry_means(e, MEANS_WHO_LEADS) ? e->fact->who : own;
+        const struct piece host = host_of(name);
+        int i = 0;
+        while (i < count && seen[i] != name) i++;
+        if (i < count || host.at[host.length] == '\0' || count == 4 * NODES_MAX) continue;
+        for (i = 0; i < count && self->shared_count < SHARED_HOSTS_MAX; i++) {
+            if (same_host(host_of(seen[i]), host)) self->shared[self->shared_count++] = host;
+        }
+        seen[count++] = name;
+    }
+}
+
+/* Applies the lines that give two names of one member, until nothing changes. */
+static void join_names(struct resolver *self) {
+    for (bool changed = true; changed;) {
+        changed = false;
+        for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis);
+             e++) {
+            if (!entry_means(e, MEANS(SAME))) continue;
+            const uint8_t who = find_member(self, e->fact->who),
+                          as = find_member(self, e->fact->as);
+            if (who == NODE_NONE) changed |= add_name(self, e->fact->who, as, e->watcher);
+            else if (as == NODE_NONE) changed |= add_name(self, e->fact->as, who, e->watcher);
+        }
+    }
+}
+
+/* The unnamed member that claims to lead in the term of this line, or at about its time. */
+static uint8_t leader_by_time(const struct resolver *self, const struct entry *naming) {
+    const uint32_t claims = MEANS(LEADER) | (entry_means(naming, MEANS(RIVAL)) ? MEANS(LEADS) : 0);
+    int64_t nearest_us = 6 * US_PER_S;
+    uint8_t found = NODE_NONE;
+    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
+        if (!entry_means(e, claims) || e->member == NODE_NONE) continue;
+        if (set_has(self->named, e->member) || entry_is_of(naming, e->member)) continue;
+        if (e->fact->group != naming->fact->group && e->fact->group[0] != '\0') continue;
+        if (e->term != FACT_NO_TERM && e->term == naming->term) return e->member;
+        const int64_t apart_us = llabs(e->at.from_us - naming->at.from_us);
+        if (apart_us >= nearest_us) continue;
+        nearest_us = apart_us;
+        found = e->member;
+    }
+    return found;
+}
+
+/* No member follows itself.  So this is the only unnamed leader that never mentions the name. */
+static uint8_t leader_by_elimination(const struct resolver *self, const char *name) {
+    struct node_set left = SET_EMPTY, excluded = self->named;
+    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
+        if (e->member == NODE_NONE || e->watcher) continue;
+        if (e->fact->who == name) excluded = set_with(excluded, e->member);
+        if (entry_means(e, MEANS(LEADS))) left = set_with(left, e->member);
+    }
+    left = set_minus(left, excluded);
+    return set_count(left) == 1 ? set_first(left) : NODE_NONE;
+}
+
+/* The ways to place an unknown name, the surest first.  The last two add a member without a log. */
+enum guess { BY_TIME, BY_ELIMINATION, NEW_LEADER, NEW_PEER, GUESS_COUNT };
+
+static void guess_names(struct resolver *self, enum guess guess) {
+    enum { TRIES_MAX = 200 }; /* each try reads all entries */
+    int tries = 0;
+    self->by_watchers = guess >= NEW_LEADER;
+    join_names(self);
+    for (const struct entry *e = self->analysis->entries.at; e < entries_end(self->analysis); e++) {
+        const struct fact *fact = e->fact;
+        if (fact->who[0] == '\0' || find_member(self, fact->who) != NODE_NONE) continue;
+        const bool leads = entry_means(e, MEANS_WHO_LEADS);
+        const bool peer = fact->rule->sends[0] != '\0' || fact->rule->receives[0] != '\0' ||
+                          (entry_means(e, MEANS(HEARS)) && e->term != FACT_NO_TERM) ||
+                          (entry_means(e, MEANS(MISSED)) && fact->long_us >= 0);
+        if (guess == NEW_PEER ? !peer || e->watcher : !leads) continue;
+        if (guess < NEW_LEADER && ++tries > TRIES_MAX) break;
+        uint8_t member;
+        if (guess == BY_TIME) member = leader_by_time(self, e);
+        else if (guess == BY_ELIMINATION) member = leader_by_elimination(self, fact->who);
+        else member = add_member(self, fact->who, false);
+        (void)add_name(self, fact->who, member, false);
+        if (member != NODE_NONE) join_names(self);
+    }
+}
+
+/* Sets `who` in every entry.  A line about its own writer changes its meaning, and some lines take
+ * a name or a term from earlier ones. */
+static void resolve_entries(struct resolver *self) {
+    struct analysis *analysis = self->analysis;
+    struct node_set real = SET_EMPTY;        /* members that are more than a watcher */
+    const char *voted[NODES_MAX] = { NULL }; /* the candidate of the last vote that each received */
+    const struct entry *candidacies[NODES_MAX] = { NULL };
+    for (struct entry *e = analysis->entries.at; e < entries_end(analysis); e++) {
+        if (e->member == NODE_NONE) continue;
+        e->who = find_member(self, e->fact->who);
+        if (e->fact->rule->receives[0] != '\0' && e->fact->as[0] != '\0')
+            voted[e->member] = e->fact->as;
+        if (entry_means(e, MEANS(FOLLOWS)) && e->fact->who[0] == '\0' && voted[e->member] != NULL) {
+            const uint8_t winner = find_member(self, voted[e->member]);
+            if (winner != NODE_NONE && !analysis->member[winner].has_log) e->who = winner;
+        }
+        if (entry_means(e, MEANS(RIVAL)) && e->fact->who[0] == '\0' && analysis->members == 2)
+            e->who = 1 - e->member;
+        if (entry_is_of(e, e->who) && entry_means(e, MEANS(NAMES))) e->means = MEANS(LEADS);
+        if (entry_is_of(e, e->who)) e->means &= ~MEANS(FOLLOWS);
+        if (entry_means(e, MEANS(CANDIDATE))) candidacies[e->member] = e;
+        const struct entry *candidacy = candidacies[e->member];
+        if (entry_means(e, MEANS(LEADER)) && e->term == FACT_NO_TERM && candidacy != NULL &&
+            candidacy->fact->group == e->fact->group)
+            e->term = candidacy->term;
+        if (entry_means(e, MEANS(LEADER) | MEANS(START))) candidacies[e->member] = NULL;
+        if (!e->watcher) real = set_with(real, e->member);
+        if (e->who != NODE_NONE && entry_means(e, MEANS_WHO_LEADS)) real = set_with(real, e->who);
+    }
+    for (uint8_t i = 0; i < analysis->members && analysis->system->leading == LEADS_WATCHED; i++)
+        analysis->member[i].only_watches = !set_has(real, i);
+}
+
+enum err members_find(struct analyzer *analyzer, struct err_info *info) {
+    struct resolver self = { analyzer->analysis, analyzer->analysis->facts,
+                             .logs = analyzer->logs };
+    for (size_t i = 0; i < self.facts->log_count; i++) {
+        const size_t count = self.logs[i].count;
+        if (count > 0) assign_log(&self, i, count == self.analysis->entries.count);
+    }
+    for (size_t i = 0; i < self.facts->log_count; i++) {
+        if (self.logs[i].count == 0) assign_quiet_log(&self, i);
+    }
+    if (self.full)
+        return err_say(info, ERR_TRACE,
+                       "these are the logs of more than %d members; name those of one cluster, "
+                       "without its clients and agents",
+                       NODES_MAX);
+    find_shared_hosts(&self);
+    for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++) guess_names(&self, guess);
+    resolve_entries(&self);
+    return ERR_NONE;
+}

@@ -1,0 +1,302 @@
+/* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs. */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <spawn.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <zstd.h>
+#include <zstd_errors.h>
+
+#include "logs/read/parsing.h"
+
+enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
+
+struct source {
+    struct log_input *input;
+    int fd;
+    struct piece head;   /* already read from fd by the caller */
+    struct piece unused; /* of `in` */
+    bool ended, begun;   /* fd is at its end; the input has been fed */
+    bool broken;         /* the archive is truncated or damaged */
+    char in[CHUNK_BYTES], out[CHUNK_BYTES];
+};
+
+/* Like read(), but also waits on a non-blocking descriptor. */
+static ssize_t read_some(int fd, char *buffer, size_t bytes) {
+    for (;;) {
+        const ssize_t got = read(fd, buffer, bytes);
+        if (got >= 0 || (errno != EINTR && errno != EAGAIN)) return got;
+        (void)poll(&(struct pollfd){ .fd = fd, .events = POLLIN }, 1, -1);
+    }
+}
+
+/* Reads until `least` bytes are available or the source ends. */
+static enum err fill(struct source *self, size_t least, struct err_info *info) {
+    struct piece *head = &self->head;
+    if (self->unused.length == 0) self->unused.at = self->in;
+    while (self->unused.length < least && !self->ended) {
+        char *to = self->in + self->unused.length;
+        const size_t room = sizeof self->in - self->unused.length;
+        ssize_t got = (ssize_t)(head->length < room ? head->length : room);
+        if (got > 0) {
+            memcpy(to, head->at, (size_t)got);
+            *head = (struct piece){ head->at + got, head->length - (size_t)got };
+        } else if ((got = read_some(self->fd, to, room)) < 0) {
+            return err_say(info, ERR_READ, "cannot read %s: %s", self->input->path,
+                           strerror(errno));
+        }
+        self->unused.length += (size_t)got;
+        self->ended = got == 0;
+    }
+    return ERR_NONE;
+}
+
+static void use(struct source *self, size_t bytes) {
+    self->unused = (struct piece){ self->unused.at + bytes, self->unused.length - bytes };
+}
+
+/* Feeds decompressed bytes to the input, unless the first ones show that it is not a log. */
+static enum err deliver(struct source *self, struct piece bytes, struct err_info *info) {
+    enum { TAR_MAGIC_AT = 257 };
+    struct log_input *input = self->input;
+    if (bytes.length == 0) return ERR_NONE;
+    if (!self->begun) {
+        /* Text has few control characters, and NULs only where a block was lost. */
+        const size_t length = bytes.length < SNIFF_BYTES ? bytes.length : SNIFF_BYTES;
+        size_t odd = 0;
+        for (size_t i = 0; i < length; i++) {
+            const unsigned char c = (unsigned char)bytes.at[i];
+            if (c == '\0') odd += i > 0 && bytes.at[i - 1] != '\0';
+            else odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
+        }
+        if (bytes.length > TAR_MAGIC_AT + 5 &&
+            memcmp(bytes.at + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
+            input->refusal = "is a tar archive: unpack it and name the folder";
+        else if (odd > 2 + length / 128) input->refusal = "is not a log: it is not text";
+    }
+    if (input->refusal != NULL)
+        return err_say(info, ERR_TRACE, "%s %s", input->path, input->refusal);
+    self->begun = true;
+    return log_input_feed(input, bytes.at, bytes.length, info);
+}
+
+static enum err unpack_zstd(struct source *self, struct err_info *info) {
+    ZSTD_DCtx *context = ZSTD_createDCtx();
+    enum err err = context != NULL ? ERR_NONE : ERR_NO_MEMORY;
+    size_t wanted = 1; /* 0 at the end of a frame */
+    for (bool full = false; err == ERR_NONE && (self->unused.length > 0 || (full && wanted > 0));) {
+        ZSTD_inBuffer in = { self->unused.at, self->unused.length, 0 };
+        ZSTD_outBuffer out = { self->out, sizeof self->out, 0 };
+        wanted = ZSTD_decompressStream(context, &out, &in);
+        if (ZSTD_isError(wanted)) {
+            if (ZSTD_getErrorCode(wanted) == ZSTD_error_memory_allocation) err = ERR_NO_MEMORY;
+            break;
+        }
+        use(self, in.pos);
+        full = out.pos == out.size;
+        err = deliver(self, (struct piece){ self->out, out.pos }, info);
+        if (err == ERR_NONE) err = fill(self, 1, info);
+    }
+    ZSTD_freeDCtx(context);
+    self->broken = wanted != 0;
+    return err == ERR_NO_MEMORY ? logs_no_memory(info) : err;
+}
+
+/* ---- external decompressors ------------------------------------------------------------------ */
+
+/* Starts `PROGRAM -dc` with the socket as stdin and stdout.  Returns an errno. */
+static int spawn(const char *program, int socket, pid_t *out) {
+    char name[8], option[] = "-dc";
+    char *const arguments[] = { name, option, NULL };
+    text_copy(name, sizeof name, program);
+    posix_spawn_file_actions_t actions;
+    int error = posix_spawn_file_actions_init(&actions);
+    if (error != 0) return error;
+    error = posix_spawn_file_actions_adddup2(&actions, socket, STDIN_FILENO);
+    if (error == 0) error = posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO);
+    if (error == 0)
+        error = posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
+    if (error == 0) error = posix_spawnp(out, name, &actions, NULL, arguments, environ);
+    (void)posix_spawn_file_actions_destroy(&actions);
+    return error;
+}
+
+/* Pipes the source through a decompressor, writing and reading in turn so that neither blocks. */
+static enum err unpack_by(struct source *self, const char *program, struct err_info *info) {
+    const char *path = self->input->path;
+    int ends[2], status = 0;
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
+        return err_say(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
+    pid_t child;
+    const int fd = ends[0], error = spawn(program, ends[1], &child);
+    (void)close(ends[1]);
+    enum err err = error == 0 ? ERR_NONE : ERR_READ;
+    for (bool sending = true; err == ERR_NONE;) {
+        struct pollfd wait = { .fd = fd, .events = sending ? POLLIN | POLLOUT : POLLIN };
+        if (poll(&wait, 1, -1) < 0 && errno != EINTR) {
+            err = err_say(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
+        } else if ((wait.revents & ~POLLOUT) != 0) {
+            const ssize_t got = read_some(fd, self->out, sizeof self->out);
+            if (got <= 0) break;
+            err = deliver(self, (struct piece){ self->out, (size_t)got }, info);
+        }
+        if (err != ERR_NONE || (wait.revents & POLLOUT) == 0) continue;
+        const ssize_t sent =
+            send(fd, self->unused.at, self->unused.length, MSG_DONTWAIT | MSG_NOSIGNAL);
+        const bool refused = sent < 0 && errno != EAGAIN && errno != EINTR;
+        if (sent > 0) use(self, (size_t)sent);
+        err = fill(self, 1, info);
+        sending = !refused && self->unused.length > 0;
+        if (!sending) (void)shutdown(fd, SHUT_WR);
+    }
+    (void)close(fd);
+    if (error == ENOENT)
+        return err_say(info, err, "%s is compressed with %s, which is not installed", path,
+                       program);
+    if (error != 0)
+        return err_say(info, err, "cannot start %s for %s: %s", program, path, strerror(error));
+    while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
+    self->broken = status != 0;
+    return err;
+}
+
+/* Reads the source to its end.  The first bytes tell how it is compressed. */
+static enum err unpack(struct source *self, struct err_info *info) {
+    enum err err = fill(self, MAGIC_BYTES, info);
+    if (err != ERR_NONE) return err;
+    char magic[MAGIC_BYTES + 1] = "";
+    memcpy(magic, self->in, self->unused.length < MAGIC_BYTES ? self->unused.length : MAGIC_BYTES);
+    if (text_starts(magic, "\x28\xB5\x2F\xFD")) return unpack_zstd(self, info);
+    if (text_starts(magic, "\x1F\x8B")) return unpack_by(self, "gzip", info);
+    if (text_starts(magic, "\3757zXZ")) return unpack_by(self, "xz", info);
+    if (text_starts(magic, "BZh") && is_digit(magic[3])) return unpack_by(self, "bzip2", info);
+    while (err == ERR_NONE && self->unused.length > 0) {
+        err = deliver(self, self->unused, info);
+        use(self, self->unused.length);
+        if (err == ERR_NONE) err = fill(self, 1, info);
+    }
+    return err;
+}
+
+/* ---- one file -------------------------------------------------------------------------------- */
+
+/* Does its extension mark it as something other than a log? */
+static bool has_other_extension(const char *path) {
+    const char *dot = strrchr(path, '.');
+    return dot != NULL &&
+           piece_among(piece_of(dot + 1), "md csv tsv html yml yaml toml ini conf cfg "
+                                          "py sh ring logs ");
+}
+
+enum err log_reader_descriptor(struct log_reader *self, const char *path, int fd, const char *head,
+                               size_t head_bytes, struct err_info *info) {
+    struct stat file;
+    const bool is_file = fstat(fd, &file) == 0 && S_ISREG(file.st_mode);
+    for (size_t i = 0; is_file && i < self->inputs.count; i++) { /* read each file only once */
+        const struct log_input *known = self->inputs.at[i];
+        if (known->inode == file.st_ino && known->device == file.st_dev) return ERR_NONE;
+    }
+    struct log_input *input = log_reader_input(self, path, NULL);
+    struct source *source = input != NULL ? calloc(1, sizeof *source) : NULL;
+    if (source == NULL) return logs_no_memory(info);
+    if (is_file) {
+        /* Some archives date their files to 1970. */
+        const bool is_believable =
+            file.st_mtime > 1000000000 && file.st_mtime < INT64_C(7000000000);
+        input->written_us = is_believable ? file.st_mtime * US_PER_S : 0;
+        input->device = file.st_dev;
+        input->inode = file.st_ino;
+    }
+    input->needs_facts = has_other_extension(path);
+    source->input = input;
+    source->fd = fd;
+    source->head = (struct piece){ head, head_bytes };
+    const enum err err = unpack(source, info);
+    const bool broken = source->broken, begun = source->begun;
+    free(source);
+    if (err != ERR_NONE) {
+        input->ended = true;
+        return err;
+    }
+    if (broken && !begun) input->refusal = "is a damaged archive";
+    if (broken && input->partial.count > 0) input->overlong = true;
+    else if (broken) input->damaged++;
+    return log_input_end(input, info);
+}
+
+static enum err cannot_open(const char *path, struct err_info *info) {
+    if (errno == ENOMEM) return logs_no_memory(info);
+    return err_say(info, ERR_USAGE, "cannot open %s: %s", path, strerror(errno));
+}
+
+static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) return cannot_open(path, info);
+    const enum err err = log_reader_descriptor(self, path, fd, NULL, 0, info);
+    (void)close(fd);
+    return err;
+}
+
+/* ---- folders --------------------------------------------------------------------------------- */
+
+static enum err skip(struct log_reader *self, const char *path, const char *why,
+                     struct err_info *info) {
+    struct log_input *input = log_reader_input(self, path, NULL);
+    if (input == NULL) return logs_no_memory(info);
+    input->refusal = why;
+    input->ended = true;
+    return ERR_NONE;
+}
+
+static int is_visible(const struct dirent *entry) {
+    return entry->d_name[0] != '.';
+}
+
+static int by_name(const struct dirent **a, const struct dirent **b) {
+    return strcmp((*a)->d_name, (*b)->d_name);
+}
+
+static enum err read_folder(struct log_reader *self, const char *path, int depth,
+                            struct err_info *info) {
+    struct dirent **entries;
+    const int count = scandir(path, &entries, is_visible, by_name);
+    if (count < 0) return cannot_open(path, info);
+    enum err err = ERR_NONE;
+    for (int i = 0; i < count; i++) {
+        struct text inner = text_local(PATH_MAX);
+        text_add(&inner, path);
+        if (path[strlen(path) - 1] != '/') text_add_char(&inner, '/');
+        text_add(&inner, entries[i]->d_name);
+        free(entries[i]);
+        if (err != ERR_NONE) continue;
+        /* Follow links to files, but not to folders. */
+        struct stat file;
+        const bool exists = !inner.cut && lstat(inner.at, &file) == 0;
+        err = ERR_USAGE;
+        if (exists && S_ISDIR(file.st_mode) && depth < FOLDER_DEPTH_MAX)
+            err = read_folder(self, inner.at, depth + 1, info);
+        else if (exists && stat(inner.at, &file) == 0 && S_ISREG(file.st_mode) &&
+                 !has_other_extension(inner.at))
+            err = read_file(self, inner.at, info);
+        if (err == ERR_USAGE) err = skip(self, inner.at, "is not a log", info);
+        if (err == ERR_TRACE) err = ERR_NONE;
+    }
+    free(entries);
+    return err;
+}
+
+enum err log_reader_path(struct log_reader *self, const char *path, struct err_info *info) {
+    if (text_equal(path, "-"))
+        return log_reader_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);
+    struct stat file;
+    if (stat(path, &file) != 0 || !S_ISDIR(file.st_mode)) return read_file(self, path, info);
+    const size_t before = self->inputs.count;
+    const enum err err = read_folder(self, path, 0, info);
+    if (err != ERR_NONE || self->inputs.count > before) return err;
+    return skip(self, path, "is a folder without logs", info);
+}

@@ -1,0 +1,637 @@
+/* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
+ * and may be wrapped by syslog, journald, a container runtime, grep or tail. */
+#include "logs/read/parsing.h"
+
+/* ---- JSON records ---------------------------------------------------------------------------- */
+
+/* Not base/json.c, which validates first: records may be truncated or invalid UTF-8, and there are
+ * millions of them.  The pieces point into the buffers or the line. */
+struct record {
+    bool stamped;
+    struct stamp stamp;
+    struct piece message;        /* unescaped */
+    struct piece pairs;          /* everything else but the time: " key=value key=value" */
+    bool wraps;                  /* the message is another program's line: docker's, journald's */
+    struct piece host, tag, pid; /* journald's */
+    const char *end;             /* NULL: truncated or malformed */
+};
+
+struct json_parser {
+    const char *at;
+    char *to; /* in the pairs */
+    struct record_buffers *buffers;
+    struct record *out;
+};
+
+/* ---- strings --------------------------------------------------------------------------------- */
+
+/* Copies up to a quote, a backslash or the end, eight bytes at a time.  Returns the length. */
+static inline size_t copy_plain(const char *at, char *to) {
+    for (size_t length = 0;; length += sizeof(uint64_t)) {
+        uint64_t bytes;
+        memcpy(&bytes, at + length, sizeof bytes);
+        memcpy(to + length, &bytes, sizeof bytes);
+#if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
+        bytes = __builtin_bswap64(bytes);
+#endif
+        /* The lowest bit set is in the first quote, backslash or NUL. */
+        const uint64_t ones = UINT64_C(0x0101010101010101);
+        const uint64_t quotes = bytes ^ ones * '"', slashes = bytes ^ ones * '\\';
+        const uint64_t special =
+            ((quotes - ones) | (slashes - ones) | (bytes - ones)) & ~bytes & ones * 0x80;
+        if (special != 0) return length + (size_t)__builtin_ctzll(special) / 8;
+    }
+}
+
+static bool is_code(const char *at) {
+    return at[0] == '\\' && at[1] == 'u' && strspn(at + 2, "0123456789abcdefABCDEF") >= 4;
+}
+
+/* Decodes one escape, which never makes it longer.  A line break becomes a blank. */
+static char *unescape(struct json_parser *self, char *to) {
+    enum { CODE_BYTES = 6 };
+    const char *at = self->at;
+    if (!is_code(at)) {
+        self->at += at[1] != '\0' ? 2 : 1;
+        *to = is_lower(at[1]) || at[1] == '\0' ? ' ' : at[1];
+        return to + 1;
+    }
+    const bool is_pair = (at[2] | 0x20) == 'd' && at[3] >= '8' && is_code(at + CODE_BYTES);
+    const size_t length = is_pair ? 2 * CODE_BYTES : CODE_BYTES;
+    char string[2 * CODE_BYTES + 3] = "\"";
+    memcpy(string + 1, at, length);
+    string[length + 1] = '"';
+    struct text meant = text_in(to, length + 1);
+    json_string(string, &meant);
+    self->at += length;
+    return to + meant.length;
+}
+
+/* Copies a string and returns the end of the copy; NULL if it is not terminated. */
+static inline char *copy_string(struct json_parser *self, char *to) {
+    for (self->at++;; to = unescape(self, to)) {
+        const size_t length = copy_plain(self->at, to);
+        self->at += length;
+        to += length;
+        if (*self->at == '\\') continue;
+        *to = '\0';
+        if (*self->at == '\0') return NULL;
+        self->at++;
+        return to;
+    }
+}
+
+/* ---- values ---------------------------------------------------------------------------------- */
+
+static bool take(struct json_parser *self, char c) {
+    if (*self->at != c) self->at = skip_blanks(self->at);
+    if (*self->at != c) return false;
+    self->at++;
+    return true;
+}
+
+static bool read_members(struct json_parser *self, int depth);
+static bool read_value(struct json_parser *self, struct piece key, int depth);
+
+/* Repeats the key for each item, as long as that leaves room for a whole line. */
+static bool read_list(struct json_parser *self, struct piece key, int depth) {
+    char name[64];
+    if (key.length > sizeof name) key.length = sizeof name;
+    memcpy(name, key.at, key.length);
+    if (take(self, ']')) return true;
+    do {
+        if (self->to + sizeof name + 2 > self->buffers->pairs + LOG_LINE_BYTES) return false;
+        memcpy(self->to + 1, name, key.length);
+        if (!read_value(self, (struct piece){ self->to + 1, key.length }, depth)) return false;
+    } while (take(self, ','));
+    return take(self, ']');
+}
+
+/* The key is already in the pairs, one byte past their end.  A truncated value is dropped. */
+static bool read_value(struct json_parser *self, struct piece key, int depth) {
+    char *to = self->to + 1 + key.length;
+    self->at = skip_blanks(self->at);
+    if (*self->at == '{' || *self->at == '[') {
+        if (depth == JSON_DEPTH_MAX) return false;
+        return *self->at++ == '{' ? read_members(self, depth + 1) : read_list(self, key, depth + 1);
+    }
+    *self->to = ' ';
+    *to++ = '=';
+    if (*self->at == '"') {
+        to = copy_string(self, to);
+    } else {
+        static const bool ends[256] = { [0] = true,   [','] = true, ['}'] = true, [']'] = true,
+                                        ['"'] = true, [' '] = true, ['\t'] = true };
+        while (!ends[(unsigned char)*self->at]) *to++ = *self->at++;
+    }
+    if (to == NULL || *self->at == '\0') return false;
+    self->to = to;
+    return true;
+}
+
+/* ---- the message and the time ---------------------------------------------------------------- */
+
+/* A truncated message keeps its whole words.  journald writes coloured ones as lists of bytes. */
+static bool read_message(struct json_parser *self) {
+    char *message = self->buffers->message, *end = message;
+    bool whole;
+    if (take(self, '[')) {
+        do {
+            unsigned byte = 0;
+            for (self->at = skip_blanks(self->at); is_digit(*self->at); self->at++)
+                byte = byte * 10 + (unsigned)(*self->at - '0');
+            if ((char)byte != '\0') *end++ = (char)byte;
+        } while (take(self, ','));
+        whole = take(self, ']');
+    } else {
+        end = copy_string(self, message);
+        whole = end != NULL;
+        if (!whole) end = strrchr(message, ' ');
+    }
+    self->out->message = piece_between(message, end != NULL ? end : message);
+    return whole;
+}
+
+#define IS(key, word)                                                                              \
+    ((key).length == sizeof(word) - 1 && memcmp((key).at, word, (key).length) == 0)
+
+static bool read_top_value(struct json_parser *self, struct piece key) {
+    struct record *out = self->out;
+    const bool wraps = IS(key, "log") || IS(key, "MESSAGE");
+    self->at = skip_blanks(self->at);
+    if (out->message.at == NULL && (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) &&
+        (wraps || IS(key, "msg") || IS(key, "message") || IS(key, "@message"))) {
+        out->wraps = wraps;
+        return read_message(self);
+    }
+    const bool is_time = !out->stamped && (IS(key, "ts") || IS(key, "t") || IS(key, "time") ||
+                                           IS(key, "timestamp") || IS(key, "@timestamp") ||
+                                           IS(key, "asctime") || IS(key, "__REALTIME_TIMESTAMP"));
+    const bool is_string = *self->at == '"';
+    char *pair = self->to;
+    if (!read_value(self, key, 1)) return false;
+    if (is_string) { /* journald's fields */
+        const struct piece value = piece_between(key.at + key.length + 1, self->to);
+        if (IS(key, "_HOSTNAME")) out->host = value;
+        else if (IS(key, "SYSLOG_IDENTIFIER")) out->tag = value;
+        else if (IS(key, "_PID") || IS(key, "SYSLOG_PID")) out->pid = value;
+    }
+    if (!is_time) return true;
+    /* The pair is " ts=1709622489.25" or " $date=2024-…".  A valid time is removed from the pairs.
+     */
+    *self->to = '\0';
+    const char *equals = strchr(pair, '=');
+    out->stamped = equals != NULL && (stamp_read(equals + 1, &out->stamp) != NULL ||
+                                      stamp_read_count(equals + 1, &out->stamp) != NULL);
+    if (out->stamped) self->to = pair;
+    return true;
+}
+
+static bool read_members(struct json_parser *self, int depth) {
+    if (take(self, '}')) return true;
+    do {
+        self->at = skip_blanks(self->at);
+        const char *end = *self->at == '"' ? copy_string(self, self->to + 1) : NULL;
+        if (end == NULL || !take(self, ':')) return false;
+        const struct piece key = piece_between(self->to + 1, end);
+        if (!(depth == 1 ? read_top_value(self, key) : read_value(self, key, depth))) return false;
+    } while (take(self, ','));
+    return take(self, '}');
+}
+
+/* `at` is a `{` in a loaded line. */
+static void record_read(const char *at, struct record_buffers *buffers, struct record *out) {
+    struct json_parser json_parser = { at + 1, buffers->pairs, buffers, out };
+    *out = (struct record){ 0 };
+    if (read_members(&json_parser, 1)) out->end = json_parser.at;
+    out->pairs = piece_between(buffers->pairs, json_parser.to);
+}
+
+enum { NAME_BYTES_MAX = 253, LABEL_BYTES_MAX = 100, OUTER_LABELS = 3, INNER_LABELS = 1 };
+
+/* ---- loading a line -------------------------------------------------------------------------- */
+
+static struct piece clean(char *at, char *end) {
+    char *to = memchr(at, '\x1b', (size_t)(end - at));
+    if (to != NULL) {
+        for (const char *from = to; from < end;) {
+            if (from[0] != '\x1b' || from + 1 == end || from[1] != '[') {
+                *to++ = *from++;
+                continue;
+            }
+            for (from += 2; from < end && *from >= '0' && *from <= '?';) from++;
+            if (from < end && is_letter(*from)) from++;
+        }
+        end = to;
+    }
+    while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n')) end--;
+    memset(end, 0, LOG_SLACK_BYTES);
+    return piece_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
+}
+
+struct piece line_load(struct line_buffers *buffers, struct piece bytes) {
+    memcpy(buffers->line, bytes.at, bytes.length);
+    return clean(buffers->line, buffers->line + bytes.length);
+}
+
+/* ---- names ----------------------------------------------------------------------------------- */
+
+static const char *skip_name(const char *at) {
+    const char *first = at;
+    while ((is_word_char(*at) || *at == '.' || *at == '-') && at - first < NAME_BYTES_MAX) at++;
+    return at;
+}
+
+static const char *skip_path(const char *at) {
+    const char *first = at;
+    while (*(at = skip_name(at)) == '/' && at - first < 4 * NAME_BYTES_MAX) at++;
+    return at;
+}
+
+static bool has_digit(struct piece word) {
+    for (size_t i = 0; i < word.length; i++) {
+        if (is_digit(word.at[i])) return true;
+    }
+    return false;
+}
+
+static bool is_level(struct piece word) {
+    char lower[8];
+    if (word.length == 1) return strchr("IWEF", *word.at) != NULL;
+    if (word.length > sizeof lower) return false;
+    for (size_t i = 0; i < word.length; i++) lower[i] = (char)(word.at[i] | 0x20);
+    return piece_among((struct piece){ lower, word.length },
+                       "info warn warning error debug trace notice fatal critical crit err inf wrn "
+                       "dbg log panic severe stdout stderr ");
+}
+
+/* ---- prefixes added by tools ----------------------------------------------------------------- */
+
+static bool is_file(struct piece path) {
+    const char *slash = memrchr(path.at, '/', path.length), *end = path.at + path.length;
+    const char *at = slash != NULL ? slash + 1 : path.at;
+    if (slash != NULL && !is_blank(end[1]) && end[1] != '/' && !is_digit(*path.at) &&
+        memchr(at, '.', (size_t)(end - at)) == NULL)
+        return true;
+    for (bool first = true; at < end; first = false) {
+        const char *word = at;
+        while (at < end && *at != '.' && *at != '-') at++;
+        if (first ? piece_among(piece_between(word, at), "syslog messages ")
+                  : word[-1] == '.' && piece_among(piece_between(word, at), "log txt json out "))
+            return true;
+        at++;
+    }
+    return false;
+}
+
+/* Skips kubectl's `[pod/NAME/CONTAINER] `, docker compose's `NAME  | ` or grep's `FILE:`. */
+static const char *skip_prefix(const char *at, struct log_line *out) {
+    if (*at == '[' && text_starts(at, "[pod/")) {
+        const char *name = at + strlen("[pod/"), *end = skip_path(name);
+        if (*end != ']') return at;
+        out->source = piece_between(name, skip_name(name));
+        out->part = piece_between(name, end);
+        return end + 1 + (end[1] == ' ');
+    }
+    const bool is_date = skip_digits(at) == at + 4 && at[4] != '\0' &&
+                         skip_digits(at + 5) == at + 7 && at[7] == at[4] &&
+                         skip_digits(at + 8) == at + 10 && (at[10] == 'T' || at[10] == ' ');
+    if (*at == '{' || is_date) return at;
+    const char *end = skip_path(at), *bar = skip_blanks(end);
+    if (end == at) return at;
+    if (bar > end && bar[0] == '|' && (bar[1] == ' ' || bar[1] == '\0') &&
+        !is_level(piece_between(at, end))) {
+        out->source = piece_between(at, end);
+        return bar + 1 + (bar[1] == ' ');
+    }
+    if (*end != ':' || skip_digits(at) == end || !is_file(piece_between(at, end))) return at;
+    out->part = piece_between(at, end);
+    return end + 1;
+}
+
+/* ---- finding a stamp ------------------------------------------------------------------------- */
+
+/* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, `raft`? */
+static bool leads_to_stamp(struct piece start) {
+    const char last = start.at[start.length - 1];
+    if (last == '"' || last == '\'') start.length--;
+    if (start.length == 0 || last == '[' || last == '(' || last == '>') return true;
+    if (last == ':') return skip_digits(start.at) == start.at + start.length - 1;
+    if (start.at[start.length - 1] == '=') return piece_among(start, "time= ts= t= timestamp= ");
+    return last == 't' && piece_is(start, "raft");
+}
+
+/* The host name in a line's first word, as in `web-1 2024/03/05 …`, if there is one. */
+static struct piece name_in(struct piece word) {
+    const bool bracketed = word.length > 2 && *word.at == '[' && word.at[word.length - 1] == ']';
+    if (bracketed) word = (struct piece){ word.at + 1, word.length - 2 };
+    else if (word.length > 1 && word.at[word.length - 1] == ':' && has_digit(word)) word.length--;
+    if (skip_name(word.at) != word.at + word.length || is_level(word)) return (struct piece){ 0 };
+    const bool is_address = is_digit(*word.at) && memchr(word.at, '.', word.length) != NULL &&
+                            memchr(word.at, '.', word.length) != memrchr(word.at, '.', word.length);
+    const bool is_name =
+        is_letter(*word.at) &&
+        (has_digit(word) || (!bracketed && (is_lower(*word.at) || word.length == 1)));
+    return is_address || is_name ? word : (struct piece){ 0 };
+}
+
+struct found_stamp {
+    const char *start, *end;
+    struct piece name;
+};
+
+/* Looks for a stamp in one word.  If there is none, out->end is the end of the word. */
+static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
+                          struct found_stamp *out) {
+    const char *at = word;
+    for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
+        if (!is_digit(*at) && !is_upper(*at)) continue;
+        if (at > word &&
+            ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(piece_between(word, at))))
+            continue;
+        out->start = at;
+        out->end = stamp_read(at, stamp);
+        if (out->end != NULL && (stamp->form != STAMP_CLOCK || (first && at - word <= 1)))
+            return true;
+    }
+    out->end = at;
+    return false;
+}
+
+static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
+                       struct found_stamp *out) {
+    out->name = (struct piece){ 0 };
+    out->start = at;
+    if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
+        out->end = stamp_read_count(at, stamp);
+        if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S) return true;
+    }
+    for (int labels = 0;; labels++) {
+        const char *start = skip_blanks(at);
+        if (*start == '\0') return false;
+        if (stamp_in_word(start, labels == 0, stamp, out)) return true;
+        const struct piece word = piece_between(start, out->end);
+        if (labels == (outermost ? OUTER_LABELS : INNER_LABELS)) return false;
+        const bool may_be_name = outermost && labels == 0 && start == at;
+        if (may_be_name) out->name = name_in(word);
+        /* Only names and labels may precede a stamp, not the words of a sentence. */
+        const char last = word.at[word.length - 1];
+        const struct piece label = { word.at, word.length - (last == ':' && word.length > 1) };
+        if (!(may_be_name && out->name.length > 0) && *label.at != '[' && last != ']' &&
+            !has_digit(label) && memchr(label.at, '=', label.length) == NULL && !is_level(label))
+            return false;
+        at = out->end;
+    }
+}
+
+/* ---- wrappers: syslog, journald, container runtimes ------------------------------------------ */
+
+/* Parser state for one line. */
+struct parser {
+    struct line_buffers *buffers;
+    struct log_line *out;
+    struct piece before;     /* the text between the last two stamps */
+    const char *after_stamp; /* the end of the last stamp, or the start of the line */
+    const char *at;          /* where to look for the next stamp or record */
+    const char *end;
+    bool unwrapped; /* the text is now in the `wrapped` buffer */
+};
+
+static void name_source(struct log_line *out, struct piece name) {
+    if (out->source.length == 0) out->source = name;
+}
+
+/* ` HOST TAG[PID]: `, perhaps with `daemon.info` before the tag. */
+static void pass_syslog(struct parser *self, const struct stamp *stamp) {
+    const char *host = self->at + 1, *host_end = skip_name(host);
+    if (*self->at != ' ' || host_end == host || *host_end != ' ') return;
+    const char *tag = host_end + 1, *end = skip_path(tag);
+    if (*end == ' ' && stamp->form == STAMP_SYSLOG &&
+        memchr(tag, '.', (size_t)(end - tag)) != NULL) {
+        tag = end + 1;
+        end = skip_path(tag);
+    }
+    const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
+    if (has_pid) end = skip_digits(end + 1) + 1;
+    if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
+        (!has_pid && stamp->form != STAMP_SYSLOG) || is_level(piece_between(host, host_end)))
+        return;
+    name_source(self->out, piece_between(host, host_end));
+    self->at = end + 1;
+}
+
+static char *put(char *to, struct piece text, size_t most) {
+    const size_t length = text.length < most ? text.length : most;
+    if (length > 0) memcpy(to, text.at, length);
+    return to + length;
+}
+
+/* Continues in the line that a record carries, prefixed with its sender in syslog's style. */
+static void unwrap(struct parser *self, const struct record *record) {
+    char *start = self->buffers->wrapped, *to = start;
+    to = put(to, record->host, NAME_BYTES_MAX);
+    name_source(self->out, piece_between(start, to));
+    if (record->tag.length > 0) {
+        *to++ = ' ';
+        to = put(to, record->tag, NAME_BYTES_MAX);
+        if (record->pid.length > 0) {
+            *to++ = '[';
+            to = put(to, record->pid, NAME_BYTES_MAX);
+            *to++ = ']';
+        }
+    }
+    if (to > start) to = put(to, piece_of(": "), 2);
+    const struct piece line =
+        clean(to, put(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)));
+    self->before = (struct piece){ 0 };
+    self->after_stamp = start;
+    self->at = to;
+    self->end = line.at + line.length;
+    self->unwrapped = true;
+}
+
+static struct piece take_word(const char **at) {
+    const char *word = skip_blanks(*at);
+    *at = word + strcspn(word, " ");
+    return piece_is(piece_between(word, *at), "-") ? (struct piece){ 0 } : piece_between(word, *at);
+}
+
+/* RFC 5424: `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` */
+static bool pass_rfc5424(struct parser *self) {
+    const struct piece before = self->before;
+    if (self->unwrapped || before.length < 5 || *before.at != '<' ||
+        !text_starts(skip_digits(before.at + 1), ">1 "))
+        return false;
+    const char *at = self->at;
+    struct record record = { 0 };
+    record.host = take_word(&at);
+    record.tag = take_word(&at);
+    record.pid = take_word(&at);
+    (void)take_word(&at);
+    at = skip_blanks(at);
+    if (*at == '-') at++;
+    while (*at == '[' && strchr(at, ']') != NULL) at = strchr(at, ']') + 1;
+    record.message = piece_between(skip_blanks(at), self->end);
+    unwrap(self, &record);
+    return true;
+}
+
+static bool pass_stamp(struct parser *self) {
+    struct log_line *out = self->out;
+    struct stamp *stamp = &out->stamps[out->stamp_count];
+    struct found_stamp found;
+    if (out->stamp_count == STAMPS_MAX) return false;
+    /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on. */
+    if (out->stamp_count > 0 && !self->unwrapped && self->at == self->after_stamp &&
+        stamp[-1].form != STAMP_SYSLOG && !(stamp[-1].zoned && stamp[-1].grain_us == 1)) {
+        const char *next = skip_blanks(self->at);
+        if (!is_digit(next[0]) && (next[0] == '\0' || !is_digit(next[1])) &&
+            !text_starts(next, "raft"))
+            return false;
+    }
+    if (!find_stamp(self->at, out->stamp_count == 0, stamp, &found)) return false;
+    out->stamp_count++;
+    name_source(out, found.name);
+    self->before = piece_between(self->after_stamp, found.start);
+    self->at = self->after_stamp = found.end;
+    const char *at = found.end;
+    if (at[0] == ' ' && at[1] == 's' &&
+        (text_starts(at, " stdout ") || text_starts(at, " stderr ")) &&
+        (at[8] == 'F' || at[8] == 'P') && !is_word_char(at[9]))
+        self->at = self->after_stamp = at + 9; /* the kubelet's container log format */
+    else if (!pass_rfc5424(self)) pass_syslog(self, stamp);
+    return true;
+}
+
+/* ---- records --------------------------------------------------------------------------------- */
+
+/* The record that starts here, possibly after a line number from `grep -n`; or NULL. */
+static const char *record_at(const char *at) {
+    at = skip_blanks(at);
+    if (is_digit(*at) && *skip_digits(at) == ':') at = skip_digits(at) + 1;
+    return *at == '{' && *skip_blanks(at + 1) == '"' ? at : NULL;
+}
+
+/* False: the record wraps another line, which is parsed next. */
+static bool read_record(struct parser *self, const char *start) {
+    struct log_line *out = self->out;
+    struct record record;
+    record_read(start, &self->buffers->record, &record);
+    /* Another record may follow on the same line.  After a truncated one, it is recognised by
+     * starting with the same key. */
+    const bool truncated = record.end == NULL;
+    const char *next = truncated ? NULL : record_at(record.end);
+    const char *colon = truncated ? strchr(start, ':') : NULL;
+    if (colon != NULL)
+        next = piece_find(piece_between(colon, self->end), piece_between(start, colon));
+    out->damaged |= truncated;
+    if (next != NULL && !self->unwrapped) {
+        out->rest = piece_between(next, self->end);
+        if (truncated) {
+            char *cut = self->buffers->line + (next - self->buffers->line);
+            *cut = '\0';
+            record_read(start, &self->buffers->record, &record);
+            *cut = '{';
+        }
+    }
+    if (record.stamped && out->stamp_count < STAMPS_MAX)
+        out->stamps[out->stamp_count++] = record.stamp;
+    out->plain = (struct piece){ 0 };
+    if (record.wraps && !self->unwrapped) {
+        unwrap(self, &record);
+        return false;
+    }
+    const char *sender = skip_blanks(self->after_stamp);
+    char *to = put(self->buffers->text, piece_between(sender < start ? sender : start, start),
+                   LOG_LINE_BYTES / 2);
+    to = put(to, record.message, SIZE_MAX);
+    while (to > self->buffers->text && is_blank(to[-1])) to--;
+    if (to == self->buffers->text && record.pairs.length > 0)
+        record.pairs = (struct piece){ record.pairs.at + 1, record.pairs.length - 1 };
+    to = put(to, record.pairs, SIZE_MAX);
+    memset(to, 0, LOG_SLACK_BYTES);
+    out->text = piece_between(self->buffers->text, to);
+    return true;
+}
+
+void line_read(struct line_buffers *buffers, struct piece line, struct log_line *out) {
+    out->part = out->source = out->rest = (struct piece){ 0 };
+    out->stamp_count = 0;
+    out->damaged = false;
+    out->bar = SIZE_MAX;
+    out->plain = line;
+    out->kind = LINE_MESSAGE;
+    const char *end = line.at + line.length;
+    if (*line.at == '-' && text_starts(line.at, "--") &&
+        (line.length == 2 || (line.at[2] == ' ' && text_equal(end - 3, " --")))) {
+        out->kind = LINE_REMARK;
+    } else if (*line.at == '=' && line.length >= 9 && text_starts(line.at, "==> ") &&
+               text_equal(end - 4, " <==")) {
+        out->kind = LINE_TAIL_HEADER;
+        out->part = piece_between(line.at + 4, end - 4);
+    }
+
+    /* Peel off the wrappers, from the outside in. */
+    const char *start = skip_prefix(line.at, out);
+    struct parser parser = { buffers, out, { 0 }, start, start, end, false };
+    while (out->kind == LINE_MESSAGE) {
+        const char *record = record_at(parser.at);
+        if (record != NULL && read_record(&parser, record)) return;
+        if (record == NULL && !pass_stamp(&parser)) break;
+    }
+    char *to = put(buffers->text, parser.before, SIZE_MAX);
+    if (out->stamp_count > 0) {
+        out->bar = parser.before.length;
+        *to++ = '|';
+    }
+    /* zap's console format ends the message with a tab and a record. */
+    const struct piece message = piece_between(parser.after_stamp, parser.end);
+    const char *tab = message.length > 0 && parser.end[-1] == '}'
+                          ? memrchr(message.at, '\t', message.length)
+                          : NULL;
+    struct record record;
+    record.end = NULL;
+    if (tab != NULL && record_at(tab) == tab + 1) record_read(tab + 1, &buffers->record, &record);
+    if (record.end != parser.end) to = put(to, message, SIZE_MAX);
+    else to = put(put(to, piece_between(message.at, tab), SIZE_MAX), record.pairs, SIZE_MAX);
+    memset(to, 0, LOG_SLACK_BYTES);
+    out->text = piece_between(buffers->text, to);
+}
+
+const char *line_splice(const struct log_line *self) {
+    enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
+    if (self->plain.length == 0) return NULL;
+    const char *start = skip_blanks(self->plain.at);
+    struct stamp own, other;
+    const char *at = stamp_read(start, &own), *end = self->plain.at + self->plain.length;
+    if (at == NULL || own.form == STAMP_CLOCK) return NULL;
+    const struct piece prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
+    for (; (at = piece_find(piece_between(at, end), prefix)) != NULL; at++) {
+        if (is_word_char(at[-1]) && !text_starts(at - 4, "raft") &&
+            stamp_read(at, &other) != NULL && other.grain_us == own.grain_us)
+            return at;
+    }
+    return NULL;
+}
+
+/* ---- excerpts -------------------------------------------------------------------------------- */
+
+void line_excerpt(const struct log_line *self, struct piece match, char *out) {
+    static const char dots[] = "…";
+    enum { ROOM = FACT_TEXT_BYTES - 2 * sizeof dots };
+    if (self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES) {
+        *put(out, piece_between(skip_blanks(self->plain.at), self->plain.at + self->plain.length),
+             SIZE_MAX) = '\0';
+        return;
+    }
+    const char *text = self->text.at, *end = text + self->text.length;
+    const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
+    if (match.at + match.length - from > ROOM && match.at > from) {
+        from = match.at;
+        out = put(out, piece_of(dots), SIZE_MAX);
+    }
+    const char *to = end - from > ROOM ? from + ROOM : end;
+    while (to > from && (*to & 0xC0) == 0x80) to--;
+    out = put(out, piece_between(from, to), SIZE_MAX);
+    *put(out, piece_of(to < end ? dots : ""), SIZE_MAX) = '\0';
+}

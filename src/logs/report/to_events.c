@@ -1,0 +1,711 @@
+/* An analysis as a sequence of events.
+ *
+ * First everything in the analysis becomes an item in one list, sorted by time.  What is only known
+ * as a span gets one moment in it, chosen so that two leaders act at once only where the analysis
+ * has found an overlap.  Then each item becomes an event, with the state of its member after it.
+ */
+#include "logs/analyse/steps.h"
+
+/* Items of the same moment come in this order. */
+enum item_kind {
+    ITEM_FIRST,    /* the logs begin */
+    ITEM_ACTIVITY, /* a span of a member's activity */
+    ITEM_LINE,     /* an entry that no item of a tenure stands for */
+    ITEM_UNTIL,    /* of a tenure */
+    ITEM_CLAIMED,  /* of a tenure, if that is later */
+    ITEM_ABSENT,   /* an absence begins, or a leader is isolated */
+    ITEM_GAP,      /* begins */
+    ITEM_BACK,     /* an absence ends */
+    ITEM_GAP_END,
+    ITEM_FROM,    /* of a tenure */
+    ITEM_READY,   /* of a tenure, if that is later */
+    ITEM_OVERLAP, /* begins */
+    ITEM_LATE,    /* only a rank: after the beginning of a tenure */
+    ITEM_UNKNOWN, /* nothing more is known about a member */
+    ITEM_LAST,    /* the logs end */
+};
+
+struct item {
+    enum item_kind kind;
+    enum logged_kind what;
+    int64_t t_us;
+    struct span at;
+    enum item_kind rank;   /* the sort key after t_us … */
+    size_t order;          /* … and after that */
+    uint8_t member, other; /* or NODE_NONE */
+    bool inferred;
+    bool is_line;                 /* it stands for `entry` itself, not for a conclusion from it */
+    const struct entry *entry;    /* or NULL */
+    const struct tenure *tenure;  /* UNTIL, CLAIMED, FROM, READY */
+    bool has_sequel;              /* FROM: a READY follows; UNTIL: it still claims to lead */
+    struct duration_range length; /* GAP, OVERLAP; most_us TIME_NEVER: it is open-ended */
+};
+
+/* The moments chosen for a tenure, in ascending order; TIME_NEVER: not in these logs. */
+struct moments {
+    int64_t from_us, ready_us, until_us, claimed_us;
+};
+
+struct placed_line {
+    int64_t t_us;
+    const struct item *item; /* the item of a tenure that stands for the entry, or NULL */
+};
+
+/* What the items so far say about one member. */
+struct member_state {
+    enum member_status role;   /* by its own lines */
+    enum member_status tenure; /* by its tenure; UNKNOWN: it has none */
+    enum member_status absent; /* PAUSED, DEAD, FROZEN or SILENT; UNKNOWN: it is present */
+    bool cut_off;
+    bool runs_on; /* a later line shows that it ran after its tenure */
+    uint8_t follows;
+    uint32_t term;
+};
+
+struct log_player {
+    struct event_sink sink; /* for the monitor's events */
+    const struct analysis *analysis;
+    int64_t began_us; /* no item is earlier */
+    struct item *items;
+    size_t count, next;
+    struct moments *moments;   /* one for each tenure; only while the items are made */
+    struct placed_line *lines; /* one for each entry; likewise */
+    struct member_state state[NODES_MAX];
+    struct event ready[1 + VIOLATIONS_MAX]; /* [taken, ready_count) are yet to be returned */
+    int ready_count, taken;
+    struct monitor monitor;
+};
+_Static_assert(offsetof(struct log_player, sink) == 0, "queue_event() casts the sink");
+
+/* ---- choosing the moments -------------------------------------------------------------------- */
+
+static int64_t clamp_us(int64_t t_us, int64_t least_us, int64_t most_us) {
+    return t_us < least_us ? least_us : time_min(t_us, most_us);
+}
+
+static struct span in_logs(const struct log_player *self, struct span span) {
+    const int64_t end_us = self->analysis->logs.to_us;
+    return (struct span){ clamp_us(span.from_us, self->began_us, end_us),
+                          clamp_us(span.to_us, self->began_us, end_us) };
+}
+
+static struct placed_line *line_of(const struct log_player *self, const struct entry *entry) {
+    return &self->lines[entry - self->analysis->entries.at];
+}
+
+/* The moment of the entry if there is one and it is in the span, or else the middle. */
+static int64_t moment_in(const struct log_player *self, struct span span,
+                         const struct entry *entry) {
+    const int64_t t_us = entry != NULL ? line_of(self, entry)->t_us : TIME_PAST;
+    return t_us >= span.from_us && t_us <= span.to_us ? t_us : span_middle(in_logs(self, span));
+}
+
+/* True: the entry had to move. */
+static bool place_after(struct log_player *self, const struct entry *entry,
+                        const struct entry *earlier) {
+    if (earlier == NULL) return false;
+    struct placed_line *line = line_of(self, entry);
+    const int64_t was_us = line->t_us;
+    line->t_us = clamp_us(line_of(self, earlier)->t_us + 1, was_us, in_logs(self, entry->at).to_us);
+    return line->t_us != was_us;
+}
+
+/* A line goes in the middle of its span.  But with coarse stamps it stays after the line above it,
+ * after its cause, and after the win of the leader that it follows. */
+static void place_lines(struct log_player *self) {
+    enum { ROUNDS = 8 };
+    const struct analysis *analysis = self->analysis;
+    for (size_t i = 0; i < analysis->entries.count; i++)
+        self->lines[i].t_us = span_middle(in_logs(self, analysis->entries.at[i].at));
+    bool moved = true;
+    for (int round = 0; round < ROUNDS && moved; round++) {
+        const struct entry *above[NODES_MAX] = { NULL };
+        const struct tenure *tenure = NULL;
+        moved = false;
+        for (size_t i = 0, next = 0; i < analysis->entries.count; i++) {
+            const struct entry *e = &analysis->entries.at[i], *last = above[e->member];
+            while (next < analysis->tenures.count &&
+                   analysis->tenures.at[next].from.from_us <= e->at.to_us)
+                tenure = &analysis->tenures.at[next++];
+            if (last != NULL && last->log == e->log && last->fact < e->fact)
+                moved |= place_after(self, e, last);
+            if (tenure != NULL && !tenure->hearsay && entry_means(e, MEANS(FOLLOWS)) &&
+                e->who == tenure->member && e->term == tenure->term)
+                moved |= place_after(self, e, tenure->began);
+            moved |= place_after(self, e, e->cause);
+            above[e->member] = e;
+        }
+    }
+}
+
+/* A tenure ends before a later one begins, unless they overlap or their spans do not allow it. */
+static void place_end(struct log_player *self, size_t index) {
+    const struct analysis *analysis = self->analysis;
+    const struct tenure *tenure = &analysis->tenures.at[index];
+    struct moments *own = &self->moments[index];
+    const struct entry *ended = ending_table[tenure->ending].inferred ? NULL : tenure->ended;
+    own->until_us = time_max(moment_in(self, tenure->until, ended), own->ready_us);
+    if (tenure->ending == ENDING_NONE) own->until_us = TIME_NEVER;
+    own->claimed_us = time_max(moment_in(self, tenure->claimed, tenure->quit), own->until_us);
+    const int64_t least_us = clamp_us(tenure->until.from_us, own->from_us, own->until_us);
+    for (size_t k = index + 1; k < analysis->tenures.count; k++) {
+        const struct tenure *later = &analysis->tenures.at[k];
+        struct moments *next = &self->moments[k];
+        if (next->from_us >= own->claimed_us) break;
+        const struct overlap *o = analysis->overlaps.at, *end = o + analysis->overlaps.count;
+        while (o < end && (o->older != tenure || o->newer != later)) o++;
+        if (o == end || !o->can_have_acted) {
+            if (next->ready_us < least_us && next->ready_us == next->from_us)
+                next->ready_us = next->from_us =
+                    clamp_us(later->from.to_us, next->from_us, least_us);
+            else if (next->ready_us < least_us)
+                next->ready_us = clamp_us(later->ready.to_us, next->ready_us, least_us);
+            own->until_us = clamp_us(next->ready_us, least_us, own->until_us);
+        }
+        if (later->member == tenure->member) own->claimed_us = next->from_us;
+        else if (o == end)
+            own->claimed_us = clamp_us(tenure->claimed.from_us, next->from_us, own->claimed_us);
+    }
+    const bool same = memcmp(&tenure->claimed, &tenure->until, sizeof tenure->until) == 0;
+    own->claimed_us = clamp_us(own->claimed_us, own->from_us, same ? own->until_us : TIME_NEVER);
+    own->until_us = clamp_us(own->until_us, own->from_us, own->claimed_us);
+    own->ready_us = clamp_us(own->ready_us, own->from_us, own->until_us);
+}
+
+static void place_tenures(struct log_player *self) {
+    for (size_t i = 0; i < self->analysis->tenures.count; i++) {
+        const struct tenure *tenure = &self->analysis->tenures.at[i];
+        struct moments *own = &self->moments[i];
+        own->from_us = moment_in(self, tenure->from, tenure->hearsay ? NULL : tenure->began);
+        own->ready_us = span_middle(in_logs(self, tenure->ready));
+        if (own->ready_us <= span_middle(in_logs(self, tenure->from)) ||
+            own->ready_us < own->from_us)
+            own->ready_us = own->from_us;
+    }
+    for (size_t i = 0; i < self->analysis->tenures.count; i++) place_end(self, i);
+}
+
+/* ---- making the items ------------------------------------------------------------------------ */
+
+static struct item *add(struct log_player *self, enum item_kind kind, enum logged_kind what,
+                        uint8_t member, struct span at) {
+    struct item *item = &self->items[self->count];
+    at = in_logs(self, at);
+    *item = (struct item){ kind,
+                           what,
+                           span_middle(at),
+                           at,
+                           .rank = kind,
+                           .order = self->count++,
+                           .member = member,
+                           .other = NODE_NONE };
+    return item;
+}
+
+/* LOGGED_COUNT: the line makes no event. */
+static enum logged_kind event_kind_of(const struct entry *entry) {
+    static const struct {
+        uint32_t means;
+        enum logged_kind what;
+    } rows[] = {
+        { MEANS(START), LOGGED_STARTS },
+        { MEANS(STOP), LOGGED_STOPS },
+        { MEANS(DOWN), LOGGED_GIVES_UP },
+        { MEANS(RESIGNS), LOGGED_STEPS_DOWN },
+        { MEANS(CANDIDATE), LOGGED_CANDIDATE },
+        { MEANS(FOLLOWS), LOGGED_FOLLOWS },
+        { MEANS(LEADER) | MEANS(LEADS) | MEANS(READY), LOGGED_CLAIMS },
+        { MEANS(PROBES), LOGGED_PROBES },
+        { MEANS(LOST), LOGGED_LOSES },
+        { MEANS(FOLLOWER), LOGGED_FOLLOWER },
+        { MEANS(STOPPING), LOGGED_STOPPING },
+        { MEANS(WOKE), LOGGED_WOKE },
+        { MEANS(TROUBLE), LOGGED_WARNS },
+        { MEANS(HANDED), LOGGED_HANDED },
+        { MEANS(ELECTED), LOGGED_CHOOSES },
+        { MEANS(DEMOTES), LOGGED_DEMOTES },
+        { MEANS(RIVAL), LOGGED_RIVAL },
+        { MEANS(NAMES), LOGGED_NAMES },
+        { MEANS(COPIES), LOGGED_COPIES },
+        { MEANS(MISSED), LOGGED_MISSES },
+        { MEANS(GONE), LOGGED_PARTED },
+    };
+    for (size_t i = 0; i < COUNT_OF(rows); i++) {
+        if (entry_means(entry, rows[i].means)) return rows[i].what;
+    }
+    if (entry->fact->rule->receives[0] != '\0')
+        return entry->who != entry->member ? LOGGED_RECEIVES : LOGGED_COUNT;
+    if (entry->fact->rule->sends[0] != '\0') return LOGGED_SENDS;
+    return entry_means(entry, MEANS(HEARS)) ? LOGGED_HEARS : LOGGED_COUNT;
+}
+
+static void add_lines(struct log_player *self) {
+    int64_t tenure_us = TIME_PAST; /* when the last one began */
+    for (size_t i = 0; i < self->analysis->entries.count; i++) {
+        const struct entry *entry = &self->analysis->entries.at[i];
+        const struct item *taken = self->lines[i].item;
+        const enum logged_kind what = event_kind_of(entry);
+        if (taken != NULL && taken->kind == ITEM_FROM) tenure_us = taken->t_us;
+        if (taken != NULL || what == LOGGED_COUNT) continue;
+        struct item *item = add(self, ITEM_LINE, what, entry->member, entry->at);
+        item->t_us = self->lines[i].t_us;
+        item->other = entry_is_of(entry, entry->who) ? NODE_NONE : entry->who;
+        item->entry = entry;
+        item->is_line = true;
+        if (item->t_us == tenure_us) item->rank = ITEM_LATE;
+        item->order = i;
+    }
+}
+
+/* Gives an item its evidence, which may be NULL.  The item replaces that line if it is the member's
+ * own and of the same time. */
+static void set_evidence(struct log_player *self, struct item *item, const struct entry *entry) {
+    item->entry = entry;
+    if (entry == NULL || item->inferred || !entry_is_of(entry, item->member)) return;
+    struct placed_line *line = line_of(self, entry);
+    const struct span at = in_logs(self, entry->at);
+    if (line->item != NULL || at.from_us > item->at.to_us || at.to_us < item->at.from_us) return;
+    line->item = item;
+    item->is_line = true;
+    if (item->kind == ITEM_FROM || item->t_us != line->t_us) return;
+    item->rank = ITEM_LINE;
+    item->order = (size_t)(line - self->lines);
+}
+
+static struct item *add_of_tenure(struct log_player *self, enum item_kind kind,
+                                  enum logged_kind what, const struct tenure *tenure,
+                                  struct span at, int64_t t_us) {
+    struct item *item = add(self, kind, what, tenure->member, at);
+    item->t_us = t_us;
+    item->tenure = tenure;
+    return item;
+}
+
+static void add_tenure(struct log_player *self, const struct tenure *tenure,
+                       const struct moments *own) {
+    const bool ready_later = own->ready_us > own->from_us;
+    enum logged_kind what = ready_later ? LOGGED_ELECTED : LOGGED_LEADS;
+    if (tenure->hearsay) what = LOGGED_HEARSAY;
+    else if (tenure->resumed) what = LOGGED_LEADS_ON;
+    else if (tenure->led_before) what = LOGGED_LED;
+    struct item *item = add_of_tenure(self, ITEM_FROM, what, tenure, tenure->from, own->from_us);
+    item->inferred =
+        tenure->hearsay || tenure->began == NULL || own->from_us < self->analysis->logs.from_us;
+    item->has_sequel = ready_later;
+    set_evidence(self, item, tenure->began);
+    if (ready_later && own->ready_us != own->until_us) {
+        item = add_of_tenure(self, ITEM_READY, LOGGED_READY, tenure, tenure->ready, own->ready_us);
+        item->inferred = true;
+        item->entry = tenure->began;
+    }
+    if (own->until_us == TIME_NEVER) return;
+
+    const struct ending_row *ending = &ending_table[tenure->ending];
+    item = add_of_tenure(self, ITEM_UNTIL, ending->event, tenure, tenure->until, own->until_us);
+    item->inferred = tenure->ending == ENDING_NONE || ending->inferred;
+    item->other = tenure->other;
+    item->has_sequel = own->claimed_us > own->until_us;
+    if (tenure->ending == ENDING_PAUSED) item->entry = tenure->ended; /* written after the pause */
+    else set_evidence(self, item, tenure->ended);
+    if (item->t_us == own->from_us) item->rank = ITEM_LATE; /* it must begin before it ends */
+    if (!item->has_sequel || tenure->claimed.from_us >= self->analysis->logs.to_us) return;
+
+    item = add_of_tenure(self, ITEM_CLAIMED, LOGGED_STEPS_DOWN, tenure, tenure->claimed,
+                         own->claimed_us);
+    set_evidence(self, item, tenure->quit);
+    item->inferred = !item->is_line;
+    what = item->is_line ? event_kind_of(tenure->quit) : LOGGED_REPLACED;
+    if (what == LOGGED_REPLACED || what == LOGGED_GIVES_UP || what == LOGGED_STOPS)
+        item->what = what;
+    if (item->entry == NULL) item->entry = tenure->ended;
+}
+
+static void add_absence(struct log_player *self, const struct absence *absence) {
+    const struct ending_row *kind = &ending_table[absence->kind];
+    struct item *item = add(self, ITEM_ABSENT, kind->event, absence->member, absence->from);
+    item->inferred = kind->inferred;
+    item->entry = absence->evidence;
+    if (absence->until_us > self->analysis->logs.to_us) return;
+    const struct span back = span_at(time_max(absence->until_us, item->t_us));
+    add(self, ITEM_BACK, LOGGED_BACK, absence->member, back)->inferred = true;
+}
+
+static void add_gap(struct log_player *self, const struct gap *gap) {
+    const struct tenure *tenures = self->analysis->tenures.at;
+    struct item *item =
+        add(self, ITEM_GAP, gap->one_side ? LOGGED_UNLED : LOGGED_OUTAGE, NODE_NONE, gap->from);
+    item->length = gap->length;
+    item->inferred = true;
+    if (gap->before == NULL || gap->after == NULL) item->length.most_us = TIME_NEVER;
+    if (gap->before != NULL) {
+        const int64_t until_us = self->moments[gap->before - tenures].until_us;
+        if (!gap->one_side && until_us != TIME_NEVER) item->t_us = until_us;
+        item->other = gap->before->member;
+        item->entry = gap->one_side ? NULL : gap->before->ended;
+    }
+    if (gap->after == NULL) return;
+    if (item->entry == NULL) item->entry = gap->after->began;
+    const int64_t ready_us = self->moments[gap->after - tenures].ready_us;
+    item->t_us = time_min(item->t_us, ready_us);
+    add(self, ITEM_GAP_END, LOGGED_OUTAGE_OVER, NODE_NONE, span_at(ready_us));
+}
+
+static void add_overlap(struct log_player *self, const struct overlap *overlap) {
+    const struct moments *newer = &self->moments[overlap->newer - self->analysis->tenures.at];
+    const enum logged_kind unproven = overlap->can_have_acted ? LOGGED_TWO_MAY : LOGGED_TWO_SAY;
+    struct item *item = add(self, ITEM_OVERLAP, overlap->proven ? LOGGED_TWO_ACT : unproven,
+                            overlap->newer->member, overlap->from);
+    item->t_us = overlap->can_have_acted ? newer->ready_us : newer->from_us;
+    item->at.to_us = time_max(item->t_us, item->at.to_us);
+    item->other = overlap->older->member;
+    item->length = overlap->length;
+    item->inferred = !overlap->proven;
+    item->entry = overlap->newer->began;
+}
+
+static void add_member(struct log_player *self, uint8_t node, bool live) {
+    enum { TOGETHER_US = 2000000 }; /* logs that end within this time were cut together */
+    const struct analysis *analysis = self->analysis;
+    const struct member *member = &analysis->member[node];
+    for (size_t i = 0; i < member->activity.count; i++) {
+        struct item *item = add(self, ITEM_ACTIVITY, LOGGED_WRITES, node, member->activity.at[i]);
+        item->t_us = item->at.from_us;
+    }
+    if (member->only_watches) add(self, ITEM_FIRST, LOGGED_WATCHES, node, span_at(self->began_us));
+    if (live || !member->has_log) return;
+
+    /* its state is unknown once its log has ended and no one hears or follows it any more */
+    const uint32_t alive = MEANS(HEARS) | MEANS(FOLLOWS) | MEANS(COPIES) | MEANS(RIVAL);
+    int64_t last_us = member->logs.to_us;
+    for (size_t i = 0; i < analysis->entries.count; i++) {
+        const struct entry *e = &analysis->entries.at[i];
+        const bool heard = entry_means(e, alive) || e->fact->rule->receives[0] != '\0';
+        if (e->who == node && heard) last_us = time_max(last_us, e->last_us);
+    }
+    if (last_us < analysis->logs.to_us - TOGETHER_US)
+        add(self, ITEM_UNKNOWN, LOGGED_LOG_ENDS, node,
+            (struct span){ last_us, last_us + TOGETHER_US });
+}
+
+static int by_time(const void *left, const void *right) {
+    const struct item *a = left, *b = right;
+    if (a->t_us != b->t_us) return compare(a->t_us, b->t_us);
+    return a->rank != b->rank ? compare(a->rank, b->rank)
+                              : compare((int64_t)a->order, (int64_t)b->order);
+}
+
+/* An inferred item without evidence gets the next line that supports it. */
+static void find_evidence(struct log_player *self) {
+    enum { NEAR = 200 }; /* items */
+    for (size_t i = 0, moment = 0; i < self->count; i++) {
+        struct item *item = &self->items[i];
+        if (self->items[moment].t_us < item->t_us) moment = i;
+        if (item->kind != ITEM_ABSENT && item->kind != ITEM_BACK && item->kind != ITEM_FROM &&
+            item->kind != ITEM_OVERLAP)
+            continue;
+        const bool by_others = item->kind == ITEM_BACK || item->what == LOGGED_HEARSAY;
+        for (size_t k = moment; item->entry == NULL && k < self->count && k < moment + NEAR; k++) {
+            const struct item *line = &self->items[k];
+            if (!line->is_line || line->entry == NULL) continue;
+            const bool misses = line->what == LOGGED_LOSES || line->what == LOGGED_MISSES ||
+                                line->what == LOGGED_PARTED;
+            const bool own = entry_is_of(line->entry, item->member);
+            const bool about = line->other == item->member;
+            if (item->kind == ITEM_ABSENT ? about && misses
+                                          : own || (about && !misses && by_others))
+                item->entry = line->entry;
+        }
+    }
+}
+
+static void make_items(struct log_player *self, bool live) {
+    const struct analysis *analysis = self->analysis;
+    /* what the first lines are about may have begun before them, by up to an hour */
+    int64_t began_us = analysis->logs.from_us;
+    if (analysis->tenures.count > 0)
+        began_us = time_min(began_us, analysis->tenures.at->from.from_us);
+    if (analysis->absences.count > 0)
+        began_us = time_min(began_us, analysis->absences.at->from.from_us);
+    self->began_us = time_max(began_us, analysis->logs.from_us - HOUR_US);
+    place_lines(self);
+    place_tenures(self);
+
+    add(self, ITEM_FIRST, LOGGED_BEGIN, NODE_NONE, span_at(analysis->logs.from_us));
+    for (size_t i = 0; i < analysis->tenures.count; i++) {
+        const struct tenure *tenure = &analysis->tenures.at[i];
+        add_tenure(self, tenure, &self->moments[i]);
+        if (tenure->isolated.to_us == 0) continue;
+        add(self, ITEM_ABSENT, LOGGED_CUT_OFF, tenure->member, tenure->isolated)->inferred = true;
+    }
+    add_lines(self);
+    for (size_t i = 0; i < analysis->absences.count; i++)
+        add_absence(self, &analysis->absences.at[i]);
+    for (size_t i = 0; i < analysis->gaps.count; i++) add_gap(self, &analysis->gaps.at[i]);
+    for (size_t i = 0; i < analysis->overlaps.count; i++)
+        add_overlap(self, &analysis->overlaps.at[i]);
+    for (uint8_t i = 0; i < analysis->members; i++) add_member(self, i, live);
+    if (!live) add(self, ITEM_LAST, LOGGED_END, NODE_NONE, span_at(analysis->logs.to_us));
+    qsort(self->items, self->count, sizeof *self->items, by_time);
+    find_evidence(self);
+}
+
+/* ---- the state of a member ------------------------------------------------------------------- */
+
+static enum member_status status_of(const struct member_state *state) {
+    if (state->tenure == MEMBER_LEADER || state->tenure == MEMBER_HEARSAY) return state->tenure;
+    if (state->role == MEMBER_STOPPED) return state->role;
+    if (state->absent == MEMBER_SILENT && state->tenure == MEMBER_POWERLESS && state->runs_on)
+        return state->tenure;
+    if (state->absent != MEMBER_UNKNOWN) return state->absent;
+    return state->tenure != MEMBER_UNKNOWN ? state->tenure : state->role;
+}
+
+static uint32_t term_of(uint32_t term) {
+    return term < TERM_NAMED ? term : TERM_NONE;
+}
+
+/* A member's own line.  Whether it leads is left to the tenures. */
+static void apply_line(struct member_state *state, const struct entry *e) {
+    const uint32_t yields = MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) | MEANS(FOLLOWS);
+    if (state->role == MEMBER_WATCHER || e->watcher) return;
+    state->absent = MEMBER_UNKNOWN;
+    if (entry_means(e, MEANS_CAMPAIGN | MEANS(LOST) | MEANS(START) | MEANS(STOP)))
+        state->follows = NODE_NONE;
+    if (entry_means(e, MEANS(START) | MEANS(STOP))) {
+        state->role = entry_means(e, MEANS(START)) ? MEMBER_STARTED : MEMBER_STOPPED;
+        state->cut_off = false;
+    }
+    if (!entry_means(e, MEANS_CAMPAIGN | yields)) return;
+    if (state->role == MEMBER_STOPPED && !entry_means(e, MEANS(FOLLOWS)))
+        return; /* shutting down */
+    state->role = entry_means(e, MEANS_CAMPAIGN) ? MEMBER_CANDIDATE : MEMBER_FOLLOWER;
+    if (e->term != FACT_NO_TERM && !entry_means(e, MEANS(PROBES))) {
+        if (term_of(e->term) != state->term) state->follows = NODE_NONE;
+        state->term = term_of(e->term);
+    }
+    if (!entry_means(e, MEANS(FOLLOWS)) || e->who == NODE_NONE) return;
+    state->follows = e->who;
+    state->cut_off = false;
+}
+
+/* False: it was known already. */
+static bool apply_absence(struct member_state *state, enum logged_kind what) {
+    static const enum member_status statuses[LOGGED_COUNT] = { [LOGGED_DIES] = MEMBER_DEAD,
+                                                               [LOGGED_FREEZES] = MEMBER_FROZEN,
+                                                               [LOGGED_PAUSES] = MEMBER_PAUSED,
+                                                               [LOGGED_SILENT] = MEMBER_SILENT };
+    const enum member_status absent = statuses[what];
+    const bool cut_off = what == LOGGED_CUT_OFF;
+    const bool is_new =
+        cut_off ? !state->cut_off && state->absent == MEMBER_UNKNOWN : absent != state->absent;
+    state->cut_off |= cut_off;
+    if (absent != MEMBER_UNKNOWN) state->absent = absent;
+    if (absent == MEMBER_DEAD) state->role = MEMBER_UNKNOWN;
+    return is_new && state->role != MEMBER_STOPPED;
+}
+
+/* False: the item changes nothing and makes no event. */
+static bool apply_item(struct member_state *state, const struct item *item) {
+    const struct member_state before = *state;
+
+    if (item->is_line) apply_line(state, item->entry);
+    switch ((int)item->kind) {
+    case ITEM_FROM:
+        *state = (struct member_state){ .tenure = MEMBER_ELECTED,
+                                        .follows = NODE_NONE,
+                                        .term = term_of(item->tenure->term) };
+        if (item->has_sequel) return true;
+        __attribute__((fallthrough));
+    case ITEM_READY:
+        state->tenure = item->tenure->hearsay ? MEMBER_HEARSAY : MEMBER_LEADER;
+        return true;
+    case ITEM_UNTIL:
+        state->tenure = item->has_sequel ? MEMBER_POWERLESS : MEMBER_UNKNOWN;
+        state->runs_on = item->tenure->quit != NULL;
+        if (item->what == LOGGED_STOPS) state->role = MEMBER_STOPPED;
+        (void)apply_absence(state, item->what);
+        return true;
+    case ITEM_CLAIMED: state->tenure = MEMBER_UNKNOWN; return true;
+    case ITEM_ABSENT: return apply_absence(state, item->what);
+    case ITEM_BACK:
+        state->absent = MEMBER_UNKNOWN;
+        state->cut_off = false;
+        return before.cut_off || (before.absent != MEMBER_UNKNOWN && before.absent != MEMBER_DEAD);
+    case ITEM_UNKNOWN:
+        if (state->role == MEMBER_STOPPED || status_of(state) != state->role) return false;
+        state->role = MEMBER_UNKNOWN;
+        state->follows = NODE_NONE;
+        return before.role != MEMBER_UNKNOWN;
+    default: return true;
+    }
+}
+
+/* ---- events ---------------------------------------------------------------------------------- */
+
+/* One log under two names: another member has the same line with the same stamp. */
+static bool is_duplicate(const struct analysis *analysis, const struct entry *entry) {
+    enum { NEAR = 1000 }; /* entries */
+    for (const struct entry *e = entry; e > analysis->entries.at && entry - e < NEAR;) {
+        if ((--e)->member != entry->member && e->fact->at.from_us == entry->fact->at.from_us &&
+            text_equal(e->fact->text, entry->fact->text))
+            return true;
+    }
+    return false;
+}
+
+/* Fills in what comes from the item's entry. */
+static void put_entry(const struct analysis *analysis, const struct item *item, struct event *out) {
+    const struct entry *entry = item->entry;
+    const struct fact *fact = entry->fact;
+    const struct log_rule *rule = fact->rule;
+    /* a long path loses its folders, unless they tell whose log it is; then it loses its front */
+    const size_t fits = sizeof out->logged.file - 1;
+    const char *path = entry->log->path, *slash = strrchr(path, '/');
+    if (strlen(path) > fits && slash != NULL && text_starts(slash + 1, entry->log->stem))
+        path = slash + 1;
+    if (strlen(path) > fits) path += strlen(path) - fits;
+    text_copy(out->logged.file, sizeof out->logged.file, path);
+    text_copy(out->logged.text, sizeof out->logged.text, fact->text);
+    out->line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
+    out->logged.shifted = entry->at.from_us > fact->at.to_us || entry->at.to_us < fact->at.from_us;
+
+    /* for a failure that was inferred from a timeout: how long its writer waited */
+    const bool fails =
+        item->kind == ITEM_UNTIL || item->kind == ITEM_ABSENT || item->kind == ITEM_GAP;
+    const bool waited =
+        entry_means(entry, MEANS(MISSED) | MEANS(LOST) | MEANS(DOWN) | MEANS_CAMPAIGN) &&
+        !entry_means(entry, MEANS(GONE) | MEANS(HANDED));
+    if (fails && waited && item->inferred && entry->at.from_us > item->t_us)
+        out->count = (uint32_t)((span_middle(entry->at) - item->t_us) / US_PER_MS);
+    if (!item->is_line) return;
+
+    out->term = term_of(entry->term);
+    out->logged.watcher = entry->watcher && !analysis->member[entry->member].only_watches;
+    out->logged.own_term = (rule->means & MEANS(LEADER)) != 0 && !entry->watcher &&
+                           term_of(fact->term) != TERM_NONE && !is_duplicate(analysis, entry);
+    const char *word = rule->sends;
+    if (rule->receives[0] != '\0') {
+        word = rule->receives;
+        out->logged.caused = entry->cause != NULL;
+        out->from = entry->cause != NULL ? entry->cause->member : entry->who;
+        if (item->what == LOGGED_RECEIVES) out->leader = out->from;
+    }
+    if (item->what == LOGGED_WARNS) word = rule->words;
+    if (strlen(word) < sizeof out->word) text_copy(out->word, sizeof out->word, word);
+}
+
+static void make_event(const struct log_player *self, const struct item *item, struct event *out) {
+    memset(out, 0, sizeof *out);
+    out->kind = EVENT_LOG;
+    out->t_us = item->t_us - self->began_us;
+    out->earliest_us = item->at.from_us - self->began_us;
+    out->latest_us = item->at.to_us - self->began_us;
+    out->least_us = time_max(item->length.least_us, 0);
+    out->most_us = time_max(item->length.most_us, 0);
+    out->node = item->member;
+    out->leader = item->other;
+    out->from = out->to = NODE_NONE;
+    out->term = out->highest = TERM_NONE;
+    out->logged.what = (uint8_t)item->what;
+    out->logged.inferred = item->inferred;
+    out->logged.assumed = item->length.assumed;
+    if (item->entry != NULL) put_entry(self->analysis, item, out);
+    if (item->kind == ITEM_FROM && !out->logged.own_term) out->term = term_of(item->tenure->term);
+    if (item->member == NODE_NONE) return;
+    const struct member_state *state = &self->state[item->member];
+    out->logged.status = (uint8_t)status_of(state);
+    out->logged.cut_off = state->cut_off;
+    out->to = state->follows;
+    out->highest = state->term;
+}
+
+static void queue_event(struct event_sink *sink, const struct event *event) {
+    struct log_player *self = (struct log_player *)sink;
+    self->ready[self->ready_count++] = *event;
+}
+
+bool log_recording_next(struct log_recording *self, struct event *out) {
+    struct log_player *player = self->player;
+    while (player->taken == player->ready_count) {
+        if (player->next == player->count) return false;
+        const struct item *item = &player->items[player->next++];
+        if (item->member != NODE_NONE && !apply_item(&player->state[item->member], item)) continue;
+        make_event(player, item, out);
+        player->taken = player->ready_count = 0;
+        monitor_event(&player->monitor, out);
+        self->verdict = player->monitor.verdict;
+    }
+    *out = player->ready[player->taken++];
+    return true;
+}
+
+static void make_header(const struct log_player *self, struct trace_header *out) {
+    const struct analysis *analysis = self->analysis;
+    struct logs_header *logs = &out->logs;
+    header_of_logs(out, analysis->members);
+    text_copy(logs->system, sizeof logs->system, analysis->system->title);
+    text_copy(logs->term, sizeof logs->term, analysis->system->term);
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        const struct member *member = &analysis->member[i];
+        const int64_t within_us = member_within_us(member);
+        text_format(logs->name[i], sizeof logs->name[i], "%s", member->name);
+        logs->ahead_us[i] = member->ahead_us;
+        logs->within_us[i] = within_us < TIME_NEVER / 4 ? within_us : TIME_NEVER;
+        if (!member->has_log) logs->unlogged = set_with(logs->unlogged, i);
+    }
+    logs->clock = analysis->reference;
+    logs->majority = !leads_alone(analysis);
+    logs->zoned = analysis->zoned;
+    logs->dated = analysis->dated;
+    logs->zone_us = analysis->zoned ? analysis->zone_s * US_PER_S : 0;
+    logs->began_us = self->began_us;
+    logs->last_us = analysis->logs.to_us - self->began_us;
+
+    /* the incident is shown at the moment that its item got */
+    int64_t t_us = analysis_incident_us(analysis);
+    for (const struct item *item = self->items; item < self->items + self->count; item++) {
+        const bool wrong =
+            item->kind == ITEM_UNTIL || item->kind == ITEM_GAP || item->kind == ITEM_OVERLAP;
+        if (!wrong || item->what == LOGGED_VANISHES || item->at.to_us < t_us) continue;
+        t_us = item->t_us;
+        break;
+    }
+    logs->incident_us = t_us == TIME_NEVER ? TIME_NEVER : time_max(t_us - self->began_us, 0);
+}
+
+enum err log_recording_open(struct log_recording *self, const struct analysis *analysis,
+                            bool live) {
+    size_t most = 2 + 2 * NODES_MAX + analysis->entries.count + 5 * analysis->tenures.count +
+                  2 * (analysis->absences.count + analysis->gaps.count) + analysis->overlaps.count;
+    for (uint8_t i = 0; i < analysis->members; i++) most += analysis->member[i].activity.count;
+    memset(self, 0, sizeof *self);
+    struct log_player *player = self->player = calloc(1, sizeof *player);
+    if (player == NULL) return ERR_NO_MEMORY;
+    player->sink.put = queue_event;
+    player->analysis = analysis;
+    player->items = calloc(most, sizeof *player->items);
+    player->moments = calloc(analysis->tenures.count + 1, sizeof *player->moments);
+    player->lines = calloc(analysis->entries.count + 1, sizeof *player->lines);
+    const bool ok = player->items != NULL && player->moments != NULL && player->lines != NULL;
+    if (ok) make_items(player, live);
+    free(player->moments);
+    free(player->lines);
+    if (!ok) {
+        log_recording_close(self);
+        return ERR_NO_MEMORY;
+    }
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        const enum member_status role =
+            analysis->member[i].only_watches ? MEMBER_WATCHER : MEMBER_UNKNOWN;
+        player->state[i] = (struct member_state){ role, .follows = NODE_NONE, .term = TERM_NONE };
+    }
+    make_header(player, &self->header);
+    monitor_init(&player->monitor, &self->header, &player->sink);
+    return ERR_NONE;
+}
+
+void log_recording_close(struct log_recording *self) {
+    if (self->player != NULL) free(self->player->items);
+    free(self->player);
+    self->player = NULL;
+}

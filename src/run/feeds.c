@@ -1,0 +1,290 @@
+#include "run/feeds.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "run/operands.h"
+
+#define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */
+#define REFILL_NS INT64_C(2000000) /* time for the writer of a full pipe to refill it */
+enum { READ_BYTES = 1 << 16, FULL_BYTES = 1 << 13 };
+
+/* ---- guessing member names; a host in the lines themselves takes precedence ------------------ */
+
+enum { COMMAND_WORDS_MAX = 64 };
+
+/* The words of a command up to its first pipe or redirection.  Quotes count as blanks. */
+struct command_words {
+    char text[PROGRAM_COMMAND_BYTES];
+    const char *at[COMMAND_WORDS_MAX];
+    int count;
+};
+
+static void split(const char *command, const char *blanks, struct command_words *out) {
+    char *rest = NULL;
+    text_copy(out->text, sizeof out->text, command);
+    out->text[strcspn(out->text, "|>")] = '\0';
+    out->count = 0;
+    for (const char *word = strtok_r(out->text, blanks, &rest);
+         word != NULL && out->count < COMMAND_WORDS_MAX; word = strtok_r(NULL, blanks, &rest))
+        out->at[out->count++] = word;
+}
+
+static const char *after_last(const char *word, char sign) {
+    const char *at = strrchr(word, sign);
+    return at != NULL ? at + 1 : word;
+}
+
+/* Each word in `list` has a blank on both sides. */
+static bool is_among(const char *word, const char *list) {
+    struct text padded = text_local(40);
+    text_addf(&padded, " %s ", word);
+    return !padded.cut && strstr(list, padded.at) != NULL;
+}
+
+/* The index of the first word from `from` on that is in the list, or words->count. */
+static int find(const struct command_words *words, int from, const char *list) {
+    while (from < words->count && !is_among(after_last(words->at[from], '/'), list)) from++;
+    return from;
+}
+
+/* The first word after `at` that is neither an option nor an option's value.  `letters` and `names`
+ * are the short and long options that take a value. */
+static const char *operand(const struct command_words *words, int at, const char *letters,
+                           const char *names) {
+    while (++at < words->count) {
+        const char *word = words->at[at], *letter = strpbrk(word, letters);
+        if (word[0] != '-') return word;
+        at += word[1] == '-' ? is_among(word + 2, names) : letter != NULL && letter[1] == '\0';
+    }
+    return NULL;
+}
+
+static const char *logs_operand(const struct command_words *words, const char *programs) {
+    return operand(words, find(words, find(words, 0, programs), " logs "), "cn",
+                   " container context namespace since since-time tail until ");
+}
+
+/* Uses the base name up to its first dot, or all of an address. */
+static void set_name(struct feed *self, const char *word) {
+    const char *name = after_last(word, '/');
+    const bool address = name[strspn(name, "0123456789.")] == '\0';
+    struct text text = text_in(self->name, sizeof self->name);
+    text_add_n(&text, name, address ? strlen(name) : strcspn(name, "."));
+}
+
+static void name_command(struct feed *self) {
+    struct command_words words;
+    split(self->path, " \t\n;&'\"", &words);
+    const char *host =
+        operand(&words, find(&words, 0, " ssh autossh "), "BbcDEeFIiJLlMmOoPpQRSWw", "");
+    const char *word = logs_operand(&words, " kubectl oc ");
+    if (word == NULL && host != NULL) word = after_last(host, '@');
+    if (word == NULL) word = logs_operand(&words, " docker podman nerdctl crictl docker-compose ");
+    /* Else the last word that names a log, or the last that is neither an option nor a sleep. */
+    const char *last = "";
+    for (int i = 0; i < words.count; i++) {
+        const char *each = words.at[i];
+        if (text_equal(each, "sleep") && *last != '\0') i++;
+        else if (each[0] != '-' && !text_equal(each, "2") && /* 2>&1 */
+                 (strstr(each, ".log") != NULL || strstr(last, ".log") == NULL))
+            last = each;
+    }
+    set_name(self, word != NULL ? word : last);
+}
+
+void feeds_name(struct feeds *self) {
+    bool all_same = self->count > 1;
+    for (int i = 0; i < self->count; i++) {
+        struct feed *feed = &self->feed[i];
+        struct text pipe = text_local(16);
+        if (feed->kind == FEED_COMMAND) name_command(feed);
+        else set_name(feed, recording_name_pipe(feed->path, i + 1, &pipe));
+        all_same &= text_equal(feed->name, self->feed[0].name);
+    }
+    for (int i = 0; i < self->count; i++) {
+        struct feed *feed = &self->feed[i];
+        if (all_same) { /* a/etcd.log, b/etcd.log: use the first word that differs */
+            struct command_words own, other;
+            int same = 0;
+            split(feed->path, " \t\n;&'\"/", &own);
+            split(self->feed[i == 0].path, " \t\n;&'\"/", &other);
+            while (same < own.count && same < other.count &&
+                   text_equal(own.at[same], other.at[same]))
+                same++;
+            if (same < own.count) set_name(feed, own.at[same]);
+        }
+        if (feed->name[0] == '\0') text_format(feed->name, sizeof feed->name, "log%d", i + 1);
+    }
+}
+
+/* ---- opening --------------------------------------------------------------------------------- */
+
+static enum err add_feed(struct feeds *self, const char *path, struct err_info *info) {
+    struct stat about;
+    if (self->count == FEEDS_MAX)
+        return err_say(info, ERR_USAGE, "--follow: at most %d logs", FEEDS_MAX);
+    if (path[strspn(path, " ")] == '\0' || strlen(path) >= sizeof self->feed[0].path)
+        return err_say(info, ERR_USAGE,
+                       "--follow: `%.60s`: expected a command or a file, of at most %d bytes", path,
+                       PROGRAM_COMMAND_BYTES - 1);
+    if (recording_is_trace(path))
+        return err_say(info, ERR_USAGE, "--follow is for logs, and %.200s is a trace", path);
+    struct feed *feed = &self->feed[self->count++];
+    feed->process.out = -1;
+    feed->kind = text_equal(path, "-")     ? FEED_PIPE
+                 : stat(path, &about) != 0 ? FEED_COMMAND
+                 : S_ISREG(about.st_mode)  ? FEED_FILE
+                                           : FEED_PIPE;
+    text_copy(feed->path, sizeof feed->path, path);
+    const bool is_word = strpbrk(path, " \t\n;&|<>()$`'\"\\~") == NULL;
+    if (feed->kind == FEED_COMMAND && is_word && !programs_on_path(path))
+        return err_say(info, ERR_USAGE, "--follow: there is no file and no command %.200s", path);
+    return ERR_NONE;
+}
+
+/* Rotated parts do not grow. */
+static int is_growing(const struct dirent *file) {
+    const char *dot = strrchr(file->d_name, '.');
+    return file->d_name[0] != '.' && dot != NULL && text_equal(dot, ".log");
+}
+
+static enum err add_folder(struct feeds *self, const char *folder, struct err_info *info) {
+    struct dirent **files = NULL;
+    enum err err = ERR_NONE;
+    const int count = scandir(folder, &files, is_growing, alphasort);
+    if (count < 0) err = err_say(info, ERR_READ, "cannot read %.200s: %s", folder, strerror(errno));
+    if (count == 0) err = err_say(info, ERR_USAGE, "--follow: %.200s has no file *.log", folder);
+    for (int i = 0; i < count; i++) {
+        struct text path = text_local(PROGRAM_COMMAND_BYTES + 1);
+        text_add(&path, folder);
+        if (path.at[path.length - 1] != '/') text_add_char(&path, '/');
+        text_add(&path, files[i]->d_name);
+        if (err == ERR_NONE) err = add_feed(self, path.at, info);
+        free(files[i]);
+    }
+    free(files);
+    return err;
+}
+
+static enum err start_command(struct feed *self, struct err_info *info) {
+    struct text line = text_local(4 * PROGRAM_COMMAND_BYTES);
+    text_add(&line, "exec </dev/null 2>&1 ");
+    text_add(&line, self->kind == FEED_FILE ? "tail -n +1 -F -- " : "/bin/sh -c ");
+    text_add_argument(&line, self->path);
+    if (line.cut) return err_say(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
+    self->process.no_terminal = true;
+    const enum err err = programs_open(info);
+    return err == ERR_NONE ? process_start(&self->process, &programs_launcher, line.at, info) : err;
+}
+
+/* Stdin may be shared with the shell, so it stays blocking.  It is only read after poll(). */
+static enum err open_pipe(struct feed *self, struct err_info *info) {
+    const bool is_stdin = text_equal(self->path, "-");
+    self->process.out = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
+                                 : open(self->path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    if (is_stdin) text_copy(self->path, sizeof self->path, "stdin");
+    if (self->process.out < 0)
+        return err_say(info, ERR_READ, "cannot read %.200s: %s", self->path, strerror(errno));
+    if (!isatty(self->process.out)) return ERR_NONE;
+    return err_say(info, ERR_USAGE, "--follow: %.200s is a terminal, not a log", self->path);
+}
+
+enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *operands, int count,
+                    struct err_info *info) {
+    enum err err = ERR_NONE;
+    for (int i = 0; err == ERR_NONE && i < count; i++) {
+        struct stat about;
+        const bool folder = stat(operands[i], &about) == 0 && S_ISDIR(about.st_mode);
+        err = (folder ? add_folder : add_feed)(self, operands[i], info);
+    }
+    feeds_name(self);
+    for (struct feed *feed = self->feed; err == ERR_NONE && feed < self->feed + self->count;
+         feed++) {
+        err = (feed->kind == FEED_PIPE ? open_pipe : start_command)(feed, info);
+        /* files are named as they are without --follow */
+        feed->input =
+            log_reader_input(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);
+        if (feed->input == NULL && err == ERR_NONE) err = ERR_NO_MEMORY;
+    }
+    return err;
+}
+
+void feeds_close(struct feeds *self) {
+    for (int i = 0; i < self->count; i++) {
+        sys_close(&self->feed[i].process.out);
+        process_close(&self->feed[i].process);
+    }
+    self->count = 0;
+}
+
+/* ---- reading --------------------------------------------------------------------------------- */
+
+static enum err read_one(struct feeds *self, struct feed *feed, struct err_info *info) {
+    static char bytes[READ_BYTES];
+    const ssize_t got = read(feed->process.out, bytes, sizeof bytes);
+    if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) sys_close(&feed->process.out);
+    if (got <= 0) return ERR_NONE;
+    const size_t length = (size_t)got;
+    self->news = true;
+    self->behind |= length >= FULL_BYTES;
+
+    const size_t taken = length < FEED_TAIL_BYTES ? length : FEED_TAIL_BYTES;
+    const size_t kept =
+        feed->tail_bytes + taken < FEED_TAIL_BYTES ? feed->tail_bytes : FEED_TAIL_BYTES - taken;
+    memmove(feed->tail, feed->tail + feed->tail_bytes - kept, kept);
+    memcpy(feed->tail + kept, bytes + length - taken, taken);
+    feed->tail_bytes = kept + taken;
+    return log_input_feed(feed->input, bytes, length, info);
+}
+
+enum err feeds_read(struct feeds *self, struct err_info *info) {
+    const int64_t until_ns = sys_real_ns() + TURN_NS;
+    struct pollfd fds[FEEDS_MAX];
+    enum err err = ERR_NONE;
+    do {
+        for (int i = 0; i < self->count; i++)
+            fds[i] = (struct pollfd){ self->feed[i].process.out, POLLIN, 0 };
+        (void)sys_poll(fds, (unsigned)self->count, self->behind ? REFILL_NS : 0);
+        self->behind = false;
+        for (int i = 0; err == ERR_NONE && i < self->count; i++) {
+            struct feed *feed = &self->feed[i];
+            if (fds[i].revents != 0) err = read_one(self, feed, info);
+            /* It has only ended once its output is closed too: a background job may write on. */
+            if (err != ERR_NONE || feed->ended || feed->process.out >= 0) continue;
+            process_reap(&feed->process);
+            if (feed->process.pid != 0) continue;
+            feed->ended = self->news = true;
+            err = log_input_end(feed->input, info);
+        }
+    } while (err == ERR_NONE && self->behind && sys_real_ns() < until_ns);
+    return err;
+}
+
+void feed_say_end(const struct feed *self, struct text *out) {
+    /* What ssh and sudo print when they cannot prompt, and what to do about it. */
+    static const char *const remedies[][2] = {
+        { "Host key verification failed", "connect once by hand" },
+        { "Permission denied (", "log in with a key (ssh-add)" },
+        { "password is required", "let sudo run it without a password" },
+        { "terminal is required", "let sudo run it without a password" },
+    };
+    struct text words = text_local(FEED_TAIL_BYTES + 1);
+    const bool failed = self->process.status != 0;
+    stderr_last_line(self->tail, self->tail_bytes, &words);
+    text_addf(out, "%s: ", self->name);
+    size_t i = 0;
+    while (i < COUNT_OF(remedies) && strstr(words.at, remedies[i][0]) == NULL) i++;
+    if (failed && i < COUNT_OF(remedies)) {
+        text_addf(out, "no prompts here, so %s", remedies[i][1]);
+    } else if (failed) {
+        text_add(out, "ended with ");
+        process_describe_exit(&self->process, out);
+    } else {
+        text_add(out, self->kind == FEED_COMMAND ? "its command has ended" : "its pipe is closed");
+    }
+    if (words.length > 0) text_addf(out, ": %s", words.at);
+}

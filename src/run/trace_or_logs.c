@@ -1,0 +1,119 @@
+/* Tells whether the operands of a command are a trace or log files. */
+#include <sys/stat.h>
+
+#include "run/operands.h"
+
+/* Is it a line of a trace?  It may be torn, or reformatted by another program. */
+static bool is_record(const char *line, size_t bytes) {
+    static const char *const begins[] = { "{\"type\":\"header\"", "{\"type\":\"event\",\"t_us\"",
+                                          "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
+    struct json_member member;
+    size_t wrong;
+    int signs = 0; /* an event has two */
+    for (size_t i = 0; i < COUNT_OF(begins); i++) {
+        const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
+        if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0) return true;
+    }
+    if (!json_check(line, bytes, &wrong)) return false;
+    while (json_next(&line, &member)) {
+        if (json_string_is(member.name, "timers_us")) return true;
+        signs += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
+    }
+    return signs > 1;
+}
+
+/* Before the first line is taken: buffer[0..end) becomes the beginning of the file, with at least
+ * its first line that is not empty, unless that is too long or the file has none. */
+static enum err read_first_line(struct lines *self, struct err_info *info) {
+    enum err err = ERR_NONE;
+    bool ended = false, begun = false;
+    for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
+        if (at == self->unread.end) {
+            err = lines_read_more(self, &ended, info);
+            continue;
+        }
+        const char c = self->unread.at[at++];
+        if (begun && c == '\n') break;
+        begun |= c != '\n' && c != '\r';
+    }
+    return err;
+}
+
+enum err operands_peek(struct lines *file, const char *path, enum content *out,
+                       struct err_info *info) {
+    enum err err = lines_open(file, path, LINE_MAX_BYTES, info);
+    if (err == ERR_NONE) err = read_first_line(file, info);
+    *out = CONTENT_NOTHING;
+    if (err != ERR_NONE) return err;
+
+    const char *at = file->unread.at, *end = at + file->unread.end;
+    if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0) at += 3;
+    for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
+        const char *newline = memchr(at, '\n', (size_t)(end - at));
+        const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
+        /* The trace reader refuses an endless device; a log file may begin with a long hole. */
+        const bool endless = bytes > file->bytes_max && file->file_bytes == 0;
+        lines += bytes > 1 || (bytes == 1 && *at != '\r');
+        if (lines > 0) *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;
+        at += bytes + (newline != NULL);
+    }
+    return ERR_NONE;
+}
+
+/* Of a regular file; a pipe can be read only once, and counts as CONTENT_OTHER like a folder.
+ * False: no memory.  Other errors are reported when the file is read. */
+static bool sniff(const char *path, enum content *out) {
+    struct stat about;
+    struct lines file;
+    *out = CONTENT_OTHER;
+    if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode))) return true;
+    const enum err err = operands_peek(&file, path, out, &(struct err_info){ "" });
+    lines_close(&file);
+    return err != ERR_NO_MEMORY;
+}
+
+bool recording_is_trace(const char *path) {
+    enum content content;
+    return sniff(path, &content) && content == CONTENT_TRACE;
+}
+
+enum err operands_read(struct recording *self, const struct options *line, bool empty_is_trace,
+                       const char **trace, struct err_info *info) {
+    REQUIRE(line->operand_count > 0);
+    memset(self, 0, sizeof *self);
+    *trace = empty_is_trace ? line->operands[0] : NULL;
+    for (int i = 0; i < line->operand_count; i++) {
+        enum content content;
+        if (!sniff(line->operands[i], &content)) return ERR_NO_MEMORY;
+        if (content == CONTENT_OTHER) *trace = NULL;
+        if (content != CONTENT_TRACE) continue;
+        *trace = line->operands[i];
+        break;
+    }
+    return *trace != NULL ? ERR_NONE : operands_read_logs(self, line, trace, info);
+}
+
+enum err recording_take(struct recording *self, const struct options *line, struct err_info *info) {
+    if (IN_BROWSER) {
+        enum content content;
+        if (!sniff(line->operands[0], &content)) return ERR_NO_MEMORY;
+        if (content == CONTENT_OTHER || line->operand_count > 1 || options_has(line, "follow"))
+            return err_say(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
+        return recording_open(self, line->operands[0], info);
+    }
+
+    const char *trace;
+    enum err err = operands_read(self, line, true, &trace, info);
+    if (err == ERR_NONE && trace == NULL) {
+        err = recording_make_events(self);
+    } else if (err == ERR_NONE && line->operand_count > 1 && !text_equal(line->command, "verify")) {
+        err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
+                      line->command, trace);
+    } else if (err == ERR_NONE) {
+        operands_close_logs(self);
+        if (self->lines.unread.at == NULL) return recording_open(self, line->operands[0], info);
+        err = recording_read_header(self, info); /* of a pipe that is open already */
+    }
+    if (err != ERR_NONE) recording_close(self);
+    return err;
+}

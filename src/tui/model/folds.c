@@ -1,0 +1,72 @@
+#include "tui/model/folds.h"
+
+#include "tui/model/dashboard.h"
+
+void folds_reach(struct folds *self, int64_t t_us, bool marked) {
+    const bool opens = !self->open && t_us - self->mark_us > FOLD_QUIET_US;
+    if (opens && self->count == self->capacity) {
+        struct fold *more = realloc(self->fold, (2 * self->capacity + 16) * sizeof *more);
+        self->no_memory |= more == NULL;
+        if (more != NULL) {
+            self->fold = more;
+            self->capacity = 2 * self->capacity + 16;
+        }
+    }
+    if (opens && self->count < self->capacity) {
+        const int64_t from_us = self->mark_us + FOLD_MARGIN_US;
+        self->fold[self->count] = (struct fold){ from_us, from_us, folds_shown_us(self, from_us) };
+        self->count++;
+        self->open = true;
+    }
+    if (self->open) {
+        struct fold *last = &self->fold[self->count - 1];
+        last->to_us = time_max(last->to_us, t_us - FOLD_MARGIN_US);
+    }
+    if (!marked) return;
+    self->open = false;
+    self->mark_us = t_us;
+}
+
+const struct fold *folds_before(const struct folds *self, int64_t us, bool shown) {
+    size_t low = 0, high = self->count;
+    while (low < high) {
+        const size_t half = low + (high - low) / 2;
+        if ((shown ? self->fold[half].shown_us : self->fold[half].from_us) <= us) low = half + 1;
+        else high = half;
+    }
+    return low > 0 ? &self->fold[low - 1] : NULL;
+}
+
+/* Real microseconds per shown one, rounded up. */
+static int64_t scale_of(const struct fold *fold) {
+    return (fold->to_us - fold->from_us) / FOLD_SHOWN_US + 1;
+}
+
+int64_t folds_shown_us(const struct folds *self, int64_t t_us) {
+    const struct fold *fold = folds_before(self, t_us, false);
+    if (fold == NULL) return t_us;
+    if (t_us >= fold->to_us) return fold->shown_us + FOLD_SHOWN_US + (t_us - fold->to_us);
+    return fold->shown_us + (t_us - fold->from_us) / scale_of(fold);
+}
+
+int64_t folds_real_us(const struct folds *self, int64_t shown_us) {
+    const struct fold *fold = folds_before(self, shown_us, true);
+    if (fold == NULL) return shown_us;
+    const int64_t into_us = shown_us - fold->shown_us;
+    if (into_us >= FOLD_SHOWN_US) return time_plus(fold->to_us, into_us - FOLD_SHOWN_US);
+    return time_min(fold->from_us + into_us * scale_of(fold), fold->to_us);
+}
+
+const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us) {
+    const struct fold *fold = folds_before(self, folds_real_us(self, to_us) - 1, false);
+    return fold != NULL && fold->shown_us + FOLD_SHOWN_US > from_us ? fold : NULL;
+}
+
+void folds_skip(struct dashboard *d) {
+    struct playhead *head = d->playhead;
+    const struct fold *fold = folds_before(&head->folds, head->t_us, false);
+    if (fold == NULL || head->t_us >= fold->to_us) return;
+    answer_with(d, "%s skipped, in which no leader changed",
+                words_duration(fold->to_us - head->t_us).at);
+    playhead_to(head, fold->to_us);
+}

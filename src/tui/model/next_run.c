@@ -1,0 +1,261 @@
+/* Prepares the dashboard's first run, and each one that replaces it. */
+#include "tui/model/dashboard.h"
+
+/* The settings that say what the nodes run. */
+#define SETTINGS_OF_NODES (1u << SETTING_PROGRAM | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)
+
+/* ---- settings --------------------------------------------------------------------------- */
+
+/* Tokens must be seen to travel.  Unless the hop is given, this chooses the slowest one that the
+ * other timers allow, and a heartbeat that is the same under every quorum policy. */
+static struct settings with_visible_hops(const struct settings *given,
+                                         const struct scenario *scenario) {
+    struct settings all, out = *given;
+    settings_init(&all);
+    if (scenario != NULL) all = scenario->header;
+    settings_override(&all, given);
+    if (settings_have(&all, SETTING_HOP) || settings_run_program(&all)) return out;
+
+    for (int64_t hop_us = (all.nodes <= 5 ? 40 : 20) * US_PER_MS; hop_us > US_PER_MS; hop_us /= 2) {
+        struct timers timers = all.timers;
+        timers.hop_us = hop_us;
+        if (!settings_have(&all, SETTING_HEARTBEAT))
+            timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
+        const struct timers derived = timers_derive(all.nodes, all.quorum, &timers);
+        if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT) continue;
+        out.given |= 1u << SETTING_HOP | 1u << SETTING_HEARTBEAT;
+        out.timers.hop_us = hop_us;
+        out.timers.heartbeat_us = timers.heartbeat_us;
+        break;
+    }
+    return out;
+}
+
+/* A scenario from the library has its own settings.  The user's program plays it, unless it is
+ * written for other nodes.  A built-in one counts votes as the course teaches it. */
+static void fit_to_library(struct settings *settings, const struct scenario *scenario,
+                           const struct builtin *builtin) {
+    const struct settings *own = &scenario->header;
+    const struct elect_config nodes = { .nodes = NODES_MAX,
+                                        .programs = true,
+                                        .system = systems_meant(&settings->programs),
+                                        .clients = true };
+    const bool has_own_nodes =
+        builtin != NULL && (builtin - builtins < course_count ||
+                            settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
+    struct statement_error error;
+    settings->given &= ~(own->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
+    if (has_own_nodes || scenario_suits(scenario, &nodes, &error, 1) > 0) {
+        settings->given &= ~SETTINGS_OF_NODES;
+        settings->programs = (struct programs){ 0 };
+    }
+    if (builtin == NULL || settings_have(own, SETTING_QUORUM) || settings_run_program(own) ||
+        settings_run_program(settings))
+        return;
+    settings->quorum = QUORUM_MAJORITY;
+    settings->given |= 1u << SETTING_QUORUM;
+}
+
+/* ---- preparing a run -------------------------------------------------------------------- */
+
+const char *next_source(const struct next_run *self) {
+    if (self->typed[0] != '\0') return self->typed;
+    return self->given->operand_count > 0 ? self->given->operands[self->act] : NULL;
+}
+
+/* Loads the scenario and makes the header.  False: see self->wrong. */
+static bool prepare(struct next_run *self) {
+    struct complaints *wrong = &self->wrong;
+    const char *source = next_source(self), *written = options_text(self->given, "scenario");
+    const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
+    struct scenario *scenario = NULL;
+    if (builtin != NULL && self->from_library) scenario = setup_load_builtin(source, wrong);
+    else if (source != NULL) scenario = setup_load(source, wrong);
+    else if (written != NULL) scenario = setup_load_written(written, wrong);
+    self->scenario = scenario;
+    if (source == NULL && written != NULL) source = WRITTEN_SOURCE;
+    if (source != NULL && scenario == NULL) return false;
+
+    if (scenario != NULL && self->from_library && !self->again)
+        fit_to_library(&self->options.settings, scenario, builtin);
+    const struct settings settings = with_visible_hops(&self->options.settings, scenario);
+    if (!setup_header(&settings, scenario, source, &self->header, wrong)) return false;
+
+    /* Only the simulator comes to the same moment again. */
+    if (self->number == 1 && options_name_moment(self->given)) {
+        self->header.engine = ENGINE_SIM;
+        if (self->header.elect.system ||
+            (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
+            setup_complain(wrong, EXIT_USAGE, 0, 0,
+                           "--do and --at need the simulator: not --engine threads, and no real "
+                           "system");
+    }
+    if (IN_BROWSER && self->header.engine != ENGINE_SIM)
+        setup_complain(wrong, EXIT_USAGE, 0, 0, "the browser version has no threads; " PAGE_ADVICE);
+
+    if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {
+        struct statement_error error;
+        struct trace_header header;
+        struct err_info why;
+        self->two_worlds = second_parse(&self->second, scenario->beside, &error);
+        struct settings over = self->second;
+        if (wrong->exit == EXIT_HOLDS && !second_header(&self->header, &over, &header, &why))
+            setup_complain(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
+                           why.text);
+    }
+    return wrong->exit == EXIT_HOLDS;
+}
+
+/* Chooses a scenario of the command line.  False: *error is about --beside. */
+static bool choose_act(struct next_run *self, int act, struct statement_error *error) {
+    const char *second = options_text(self->given, "beside");
+    self->options = *self->given;
+    self->act = act;
+    self->typed[0] = '\0';
+    self->again = self->from_library = false;
+    self->two_worlds = second != NULL;
+    settings_init(&self->second);
+    return second == NULL || second_parse(&self->second, second, error);
+}
+
+static void choose_name(struct next_run *self, const char *name) {
+    text_copy(self->typed, sizeof self->typed, name);
+    self->operand = self->typed;
+    self->options.operands = &self->operand;
+    self->options.operand_count = 1;
+}
+
+static void choose_from_library(struct next_run *self, const char *name) {
+    struct settings kept = self->chosen;
+    kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE |
+                  (settings_run_program(&kept) ? SETTINGS_OF_NODES : 0);
+    settings_init(&self->options.settings);
+    settings_override(&self->options.settings, &kept);
+    settings_init(&self->second);
+    self->again = self->two_worlds = false;
+    self->from_library = true;
+    choose_name(self, name);
+}
+
+/* Checks every act of a lecture now, so that no mistake shows up in front of the audience. */
+static int check_acts(struct next_run *self) {
+    int code = EXIT_HOLDS;
+    for (int i = 0; i < self->given->operand_count; i++) {
+        struct next_run act = *self;
+        act.act = i;
+        if (text_equal(next_source(&act), "-"))
+            return setup_refuse("an act cannot come from stdin: it could not be read again");
+        if (!prepare(&act)) {
+            code = exit_code_worse(code, setup_say(&act.wrong));
+            if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
+                setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
+        }
+        free(act.scenario);
+    }
+    return code;
+}
+
+int next_first(struct next_run *self, const struct options *given) {
+    struct statement_error error;
+    struct err_info info;
+    *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
+    if (!choose_act(self, 0, &error))
+        return setup_refuse("--beside `%.100s`: %s", options_text(given, "beside"), error.message);
+    if (!text_equal(given->command, "tui")) return EXIT_HOLDS;
+    if (given->operand_count > 0 && options_has(given, "scenario"))
+        return setup_refuse("give either --scenario or `%.100s`; --do adds commands to a scenario",
+                            given->operands[0]);
+    const int code = given->operand_count > 1 ? check_acts(self) : EXIT_HOLDS;
+    if (code != EXIT_HOLDS) return code;
+
+    if (given->operand_count == 1 && text_equal(given->operands[0], COURSE_WORD) &&
+        !setup_is_file(COURSE_WORD)) {
+        const int lesson = playlist_next_lesson();
+        choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
+    }
+    if (!prepare(self)) return setup_say(&self->wrong);
+    return setup_fail(output_open_logs(&self->options, NULL, &self->header, &info), &info);
+}
+
+/* ---- replacing the run ------------------------------------------------------------------ */
+
+/* The output of this option gets the run's number: NAME-2. */
+static void number_output(struct next_run *self, const char *option, struct text path) {
+    const char *name = options_text(self->given, option);
+    if (name == NULL) return;
+    size_t length = strlen(name);
+    while (length > 1 && name[length - 1] == '/') length--;
+    text_add_n(&path, name, length);
+    text_addf(&path, "-%d", self->number);
+    options_set(&self->options, (struct option_value){ option, .text = path.at });
+}
+
+/* Tries everything that can fail, then ends the run that is shown; or restores *before. */
+static bool begin(struct dashboard *d, const struct next_run *before) {
+    struct next_run *next = d->next;
+    struct err_info why;
+    next->number++;
+    number_output(next, "trace", text_in(next->trace, sizeof next->trace));
+    number_output(next, "logs", text_in(next->logs, sizeof next->logs));
+
+    bool good = prepare(next);
+    why = next->wrong.first;
+    if (good && next->header.elect.system)
+        good = output_open_logs(&next->options, NULL, &next->header, &why) == ERR_NONE;
+    if (good && options_has(&next->options, "trace")) {
+        FILE *file = output_open(&next->options, next->trace, OUTPUT_TRACE, &why);
+        good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
+    }
+    if (good) return next->begins = d->over = true;
+    free(next->scenario);
+    *next = *before;
+    return answer_refuse(d, "%s", why.text);
+}
+
+static bool may_begin(struct dashboard *d) {
+    if (!text_equal(d->next->given->command, "tui"))
+        return answer_refuse(d, "this is a recording: ringleader tui SCENARIO");
+    return !d->readonly || may_act(d);
+}
+
+bool next_open(struct dashboard *d, const char *name) {
+    if (!may_begin(d) || !library_check_name(d, name)) return false;
+    const struct next_run before = *d->next;
+    choose_from_library(d->next, name);
+    return begin(d, &before);
+}
+
+bool next_act(struct dashboard *d, int act) {
+    const struct next_run before = *d->next;
+    struct statement_error unused; /* next_first() has checked it */
+    choose_act(d->next, act, &unused);
+    return begin(d, &before);
+}
+
+bool next_again(struct dashboard *d, const struct settings *over) {
+    struct next_run *next = d->next;
+    const bool plays = d->branch->played.scenario != NULL && scenario_step(d, NULL);
+    if (!may_begin(d)) return false;
+    if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
+        return answer_refuse(d, "the scenario came from stdin: it cannot be read again");
+
+    const struct next_run before = *next;
+    struct settings *settings = &next->options.settings;
+    const bool other_nodes = over != NULL && settings_have(over, SETTING_PROGRAM);
+    settings->seed = d->session->header.seed;
+    settings->given |= 1u << SETTING_SEED;
+    if (other_nodes &&
+        (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
+        settings->given &= ~SETTINGS_OF_SYSTEMS;
+    if (over != NULL) settings_override(settings, over);
+    if (other_nodes) {
+        next->chosen.programs = settings->programs;
+        next->chosen.given &= ~SETTINGS_OF_NODES;
+        next->chosen.given |= settings->given & SETTINGS_OF_NODES;
+    }
+    next->again = true;
+    next->two_worlds = d->second != NULL;
+    if (next->two_worlds) next->second = d->second->over;
+    if (plays) choose_name(next, d->branch->played.name);
+    return begin(d, &before);
+}

@@ -1,0 +1,104 @@
+/* Automatic speed: slow while an election is under way, and from just before the next one. */
+#include "tui/model/dashboard.h"
+
+enum { NORMAL = 1000, HURRIED = 2000 };
+
+/* Is a candidacy that begins at begin_us worth slowing down for?  Not while its voters have a
+ * leader, and not once the ring has failed for longer than the protocol needs.  A hopeless one,
+ * without a quorum in reach, is shown once, until its token is lost. */
+static bool is_worth_showing(const struct state *state, uint8_t node, int64_t begin_us,
+                             int64_t now_us) {
+    const struct timers *timers = &state->elect.timers;
+    const struct node_set leaders = state_leaders(state, now_us);
+    const struct node_set reached = state_component(state, node);
+    if (!set_is_empty(set_and(leaders, reached))) return false;
+    /* A node that joins the active list may complete the quorum. */
+    if (state_is_quorum(state, reached) || !set_is_empty(set_and(state->joining, reached)))
+        return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
+    const int64_t since_us = time_max(begin_us, state->disturbed_us);
+    return set_is_empty(leaders) && now_us <= time_plus(since_us, 2 * timers->hop_timeout_us) &&
+           begin_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
+}
+
+/* Is there a candidate, or a token of an election?  The last votes for a new leader count, too. */
+static bool is_election(const struct state *state, int64_t now_us) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const enum node_status status = state_status(state, i, now_us);
+        if ((status == STATUS_STANDING || status == STATUS_ELECTED) &&
+            is_worth_showing(state, i, state->node[i].tried_us, now_us))
+            return true;
+    }
+    for (int i = 0; i < state->flight_count; i++) {
+        const struct state_flight *flight = &state->flight[i];
+        if (flight->due_us <= now_us || flight->origin >= state->elect.nodes) continue;
+        const struct state_node *origin = &state->node[flight->origin];
+        if (flight->message == MESSAGE_RELEASE) return true;
+        if (flight->message == MESSAGE_ELECTION &&
+            is_worth_showing(state, flight->origin, flight->sent_us, now_us))
+            return true;
+        if (flight->message == MESSAGE_LEADER && origin->role == ROLE_LEADER &&
+            flight->left_us < origin->changed_us)
+            return true;
+    }
+    return false;
+}
+
+/* When the next node becomes a candidate, judging by its promises.  One whose time came while it
+ * was stalled or dead does so at once; one that has let its time pass has other reasons. */
+static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
+    int64_t next_us = TIME_NEVER;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const struct state_node *node = &state->node[i];
+        if (!node->live || node->stalled || node->role != ROLE_FOLLOWER) continue;
+        const int64_t due_us = time_max(state_stands_us(state, i), node->changed_us);
+        if (due_us + state->elect.timers.hop_us <= now_us || due_us >= next_us) continue;
+        if (is_worth_showing(state, i, due_us, due_us)) next_us = due_us;
+    }
+    return next_us;
+}
+
+/* Programs do not reveal when an election is due.  So time is fairly slow while a node reaches no
+ * leader (but not for ever), and slow during a candidate's messages and a new leader's first ones.
+ */
+static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
+    enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, CUT_OFF_US = 600000 };
+    const struct availability now = state_availability(state, now_us);
+    const int64_t until_us = time_plus(time_max(now.since_us, state->disturbed_us),
+                                       set_is_empty(now.leaders) ? NO_LEADER_US : CUT_OFF_US);
+    bool waiting = false;
+    for (uint8_t i = 0; i < state->elect.nodes && now_us <= until_us; i++)
+        waiting |= set_has(state_awake(state), i) &&
+                   set_is_empty(set_and(now.leaders, state_component(state, i)));
+
+    for (int i = 0; i < state->flight_count; i++) {
+        const struct state_flight *flight = &state->flight[i];
+        if (flight->due_us <= now_us || flight->from >= state->elect.nodes) continue;
+        const struct state_node *from = &state->node[flight->from], *to = &state->node[flight->to];
+        if (from->role == ROLE_LEADER
+                ? flight->sent_us <= from->changed_us
+                : waiting && (from->role == ROLE_ELECTED || to->role == ROLE_ELECTED))
+            return slow;
+    }
+    return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;
+}
+
+struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us) {
+    const int64_t hop_us = state->elect.timers.hop_us;
+    const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
+    uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
+    if (state->elect.programs) slow = speed_of_programs(state, now_us, slow);
+    struct pace pace = { slow, TIME_NEVER, slow };
+    /* Before the first event, all nodes are about to start an election. */
+    if (state->elect.programs || state->events == 0 || is_election(state, now_us)) return pace;
+
+    const int64_t next_us = next_candidacy_us(state, now_us);
+    if (next_us != TIME_NEVER) pace.change_us = next_us - hop_us;
+    if (pace.change_us <= now_us) return pace;
+
+    bool idle = hurries && next_us != TIME_NEVER &&
+                pace.change_us - state->now_us >= PACE_WAIT_US &&
+                set_is_empty(state_leaders(state, now_us));
+    for (int i = 0; i < state->flight_count; i++) idle &= state->flight[i].due_us <= now_us;
+    pace.permille = idle ? HURRIED : NORMAL;
+    return pace;
+}

@@ -1,0 +1,269 @@
+/* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
+#include "tui/model/dashboard.h"
+
+#define NOT_PROMISED "# not promised as things are: "
+
+/* ---- recording -------------------------------------------------------------------------- */
+
+static void add_row(struct recorder *self, int64_t t_us, enum recorded_kind kind,
+                    const char *text) {
+    self->cut |= self->count == RECORDED_MAX;
+    if (self->cut) return;
+    struct recorded *row = &self->row[self->count++];
+    *row = (struct recorded){ t_us, .kind = kind };
+    text_copy(row->text, sizeof row->text, text);
+}
+
+/* How long an expectation waits: L1's bound, plus the time that the active list needs to take in
+ * all nodes one by one, or took_us if that is longer; rounded up to seconds. */
+static struct short_text deadline(const struct elect_config *elect, int64_t took_us) {
+    const struct timers *timers = &elect->timers;
+    int64_t us = elect->system ? 20 * timers->promise_us : timers_recovery_us(timers);
+    if (elect->policy == QUORUM_ACTIVE)
+        us += timers_join_us(timers) + elect->nodes * timers_hold_off_us(timers);
+    return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
+}
+
+static void add_outcome(struct recorder *self, const struct state *state, const char *condition) {
+    const struct short_text span = deadline(&state->elect, state->now_us - self->commanded_us);
+    add_row(self, state->now_us, RECORDED_OUTCOME,
+            text_temp("expect %s within %s", condition, span.at));
+}
+
+/* Each new step of the story becomes an expectation. */
+static void add_story(struct recorder *self, const struct story *story, const struct state *state) {
+    int first = story->count;
+    while (first > 0 && story->step[first - 1].first >= self->events) first--;
+    for (int i = first; i < story->count; i++) {
+        const struct story_step *step = &story->step[i];
+        if (step->kind == STORY_LEAD)
+            add_outcome(self, state, text_temp("leader %s", node_name(step->node)));
+        if (step->kind == STORY_REFUSED) add_outcome(self, state, "write refused");
+        if (step->kind == STORY_LAPSE && state_leader(state, step->t_us) == NODE_NONE)
+            add_outcome(self, state, "no leader");
+        /* Without a quorum it may only have outlasted another leader. */
+        if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
+            add_row(
+                self, state->now_us, RECORDED_OUTCOME,
+                text_temp("expect stable for %s", short_duration(state->elect.timers.lease_us).at));
+    }
+}
+
+uint32_t digest_add(uint32_t digest, int64_t value) {
+    return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
+}
+
+void recorder_event(struct recorder *self, const struct event *event, const struct view *after) {
+    const struct state *state = after->state;
+    if (!state->elect.system) add_story(self, &after->story, state); /* a system does not repeat */
+    self->events = state->events;
+    if (event->kind != EVENT_CLOCK) /* that depends on real time */
+        self->digest = digest_add(digest_add(self->digest, event->t_us),
+                                  (int64_t)event->kind * 256 + event->node);
+
+    if (event->kind == EVENT_COMMAND) {
+        add_row(self, event->t_us, RECORDED_COMMAND, "");
+        self->commanded_us = event->t_us;
+        if (!self->cut) self->row[self->count - 1].command = event->command;
+    } else if (event->kind == EVENT_EXPECT) {
+        add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->text);
+    } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
+        if ((self->broken >> event->property & 1u) == 0 && !event->expected)
+            add_outcome(self, state, text_temp("violation %s", property_name(event->property)));
+        self->broken |= UINT32_C(1) << event->property;
+    }
+}
+
+/* ---- undoing the last fault ------------------------------------------------------------- */
+
+/* Of a fault of messages, clocks or disks; 0 for other rows and for repairs like `loss 0%`. */
+static int64_t strength(const struct recorded *row) {
+    const struct command *command = &row->command;
+    if (row->kind != RECORDED_COMMAND) return 0;
+    if (command->kind != COMMAND_DISK) return command_amount(command);
+    return command->fails || command->hangs ? 1 : command->delay_us;
+}
+
+/* Has a row before `end` repaired such a fault? */
+static bool is_repaired(const struct recorder *self, int fault, int end) {
+    const struct command *was = &self->row[fault].command;
+    for (const struct recorded *row = &self->row[fault + 1]; row < &self->row[end]; row++) {
+        const struct command *is = &row->command;
+        if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0) continue;
+        if (command_affects_links(was->kind)
+                ? is->x == NODE_NONE || (is->x == was->x && is->y == was->y)
+                : set_is_empty(set_minus(was->who, is->who)))
+            return true;
+    }
+    return false;
+}
+
+/* The links that are cut before row `end`. */
+static struct cuts cuts_before(const struct recorder *self, int end, uint8_t nodes) {
+    struct cuts cuts;
+    cuts_init(&cuts, nodes);
+    for (int i = 0; i < end; i++) {
+        if (self->row[i].kind == RECORDED_COMMAND) cuts_command(&cuts, &self->row[i].command);
+    }
+    return cuts;
+}
+
+/* Restores the links that were whole before this fault. */
+static int heal(const struct recorder *self, int fault, const struct state *state,
+                struct command *out) {
+    const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
+    int count = 0;
+    out[0] = command_of(COMMAND_HEAL);
+    if (!cuts_any(&before)) return cuts_any(now);
+    for (uint8_t x = 0; x < state->elect.nodes; x++) {
+        for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
+            if ((!cuts_reach(now, x, y) && cuts_reach(&before, x, y)) ||
+                (!cuts_reach(now, y, x) && cuts_reach(&before, y, x)))
+                out[count++] = (struct command){ .kind = COMMAND_HEAL, .x = x, .y = y };
+        }
+    }
+    return count;
+}
+
+/* The commands that undo this row; returns their number. */
+static int repair(const struct recorder *self, int fault, int end, const struct state *state,
+                  struct command *out) {
+    const struct command *was = &self->row[fault].command;
+    if (command_info[was->kind].cuts) return heal(self, fault, state, out);
+
+    if (was->kind == COMMAND_KILL || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
+        const bool stall = was->kind == COMMAND_STALL;
+        *out = command_of(stall ? COMMAND_WAKE : COMMAND_REVIVE);
+        for (uint8_t i = 0; i < state->elect.nodes; i++) {
+            const struct state_node *node = &state->node[i];
+            if (set_has(was->who, i) && (stall ? node->live && node->frozen : !node->live))
+                out->who = set_with(out->who, i);
+        }
+        return !set_is_empty(out->who);
+    }
+
+    if (strength(&self->row[fault]) == 0 || is_repaired(self, fault, end)) return 0;
+    *out = *was;
+    out->delay_us = 0;
+    out->ppm = 0;
+    out->drift_ppm = 0;
+    out->fails = out->hangs = false;
+    return 1;
+}
+
+int recorder_repair(const struct recorder *self, const struct state *state, int64_t now_us,
+                    int *fault, struct command out[RECORDER_REPAIRS_MAX]) {
+    int end = self->count;
+    while (end > 0 && self->row[end - 1].t_us > now_us) end--;
+    for (*fault = end - 1; *fault >= 0; --*fault) {
+        if (self->row[*fault].kind != RECORDED_COMMAND) continue;
+        const int count = repair(self, *fault, end, state, out);
+        if (count > 0) return count;
+    }
+    return 0;
+}
+
+/* ---- writing a scenario ----------------------------------------------------------------- */
+
+/* "", or the comment that disables an expectation at row `end` because nothing guarantees it: rules
+ * are broken, `check` chose the events, or messages, clocks or disks are faulty. */
+static const char *doubt(const struct recorder *self, const struct trace_header *header, int end,
+                         const struct cuts *cuts) {
+    const struct timers *timers = &header->elect.timers;
+    if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
+        timers_broken(timers) != INEQUALITY_COUNT)
+        return NOT_PROMISED;
+    for (int i = 0; i < end; i++) {
+        const int64_t amount = strength(&self->row[i]);
+        const int64_t allowed = self->row[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
+        if ((amount > allowed || -amount > allowed) && !is_repaired(self, i, end))
+            return NOT_PROMISED;
+    }
+    return cuts_are_clean(cuts) ? "" : "# hard to say: ";
+}
+
+static void write_outcome(const struct recorder *self, int i, const struct trace_header *header,
+                          FILE *out) {
+    const struct recorded *row = &self->row[i];
+    int next = i + 1;
+    while (next < self->count && self->row[next].kind != RECORDED_COMMAND) next++;
+    if (text_starts(row->text, "expect stable") && next < self->count &&
+        self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
+        return; /* the next command came too soon */
+
+    /* What was broken on purpose breaks again. */
+    const bool breaks =
+        text_starts(row->text, "expect violation") && header->engine != ENGINE_CHECK;
+    const struct cuts cuts = cuts_before(self, i, header->elect.nodes);
+    print(out, "%s+0s %s\n", breaks ? "" : doubt(self, header, i, &cuts), row->text);
+}
+
+/* An expectation is written at the time when it was decided, so one with `for` becomes a comment.
+ * Its text may come from a trace, and be anything. */
+static const char *comment(const struct recorded *row) {
+    struct statement statement;
+    struct statement_error error;
+    if (row->kind != RECORDED_MET) return row->kind == RECORDED_FAILED ? "# not met: " : "";
+    if (!statement_parse(row->text, strlen(row->text), NODES_MAX, &statement, &error) ||
+        statement.kind != STATEMENT_EXPECT)
+        return "# no expectation: ";
+    return statement.condition.lasting ? "# met: " : "";
+}
+
+/* The last line: the largest connected group agrees if it is a quorum; else no node leads. */
+static void write_end(const struct recorder *self, const struct state *state,
+                      const struct trace_header *header, FILE *out) {
+    const enum quorum_policy policy = header->elect.policy;
+    const struct node_set awake = state_awake(state);
+    struct node_set group = SET_EMPTY;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const struct node_set mutual = set_and(cuts_mutual(&state->cuts, i), awake);
+        if (set_has(awake, i) && set_count(mutual) > set_count(group)) group = mutual;
+    }
+    const bool quorum =
+        !set_is_empty(group) && quorum_holds(policy, state->elect.nodes, state_live(state), group);
+    const char *among =
+        quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).at) : "";
+
+    /* Without a quorum the next election may make two leaders of one term. */
+    const bool open =
+        policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
+    print(out, "%s+0s expect %s%s within %s\n",
+          open ? NOT_PROMISED : doubt(self, header, self->count, &state->cuts),
+          quorum ? "agreement" : "no leader", among, deadline(&header->elect, 0).at);
+}
+
+void recorder_write(const struct recorder *self, const struct state *state,
+                    const struct trace_header *header, const char *name, FILE *out) {
+    struct settings settings;
+    struct text lines = text_local(1200);
+    settings_of_run(header, &settings);
+    text_copy(settings.name, sizeof settings.name, name);
+    settings.given |= 1u << SETTING_NAME;
+    settings_print(&settings, &lines);
+    ENSURE(!lines.cut);
+    print(out, "# Recorded in the dashboard of %s", header->program);
+    if (header->scenario[0] != '\0') print(out, ", which played %s", header->scenario);
+    print(out, ".\n# Play it again: ringleader run FILE%s%s\n",
+          header->elect.programs ? " -- " : "", header->programs.command);
+    print_lines(out, lines.at);
+    fputs("\n", out);
+
+    for (int i = 0; i < self->count; i++) {
+        const struct recorded *row = &self->row[i];
+        if (row->kind == RECORDED_OUTCOME) {
+            write_outcome(self, i, header, out);
+            continue;
+        }
+        /* A scenario's time starts when a real system is ready.  Only the simulator is exact. */
+        int64_t t_us = time_max(time_minus(row->t_us, state->writes.ready_us), 0);
+        if (header->engine != ENGINE_SIM) t_us -= t_us % US_PER_MS;
+        struct text text = text_local(500);
+        if (row->kind == RECORDED_COMMAND) command_print(&row->command, &text);
+        else text_add(&text, row->text);
+        ENSURE(!text.cut);
+        print(out, "%s%s %s\n", comment(row), short_duration(t_us).at, text.at);
+    }
+    if (self->cut) print(out, "# more was done; only %d lines are kept\n", self->count);
+    write_end(self, state, header, out);
+}

@@ -1,0 +1,62 @@
+/* Events of log files: their marks on the timeline, and the sheet that lists them. */
+#include "tui/pages/logs_pages.h"
+
+/* An event of logs has the mark of its sign. */
+enum mark logs_mark_of(const struct event *event) {
+    static const char *const signs[MARK_OTHER] = {
+        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
+        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
+    };
+    enum mark kind = 0;
+    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
+    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
+    return kind;
+}
+
+void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
+    for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
+        if (cells_at(cells, rect, 0, col) == '/') continue;
+        const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
+        if (col > from && fold != NULL) {
+            const struct short_text length = words_duration(fold->to_us - fold->from_us);
+            const int first = from + (col - from - text_columns(length.at)) / 2;
+            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.at);
+        }
+        from = col + 1;
+    }
+}
+
+/* With whole names, so that a filter finds them. */
+void logs_add_line(const struct view *view, const struct event *event, struct text *out) {
+    struct names names;
+    names_fit(&names, &view->header, NAME_BYTES);
+    logged_say(&view->header, &names, event, false, out);
+}
+
+/* With the time of day, and a cursor that stays in the middle if it can. */
+void logs_draw_list(const struct dashboard *d, const struct event_list *list, int cursor,
+                    struct rect rect, struct cells *cells) {
+    enum { WIDE_COLS = 60, SECONDS_COLS = 9 };
+    const struct logs_header *logs = &d->view->header.logs;
+    const int rows = list->count < rect.rows ? list->count : rect.rows;
+    const int time_cols = rect.cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
+    int lowest = cursor > rows / 2 ? cursor - rows / 2 : 0;
+    if (lowest > list->count - rows) lowest = list->count - rows;
+    for (int row = 0; row < rows; row++) {
+        const int at = lowest + rows - 1 - row;
+        const struct view_line *line = list->line[at];
+        struct text right = text_local(64);
+        if (line->times > 1) text_addf(&right, " ×%u", line->times);
+        if (!logs_same_day(logs, line->event.t_us, d->now_us) && rect.cols >= WIDE_COLS) {
+            text_add(&right, "  ");
+            logs_add_date(logs, line->event.t_us, &right);
+        }
+        const struct rect time = { rect.row + row, rect.col, 1, time_cols };
+        const struct rect words = { time.row, rect.col + time_cols + 1, 1,
+                                    rect.cols - time_cols - 2 - text_columns(right.at) };
+        logs_draw_time(d, &line->event, time, cells);
+        logs_draw_event(d, &line->event, false, words, cells);
+        draw_text_right(cells, rect, row, rect.cols - 1, STYLE_DIM, right.at);
+        if (at == cursor) cells_mark(cells, rect, row, 0, rect.cols, true);
+    }
+}

@@ -1,0 +1,321 @@
+/* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
+ * far apart they are: a row of its own says how long nothing happened. */
+#include "tui/pages/logs_pages.h"
+
+enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
+
+static struct {
+    int zoom; /* -1, 0 or 1 */
+    bool picked;
+    size_t pick; /* number in the history */
+} shown;
+
+/* Where things are. */
+struct lanes {
+    const struct dashboard *d;
+    struct cells *cells;
+    struct rect rect; /* of the rows of events */
+    int time_cols, first_col, spacing, words_col;
+};
+
+/* ---- which events ---------------------------------------------------------------------------- */
+
+/* Zoom 0 shows the story's steps and messages with both ends; 1 shows all, -1 only the marks. */
+static bool is_shown(const struct event *event) {
+    if (event->kind != EVENT_LOG) return false; /* a violation only repeats its cause */
+    const bool arrow = event->logged.caused && shown.zoom == 0;
+    return arrow || (int)logged_weight(event) >= WEIGHT_STORY - shown.zoom;
+}
+
+/* The one before or after event `number`; the history's count: there is none. */
+static size_t neighbour(const struct dashboard *d, size_t number, bool forward, struct event *out) {
+    const struct history *history = &d->playhead->history;
+    do {
+        number = history_find(history, HISTORY_TURNS, number + forward, forward, out);
+    } while (number < history->count && !is_shown(out));
+    return number;
+}
+
+static size_t cursor_of(const struct dashboard *d) {
+    static struct event event;
+    const struct history *history = &d->playhead->history;
+    if (shown.picked && history_has(history, shown.pick)) return shown.pick;
+    const size_t last = neighbour(d, shown_events(d), false, &event);
+    return last < history->count ? last : neighbour(d, history->first, true, &event);
+}
+
+/* SIZE_MAX: the list is empty. */
+static size_t picked_in_list(const struct dashboard *d) {
+    const struct sheet_state *at = sheet_state(d, &events_page);
+    const struct event_list *list = events_matching(d->view, at->search.text);
+    return at->top < list->count ? (size_t)list->line[at->top]->event.seq - 1 : SIZE_MAX;
+}
+
+size_t logs_pointed_at(const struct dashboard *d) {
+    static struct event event;
+    const struct history *history = &d->playhead->history;
+    size_t number = logs_last_event(d, shown_events(d), &event);
+    if (page_on_top(d) == &events_page) number = picked_in_list(d);
+    else if (d->page == &logs_lanes_page) number = cursor_of(d);
+    else if (d->page == &logs_main_page && story_cursor.picked)
+        number = story_cursor.story.step[story_cursor.at].first;
+    return history_has(history, number) ? number : history->count;
+}
+
+static bool is_gap(const struct dashboard *d, int64_t from_us, int64_t to_us) {
+    return to_us - from_us >= PAUSE_US || !logs_same_day(&d->view->header.logs, from_us, to_us);
+}
+
+/* Moves *number by at most so many rows; returns how many it went. */
+static int walk(const struct dashboard *d, size_t *number, bool forward, int rows) {
+    static struct event event;
+    int64_t t_us = history_get(&d->playhead->history, *number, &event)->t_us;
+    for (int gone = 0;; t_us = event.t_us) {
+        const size_t next = neighbour(d, *number, forward, &event);
+        if (next == d->playhead->history.count) return gone;
+        const int step = 1 + (forward ? is_gap(d, t_us, event.t_us) : is_gap(d, event.t_us, t_us));
+        if (gone + step > rows) return gone;
+        gone += step;
+        *number = next;
+    }
+}
+
+/* ---- rows ------------------------------------------------------------------------------------ */
+
+static int col_of(const struct lanes *lanes, int node) {
+    return lanes->first_col + node * lanes->spacing;
+}
+
+static void draw_lanes(const struct lanes *lanes, const struct state *state, int row) {
+    for (int node = 0; node < state->elect.nodes; node++) {
+        const struct logged_member *member = &state->logs.member[node];
+        const int col = col_of(lanes, node);
+        (void)cells_text(lanes->cells, lanes->rect, row, col, member_looks[member->status].style,
+                         member_looks[member->status].lane);
+        if (member_status_info[member->status].inferred || member->cut_off)
+            cells_put(lanes->cells, lanes->rect, row, col + 1, '?', STYLE_DIM);
+    }
+}
+
+static void draw_arrow(const struct lanes *lanes, const struct event *event, int row) {
+    const int from = col_of(lanes, event->from), to = col_of(lanes, event->node);
+    const int step = to > from ? 1 : -1;
+    struct text word = text_local(EVENT_WORD_BYTES);
+    for (int col = from + step; col != to; col += step) {
+        if (cells_at(lanes->cells, lanes->rect, row, col) == ' ')
+            cells_put(lanes->cells, lanes->rect, row, col, U'─', STYLE_TOKEN_ELECTION);
+    }
+    cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂',
+              STYLE_TOKEN_ELECTION);
+    text_addf(&word, "%s", event->word);
+    const int cols = text_columns(word.at);
+    if (cols + 4 > lanes->spacing) return;
+    (void)cells_text(lanes->cells, lanes->rect, row, step > 0 ? from + 2 : from - 1 - cols,
+                     STYLE_TOKEN_ELECTION, word.at);
+}
+
+/* A coarser "10:43.6" below "10:43.687" would look earlier.  above: the last time drawn. */
+static void draw_time(const struct lanes *lanes, const struct event *event, int row,
+                      struct text *above) {
+    struct text time = text_local(LOGGED_TIME_COLS + 1);
+    const struct rect rect = { lanes->rect.row + row, lanes->rect.col, 1, lanes->time_cols };
+    logged_add_time(&lanes->d->view->header.logs, event, &time);
+    const bool coarser = time.length < above->length && (int)time.length < rect.cols &&
+                         text_starts(above->at + 1, time.at + 1);
+    (void)cells_text(lanes->cells, rect, 0, 0, STYLE_DIM, coarser ? "~approximate" : time.at);
+    if (coarser) return;
+    *above = text_in(above->at, above->bytes);
+    text_add(above, time.at);
+}
+
+static void draw_event(const struct lanes *lanes, const struct state *after,
+                       const struct event *event, size_t number, int row, struct text *above) {
+    const struct rect rect = lanes->rect;
+    const uint8_t nodes = after->elect.nodes;
+    cells_begin(lanes->cells, CLICK_EVENT, (uint32_t)number);
+    draw_time(lanes, event, row, above);
+    draw_lanes(lanes, after, row);
+    const bool of_other = event->logged.what == LOGGED_TWO_SAY;
+    const uint8_t node = of_other ? event->leader : event->node;
+    const bool changes =
+        node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
+    if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
+        (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
+                         member_looks[after->logs.member[node].status].style, logged_sign(event));
+    if (event->logged.caused && event->node < nodes && event->from < nodes &&
+        event->from != event->node)
+        draw_arrow(lanes, event, row);
+    logs_draw_event(lanes->d, event, number >= shown_events(lanes->d),
+                    (struct rect){ rect.row + row, rect.col + lanes->words_col, 1,
+                                   rect.cols - lanes->words_col },
+                    lanes->cells);
+    cells_end(lanes->cells);
+}
+
+/* The cursor is a third of the way down, unless the events end before the rows do. */
+static void draw_rows(const struct lanes *lanes, size_t cursor) {
+    static struct moment moment;
+    static struct event event;
+    const struct dashboard *d = lanes->d;
+    const struct history *history = &d->playhead->history;
+    const int rows = lanes->rect.rows;
+    struct text above = text_local(LOGGED_TIME_COLS + 1);
+    size_t number = cursor, last = cursor;
+    (void)walk(d, &number, false, rows - 1 - walk(d, &last, true, rows - 1 - rows / 3));
+    history_get(history, number, &event);
+    for (int row = 0; row < rows; row++) {
+        const struct state *after = history_view(history, &moment, number + 1)->state;
+        const int64_t t_us = event.t_us;
+        draw_event(lanes, after, &event, number, row, &above);
+        if (number == cursor) cells_mark(lanes->cells, lanes->rect, row, 0, lanes->time_cols, true);
+        number = neighbour(d, number, true, &event);
+        if (number == history->count) return;
+        if (!is_gap(d, t_us, event.t_us) || ++row == rows) continue;
+        draw_lanes(lanes, after, row);
+
+        /* "3 d later, 2026-12-26" */
+        const struct logs_header *logs = &lanes->d->view->header.logs;
+        struct text words = text_local(WORDS_BYTES);
+        const bool same_day = logs_same_day(logs, t_us, event.t_us);
+        for (int col = 1; col < lanes->time_cols; col++) {
+            cells_put(lanes->cells, lanes->rect, row, col, U'╌', STYLE_FRAME);
+        }
+        text_add(&words, words_duration(event.t_us - t_us).at);
+        text_add(&words, same_day ? " later" : " later, ");
+        if (!same_day) logs_add_date(logs, event.t_us, &words);
+        draw_text_cut(lanes->cells, lanes->rect, row, lanes->words_col + 2,
+                      lanes->rect.cols - lanes->words_col - 2, STYLE_DIM, words.at);
+    }
+}
+
+/* ---- all of it ------------------------------------------------------------------------------- */
+
+static void place_lanes(struct lanes *lanes) {
+    enum { WIDE_COLS = 100, SPACING_MIN = 2, SPACING_OF_ARROWS = 9, SECONDS_COLS = 9 };
+    const int cols = lanes->rect.cols, nodes = lanes->d->view->nodes;
+    const struct names names = logs_names(lanes->d);
+    const int wanted = names_cols(&names) + 1;
+    lanes->time_cols = cols >= WIDE_COLS ? LOGGED_TIME_COLS : SECONDS_COLS;
+    lanes->first_col = lanes->time_cols + 1;
+    const int most = (cols - lanes->first_col) * 2 / 5 / nodes;
+    lanes->spacing = wanted > SPACING_OF_ARROWS ? wanted : SPACING_OF_ARROWS;
+    if (lanes->spacing > most) lanes->spacing = most > SPACING_MIN ? most : SPACING_MIN;
+    lanes->words_col = col_of(lanes, nodes - 1) + (lanes->spacing > 2 ? 3 : 2);
+}
+
+static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    enum { ROOMY_ROWS = 14, SOURCE_ROWS = 2 };
+    static const char *const shows[] = { "who leads", "the story and its votes", "every line" };
+    static struct event event;
+    const size_t cursor = cursor_of(d);
+    const bool any = history_has(&d->playhead->history, cursor);
+    struct text heading = text_local(WORDS_BYTES);
+    if (any) history_get(&d->playhead->history, cursor, &event);
+    logs_add_date(&d->view->header.logs, any ? event.t_us : 0, &heading);
+    text_addf(&heading, ", %s", shows[shown.zoom + 1]);
+    const struct rect rect =
+        draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
+    const int words_rows = rect.rows >= ROOMY_ROWS ? SOURCE_ROWS + 1 : 0;
+    struct lanes lanes = { .d = d,
+                           .cells = cells,
+                           .rect = { rect.row + 1, rect.col, rect.rows - 1 - words_rows,
+                                     rect.cols } };
+    if (rect.rows < 1) return;
+    place_lanes(&lanes);
+
+    /* If the names do not fit, each member's key is shown instead. */
+    struct names names;
+    names_fit(&names, &d->view->header, lanes.spacing - 1);
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
+        const char digit[] = { (char)('0' + (node + 1) % 10), '\0' };
+        cells_begin(cells, CLICK_NODE, node);
+        (void)cells_text(cells, rect, 0, col_of(&lanes, node),
+                         node == d->selected ? STYLE_KEY : STYLE_TITLE,
+                         names_cols(&names) < lanes.spacing ? names.of[node] : digit);
+    }
+    cells_end(cells);
+    if (any && lanes.rect.rows > 0) draw_rows(&lanes, cursor);
+    if (words_rows == 0) return;
+    const struct rect words = { rect.row + rect.rows - words_rows, rect.col, 1, rect.cols };
+    draw_text_cut(cells, words, 0, 1, rect.cols - 2, STYLE_FRAME,
+                  "█ can act  ░ only says so  ┃ candidate  · down  ┊ unknown  ? ~ inferred");
+
+    /* The log line that the picked event comes from. */
+    if (!any || event.kind != EVENT_LOG || event.logged.text[0] == '\0') return;
+    struct text source = text_local(WORDS_BYTES);
+    text_addf(&source, "%s%s:%u  %s", event.logged.inferred ? "inferred from " : "",
+              event.logged.file, event.line, event.logged.text);
+    (void)draw_lines(cells, (struct rect){ words.row + 1, rect.col, SOURCE_ROWS, rect.cols }, 0,
+                     STYLE_TITLE, source.at);
+}
+
+/* ---- keys ------------------------------------------------------------------------------------ */
+
+static void key_lanes_move(struct dashboard *d) {
+    static struct event event;
+    const int lines = key_lines(d);
+    const size_t from = cursor_of(d), count = d->playhead->history.count;
+    size_t at = from;
+    for (int i = 0; at < count && i < (lines < 0 ? -lines : lines); i++) {
+        const size_t next = neighbour(d, at, lines > 0, &event);
+        if (next == count) break;
+        at = next;
+    }
+    if (at == from) answer_refuse(d, lines > 0 ? "nothing later" : "nothing earlier");
+    shown.picked = at < count;
+    shown.pick = at;
+}
+
+static void key_lanes_zoom(struct dashboard *d) {
+    const int zoom = shown.zoom + (d->key == 'X' ? -1 : 1);
+    if (zoom >= -1 && zoom <= 1) shown.zoom = zoom;
+    else
+        answer_refuse(d, zoom > 0 ? "every line is shown" : "only changes of the leader are shown");
+}
+
+static bool click(struct dashboard *d, struct click what) {
+    if (what.on != CLICK_EVENT) return false;
+    shown.picked = history_has(&d->playhead->history, what.number);
+    shown.pick = what.number;
+    return true;
+}
+
+static bool is_picked(const struct dashboard *d) {
+    return shown.picked && history_has(&d->playhead->history, shown.pick);
+}
+
+static void key_follow(struct dashboard *d) {
+    (void)d;
+    shown.picked = false;
+}
+
+static void key_go_there(struct dashboard *d) {
+    static struct event event;
+    if (!is_picked(d)) return;
+    d->page = &logs_main_page;
+    go_to(d, history_get(&d->playhead->history, shown.pick, &event)->t_us);
+}
+
+static const struct key keys[] = {
+    { "Up Down", key_lanes_move, "pick", .help = "the event before or after" },
+    { "Enter", key_go_there, "go there", "look at the members as they were at the picked event",
+      .useful = is_picked },
+    { "Z X", key_lanes_zoom, "more, less", "more lines of the logs, or fewer", .also = "x" },
+    { "PgUp PgDn", key_lanes_move, "scroll", "earlier, later; Home: the beginning",
+      .also = "WheelUp WheelDown Home" },
+    { "End", key_follow, "follow", .help = "follow what happens; pick nothing" },
+    { "Left Right", key_select, .help = "select another member" },
+    { 0 },
+};
+
+const struct page logs_lanes_page = {
+    .name = "space",
+    .title = "Space-time diagram",
+    .key = { .label = "t" },
+    .keys = keys,
+    .draw = logs_lanes_draw,
+    .click = click,
+    .event = &shown.pick,
+    .state = &shown,
+    .state_bytes = sizeof shown,
+};

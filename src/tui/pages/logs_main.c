@@ -1,0 +1,511 @@
+/* Logs: the main page, the table of members, the rows around every page, and the shared keys.
+ *
+ * Names are long and the story is what matters: the panels go on the ring only if that leaves room
+ * for whole sentences.  Otherwise they go side by side above the story, or one to a line. */
+#include "tui/pages/logs_pages.h"
+#include "tui/pages/scene.h"
+
+enum { WORDS_BYTES = 400, STATUS_COLS = 10, TIME_COLS = 9 };
+
+/* ---- what pages draw with -------------------------------------------------------------------- */
+
+struct names logs_names(const struct dashboard *d) {
+    enum { LEAST = 8, MOST = 26 };
+
+    struct names names;
+    names_fit(&names, &d->view->header, clamp(d->cols / 5, LEAST, MOST));
+    return names;
+}
+
+const struct member_look member_looks[MEMBER_COUNT] = {
+    [MEMBER_UNKNOWN] = { STYLE_DIM, "┊" },       [MEMBER_WATCHER] = { STYLE_DIM, "│" },
+    [MEMBER_STARTED] = { STYLE_DIM, "│" },       [MEMBER_FOLLOWER] = { STYLE_FOLLOWER, "│" },
+    [MEMBER_CANDIDATE] = { STYLE_ELECTED, "┃" }, [MEMBER_ELECTED] = { STYLE_ELECTED, "┃" },
+    [MEMBER_LEADER] = { STYLE_LEADER, "█" },     [MEMBER_HEARSAY] = { STYLE_LEADER, "█" },
+    [MEMBER_POWERLESS] = { STYLE_WARN, "░" },    [MEMBER_STOPPED] = { STYLE_DOWN, "·" },
+    [MEMBER_PAUSED] = { STYLE_STALLED, "‖" },    [MEMBER_DEAD] = { STYLE_DOWN, "·" },
+    [MEMBER_FROZEN] = { STYLE_STALLED, "‖" },    [MEMBER_SILENT] = { STYLE_WARN, "┊" },
+};
+
+static const enum style tone_styles[] = {
+    [TONE_CALM] = STYLE_LEADER, [TONE_WARN] = STYLE_WARN, [TONE_BAD] = STYLE_BAD
+};
+
+void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
+                    struct cells *cells) {
+    struct text time = text_local(LOGGED_TIME_COLS + 1);
+    logged_add_time(&d->view->header.logs, event, &time);
+    (void)cells_text(cells, rect, 0, 0, STYLE_DIM, time.at);
+}
+
+void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
+                     struct rect rect, struct cells *cells) {
+    const struct names names = logs_names(d);
+    struct text words = text_local(WORDS_BYTES);
+    logged_say(&d->view->header, &names, event, false, &words);
+    if (text_columns(words.at) > rect.cols - 2) {
+        words = text_in(words.at, words.bytes);
+        logged_say(&d->view->header, &names, event, true, &words);
+    }
+    const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
+    const char *sign = logged_sign(event);
+    enum style style = logged_weight(event) == WEIGHT_MARK ? STYLE_WARN : STYLE_DIM;
+    if (ahead) style = STYLE_DIM;
+    else if (event->kind != EVENT_LOG || event->logged.what == LOGGED_TWO_ACT) style = STYLE_BAD;
+    else if (text_equal(sign, "★")) style = STYLE_LEADER;
+    else if (text_equal(sign, "●")) style = STYLE_FOLLOWER;
+    else if (text_equal(sign, "◆")) style = STYLE_ELECTED;
+    (void)cells_text(cells, rect, 0, 0, style, sign);
+    draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.at);
+}
+
+size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {
+    const struct history *history = &d->playhead->history;
+    do {
+        end = history_find(history, HISTORY_TURNS, end, false, out);
+    } while (end < history->count && out->kind != EVENT_LOG);
+    return end;
+}
+
+/* What the drawing of every member needs. */
+struct show {
+    const struct dashboard *d;
+    const struct view *view;
+    struct names names;
+    struct cells *cells;
+};
+
+/* ---- a member -------------------------------------------------------------------------------- */
+
+/* "▸name ★ leader", the sign in column `sign_col` or behind the name.  Returns the column behind
+ * it; 0: there was no room for the word. */
+static int draw_head(const struct show *show, uint8_t node, struct rect rect, int sign_col) {
+    const struct logged_member *member = &show->view->state->logs.member[node];
+    const bool selected = show->d->selected == node;
+    const enum style style = member_looks[member->status].style;
+    const int cols = text_columns(show->names.of[node]);
+    struct text words = text_local(WORDS_BYTES);
+    if (sign_col < cols + 2) sign_col = cols + 2;
+    const bool fits =
+        sign_col + 3 + text_columns(member_status_info[member->status].word) <= rect.cols;
+    (void)cells_text(show->cells, rect, 0, 0, STYLE_KEY, selected ? "▸" : " ");
+    (void)cells_text(show->cells, rect, 0, 1, selected ? STYLE_SELECTED : STYLE_TITLE,
+                     show->names.of[node]);
+    if (selected) cells_mark(show->cells, rect, 0, 1, cols, true);
+    text_addf(&words, " %s %s%s", member_status_info[member->status].sign,
+              fits ? member_status_info[member->status].word : "", fits ? " " : "");
+    const int end = sign_col - 1 + cells_text(show->cells, rect, 0, sign_col - 1, style, words.at);
+    return fits ? end : 0;
+}
+
+static void add_term(const struct show *show, uint8_t node, struct text *out) {
+    const uint32_t term = logs_term(show->view->state, node);
+    if (term == TERM_NONE) return;
+    text_addf(out, "%s%s ", out->length > 0 ? ", " : "", show->view->header.logs.term);
+    text_add(out, words_term(term).at);
+}
+
+static void draw_remark(const struct show *show, uint8_t node, struct rect rect, int row) {
+    struct text words = text_local(WORDS_BYTES);
+    logs_remark(show->view, &show->names, node, &words);
+    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_PLAIN, words.at);
+}
+
+/* When the member last logged.  If the text is too long for one member, it is shortened for all. */
+static void draw_last_seen(const struct show *show, uint8_t node, struct rect rect, int row) {
+    static const char last[] = "last ";
+    struct text words = text_local(WORDS_BYTES);
+    bool shorter = false;
+    for (uint8_t other = 0; other < show->view->nodes; other++) {
+        logs_add_heard(show->view, other, show->d->now_us, show->d->live, &words);
+        shorter |= (int)words.length > rect.cols;
+        words = text_in(words.at, words.bytes);
+    }
+    logs_add_heard(show->view, node, show->d->now_us, show->d->live, &words);
+    shorter &= text_starts(words.at, last);
+    draw_text_cut(show->cells, rect, row, 0, rect.cols, STYLE_DIM,
+                  words.at + (shorter ? sizeof last - 1 : 0));
+}
+
+/* A member whose status is inferred gets a dashed frame. */
+static void draw_panel(const struct show *show, uint8_t node, struct rect outer) {
+    const struct logged_member *member = &show->view->state->logs.member[node];
+    const struct logs_state *logs = &show->view->state->logs;
+    const struct rect inside = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
+    const enum style frame = set_has(logs->two_act, node) ? STYLE_BAD
+                             : show->d->selected == node  ? STYLE_SELECTED
+                                                          : STYLE_LINK;
+    const bool dashed = member_status_info[member->status].inferred || member->cut_off;
+    struct text first = text_local(WORDS_BYTES);
+    cells_begin(show->cells, CLICK_NODE, node);
+    draw_erase(show->cells, outer);
+    (void)draw_frame(show->cells, outer, true, frame, "", "");
+    for (int col = 1; dashed && col < outer.cols - 1; col++) {
+        cells_put(show->cells, outer, 0, col, U'╌', frame);
+        cells_put(show->cells, outer, outer.rows - 1, col, U'╌', frame);
+    }
+    if (member->cut_off)
+        draw_text_right(show->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN,
+                        " " LOGS_CUT_OFF " ");
+    const struct rect head = { outer.row, outer.col + 1, 1, outer.cols - 2 };
+    if (draw_head(show, node, head, 0) == 0)
+        text_add(&first, member_status_info[member->status].word);
+    add_term(show, node, &first);
+    const int row = first.length > 0;
+    draw_text_cut(show->cells, inside, 0, 0, inside.cols, STYLE_PLAIN, first.at);
+    if (row < inside.rows - 1) draw_remark(show, node, inside, row);
+    if (row < inside.rows) draw_last_seen(show, node, inside, inside.rows - 1);
+    cells_end(show->cells);
+}
+
+/* The same in one line, with as much of term, remark and last log line as fits. */
+static void draw_line(const struct show *show, uint8_t node, struct rect rect) {
+    enum { TERM_COLS = 12, REMARK_COLS = 19, SEEN_COLS = 20 };
+    const int name_cols = names_cols(&show->names);
+    const int remark_cols = name_cols + 9 > REMARK_COLS ? name_cols + 9 : REMARK_COLS;
+    struct text term = text_local(WORDS_BYTES);
+    cells_begin(show->cells, CLICK_NODE, node);
+    (void)draw_head(show, node, rect, name_cols + 2);
+    const int head_cols = name_cols + STATUS_COLS + 5;
+    rect.col += head_cols;
+    rect.cols -= head_cols;
+    if (rect.cols >= TERM_COLS + remark_cols) {
+        add_term(show, node, &term);
+        draw_text_cut(show->cells, rect, 0, 0, TERM_COLS - 1, STYLE_PLAIN, term.at);
+        rect.col += TERM_COLS;
+        rect.cols -= TERM_COLS;
+    }
+    if (show->view->state->logs.member[node].cut_off)
+        draw_text_cut(show->cells, rect, 0, 0, rect.cols, STYLE_WARN,
+                      rect.cols > 15 ? LOGS_CUT_OFF : "cut off?");
+    else if (rect.cols > 3) draw_remark(show, node, rect, 0);
+    rect.col += remark_cols;
+    rect.cols -= remark_cols;
+    if (rect.cols >= SEEN_COLS) draw_last_seen(show, node, rect, 0);
+    cells_end(show->cells);
+}
+
+/* Returns the rows that they take. */
+static int draw_lines_of_members(const struct show *show, struct rect rect) {
+    for (uint8_t node = 0; node < show->view->nodes && node < rect.rows; node++) {
+        draw_line(show, node, (struct rect){ rect.row + node, rect.col, 1, rect.cols });
+    }
+    return show->view->nodes;
+}
+
+/* ---- headline and story ---- ------------------------------------------------------------------
+ */
+
+static struct rect below(struct rect rect, int rows) {
+    return (struct rect){ rect.row + rows, rect.col, rect.rows - rows, rect.cols };
+}
+
+static void draw_headline(const struct show *show, struct rect rect) {
+    struct situation situation;
+    logs_situation(show->view, &show->names, show->d->now_us, &situation);
+    for (int i = 0; i < HEADLINE_LINES && i < rect.rows; i++) {
+        const int left = (rect.cols - text_columns(situation.says[i])) / 2;
+        draw_text_cut(show->cells, rect, i, left > 0 ? left : 0, rect.cols,
+                      i == 0 ? tone_styles[situation.tone] : STYLE_PLAIN, situation.says[i]);
+    }
+}
+
+struct story logs_story(const struct dashboard *d) {
+    enum { AHEAD_MAX = 2000 }; /* events */
+    static struct moment moment;
+    static struct story whole;
+    static uint64_t run; /* `whole` is cached for this history, */
+    static size_t end;   /* up to so many of its events */
+    const struct history *history = &d->playhead->history;
+    const struct story *begun = &d->view->story;
+    const size_t shown = shown_events(d);
+    if (begun->count == 0) return *begun;
+    if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
+        return whole;
+    run = history->run;
+    whole = *begun;
+    for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
+        const struct story *later = &history_view(history, &moment, end + 1)->story;
+        if (later->step[0].first != begun->step[0].first) break;
+        if (later->count == STORY_STEPS_MAX) break; /* earlier steps would be dropped */
+        whole = *later;
+    }
+    return whole;
+}
+
+/* Steps that lie in the future are dim, and an arrow marks the current one. */
+static void draw_story(const struct show *show, struct rect rect) {
+    static struct event event;
+    const struct dashboard *d = show->d;
+    const struct story story = story_shown(d);
+    const int picked = story_cursor.picked ? story_cursor.at : -1;
+    if (story.count > 0 && rect.rows > 1 &&
+        !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
+        struct text date = text_local(32);
+        logs_add_date(&d->view->header.logs, story.began_us, &date);
+        (void)cells_text(show->cells, rect, 0, 1, STYLE_DIM, date.at);
+        rect = below(rect, 1);
+    }
+    int reached = 0;
+    while (reached < story.count && story.step[reached].first < shown_events(d)) reached++;
+    const int first = reached - rect.rows * 2 / 3 > 1 ? reached - rect.rows * 2 / 3 : 1;
+    for (int row = 0; row < rect.rows && row < story.count; row++) {
+        const int at = story_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
+        struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
+        if (!history_has(&d->playhead->history, story.step[at].first)) continue;
+        history_get(&d->playhead->history, story.step[at].first, &event);
+        cells_begin(show->cells, CLICK_STEP, (uint32_t)at);
+        logs_draw_time(d, &event, line, show->cells);
+        line.col += TIME_COLS + 1;
+        line.cols = rect.cols - TIME_COLS - 1;
+        logs_draw_event(d, &event, at >= reached, line, show->cells);
+        if (at == reached - 1 && reached < story.count)
+            cells_put(show->cells, rect, row, TIME_COLS, U'▸', STYLE_KEY);
+        if (at == picked) cells_mark(show->cells, rect, row, 0, rect.cols, true);
+        cells_end(show->cells);
+    }
+}
+
+/* ---- the page -------------------------------------------------------------------------------- */
+
+/* False: there is no room for it. */
+static bool draw_on_ring(const struct show *show, struct rect rect) {
+    enum { STORY_COLS = 42, STORY_ROWS = 6, PANEL_ROWS = 5 };
+    static struct scene scene;
+    if (show->view->nodes < NODES_MIN) return false;
+    scene_compute(&scene, show->d, false, rect, show->cells);
+    const struct stage *stage = &scene.stage;
+    if (!stage->fits || stage->story.cols < STORY_COLS || stage->story.rows < STORY_ROWS ||
+        stage->panel[0].rows < PANEL_ROWS || names_cols(&show->names) > STORY_COLS / 3)
+        return false;
+    scene_draw_links(&scene);
+    for (uint8_t node = 0; node < show->view->nodes; node++) {
+        draw_panel(show, node, scene_rect(&scene, stage->panel[node]));
+    }
+    draw_headline(show, scene_rect(&scene, stage->headline));
+    draw_story(show, scene_rect(&scene, stage->story));
+    return true;
+}
+
+/* Returns the rows that they take; 0: they would leave too few. */
+static int draw_side_by_side(const struct show *show, struct rect rect) {
+    enum { ROWS = 5, COLS_MIN = 22, COLS_MAX = 38, STORY_ROWS_MIN = 7 };
+    const int nodes = show->view->nodes, name_cols = names_cols(&show->names) + 6;
+    const int most = (rect.cols + 1) / ((name_cols > COLS_MIN ? name_cols : COLS_MIN) + 1);
+    const int tiers = most > 0 ? (nodes + most - 1) / most : rect.rows;
+    if (tiers * ROWS > rect.rows - STORY_ROWS_MIN) return 0;
+    const int per_row = (nodes + tiers - 1) / tiers;
+    const int step = (rect.cols + 1) / per_row < COLS_MAX ? (rect.cols + 1) / per_row : COLS_MAX;
+    const int left = rect.col + (rect.cols + 1 - per_row * step) / 2;
+    for (uint8_t node = 0; node < nodes; node++) {
+        draw_panel(show, node,
+                   (struct rect){ rect.row + node / per_row * ROWS, left + node % per_row * step,
+                                  ROWS, step - 1 });
+    }
+    return tiers * ROWS;
+}
+
+static void logs_main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    enum { STORY_COLS = 78, AIRY_ROWS = 16 };
+    const struct show show = { d, d->view, logs_names(d), cells };
+    struct rect rect = layout->body;
+    rect.col++;
+    rect.cols -= 2;
+    if (draw_on_ring(&show, rect)) return;
+    const int rows = draw_side_by_side(&show, rect);
+    rect = below(rect, rows > 0 ? rows : draw_lines_of_members(&show, rect));
+    if (rect.rows >= AIRY_ROWS) { /* otherwise only the status line has it */
+        draw_headline(&show, below(rect, 1));
+        rect = below(rect, 1 + HEADLINE_LINES);
+    }
+    draw_story(&show, draw_narrowed(below(rect, rect.rows > 4), STORY_COLS));
+}
+
+/* ---- the table of members -------------------------------------------------------------------- */
+
+/* One line a member; below, details of the selected one and of the clocks. */
+static void logs_members_draw(struct dashboard *d, const struct layout *layout,
+                              struct cells *cells) {
+    static struct why why;
+    const struct show show = { d, d->view, logs_names(d), cells };
+    struct rect rect = layout->body;
+    struct text words = text_local(2 * WORDS_BYTES);
+    if (rect.rows > d->view->nodes)
+        rect = draw_frame(cells, rect, layout->boxed, STYLE_FRAME, "who says what", "");
+    int row = draw_lines_of_members(&show, rect);
+    row += rect.rows > row + 3;
+    why_member(d->view, d->selected, d->now_us, &why);
+    text_addf(&words, "%s; %s", why.line[0].text, why.line[why.count - 1].text);
+    if (row < rect.rows) row = draw_lines(cells, rect, row, STYLE_TITLE, words.at);
+    words = text_in(words.at, words.bytes);
+    text_add(&words, "? marks what is inferred. ");
+    logs_add_clocks(&d->view->header, &show.names, &words);
+    if (row + 1 < rect.rows) (void)draw_lines(cells, rect, row + 1, STYLE_DIM, words.at);
+}
+
+const struct page logs_main_page = {
+    .name = "dashboard",
+    .title = "Keys",
+    .keys = main_keys,
+    .draw = logs_main_draw,
+    .click = main_click,
+    .state = &story_cursor,
+    .state_bytes = sizeof story_cursor,
+};
+
+static const struct key members_keys[] = {
+    { "arrows", key_select, "member", "select another member", .also = "Down Up Left Right" },
+    { 0 },
+};
+
+const struct page logs_members_page = {
+    .name = "beliefs",
+    .title = "Members",
+    .key = { .label = "b" },
+    .keys = members_keys,
+    .draw = logs_members_draw,
+};
+
+/* ---- the title ------------------------------------------------------------------------------- */
+
+/* The time of day is dropped last. */
+static void add_clock_items(const struct dashboard *d, struct strip *strip, enum style style) {
+    const struct logs_header *logs = &d->view->header.logs;
+    struct text words;
+    strip->right = true;
+    if (d->playhead->past) {
+        words = strip_begin(strip, d->live ? 18 : 7, STYLE_WARN);
+        text_addf(&words, "%s %s", d->live ? "PAST" : "REPLAY", d->playhead->playing ? "▸" : "‖");
+        if (d->live) text_add(&words, " n now");
+    } else if (d->live) {
+        strip_add(strip, 7, style, "LIVE");
+    }
+    if (speed_now(d) != 1000) {
+        words = strip_begin(strip, 6, style);
+        speed_say(d, &words);
+    }
+    words = strip_begin(strip, 19, style);
+    logs_add_moment(logs, d->now_us, &words);
+    if (text_columns(words.at) > d->cols - 2 || style == STYLE_DIM) {
+        words = text_in(words.at, words.bytes);
+        logs_add_time(logs, d->now_us, 1, &words);
+    }
+}
+
+/* ---- the status line ------------------------------------------------------------------------- */
+
+static void draw_status(const struct dashboard *d, const struct layout *layout,
+                        struct cells *cells) {
+    const struct logs_state *logs = &d->view->state->logs;
+    const struct duration_range longest = logs->longest;
+    const bool in_headline = logs->outage_us != TIME_NEVER && set_is_empty(logs_actors(logs)) &&
+                             logs->outage.most_us == longest.most_us;
+    const struct names names = logs_names(d);
+    struct strip strip = { .separator = " · " };
+    struct situation situation;
+    struct text words;
+    logs_situation(d->view, &names, d->now_us, &situation);
+    strip_add(&strip, 20, tone_styles[situation.tone], "%s", situation.says[0]);
+    const bool two = set_count(logs_claimants(logs)) > 1 && !set_is_empty(logs_actors(logs));
+    if (situation.says[1][0] != '\0') strip_add(&strip, 10, STYLE_PLAIN, "%s", situation.says[1]);
+    if (two && situation.says[2][0] != '\0')
+        strip_add(&strip, 11, STYLE_PLAIN, "%s", situation.says[2]);
+    if (in_headline && logs->outage.assumed) strip_add(&strip, 1, STYLE_PLAIN, "if clocks agree");
+    if (!in_headline && longest.most_us > 0) {
+        words = strip_begin(&strip, 1, STYLE_PLAIN);
+        text_add(&words, "longest outage ");
+        duration_range_say(longest, &words);
+        if (longest.assumed) text_add(&words, " if clocks agree");
+    }
+    strip.right = true;
+    /* Logs can show that a property was violated, but never that it held. */
+    for (int i = 0; i < PROPERTY_COUNT; i++) {
+        if (d->view->property[i].first_us == TIME_PAST) continue;
+        words = strip_begin(&strip, 8, STYLE_BAD);
+        if (i == PROPERTY_S1)
+            text_addf(&words, "✗ one %s won twice at ", d->view->header.logs.term);
+        else text_add(&words, "✗ two could act at ");
+        logs_add_time(&d->view->header.logs, d->view->property[i].first_us, 0, &words);
+    }
+    if (layout->title.rows == 0) add_clock_items(d, &strip, STYLE_DIM);
+    strip_draw(&strip, cells, layout->status);
+}
+
+/* The answer to a key; else what is wrong with logs that are followed; else what happened last. */
+static void draw_message(const struct dashboard *d, struct rect rect, struct cells *cells) {
+    static struct event event;
+    const struct engine *engine = &d->session->engine;
+    const struct names names = logs_names(d);
+    struct text words = text_local(WORDS_BYTES), span = text_local(WORDS_BYTES / 4);
+    if (d->answer[0] != '\0') {
+        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, d->answer_bad ? STYLE_ERROR : STYLE_TITLE,
+                      d->answer);
+        return;
+    }
+    if (!IN_BROWSER && d->live && !d->playhead->past &&
+        follow_say(engine->follow, d->selected, &words)) {
+        draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
+        return;
+    }
+    if (logs_last_event(d, shown_events(d), &event) == d->playhead->history.count) return;
+    if (!logs_same_day(&d->view->header.logs, event.t_us, d->now_us)) {
+        logs_add_date(&d->view->header.logs, event.t_us, &words);
+        text_add_char(&words, ' ');
+    }
+    logged_add_time(&d->view->header.logs, &event, &span);
+    text_addf(&words, "%s  ", span.at + (span.at[0] == ' '));
+    logged_say(&d->view->header, &names, &event, false, &words);
+    span = text_in(span.at, span.bytes);
+    logged_add_span(&d->view->header.logs, &event, &span);
+    if (event.logged.inferred)
+        text_addf(&words, " (inferred%s%s)", span.length > 0 ? ": " : "", span.at);
+    draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_PLAIN, words.at);
+}
+
+void logs_status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    if (layout->title.rows > 0) {
+        const char *system = d->view->header.logs.system; /* --follow may not know it yet */
+        struct strip title = { .separator = "   " };
+        strip_add(&title, 5, STYLE_STATUS, "ringleader");
+        strip_add(&title, 8, STYLE_STATUS, "logs%s%s", system[0] != '\0' ? " of " : "", system);
+        strip_add(&title, 4, STYLE_STATUS, "%u member%s", d->view->nodes, plural(d->view->nodes));
+        add_clock_items(d, &title, STYLE_STATUS);
+        strip_draw_bar(&title, cells, layout->title, STYLE_STATUS);
+    }
+    draw_status(d, layout, cells);
+    draw_message(d, layout->message, cells);
+}
+
+/* ---- pages and keys -------------------------------------------------------------------------- */
+
+const struct page *const logs_pages[] = {
+    &logs_main_page, &logs_lanes_page, &logs_members_page, &logs_why_page, &events_page,
+    &prompt_page,    &help_page,       &search_page,       NULL,
+};
+
+const struct key logs_keys[] = {
+    { "Space", key_pause, "play", "play or pause; long quiet periods are skipped", .rank = -1,
+      .when = IF_PAST_HELD },
+    { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
+    { ",", key_jump, "back", "step back in time by one event", .rank = -1 },
+    { ".", key_step, "on", "one event forward", .rank = -1, .when = IF_PAST },
+    { "n", key_now, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
+    { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
+    { "t", key_page, "time", "space-time diagram: one row an event, votes as arrows", .rank = 3 },
+    { "b", key_page, "members", "what each member says, and how its clock differs", .rank = 3 },
+    { "Space", key_pause, "pause", .rank = 4, .when = IF_PRESENT },
+    { "e", key_page, "events", "every event, one per line; those of the picked moment first",
+      .rank = 5 },
+    { "Left <", key_jump, "last mark",
+      "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
+      .when = IF_PAST },
+    { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, .when = IF_PAST },
+    { "n", key_now, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
+    { ":", key_page, .help = "theme, speed, save-screen and other dashboard commands", .rank = 7 },
+    { "+", key_speed, .help = "faster, up to 10 times", .rank = 7 },
+    { "-", key_speed, .help = "slower, down to a hundredth", "_", .rank = 7 },
+    { "=", key_speed, .help = "play at the speed of real time again", .rank = 7 },
+    { "1-9 0", key_select, .help = "select a member (0: the tenth); so does a click", .rank = 7 },
+    { "Tab S-Tab", key_select, .help = "select the next or the previous member", .rank = 7 },
+    { 0 },
+};

@@ -1,0 +1,99 @@
+/* Logs: the line that an event comes from, and what the logs say of its member. */
+#include "tui/pages/logs_pages.h"
+
+static struct {
+    size_t number; /* of the event; SIZE_MAX: there is none */
+    char member_heading[96], event_heading[96];
+    struct why of_member, of_event;
+} state;
+
+static const char none_yet[] = "nothing has happened to this node yet";
+
+/* About this event, if the history has it, and this member, if it is one. */
+static void ask(struct dashboard *d, size_t number, uint8_t node) {
+    const struct logs_header *logs = &d->view->header.logs;
+    struct text heading = text_in(state.member_heading, sizeof state.member_heading);
+    text_add(&heading, "at ");
+    logs_add_time(logs, d->now_us, 1, &heading);
+    text_add(&heading, ", when you asked");
+    sheet_state(d, &logs_why_page)->top = state.of_member.count = state.of_event.count = 0;
+    if (node < d->view->nodes) {
+        d->selected = node;
+        why_node(d->view, node, d->now_us, &state.of_member);
+    }
+
+    heading = text_in(state.event_heading, sizeof state.event_heading);
+    state.number = history_has(&d->playhead->history, number) ? number : SIZE_MAX;
+    if (state.number == SIZE_MAX) {
+        text_add(&heading, playhead_none_before(d->playhead, none_yet));
+        return;
+    }
+    const struct event event = event_at(d, number);
+    why_look(&d->playhead->history, number, &state.of_event);
+    text_addf(&heading, "event %" PRIu64 ", ", event.seq);
+    logs_add_moment(logs, event.t_us, &heading);
+}
+
+static bool open_why(struct dashboard *d) {
+    const size_t number = logs_pointed_at(d);
+    ask(d, number,
+        history_has(&d->playhead->history, number) ? event_at(d, number).node : d->selected);
+    return true;
+}
+
+static void fill(const struct dashboard *d, struct sheet *sheet) {
+    sheet->title = "what do the logs say?";
+    sheet_add_why(d, sheet, NULL, &state.of_event);
+    sheet_line(sheet, STYLE_DIM, state.event_heading);
+    if (state.of_member.count == 0) return;
+    sheet->row++;
+    sheet_add_why(d, sheet, state.member_heading, &state.of_member);
+}
+
+/* Enter goes to the event; the other keys ask about the one before or after it. */
+static void move(struct dashboard *d) {
+    const struct history *history = &d->playhead->history;
+    const bool forward = d->key == CODE_RIGHT || d->key == '.';
+    const enum why_steps steps =
+        d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
+    if (!history_has(history, state.number)) {
+        refuse_earlier(d, none_yet);
+    } else if (d->key == CODE_ENTER) {
+        page_home(d);
+        go_to(d, event_at(d, state.number).t_us);
+    } else {
+        const size_t found =
+            why_find(history, state.number + forward, history->count, NODE_NONE, forward, steps);
+        if (found < history->count) ask(d, found, event_at(d, found).node);
+        else answer_refuse(d, forward ? "nothing later" : "nothing earlier");
+    }
+}
+
+/* With the last thing that happened to it. */
+static void other_member(struct dashboard *d) {
+    const size_t end = shown_events(d);
+    uint8_t node = d->selected;
+    if (!key_to_node(d, &node)) return;
+    const size_t last =
+        end == 0 ? end : why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
+    ask(d, last < end ? last : SIZE_MAX, node);
+}
+
+static const struct key keys[] = {
+    { "Enter", move, "go there", .help = "look at the ring as it was then" },
+    { "Left Right", move, "earlier, later",
+      "the event before or after; , and . stop at each message, too", .also = ", ." },
+    { "Tab 1-9", other_member, "node", "ask about another node", .also = "0 S-Tab" },
+    { 0 },
+};
+
+const struct page logs_why_page = {
+    .name = "why",
+    .title = "Why?",
+    .kind = PAGE_SHEET,
+    .key = { "y", key_page, .word = NULL },
+    .keys = keys,
+    .fill = fill,
+    .open = open_why,
+    .event = &state.number,
+};

@@ -1,0 +1,130 @@
+/* What pages show only of a real system: its clients' writes, its name, and its log. */
+#include "tui/pages/system_parts.h"
+
+enum style system_say_headline(const struct scene *self, struct text *out) {
+    const struct writes *writes = &self->state->writes;
+    const int64_t stopped_us = writes_stopped_us(writes, self->now_us);
+    if (!writes_ready(writes)) {
+        text_addf(out, "starting\nfor %s\n", figure_time(self->now_us).at);
+        return STYLE_WARN;
+    }
+    if (stopped_us == 0 || set_count(self->availability.leaders) > 1)
+        return scene_say_leaders(self, out);
+    text_addf(out, "NO WRITE CONFIRMED\nfor %ld s\n", (long)(stopped_us / US_PER_S));
+    scene_say_leaders(self, out);
+    return STYLE_BAD;
+}
+
+/* "695 confirmed, 194 gone"; valid until the next call. */
+static const char *figure_writes(uint64_t confirmed, uint64_t gone) {
+    static char out[80];
+    return text_format(out, sizeof out, gone > 0 ? "%s confirmed, %s gone" : "%s confirmed",
+                       short_count(confirmed).at, short_count(gone).at);
+}
+
+/* The last minute.  It grows to the right, then moves by whole cells so that no gap flickers. */
+static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect rect) {
+    if (rect.cols <= 0) return;
+    const int64_t cell_us = 60 * US_PER_S / rect.cols, last = self->now_us / cell_us;
+    const int64_t first = last < rect.cols ? 0 : last - rect.cols + 1;
+    for (int64_t i = first; i <= last; i++) {
+        const int col = (int)(i - first);
+        const enum write_fate fate =
+            writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
+        if (fate == WRITES_KEPT) cells_put(self->cells, rect, 0, col, U'━', STYLE_GOOD);
+        else if (fate == WRITES_GONE) cells_put(self->cells, rect, 0, col, U'✗', STYLE_BAD);
+        else if (i * cell_us <= self->now_us - WRITES_LAG_US)
+            cells_put(self->cells, rect, 0, col, U'·', STYLE_DIM);
+    }
+}
+
+void system_draw_costs(const struct scene *self, struct rect rect) {
+    const struct writes *writes = &self->state->writes;
+    draw_text_cut(self->cells, rect, 0, 0, rect.cols, writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
+                  figure_writes(writes->confirmed, writes->gone));
+}
+
+void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
+    const bool hangs = set_has(self->state->hung_disks, node);
+    const int cols = hangs ? cells_text(self->cells, rect, 0, 0, STYLE_WARN, "disk hangs ") : 0;
+    draw_writes_bar(self, node, (struct rect){ rect.row, rect.col + cols, 1, rect.cols - cols });
+}
+
+void system_draw_writes(const struct scene *self, struct rect rect) {
+    enum { NAME_COLS = 2, COUNT_COLS = 28 };
+    const int bar_cols = rect.cols - NAME_COLS - (rect.cols >= 70 ? COUNT_COLS : 0);
+    int row = 0;
+    if (rect.rows > self->view->nodes) {
+        int col = cells_text(self->cells, rect, 0, 0, STYLE_DIM, "writes of the last minute:");
+        col += cells_text(self->cells, rect, 0, col, STYLE_GOOD, "  ━ confirmed");
+        cells_text(self->cells, rect, row++, col + 2, STYLE_BAD, "✗ gone");
+    }
+    for (uint8_t node = 0; row < rect.rows; node++, row++) {
+        const struct node_writes *writes = &self->state->writes.node[node];
+        cells_text(self->cells, rect, row, 0, STYLE_TITLE, node_name(node));
+        draw_writes_bar(self, node,
+                        (struct rect){ rect.row + row, rect.col + NAME_COLS, 1, bar_cols });
+        draw_text_cut(self->cells, rect, row, NAME_COLS + bar_cols + 1, COUNT_COLS - 1,
+                      writes->gone > 0 ? STYLE_BAD : STYLE_PLAIN,
+                      figure_writes(writes->confirmed, writes->gone));
+    }
+}
+
+void system_add_writes(const struct dashboard *d, struct strip *strip) {
+    const struct writes *writes = &d->view->state->writes;
+    const int64_t stopped_us = writes_stopped_us(writes, d->now_us);
+    const bool lost = writes->gone > 0;
+    if (stopped_us > 0)
+        strip_add(strip, 17, STYLE_BAD, "no write confirmed for %ld s",
+                  (long)(stopped_us / US_PER_S));
+    strip_add(strip, lost ? 16 : 14, lost ? STYLE_BAD : STYLE_PLAIN, "%s",
+              figure_writes(writes->confirmed, writes->gone));
+}
+
+/* Never "safe": lost writes show up late. */
+void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
+    const bool two = set_count(beliefs_leaders(state, now_us)) > 1;
+    if (writes_ready(&state->writes))
+        strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
+}
+
+int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) {
+    const struct state *state = d->view->state;
+    int64_t us = 0;
+    if (state_leader(state, d->now_us) == NODE_NONE) return d->now_us;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (state_leads(state, i, d->now_us)) us = time_max(us, state->node[i].changed_us);
+    }
+    return us + rows / 4 * row_us;
+}
+
+/* "Redis 7.0.15, short time-outs"; a long name is shortened until all of it fits. */
+void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip) {
+    if (d->view->header.programs.system[0] == '\0') return;
+    struct trace_header header = d->view->header;
+    struct text text = strip_begin(strip, weight, style);
+    for (size_t bytes = sizeof header.programs.system; bytes > 1; bytes--) {
+        text_copy(header.programs.system, bytes, d->view->header.programs.system);
+        text = text_in(text.at, text.bytes);
+        header_add_system(&header, &text);
+        if (!text.cut && text_columns(text.at) <= d->cols - 2) return;
+    }
+}
+
+/* The message of a JSON line, or what follows the time of day and the marks behind it. */
+void system_log_message(const char *line, struct text *out) {
+    static const char key[] = "\"msg\":\"";
+    const char *at = strstr(line, key);
+    if (at != NULL) {
+        text_add_n(out, at + strlen(key), strcspn(at + strlen(key), "\""));
+        return;
+    }
+    for (at = line; *at != '\0'; at++) {
+        if (strspn(at, "0123456789:") >= 8 && at[2] == ':' && at[5] == ':') break;
+    }
+    while (*at != '\0' && (strchr("0123456789[<*#-", *at) != NULL || text_starts(at, "UTC "))) {
+        at += strcspn(at, " \t");
+        at += strspn(at, " \t");
+    }
+    text_add(out, *at != '\0' ? at : line);
+}
