@@ -1,6 +1,6 @@
 #!/bin/sh
 # Turn the scenarios, the node programs, the manual's pages, the real systems and the help texts
-# into the C tables of what is built in (io.h), in the order of each folder's menu.txt.
+# into the C tables of what is built in (io/builtin.h), in the order of each folder's menu.txt.
 # Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS HELP] > builtin_table.c
 set -eu
 
@@ -27,7 +27,7 @@ end() {
     echo "const int $2 = (int)(sizeof $1 / sizeof $1[0]) - 1;"
 }
 
-echo '#include "io.h"'
+echo '#include "io/builtin.h"'
 
 folder=$1
 names=$(sed 's/#.*//; /^\[/d' "$folder/menu.txt")

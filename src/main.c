@@ -6,11 +6,23 @@
 #include <fcntl.h>
 #include <locale.h>
 #include <signal.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "commands.h"
-#include "systems.h"
-#include "tui.h"
+#include "base/error.h"
+#include "base/require.h"
+#include "commands/completion.h"
+#include "commands/parse.h"
+#include "commands/subcommands.h"
+#include "io/interrupt.h"
+#include "io/version.h"
+#include "program/launcher.h"
+#include "run/options.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "systems/member.h"
+#include "tui/tui_main.h"
 
 /* An assertion failed: restore the terminal, say so.  Async-signal-safe. */
 static void on_require_failed(const char *text) {

@@ -1,5 +1,8 @@
 /* Dates and times of day in logs, without time zones or locales. */
-#include "base.h"
+#include "base/calendar.h"
+
+#include "base/text.h"
+#include "base/time.h"
 
 static bool is_leap(int year) {
     return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);

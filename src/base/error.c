@@ -1,5 +1,11 @@
 /* Errors, exit codes and failed assertions. */
-#include "base.h"
+#include "base/error.h"
+
+#include <stddef.h>
+#include <stdio.h>
+
+#include "base/macros.h"
+#include "base/require.h"
 
 static const struct {
     enum exit_code code;

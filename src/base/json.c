@@ -1,7 +1,11 @@
 /* JSON, checked once and then read in place. */
-#include "base.h"
+#include "base/json.h"
 
 #include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
 
 static bool is_blank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';

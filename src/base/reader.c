@@ -1,7 +1,15 @@
 /* Reads the words of a line, and explains what was expected where it failed. */
-#include "base.h"
+#include "base/reader.h"
 
 #include <ctype.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/json.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
 
 enum { QUOTE_CHARACTERS_MAX = 40, WORD_MAX = 32, TIMERS_COUNTED_MAX = 1000 };
 

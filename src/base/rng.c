@@ -1,5 +1,8 @@
 /* Seeded random numbers. */
-#include "base.h"
+#include "base/rng.h"
+
+#include "base/require.h"
+#include "base/time.h"
 
 uint64_t choose_splitmix64(uint64_t *state) {
     *state += UINT64_C(0x9e3779b97f4a7c15);

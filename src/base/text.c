@@ -1,9 +1,19 @@
 /* Bounded text: building it, making it safe to show, and parsing numbers from it. */
 #define _XOPEN_SOURCE 700 /* for wcwidth() */
-#include "base.h"
+#include "base/text.h"
 
 #include <ctype.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <wchar.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
 
 struct text text_in(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);

@@ -1,5 +1,24 @@
 /* The cache of answers for `check -- PROGRAM`: see check/explorer.h. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/json.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "check/explorer.h"
+#include "check/program_check.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "program/answer.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "threads/buffer.h"
+#include "trace/event.h"
+#include "trace/term.h"
 
 enum {
     FIRST_ENTRIES = 1024,

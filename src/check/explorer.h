@@ -5,7 +5,24 @@
  *   explore_run.c    runs searches and walks, looks for stuck states, replays a counterexample */
 #pragma once
 
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/rng.h"
+#include "check/program_check.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "program/answer.h"
 #include "program/host.h"
+#include "program/launcher.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "threads/buffer.h"
+#include "trace/header.h"
 
 /* ==== A hash table from fingerprints to numbers; both are above 0.  Zeroed: empty. */
 

@@ -6,7 +6,20 @@
  * none twice in a row; further ones are lost.
  *
  * S1, S3, S6 and N1 are judged as they are in a trace of programs. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
 #include "check/explorer.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "program/node_protocol.h"
+#include "trace/property.h"
+#include "trace/term.h"
 
 /* The budget has four bits for each kind of fault; these are its units. */
 enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };

@@ -1,5 +1,33 @@
 /* `check -- PROGRAM`: runs the search, looks for stuck states, and replays a counterexample. */
+#include "check/program_check.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "check/explorer.h"
+#include "election/reasons.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "judge/unjudged.h"
+#include "program/answer.h"
+#include "program/host.h"
+#include "program/launcher.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "ring/ring.h"
+#include "sim/sim.h"
+#include "threads/buffer.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/term.h"
 
 #define STUCK_US (100 * US_PER_S) /* longer than any counterexample lasts */
 enum {

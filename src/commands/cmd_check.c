@@ -1,8 +1,48 @@
 /* `check`: explores every behaviour of a small ring, of the built-in election or of programs. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "check/program_check.h"
+#include "commands/option_row.h"
 #include "commands/report.h"
+#include "commands/subcommands.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "io/interrupt.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "program/launcher.h"
+#include "ring/describe.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "run/trace_file.h"
+#include "run/why_look.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "why/why.h"
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */

@@ -1,5 +1,34 @@
 /* `compare`: plays a scenario in several worlds, each with other settings, and prints a table. */
-#include "commands.h"
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "io/interrupt.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "judge/monitor.h"
+#include "run/options.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "run/systems.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 static const struct option_row options[] = {
     { "with", "SETTINGS", "settings to compare (repeatable; default: the three policies)",

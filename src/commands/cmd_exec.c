@@ -1,8 +1,13 @@
 /* `exec`: a command inside a member of a real system that is running. */
 #include <unistd.h>
 
-#include "commands.h"
-#include "systems.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "systems/member.h"
 
 static const struct option_row options[] = {
     { "run", "PID", "which ringleader process, if there are several", TAKES_NUMBER, .min = 1,

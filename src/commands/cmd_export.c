@@ -2,7 +2,38 @@
  *
  * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
  * and is escaped by the rules of the format. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "commands/log_text.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "commands/trace_input.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "io/print.h"
+#include "io/writer.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/recording.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "view/story.h"
+#include "view/view.h"
+#include "why/words.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("mermaid", "perfetto"),

@@ -3,9 +3,38 @@
  * Nothing is judged here.  Each criterion is a few command lines of `run`, `check` and `sweep`,
  * which are carried out by those commands' own code; the line that fails is shown to the student.
  */
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/option_row.h"
+#include "commands/parse.h"
 #include "commands/report.h"
+#include "commands/subcommands.h"
+#include "io/interrupt.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "run/sweep.h"
+#include "scenario/exercise.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/header.h"
+#include "trace/property.h"
 
 static const struct option_row options[] = {
     { "timeout", "DUR", "give up without points after this much real time (default 110s)",

@@ -1,6 +1,18 @@
 /* `help`, --help, and the reference in the man page. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "commands/option_row.h"
 #include "commands/reference.h"
-#include "tui.h"
+#include "commands/subcommands.h"
+#include "io/builtin.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "tui/tui_main.h"
 
 static void put_option(struct manual *out, const struct option_row *row) {
     struct text name = text_local(60), words = text_local(80);

@@ -1,6 +1,31 @@
 /* `list`: the tables of the program that people may want to read. */
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
 #include "commands/reference.h"
-#include "tui.h"
+#include "commands/subcommands.h"
+#include "election/config.h"
+#include "election/protocol.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "io/builtin.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/event.h"
+#include "trace/jsonl.h"
+#include "trace/property.h"
+#include "tui/themes.h"
+#include "tui/tui_main.h"
 
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */

@@ -1,8 +1,18 @@
 /* `new`: a node program to start from, or a copy of a scenario or of a real system's file. */
 #include <errno.h>
+#include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 
-#include "commands.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "commands/subcommands.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/setup.h"
+#include "trace/header.h"
 
 /* The template names its own file as NAME. */
 static void print_template(FILE *out, const char *path) {

@@ -1,7 +1,21 @@
 /* `outage`: what log files tell, in words or as JSON. */
 #include <errno.h>
+#include <stdio.h>
 
-#include "commands.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "io/writer.h"
+#include "logs/read/reader.h"
+#include "logs/report/outage_json.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/recording.h"
+#include "run/setup.h"
+#include "run/trace_file.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
 
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;

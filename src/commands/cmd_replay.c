@@ -1,6 +1,16 @@
 /* `replay`: a trace or logs, in the dashboard or as text. */
+#include <stdio.h>
+
+#include "base/error.h"
 #include "commands/log_text.h"
-#include "tui.h"
+#include "commands/option_row.h"
+#include "commands/report.h"
+#include "commands/subcommands.h"
+#include "commands/trace_input.h"
+#include "run/options.h"
+#include "run/programs.h"
+#include "trace/event.h"
+#include "tui/tui_main.h"
 
 static const struct option_row options[] = {
     AT_OPTION,

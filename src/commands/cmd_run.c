@@ -1,8 +1,38 @@
 /* `run`: plays scenarios without a screen, and judges them. */
+#include <inttypes.h>
 #include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/option_row.h"
 #include "commands/report.h"
+#include "commands/subcommands.h"
+#include "io/builtin.h"
+#include "io/interrupt.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "judge/monitor.h"
+#include "run/engine.h"
+#include "run/log_folder.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/exercise.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "view/story.h"
 
 static const struct option_row options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },

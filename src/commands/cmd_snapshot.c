@@ -1,6 +1,10 @@
 /* `snapshot`: one screen of the dashboard, without a terminal. */
-#include "commands.h"
-#include "tui.h"
+#include <stdio.h>
+
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "run/options.h"
+#include "tui/tui_main.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "ansi", "svg"),

@@ -1,8 +1,37 @@
 /* `survey`: ten kinds of fault happen to a real system, and a table tells what each costs.
  *
  * Each fault gets a fresh cluster: systems remember an earlier one for minutes. */
-#include "commands.h"
-#include "systems.h"
+#include <stdio.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "io/interrupt.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "run/log_folder.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "run/systems.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "systems/member.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 #define BEFORE_US (3 * US_PER_S)
 #define AFTER_US (20 * US_PER_S) /* and on, until the writes are read back */

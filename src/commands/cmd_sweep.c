@@ -1,8 +1,41 @@
 /* `sweep`: many seeds of random faults in virtual time, on all cores; and the sum of its shards. */
 #include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
+#include "base/error.h"
+#include "base/json.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/option_row.h"
+#include "commands/parse.h"
 #include "commands/report.h"
+#include "commands/subcommands.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "io/interrupt.h"
+#include "io/lines.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "run/sweep.h"
+#include "scenario/setting.h"
+#include "sim/fault_plan.h"
+#include "sim/sometimes.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "trace/property.h"
 
 static const struct option_row options[] = {
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from (default 2..10)", TAKES_RANGE, 'n',

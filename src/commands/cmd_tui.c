@@ -1,8 +1,18 @@
 /* `tui`, the default command: the dashboard. */
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/text.h"
 #include "commands/log_text.h"
-#include "tui.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "io/builtin.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "scenario/setting.h"
+#include "tui/themes.h"
+#include "tui/tui_main.h"
 
 const struct option_row screen_options[] = {
     { "size", "WxH", "columns and rows, to 320x110 (default 80x24, or the terminal's)",

@@ -1,5 +1,27 @@
 /* `verify`: judges recorded traces again, with the same monitor as a live run. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
 #include "commands/log_text.h"
+#include "commands/option_row.h"
+#include "commands/report.h"
+#include "commands/subcommands.h"
+#include "election/message.h"
+#include "io/print.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "run/setup.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */

@@ -1,5 +1,28 @@
 /* `why`: the dashboard's answers to "why?", for a recorded run. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "commands/log_text.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "commands/trace_input.h"
+#include "io/writer.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "run/setup.h"
+#include "run/why_look.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "view/view.h"
+#include "why/why.h"
+#include "why/why_node.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "json"),

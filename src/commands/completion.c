@@ -1,6 +1,19 @@
 /* Shell completions.  The scripts in assets/help run the program with COMP_LINE set to the line up
  * to the cursor, and the tables answer. */
+#include "commands/completion.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "commands/option_row.h"
 #include "commands/reference.h"
+#include "commands/subcommands.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "run/options.h"
+#include "scenario/completion.h"
 
 /* Prints prefix + word if it continues what has been typed. */
 static void offer(const char *typed, const char *prefix, const char *word, const char *help) {

@@ -1,6 +1,29 @@
+#include "commands/log_text.h"
+
+#include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 
-#include "commands/log_text.h"
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/option_row.h"
+#include "commands/report.h"
+#include "io/print.h"
+#include "io/writer.h"
+#include "logs/read/reader.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "run/setup.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/term.h"
+#include "view/view.h"
+#include "why/why_logs.h"
 
 const struct option_row log_options[] = {
     { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },

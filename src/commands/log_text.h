@@ -1,7 +1,19 @@
 /* commands/log_text.h - what the general commands print differently for log files. */
 #pragma once
 
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/text.h"
 #include "commands/report.h"
+#include "io/writer.h"
+#include "run/options.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "view/view.h"
 
 /* ==== Command lines that make no sense */
 

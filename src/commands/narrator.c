@@ -1,4 +1,23 @@
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
 #include "commands/log_text.h"
+#include "commands/report.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "io/print.h"
+#include "run/history.h"
+#include "run/output.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "why/words.h"
 
 void narrator_broken(FILE *out, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {

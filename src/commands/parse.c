@@ -1,10 +1,31 @@
 /* Parses a command line by the tables of its command. */
+#include "commands/parse.h"
+
 #include <getopt.h>
+#include <inttypes.h>
 #include <limits.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "commands/option_row.h"
 #include "commands/reference.h"
+#include "commands/subcommands.h"
+#include "election/config.h"
+#include "io/print.h"
+#include "run/options.h"
+#include "run/programs.h"
+#include "run/systems.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/property.h"
 
 /* ---- the tables ------------------------------------------------------------------------------ */
 

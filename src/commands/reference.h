@@ -1,7 +1,12 @@
 /* commands/reference.h - what parsing, help, `list` and completions share. */
 #pragma once
 
-#include "commands.h"
+#include "base/text.h"
+#include "commands/option_row.h"
+#include "commands/subcommands.h"
+#include "io/manual.h"
+#include "run/options.h"
+#include "scenario/setting.h"
 
 enum { OPTION_WORDS_MAX = SETTING_WORDS_MAX };
 

@@ -1,6 +1,30 @@
+#include "commands/report.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "commands/log_text.h"
+#include "commands/option_row.h"
+#include "election/quorum.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/setup.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "view/story.h"
+#include "why/words.h"
 
 const struct option_row report_options[] = {
     FORMAT_OPTION("text", "json", "tap", "junit"),

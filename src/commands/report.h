@@ -1,7 +1,27 @@
 /* commands/report.h - what run, verify, check, sweep and grade find, and how they print it. */
 #pragma once
 
-#include "commands.h"
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "commands/option_row.h"
+#include "election/rules.h"
+#include "io/writer.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "run/sweep.h"
+#include "scenario/scenario.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "view/story.h"
 
 /* ==== One line per event, live or recorded: `Node A: "I am the leader!"` */
 

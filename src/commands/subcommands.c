@@ -1,7 +1,16 @@
 /* The list of commands.  The browser build has a shorter one. */
+#include "commands/subcommands.h"
+
+#include <stdio.h>
 #include <unistd.h>
 
+#include "base/error.h"
 #include "commands/reference.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/programs.h"
 
 const struct subcommand *const subcommands[] = {
 #define X(name) &cmd_##name,

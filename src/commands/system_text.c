@@ -1,6 +1,13 @@
 /* What the general commands print only for real systems. */
+#include "base/text.h"
 #include "commands/reference.h"
 #include "commands/report.h"
+#include "io/builtin.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "io/writer.h"
+#include "run/systems.h"
+#include "trace/writes.h"
 
 void report_writes(struct writer *out, const struct outcome *outcome, bool on_terminal) {
     const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);

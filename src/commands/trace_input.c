@@ -1,4 +1,14 @@
-#include "commands.h"
+#include "commands/trace_input.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "run/setup.h"
+#include "threads/cluster.h"
 
 struct trace_input *trace_input_open(const struct options *line) {
     static struct trace_input self; /* large */

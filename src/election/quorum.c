@@ -1,5 +1,12 @@
 /* Who counts, and when votes are enough: quorum policies and the active list. */
-#include "election.h"
+#include "election/quorum.h"
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/rules.h"
+#include "election/timers.h"
 
 static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
     return policy == QUORUM_ACTIVE ? members : set_all(nodes);

@@ -1,5 +1,11 @@
 /* The names and texts of the tables in election.h. */
-#include "election.h"
+#include "base/text.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/protocol.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
 
 #define X(symbol, number, name, change, caught) { number, name, change, caught },
 const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };

@@ -1,4 +1,10 @@
-#include "election.h"
+#include "election/timers.h"
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
 
 /* value * num / den, rounded up; in two parts, so that no product overflows. */
 static int64_t scale_up(int64_t value, int64_t num, int64_t den) {

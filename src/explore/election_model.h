@@ -8,7 +8,26 @@
  * more must happen in this tick.  Only faults break that rule: a late message, a stalled node. */
 #pragma once
 
-#include "explore.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/rng.h"
+#include "election/active.h"
+#include "election/elect.h"
+#include "election/leader_write.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "judge/judge_safety.h"
+#include "judge/violations.h"
+#include "ring/node_clock.h"
+#include "trace/event.h"
 
 enum {
     FLIGHTS_MAX = 48, /* a move that needs more is counted, but not followed */

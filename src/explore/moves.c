@@ -1,5 +1,23 @@
 /* What can happen next in a state, and what it does to the state. */
+#include <string.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/leader_write.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "ring/describe.h"
+#include "ring/node_clock.h"
+#include "ring/ring.h"
+#include "trace/command.h"
+#include "trace/event.h"
 
 /* ==== Listing the moves. */
 

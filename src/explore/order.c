@@ -27,6 +27,15 @@
  * that only time gives back.  A node stands once (E > 0); it sends a LEADER token once for each
  * term and for each heartbeat (H > 0); after giving up a hop it waits until a later tick (TH > 0);
  * and each hop brings a token nearer to its origin, where it ends. */
+#include "base/node.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
 
 enum { HEALER = EXPLORE_NODES_MAX, ACTORS };

@@ -8,7 +8,19 @@
  *   - a hop number becomes the hop's place in its sender's list;
  *   - a LEADER token that can no longer grant anything loses its signatures and its age;
  *   - the time a node last stood becomes how long it still waits. */
+#include <string.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "ring/node_clock.h"
 
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };
 /* First byte of a node; life takes two bits, role the next two. */

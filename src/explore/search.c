@@ -1,6 +1,14 @@
 /* Breadth-first search over any model, and the set of visited states. */
 #include "explore/search.h"
 
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/require.h"
+#include "explore/search_graph.h"
+
 #if defined(__linux__)
 #include <sys/mman.h>
 #endif

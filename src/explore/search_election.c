@@ -1,6 +1,25 @@
 /* The built-in election as a model for the search, and the counterexamples that come of it. */
+#include "explore/search_election.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
 #include "explore/search.h"
+#include "explore/search_graph.h"
+#include "judge/judge_safety.h"
+#include "judge/violations.h"
+#include "ring/describe.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
 
 enum {
     PARALLEL_MIN = 1024,

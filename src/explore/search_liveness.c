@@ -8,7 +8,12 @@
  * those that it leads to (Tarjan, "Depth-first search and linear graph algorithms", 1972, section
  * 4), and needs one word for a state (Pearce, "A space-efficient algorithm for finding strongly
  * connected components", 2016).  The table has done its work, so its slots are these words. */
+#include <stdlib.h>
+#include <string.h>
+
 #include "explore/search.h"
+#include "explore/search_election.h"
+#include "explore/search_graph.h"
 
 /* A word is 0 at first, a frame's `low` while the state is on the stack, and then its result. */
 #define DONE (UINT32_C(1) << 31)

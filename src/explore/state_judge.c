@@ -1,5 +1,22 @@
 /* Judging a state: safety by the judge of traces, and whether a leader is required. */
+#include <string.h>
+
+#include "base/node.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "judge/judge_safety.h"
+#include "judge/term_set.h"
+#include "judge/violations.h"
+#include "ring/node_clock.h"
+#include "trace/property.h"
 
 /* A dead node is a follower, and so holds none. */
 static bool holds_lease(const struct explore_state *state, uint8_t node) {

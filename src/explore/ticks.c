@@ -1,5 +1,15 @@
 /* The timers of an exploration, in ticks, and the local states it may start from. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "explore/search_election.h"
 
 enum { UNITS_MAX = 250, START_TERMS = 2 };
 

@@ -4,7 +4,17 @@
  * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
  * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
  * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run. */
+#include <string.h>
+
+#include "base/rng.h"
+#include "base/time.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "judge/judge_safety.h"
+#include "judge/violations.h"
+#include "trace/property.h"
 
 enum {
     WALK_STEPS_MAX = 600,

@@ -1,4 +1,6 @@
-#include "io.h"
+#include "io/builtin.h"
+
+#include <string.h>
 
 static const struct builtin *find(const struct builtin *row, const char *name, size_t length) {
     while (row->name != NULL &&

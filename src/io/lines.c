@@ -1,10 +1,17 @@
-#include "io.h"
+#include "io/lines.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <poll.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "threads/buffer.h"
 
 enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 

@@ -1,4 +1,10 @@
-#include "io.h"
+#include "io/manual.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "io/print.h"
 
 #define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
 

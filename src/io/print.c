@@ -1,4 +1,10 @@
-#include "io.h"
+#include "io/print.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
 
 const char *program_version = "ringleader";
 

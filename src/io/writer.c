@@ -1,4 +1,15 @@
-#include "io.h"
+#include "io/writer.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "election/rules.h"
+#include "io/print.h"
+#include "judge/unjudged.h"
+#include "trace/property.h"
 
 static void begin_value(struct writer *self, const char *key) {
     if (self->needs_comma) fputc(',', self->out);

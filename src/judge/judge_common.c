@@ -12,7 +12,22 @@
  * include a name: see term_number().  The monitor drops a violation in runs that the row does not
  * name.  What a check must remember goes into `struct monitor` (judge.h) above `state`, zeroed.
  */
+#include "judge/judge_common.h"
+
+#include <inttypes.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/reasons.h"
 #include "judge/judges.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 /* ---- S7: what arrives was sent, in order, and not across a cut or to a dead node ---- */
 

@@ -17,7 +17,24 @@
  * crash can swallow one heartbeat, so L3 is suspended until the next renewal if L < 2H+R, after a
  *       second crash within L, and after any other fault.
  */
+#include "judge/judge_liveness.h"
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/timers.h"
 #include "judge/judges.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
 
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 

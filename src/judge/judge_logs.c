@@ -2,7 +2,20 @@
  *   S1  where a leader needs a majority: two members have each logged that they won the same term
  *   S2  by their own lines two leaders could act at once, however their clocks differ
  */
+#include "judge/judge_logs.h"
+
+#include "base/node.h"
+#include "base/text.h"
 #include "judge/judges.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "judge/violations.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/property.h"
+#include "trace/term.h"
 
 void judge_logs_event(struct monitor *m, const struct event *event) {
     const struct logged *logged = &event->logged;

@@ -8,7 +8,31 @@
  *   L1  with `recover`: there is a leader that soon after the last fault
  * Members of a real system are only polled, so only N1, L1 and (with `overlap`) S2 apply to them.
  */
+#include "judge/judge_programs.h"
+
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
 #include "judge/judges.h"
+#include "judge/monitor.h"
+#include "judge/term_set.h"
+#include "judge/unjudged.h"
+#include "judge/violations.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
 
 /* Two nodes lead for about one hop when the best one returns; real machines are slower. */
 enum { OVERLAP_HOPS = 3 };

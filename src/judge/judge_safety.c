@@ -1,5 +1,19 @@
 /* Judges S1-S6 and S8 for the built-in election. */
+#include "judge/judge_safety.h"
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
 #include "judge/judges.h"
+#include "judge/term_set.h"
+#include "judge/violations.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
 
 void judge_safety_init(struct judge_safety *self, const struct trace_header *header) {
     *self = (struct judge_safety){

@@ -1,5 +1,14 @@
 /* Judges W1: no write that a real system has confirmed is lost. */
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "judge/judges.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "trace/cuts.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 void judge_writes(struct monitor *m) {
     if (m->state.writes.gone <= m->may_lose) return;

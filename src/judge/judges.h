@@ -5,7 +5,16 @@
  */
 #pragma once
 
-#include "judge.h"
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "judge/judge_safety.h"
+#include "judge/monitor.h"
+#include "judge/term_set.h"
+#include "judge/unjudged.h"
+#include "trace/event.h"
+#include "trace/state.h"
 
 /* True also for a term that is too old to be remembered. */
 static inline bool term_set_may_have(const struct term_set *self, uint32_t term) {

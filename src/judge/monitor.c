@@ -1,5 +1,29 @@
 /* Numbers, counts and folds the events of a run, and calls the judges that apply to it. */
+#include "judge/monitor.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "judge/judge_common.h"
+#include "judge/judge_liveness.h"
+#include "judge/judge_logs.h"
+#include "judge/judge_safety.h"
 #include "judge/judges.h"
+#include "judge/unjudged.h"
+#include "judge/violations.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
 
 struct text violations_add(struct violations *self, enum property property, const char *format,
                            ...) {

@@ -1,7 +1,16 @@
 /* logs/facts.h - rules, the facts that they find in logs, and what follows from these. */
 #pragma once
 
-#include "logs.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "logs/analyse/analysis.h"
+#include "trace/logged.h"
+
+struct log_reader;
 
 /* ==== Rules: what the lines of a system's log mean, from assets/systems/NAME.logs.
  *

@@ -1,5 +1,19 @@
 /* Waiting for a program's answer in virtual time. */
-#include "program/host.h"
+#include "program/answer.h"
+
+#include <poll.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "program/launcher.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "threads/buffer.h"
+#include "threads/sys.h"
+#include "trace/header.h"
 
 #define LOOK_NS (100 * NS_PER_MS) /* between two looks at the size of its stderr */
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */

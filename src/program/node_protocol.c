@@ -1,8 +1,19 @@
 /* The lines to and from a node's program: assets/manual/nodes.md. */
+#include "program/node_protocol.h"
+
 #include <ctype.h>
+#include <string.h>
 #include <strings.h>
 
-#include "program/host.h"
+#include "base/json.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/term.h"
 
 enum { SHOWN_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
 

@@ -5,7 +5,21 @@
  * in the first run, and must answer them as a new process does.  If it does not, or has written a
  * file, no process of that command is reused any more.
  */
+#include "program/pool.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "program/answer.h"
 #include "program/host.h"
+#include "program/launcher.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "threads/buffer.h"
+#include "trace/event.h"
 
 enum { PROBE_LINES = 5 };
 

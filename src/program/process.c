@@ -1,11 +1,29 @@
+#include "program/process.h"
+
 #include <ctype.h>
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <signal.h>
 #include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#include "base/error.h"
+#include "base/json.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "program/launcher.h"
+#include "program/pool.h"
+#include "threads/buffer.h"
+#include "threads/sys.h"
+
 #ifdef __linux__
 #include <sys/prctl.h>
 #else

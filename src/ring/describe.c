@@ -1,4 +1,16 @@
-#include "ring.h"
+#include "ring/describe.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "election/active.h"
+#include "election/elect.h"
+#include "election/leader_write.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "ring/node_clock.h"
+#include "trace/command.h"
+#include "trace/event.h"
 
 void describe(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node) {
     memset(out, 0, sizeof *out);

@@ -1,4 +1,6 @@
-#include "ring.h"
+#include "ring/node_clock.h"
+
+#include "base/time.h"
 
 static int64_t divide_down(int64_t value, int64_t by) {
     return value / by - (value % by < 0 ? 1 : 0);

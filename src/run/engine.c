@@ -1,5 +1,32 @@
 /* The four sources of events: the simulator, a cluster in real time, a recording, growing logs. */
+#include "run/engine.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/reasons.h"
+#include "io/lines.h"
+#include "program/launcher.h"
+#include "program/live.h"
+#include "program/lockstep.h"
 #include "run/operands.h"
+#include "run/options.h"
+#include "run/programs.h"
+#include "run/recording.h"
+#include "run/systems.h"
+#include "sim/sim.h"
+#include "threads/buffer.h"
+#include "threads/cluster.h"
+#include "threads/node_threads.h"
+#include "threads/pacer.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
 
 #define WAIT_MAX_NS INT64_C(100000000)
 

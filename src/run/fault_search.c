@@ -2,7 +2,27 @@
  *
  * Iterative deepening (Korf, Artificial Intelligence 27(1), 1985) tries all ways of 0, 1, 2, ...
  * steps.  After a head start it gets a quarter of the work, and a sweep's random plans the rest. */
-#include "run.h"
+#include "run/fault_search.h"
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "judge/monitor.h"
+#include "ring/ring.h"
+#include "run/session.h"
+#include "sim/fault_plan.h"
+#include "sim/sim.h"
+#include "threads/cluster.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
 
 enum { PROGRAM_EVENT_WORK = 50, PROGRAM_START_WORK = 40000, HEAD_START_WORK = 800000 };
 enum { WAY_WORK_MAX = 1000000 }; /* only odd timers make a way so long */

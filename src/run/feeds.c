@@ -3,10 +3,22 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/text.h"
+#include "logs/read/reader.h"
+#include "program/launcher.h"
+#include "program/process.h"
 #include "run/operands.h"
+#include "run/programs.h"
+#include "run/recording.h"
+#include "threads/sys.h"
 
 #define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */
 #define REFILL_NS INT64_C(2000000) /* time for the writer of a full pipe to refill it */

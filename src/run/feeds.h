@@ -6,8 +6,15 @@
  */
 #pragma once
 
-#include "logs.h"
-#include "program.h"
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "logs/report/growing.h"
+#include "program/launcher.h"
+#include "program/process.h"
+#include "trace/header.h"
 
 enum { FEEDS_MAX = LOG_SOURCES_MAX, FEED_TAIL_BYTES = 512 };
 

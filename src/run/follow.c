@@ -1,6 +1,23 @@
 /* `replay --follow`: reads the feeds, and rebuilds the recording when they have news. */
+#include <stdlib.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "logs/analyse/analysis.h"
+#include "logs/read/reader.h"
+#include "logs/report/growing.h"
+#include "run/engine.h"
 #include "run/feeds.h"
 #include "run/operands.h"
+#include "run/options.h"
+#include "run/session.h"
+#include "scenario/player.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
 
 enum {
     RENEW_US = 250000, /* the least time between two rebuilds, */

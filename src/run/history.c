@@ -1,7 +1,19 @@
 /* Events in compressed blocks, each with a snapshot of the state before it. */
-#include "run.h"
+#include "run/history.h"
 
+#include <stdlib.h>
+#include <string.h>
 #include <zstd.h>
+
+#include "base/require.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "threads/buffer.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/state.h"
+#include "view/view.h"
 
 enum { LEVEL = 1, CACHED = 2 };
 

@@ -1,12 +1,21 @@
 /* --logs: the folder in which the members of a real system keep their logs. */
+#include "run/log_folder.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
 #include <limits.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "run.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "trace/header.h"
 
 static void name_logs(const struct options *line, const char *run, struct text *out) {
     text_add(out, options_text(line, "logs"));

@@ -1,8 +1,20 @@
 /* Reads the log files of a command line as one recording. */
+#include <stdio.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "io/lines.h"
+#include "io/version.h"
+#include "logs/analyse/analysis.h"
+#include "logs/read/reader.h"
+#include "logs/report/to_events.h"
 #include "run/operands.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "trace/event.h"
 
 const char *recording_name_pipe(const char *path, int number, struct text *out) {
     if (text_equal(path, "-")) return "stdin";

@@ -1,7 +1,19 @@
 /* The operands of a command are a trace (trace_file.c) or log files (log_operands.c). */
 #pragma once
 
-#include "run.h"
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/lines.h"
+#include "logs/analyse/analysis.h"
+#include "run/engine.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
 
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
 enum { LINE_MAX_BYTES = 1 << 20 }; /* ours are shorter; a later version may write more */

@@ -1,8 +1,16 @@
 /* Reading a parsed command line; commands/parse.c fills it in. */
+#include "run/options.h"
+
 #include <sched.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "run.h"
+#include "base/error.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+#include "trace/logged.h"
 
 /* value_count if it was not given. */
 static int find(const struct options *self, const char *name) {

@@ -1,10 +1,17 @@
-#include "run.h"
+#include "run/output.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/print.h"
+#include "run/options.h"
 
 static const struct {
     const char *name, *begins;

@@ -1,11 +1,23 @@
 /* Finds the program that nodes run, and prepares the one launcher that starts them all. */
-#include "run.h"
+#include "run/programs.h"
 
 #include <limits.h>
 #include <pthread.h>
 #include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "program/launcher.h"
+#include "trace/header.h"
 
 struct launcher programs_launcher;
 

@@ -1,5 +1,32 @@
 /* A second run with other settings, which gets the commands of the first. */
-#include "run.h"
+#include "run/second_run.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "io/builtin.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/programs.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "run/systems.h"
+#include "scenario/setting.h"
+#include "threads/cluster.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "view/view.h"
 
 /* About 25 ms of work: catching up must not delay a key, and programs answer slowly. */
 enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };

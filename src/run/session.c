@@ -1,7 +1,36 @@
 /* One run: the monitor judges the engine's events, and the scenario answers with commands. */
-#include "run.h"
+#include "run/session.h"
 
 #include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/interrupt.h"
+#include "io/version.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "ring/describe.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/trace_file.h"
+#include "scenario/condition.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "scenario/statement.h"
+#include "threads/cluster.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 /* ---- events ----------------------------------------------------------------------------- */
 

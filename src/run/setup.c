@@ -1,11 +1,36 @@
 /* Loads scenarios, and turns settings into the header of a run. */
-#include "run.h"
+#include "run/setup.h"
 
 #include <errno.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "base/error.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "run/programs.h"
+#include "run/second_run.h"
+#include "run/systems.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "trace/property.h"
 
 enum { SCENARIO_BYTES_MAX = 1 << 20, ERRORS_SHOWN_MAX = 20 };
 

@@ -1,9 +1,44 @@
 /* Runs the seeds of a sweep on worker threads, shortens those that fail, and adds up the rest. */
+#include "run/sweep.h"
+
 #include <errno.h>
+#include <inttypes.h>
 #include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "run.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/interrupt.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "judge/violations.h"
+#include "run/engine.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/programs.h"
+#include "run/session.h"
+#include "run/trace_file.h"
+#include "scenario/setting.h"
+#include "sim/fault_plan.h"
+#include "sim/sometimes.h"
+#include "sim/trial.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "why/words.h"
 
 /* ---- adding up ------------------------------------------------------------------------------- */
 

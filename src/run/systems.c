@@ -1,12 +1,30 @@
 /* Real systems: the head of their file, their settings, and shell commands in their members. */
+#include "run/systems.h"
+
 #include <errno.h>
 #include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "run.h"
-#include "systems.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/builtin.h"
+#include "program/launcher.h"
+#include "program/process.h"
+#include "run/programs.h"
+#include "scenario/setting.h"
+#include "systems/member.h"
+#include "systems/system.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/header.h"
 
 #define FAILOVER_US (3 * US_PER_S) /* P, unless it is given */
 #define OVERLAP_US (2 * US_PER_S)  /* S2 without clients: far above the delay of polling */

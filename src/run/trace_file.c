@@ -1,7 +1,26 @@
 /* Traces as files: writing and reading them. */
-#include <errno.h>
+#include "run/trace_file.h"
 
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/lines.h"
+#include "io/print.h"
 #include "run/operands.h"
+#include "run/recording.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+#include "trace/logged.h"
 
 static void write_line(struct trace_file *self, const struct text *line) {
     ENSURE(!line->cut);

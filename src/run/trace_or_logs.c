@@ -1,7 +1,17 @@
 /* Tells whether the operands of a command are a trace or log files. */
+#include <string.h>
 #include <sys/stat.h>
 
+#include "base/error.h"
+#include "base/json.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "io/lines.h"
 #include "run/operands.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "threads/sys.h"
 
 /* Is it a line of a trace?  It may be torn, or reformatted by another program. */
 static bool is_record(const char *line, size_t bytes) {

@@ -1,5 +1,17 @@
 /* Finds in the history the events that explain another one. */
-#include "run.h"
+#include "run/why_look.h"
+
+#include "base/node.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "run/history.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/logged.h"
+#include "why/why.h"
+#include "why/why_event.h"
+#include "why/why_logs.h"
 
 enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
 

@@ -1,5 +1,23 @@
 /* Conditions: their syntax, whether they hold, and why not. */
+#include "scenario/condition.h"
+
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/timers.h"
 #include "scenario/language.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
 
 /* What follows the words of a condition. */
 enum shape {

@@ -1,7 +1,17 @@
 /* What the files of this room share. */
 #pragma once
 
-#include "scenario.h"
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/reader.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "scenario/condition.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/command.h"
+#include "trace/state.h"
 
 #define NO_SUCH_NODE "there is no node `%s`: the nodes are A to %s"
 

@@ -1,6 +1,24 @@
 /* Plays a scenario line by line.  The functions that advance it return true when they have set
  * *out, and false when the line is done and the next one can be tried. */
+#include "scenario/player.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/timers.h"
+#include "scenario/condition.h"
 #include "scenario/language.h"
+#include "scenario/scenario.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 enum { PATIENCE_PROMISES = 20 }; /* without a reader, a `wait` gives up after this many times P */
 

@@ -1,5 +1,21 @@
 /* A scenario file: parsing it line by line, and checking it as a whole. */
+#include "scenario/scenario.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "scenario/condition.h"
+#include "scenario/exercise.h"
 #include "scenario/language.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
 
 const char *const criterion_words[] = {
 #define X(symbol, word, title) word,

@@ -1,7 +1,20 @@
 /* Settings: reading, overriding and printing them by the table SETTINGS. */
-#include "scenario/language.h"
+#include "scenario/setting.h"
 
 #include <ctype.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "scenario/language.h"
+#include "trace/command.h"
+#include "trace/header.h"
 
 enum type {
     TYPE_TIMER,   /* int64_t microseconds, more than 0 */

@@ -1,5 +1,23 @@
 /* One statement: reading, checking, printing, resolving and completing it. */
+#include "scenario/statement.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/timers.h"
+#include "scenario/completion.h"
+#include "scenario/condition.h"
 #include "scenario/language.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/command.h"
+#include "trace/property.h"
 
 static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",

@@ -1,6 +1,23 @@
 /* Plans of random faults.  Seeds are quoted in reports and tests, so the order in which numbers are
  * drawn here must not change. */
-#include "sim.h"
+#include "sim/fault_plan.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/command.h"
+#include "trace/header.h"
 
 enum { CURE_MAX = 10, LASTING_CUTS_MAX = 3 * NODES_MAX, PHASES = 3 };
 

@@ -1,4 +1,12 @@
-#include "sim.h"
+#include "sim/sometimes.h"
+
+#include "base/node.h"
+#include "election/elect.h"
+#include "election/reasons.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/state.h"
 
 #define X(symbol, name, policies, help) { #name, help, policies },
 const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };

@@ -1,4 +1,25 @@
-#include "sim.h"
+#include "sim/trial.h"
+
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/judge_common.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "ring/ring.h"
+#include "sim/fault_plan.h"
+#include "sim/sim.h"
+#include "sim/sometimes.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
 
 enum { ASK_EVERY_STEPS = 1024 }; /* about a millisecond */
 

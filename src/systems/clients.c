@@ -1,5 +1,13 @@
 /* The numbers that clients write, and which of them get lost. */
-#include "systems/system.h"
+#include "systems/clients.h"
+
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/time.h"
+#include "ring/describe.h"
+#include "trace/event.h"
+#include "trace/writes.h"
 
 #define BATCH_US US_PER_S
 #define REPLICATION_US US_PER_S /* younger writes are left to the next read */

@@ -1,7 +1,21 @@
 /* The first process in a member's sandbox, and `ringleader exec`. */
+#include "systems/member.h"
+
+#include <dirent.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "systems/system.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "program/process.h"
+#include "systems/sandbox.h"
+#include "threads/buffer.h"
+#include "threads/sys.h"
 
 #ifdef __linux__
 #include <errno.h>

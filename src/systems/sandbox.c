@@ -1,9 +1,15 @@
 /* A member's own machine, made of Linux namespaces. */
+#include "systems/sandbox.h"
+
 #include <fcntl.h>
 #include <poll.h>
+#include <stdio.h>
+#include <string.h>
 #include <sys/socket.h>
 
-#include "systems/system.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/text.h"
 
 #ifdef __linux__
 #include <arpa/inet.h>

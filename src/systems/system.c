@@ -1,11 +1,46 @@
 /* A real system as a kind of node: starts members, carries their frames, drives their clients. */
+#include "systems/system.h"
+
 #include <errno.h>
 #include <ftw.h>
+#include <inttypes.h>
+#include <poll.h>
+#include <stdarg.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "systems/system.h"
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "program/host.h"
+#include "program/launcher.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "ring/frame.h"
+#include "ring/node_kind.h"
+#include "ring/ring.h"
+#include "sim/sim.h"
+#include "systems/clients.h"
+#include "systems/member.h"
+#include "systems/sandbox.h"
+#include "systems/traffic.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/term.h"
+#include "trace/writes.h"
 
 #define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
 #define START_MIN_US (60 * US_PER_S)

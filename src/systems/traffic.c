@@ -2,7 +2,17 @@
  *
  * Each packet is read on its own, so a message that is split in two may stay unnamed.  Names are
  * for people: no verdict depends on them.  They are our constants, never text from a packet. */
-#include "systems/system.h"
+#include "systems/traffic.h"
+
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/event.h"
+#include "trace/term.h"
 
 /* In rising order of interest. */
 enum packet_kind {

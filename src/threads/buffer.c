@@ -1,4 +1,9 @@
-#include "threads.h"
+#include "threads/buffer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "trace/event.h"
 
 /* Half is free after each move, so a byte is seldom moved. */
 bool buffer_room(struct buffer *self, size_t bytes) {

@@ -2,9 +2,29 @@
  *
  * A node's thread waits for its pipe and its next deadline, and hands the ring what is due.  A kill
  * really ends the thread; a revival starts a new one.  The pipe stays open meanwhile. */
+#include "threads/node_threads.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
-#include "threads.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/reasons.h"
+#include "ring/elect_node.h"
+#include "ring/frame.h"
+#include "ring/node_kind.h"
+#include "ring/ring.h"
+#include "threads/cluster.h"
+#include "threads/pacer.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/header.h"
 
 #define TICK_NS (100 * NS_PER_MS) /* well below PACER_GAP_NS */
 enum { INBOX_MAX = 1024, READ_FRAMES = 56 };

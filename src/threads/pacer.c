@@ -1,4 +1,11 @@
-#include "threads.h"
+#include "threads/pacer.h"
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "ring/describe.h"
+#include "threads/sys.h"
+#include "trace/event.h"
 
 #define WAIT_US_MAX (3600 * US_PER_S)
 /* Readings multiply real time by speed; moving the origin this often keeps the product small. */

@@ -1,12 +1,19 @@
+#include "threads/sys.h"
+
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
+#include <stddef.h>
 #include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
 
-#include "threads.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/time.h"
 
 enum { STACK_BYTES = 512 * 1024 };
 

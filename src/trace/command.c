@@ -1,5 +1,13 @@
 /* Reads and prints commands, by the shape of their row in COMMANDS. */
-#include "trace.h"
+#include "trace/command.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
 
 #define X(symbol, word, shape, cuts, syntax, help) { word, syntax, help, shape, cuts },
 const struct command_info command_info[] = { COMMANDS(X) };

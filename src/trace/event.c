@@ -1,5 +1,21 @@
 /* The tables of events and properties, and events in words. */
+#include "trace/event.h"
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "trace/command.h"
 #include "trace/parts.h"
+#include "trace/property.h"
+#include "trace/term.h"
+#include "trace/writes.h"
 
 #define X(symbol, ...) { __VA_ARGS__ },
 const struct event_info event_info[] = { EVENTS(X) };

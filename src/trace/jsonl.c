@@ -2,7 +2,32 @@
  *
  * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
  */
+#include "trace/jsonl.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/json.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
 #include "trace/parts.h"
+#include "trace/property.h"
+#include "trace/term.h"
 
 enum { SCHEMA = 1 };
 

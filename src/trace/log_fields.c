@@ -1,4 +1,8 @@
 /* The JSON fields of a trace that is made from log files. */
+#include "base/calendar.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
 #include "trace/parts.h"
 
 #define RECORD struct event

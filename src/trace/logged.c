@@ -1,5 +1,23 @@
 /* Traces made from log files: their state, and their events and times in words. */
+#include "trace/logged.h"
+
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/names.h"
 #include "trace/parts.h"
+#include "trace/state.h"
+#include "trace/term.h"
 
 #define X(symbol, name, sign, weight, ...) { name, sign, WEIGHT_##weight, __VA_ARGS__ },
 const struct logged_info logged_info[] = { LOGGED_KINDS(X) };

@@ -1,5 +1,12 @@
 /* The names of members, shortened but still distinct. */
-#include "trace.h"
+#include "trace/names.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "trace/header.h"
 
 /* A printable name, indexed by character. */
 struct spelling {

@@ -1,7 +1,15 @@
 /* What the files of this room share. */
 #pragma once
 
-#include "trace.h"
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/writes.h"
 
 /* The parts of the state that have their own fold. */
 void logs_state_event(struct state *state, const struct event *event); /* an EVENT_LOG */

@@ -1,5 +1,16 @@
 /* The writes of a real system's clients, from CONFIRM, LOST and READ events. */
+#include "trace/writes.h"
+
+#include <inttypes.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
 #include "trace/parts.h"
+#include "trace/state.h"
 
 static void count_pause(struct write_cost *cost) {
     const int64_t pause_us = cost->until_us - cost->kept_us;

@@ -2,11 +2,23 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "run/options.h"
+#include "trace/header.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/themes.h"
 
 enum { FILE_BYTES_MAX = 1 << 16 };
 

@@ -1,5 +1,28 @@
 /* The keys that pages share, and how a key or a click finds its function. */
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/manual.h"
+#include "ring/ring.h"
+#include "scenario/player.h"
+#include "scenario/statement.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/tui_main.h"
+#include "why/words.h"
 
 /* ---- faults ---------------------------------------------------------------------------------- */
 

@@ -1,7 +1,21 @@
 /* The menus of scenarios and of elections, and playing a scenario on the running ring. */
 #include <glob.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
+#include "base/error.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/pages.h"
 
 const char *library_name(int i) {

@@ -1,7 +1,27 @@
 /* The frame loop: takes events, keys and signals, and draws. */
 #include <signal.h>
+#include <stdlib.h>
+#include <string.h>
 
+#include "base/error.h"
+#include "base/time.h"
+#include "io/interrupt.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/themes.h"
+#include "view/view.h"
 
 /* Real time. */
 enum {

@@ -1,8 +1,18 @@
 /* Saving the run as a scenario and the screen as a picture.  It never overwrites a file and never
  * leaves half of one; a script may write only below the working directory. */
+#include <stdio.h>
+#include <string.h>
 #include <time.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "run/output.h"
+#include "trace/header.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/pages.h"
+#include "tui/themes.h"
 
 enum { PATH_BYTES = TYPED_BYTES + 40 };
 

@@ -1,5 +1,15 @@
 /* The stack of open pages, and the whole screen drawn from it. */
+#include <string.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "threads/sys.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/tui_main.h"
 
 /* ---- which pages are open -------------------------------------------------------------------- */
 

@@ -7,8 +7,24 @@
  *     screen after.txt
  */
 #include <errno.h>
+#include <stdio.h>
+#include <string.h>
 
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "run/output.h"
+#include "run/setup.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/themes.h"
+#include "tui/tui_main.h"
 
 enum { SCRIPT_BYTES_MAX = 1 << 18, TEXT_BYTES_MAX = 400, TIMEOUT_S = 20, STEPS_PER_TURN = 512 };
 

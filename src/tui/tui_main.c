@@ -1,7 +1,31 @@
 /* From the command line of `tui` or `replay` to one run after another on the screen; `snapshot`. */
+#include "tui/tui_main.h"
+
+#include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/interrupt.h"
+#include "io/print.h"
+#include "run/engine.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/recording.h"
+#include "run/second_run.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/themes.h"
 
 static struct dashboard dashboard;
 static struct session session;

@@ -1,5 +1,23 @@
 /* The story of the last incident: which steps it has, and their words. */
-#include "view.h"
+#include "view/story.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/logged.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
 
 #define X(symbol, sign, style, ...) { sign, __VA_ARGS__ },
 static const struct {

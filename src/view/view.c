@@ -1,5 +1,24 @@
 /* The view: the log, what programs reported, dropped messages, violations and the two clients. */
-#include "view.h"
+#include "view/view.h"
+
+#include <string.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "view/story.h"
 
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
     memset(self, 0, sizeof *self);

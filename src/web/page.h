@@ -1,8 +1,11 @@
 /* web/page.h - where the program ends and the page begins: functions of assets/web/system.js. */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "io/writer.h"
 #include "tui/model/dashboard.h"
-#include "tui/terminal/display.h"
 
 #ifdef __wasm__
 #define OF_PAGE(name) __attribute__((import_module("page"), import_name(name)))

@@ -1,6 +1,20 @@
 /* What the browser has besides the screen: buttons, and text for screen readers. */
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "io/writer.h"
+#include "run/second_run.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
-#include "tui/pages/scene.h"
+#include "tui/terminal/display.h"
+#include "view/story.h"
 #include "web/page.h"
 
 /* ---- buttons, in place of the footer --------------------------------------------------------- */

@@ -1,5 +1,20 @@
 /* The page as the dashboard's display, in place of tui/terminal. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/writer.h"
+#include "run/second_run.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/themes.h"
+#include "view/story.h"
+#include "view/view.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"

@@ -1,7 +1,22 @@
 /* ringleader in a page: those of its commands that need neither threads nor processes. */
-#include "commands.h"
-#include "tui.h"
-#include "web/page.h"
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "commands/parse.h"
+#include "commands/subcommands.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+#include "tui/tui_main.h"
 
 const struct subcommand *const subcommands[] = { &cmd_tui, &cmd_run, &cmd_check, &cmd_replay,
                                                  NULL };

@@ -1,11 +1,28 @@
 /* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
  * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops it.
  */
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 #include <zstd.h>
 
+#include "base/error.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "logs/read/string_pool.h"
 #include "program/host.h"
+#include "program/launcher.h"
+#include "program/pool.h"
+#include "program/process.h"
+#include "run/programs.h"
+#include "run/systems.h"
+#include "scenario/setting.h"
+#include "threads/buffer.h"
+#include "threads/sys.h"
+#include "trace/header.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"

@@ -1,6 +1,22 @@
 /* Decisions of the built-in election.  A table turns the reason in an event into the rule, its
  * guards and what would have changed the outcome. */
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/protocol.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "why/why.h"
+#include "why/why_event.h"
 #include "why/why_lines.h"
+#include "why/words.h"
 
 /* The message that a decision was about, as far as the events show it. */
 struct token {

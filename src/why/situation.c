@@ -1,5 +1,22 @@
 /* How the ring is doing: one sentence for the status line, and a few for the page of beliefs. */
+#include "why/situation.h"
+
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
+#include "why/why.h"
 #include "why/why_lines.h"
+#include "why/words.h"
 
 /* Chooses between "is" and "are", and the like. */
 static const char *verb(struct node_set subject, const char *one, const char *many) {

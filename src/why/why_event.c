@@ -1,6 +1,27 @@
 /* Why an event happened.  The decisions of the built-in election are in decision.c; here are
  * commands, the network, the lives of nodes, verdicts, and the events of programs. */
+#include "why/why_event.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/message.h"
+#include "election/protocol.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "why/why.h"
 #include "why/why_lines.h"
+#include "why/words.h"
 
 /* The lines of an answer that need no numbers; any may be NULL. */
 struct fixed_lines {

@@ -1,6 +1,20 @@
 /* The lines of an answer, and the short strings that go into them. */
 #include "why/why_lines.h"
 
+#include <inttypes.h>
+#include <stdarg.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/protocol.h"
+#include "election/rules.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "why/why.h"
+#include "why/words.h"
+
 #define X(symbol, ...) { __VA_ARGS__ },
 const struct why_kind_info why_kind_info[] = { WHY_KINDS(X) };
 #undef X

@@ -1,7 +1,18 @@
 /* Building an answer line by line. */
 #pragma once
 
-#include "why.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "election/message.h"
+#include "election/protocol.h"
+#include "election/rules.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "why/why.h"
+#include "why/why_event.h"
 
 /* Adds a line, formatted as by text_addf().  label: NULL for that of its kind. */
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...)

@@ -1,5 +1,20 @@
 /* Answers for a run that is known from log files only. */
+#include "why/why_logs.h"
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/why.h"
 #include "why/why_lines.h"
+#include "why/words.h"
 
 /* ---- all members ----------------------------------------------------------------------------- */
 

@@ -1,5 +1,24 @@
 /* Why a node leads, or what it still lacks. */
+#include "why/why_node.h"
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/why.h"
 #include "why/why_lines.h"
+#include "why/why_logs.h"
+#include "why/words.h"
 
 /* ---- the built-in election ------------------------------------------------------------------- */
 

@@ -1,4 +1,6 @@
 /* What only the answers about a real system say. */
+#include "trace/event.h"
+#include "trace/property.h"
 #include "why/why_lines.h"
 
 const char *why_in_system(const struct event *event) {

@@ -1,6 +1,12 @@
 /* Ten thousand kills and revivals leave threads, descriptors and memory as they were. */
 #include <unistd.h>
 
+#include "base/text.h"
+#include "base/time.h"
+#include "threads/cluster.h"
+#include "threads/pacer.h"
+#include "trace/event.h"
+
 #include "unit/threads_watch.h"
 
 #if defined(__has_feature)

@@ -1,5 +1,6 @@
 /* tests/fuzz/analysis.c - any bytes as the logs of up to four members: whatever they say, in
- * whatever order and by whatever clocks, the analysis keeps the promises of logs/analyse/analysis.c.
+ * whatever order and by whatever clocks, the analysis keeps the promises of
+ * logs/analyse/analysis.c.
  *
  * The first byte chooses the settings.  Each three that follow are a line: who writes it, of whom
  * and in which term; what it means; and how much later it comes, or how the writer's clock jumps.
@@ -7,8 +8,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "fuzz/fuzz.h"
+#include "base/error.h"
+#include "base/time.h"
+#include "logs/analyse/analysis.h"
 #include "logs/facts.h"
+#include "logs/read/reader.h"
+#include "logs/report/to_events.h"
+#include "trace/event.h"
+#include "trace/logged.h"
+
+#include "fuzz/fuzz.h"
 
 enum { MEMBERS = 4, LINES_MAX = 200 };
 

@@ -5,9 +5,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "commands.h"
+#include "base/error.h"
+#include "commands/parse.h"
+#include "commands/subcommands.h"
+#include "run/options.h"
+#include "tui/tui_main.h"
+
 #include "fuzz/fuzz.h"
-#include "tui.h"
 
 static FILE *nowhere;
 

@@ -6,8 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/fuzz.h"
+#include "base/reader.h"
 #include "tui/model/dashboard.h"
+
+#include "fuzz/fuzz.h"
 
 static void must(int holds, const char *what) {
     if (holds) return;

@@ -5,9 +5,16 @@
  */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/time.h"
+#include "logs/facts.h"
+#include "logs/read/parsing.h"
+#include "logs/read/reader.h"
+#include "logs/read/string_pool.h"
 
 #include "fuzz/fuzz.h"
-#include "logs/read/parsing.h"
 
 static const char plain_rules[] = "leader  {me} became {w} at term {term}\n"
                                   "leads  I lead\n"

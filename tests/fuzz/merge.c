@@ -5,7 +5,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "commands.h"
+#include "base/error.h"
+#include "commands/subcommands.h"
+#include "run/options.h"
+
 #include "fuzz/fuzz.h"
 
 static FILE *in, *out;

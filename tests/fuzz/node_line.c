@@ -7,8 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/json.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
 #include "fuzz/fuzz.h"
-#include "program/host.h"
 
 static void must(int holds, const char *what) {
     if (holds) return;

@@ -5,8 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/require.h"
+#include "base/time.h"
+#include "systems/traffic.h"
+#include "trace/term.h"
+
 #include "fuzz/fuzz.h"
-#include "systems/system.h"
 
 static bool is_plain(const char *text) {
     for (const char *at = text; *at != '\0'; at++) {

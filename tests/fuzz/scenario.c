@@ -8,6 +8,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "scenario/completion.h"
+#include "scenario/scenario.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+
 #include "fuzz/fuzz.h"
 #include "unit/scenario_print.h"
 

@@ -5,8 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "judge/monitor.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+
 #include "fuzz/fuzz.h"
-#include "judge.h"
 
 static struct monitor monitor;
 

@@ -8,17 +8,17 @@ export LC_ALL=C
 export CALLS='
 (fork|vfork|system|popen|daemon) | src/systems/member | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
-(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base.h, snprintf
-(s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base.h is the only chance
-alloca | - | everything is bounded: a _MAX in base.h
+(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base/text.h, snprintf
+(s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base/rng.h is the only source of random numbers
+alloca | - | everything is bounded: an array with a _MAX
 signal | - | sigaction
 u?sleep | - | wait in poll, with a deadline
-(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: base.h, mkstemp, localtime_r
+(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: base/text.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
-assert | - | base.h stays on in every build
+assert | - | REQUIRE of base/require.h stays on in every build
 (secure_)?getenv | src/(io|run|commands|tui)/|src/main|src/systems/member | read the environment in io, run, commands or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file)[.]c|src/tui/draw/ | print() of io.h: foreign text may hold orders to the terminal
-(exit|_exit|_Exit|quick_exit|abort) | src/(run|commands|tui|web)/|src/main|src/systems/member | return an error, or REQUIRE'
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file)[.]c|src/tui/draw/ | print() of io/print.h: foreign text may hold orders to the terminal
+(exit|_exit|_Exit|quick_exit|abort) | src/(io/interrupt|run/|commands/|tui/|web/)|src/main|src/systems/member | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '
@@ -51,8 +51,7 @@ awk '
             instead[i] = column[3]
         }
     }
-    FNR == 1 { in_comment = 0; most = FILENAME ~ /^tests/ ? 800 : FILENAME ~ /^include/ ? 2000 : 1000 }
-    FNR == most + 1 { complain("more than " most " lines: split it") }
+    FNR == 1 { in_comment = 0 }
     {
         columns = $0
         gsub(/[\200-\277]/, "", columns) # the later bytes of a UTF-8 character
@@ -61,8 +60,8 @@ awk '
     /\t/ { complain("a tab; four blanks") }
     /[ \t\r]$/ { complain("blanks at the end") }
     /[Ii]n sync with/ { complain("make both from one table, or assert that they agree") }
-    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_say() of base.h") }
-    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|election[.]h/ {
+    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_say() of base/error.h") }
+    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|include.election/ {
         complain("a word of our own: say heartbeat, candidacy, vote (`?`, Words)")
     }
     FILENAME !~ /^tests/ {

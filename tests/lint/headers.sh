@@ -1,16 +1,9 @@
 #!/bin/sh
-# include/ has one header for each room, and nothing else.  Every header compiles alone, and is read only once.
-# A file name exists once.
+# Every header compiles alone, and is read only once.
 set -eu
 export LC_ALL=C
 status=0
 complain() { echo "$1"; status=1; }
-for door in include/*; do
-    [ -d "src/$(basename "$door" .h)" ] || complain "$door: is not the header of a room"
-done
-for name in $(find src include -name '*.[ch]' | sed 's,.*/,,' | sort | uniq -d); do
-    complain "$name: two files have this name"
-done
 flags=$(pkg-config --cflags ncursesw)
 for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
     grep -qx '#pragma once' "$header" || complain "$header: #pragma once is missing"

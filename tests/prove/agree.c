@@ -13,10 +13,27 @@
  *
  * With AGREE_WALKS or AGREE_ORDERS, all walks are on the ring that is given, if one is.
  */
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/timers.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "ring/node_clock.h"
+#include "trace/property.h"
+
 #include "lib_plain.h"
 #include "lib_rings.h"
 

@@ -2,6 +2,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+
 #include "lib_plain.h"
 
 static int compare_decisions(const void *a, const void *b) {

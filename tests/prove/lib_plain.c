@@ -1,8 +1,18 @@
 /* See lib_plain.h: written from the descriptions only, and with no code of src/explore. */
-#include "lib_plain.h"
-
 #include <stdlib.h>
 #include <string.h>
+
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/elect.h"
+#include "election/leader_write.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+
+#include "lib_plain.h"
 
 enum { N = PLAIN_NODES_MAX, TERMS = PLAIN_TERM_MAX + 1, LETTERS_MAX = 64 };
 enum { LONG_AGO = -30000, NO_HOP = 255 };

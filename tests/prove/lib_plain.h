@@ -17,9 +17,13 @@
  */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
 
-#include "election.h"
+#include "election/config.h"
+#include "election/elect.h"
 
 enum plain_fault {
     PLAIN_KILL,      /* messages to a dead node are dropped */

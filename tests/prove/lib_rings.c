@@ -1,9 +1,18 @@
 /* See lib_rings.h. */
-#include "lib_rings.h"
-
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "base/macros.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "explore/config.h"
+#include "explore/search_election.h"
+#include "trace/property.h"
+
+#include "lib_rings.h"
 
 static bool set_option(struct explore_config *config, const char *name, const char *value) {
     const struct {

@@ -1,7 +1,12 @@
 /* Rings in the options of `check`: reading them, and drawing random ones. */
 #pragma once
 
-#include "explore.h"
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/rng.h"
+#include "base/text.h"
+#include "explore/config.h"
 
 /* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: the times are too
  * long.  An unknown option ends the program. */

@@ -1,5 +1,3 @@
-#include "tty/lib_pty.h"
-
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -14,6 +12,8 @@
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
+
+#include "tty/lib_pty.h"
 
 enum { ARGS_MAX = 32, CANNOT_START = 127 };
 

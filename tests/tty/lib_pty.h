@@ -3,8 +3,7 @@
  * The parent keeps the slave open, so the terminal's modes can be compared after
  * the program is gone.  Every wait has a generous end; none is a measurement.
  */
-#ifndef TESTS_TTY_LIB_PTY_H
-#define TESTS_TTY_LIB_PTY_H
+#pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -72,5 +71,3 @@ void ok(bool passed, const char *claim, ...) __attribute__((format(printf, 2, 3)
 void note(const char *text, ...) __attribute__((format(printf, 1, 2)));
 /* Prints the plan; the exit status. */
 int tap_end(void);
-
-#endif

@@ -6,15 +6,17 @@
  *
  * MONKEY_KEYS=N: so many keys in each run (800); MONKEY_SEED=S. */
 #include <dirent.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tty/lib_pty.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+
+#include "tty/lib_pty.h"
 
 enum { KEYS_DEFAULT = 800, ROUND = 200, CODES_MAX = 300 };
 

@@ -2,8 +2,6 @@
  * terminal.  Method: a small screen and many frames (whatever buffer lies on the way fills again
  * and again), read by the rules of ECMA-48.
  */
-#include <stdbool.h>
-#include <stddef.h>
 #include <sys/wait.h>
 
 #include "tty/lib_pty.h"

@@ -1,7 +1,17 @@
 /* Random numbers, dates, sets of nodes, exit codes and assertions. */
 #include <signal.h>
+#include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
 
 #include "unit/test.h"
 

@@ -1,4 +1,11 @@
 /* Text never overruns its buffer.  Numbers, durations and JSON are read exactly or not at all. */
+#include <inttypes.h>
+
+#include "base/json.h"
+#include "base/macros.h"
+#include "base/text.h"
+#include "base/time.h"
+
 #include "unit/test.h"
 
 /* ---- writing ---- */

@@ -1,7 +1,20 @@
 /* The reductions of `check -- PROGRAM` change no verdict and lose no state.  The programs are the
  * random broken elections of tests/nodes/mistaken.c. */
-#include "judge.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "check/explorer.h"
+#include "check/program_check.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "program/node_protocol.h"
+#include "trace/header.h"
+#include "trace/property.h"
+
 #include "unit/program_shell.h"
 
 static struct program_check check;

@@ -1,6 +1,23 @@
 /* Every option has its value and belongs only to its commands; a bad command line is refused with
  * the reason. */
+#include <inttypes.h>
+
+#include "base/error.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "commands/option_row.h"
+#include "commands/parse.h"
 #include "commands/reference.h"
+#include "commands/subcommands.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+
 #include "unit/test.h"
 
 static struct options options;

@@ -1,5 +1,19 @@
 /* What the rules of the election rest on: the active list, quorums, timers, the leader's duty, the
  * self-check and the tables. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/active.h"
+#include "election/elect.h"
+#include "election/leader_write.h"
+#include "election/protocol.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+
 #include "election_rig.h"
 
 /* ---- the active list: changes are 200 apart, and a node joins 430 after its revival ---- */

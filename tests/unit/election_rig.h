@@ -23,8 +23,19 @@
  *
  * `deadline` and `waiting` are questions.  `without RULE` repeats the last step with a broken rule.
  */
-#ifndef UNIT_ELECTION_RIG_H
-#define UNIT_ELECTION_RIG_H
+#pragma once
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
 
 #include "notation.h"
 
@@ -348,5 +359,3 @@ static inline void step(const char *line, struct text *out) {
         apply(line, out);
     }
 }
-
-#endif

@@ -1,5 +1,13 @@
 /* The rules of the election, one by one, with the instants on both sides of each bound.
  * election_rig.h explains the notation.  TH 10, H 100, L 200, P 300, E 50, D 2. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+
 #include "election_rig.h"
 
 TEST(rule_0_a_node_that_ever_voted_is_bound_for_p_after_a_restart) {

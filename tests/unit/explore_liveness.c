@@ -1,6 +1,10 @@
 /* L1 on graphs that are made up: what the depth-first search finds is held against the plain
  * definitions, computed from the longest paths between all pairs of states. */
+#include "base/rng.h"
 #include "explore/search.h"
+#include "explore/search_election.h"
+#include "explore/search_graph.h"
+
 #include "explore_rig.h"
 
 enum { STATES = 9, NO_PATH = -100000, CHAIN = 2 * POLL_STEPS };

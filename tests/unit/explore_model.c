@@ -1,5 +1,24 @@
 /* The model of the built-in election is the election itself, whether its states are packed or not.
  */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "election/active.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "explore/config.h"
+#include "explore/election_model.h"
+#include "explore/search_election.h"
+#include "judge/judge_safety.h"
+#include "judge/violations.h"
+#include "ring/frame.h"
+#include "ring/node_clock.h"
+#include "ring/ring.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "trace/property.h"
+
 #include "explore_rig.h"
 
 /* What `check` explores is what the simulator and the threads run.  A random walk is made on a

@@ -1,8 +1,15 @@
 /* What the tests of the explorer share: a ring and its faults in one line, and a random move. */
-#ifndef UNIT_EXPLORE_RIG_H
-#define UNIT_EXPLORE_RIG_H
+#pragma once
 
+#include "base/require.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "explore/config.h"
 #include "explore/election_model.h"
+#include "explore/search_election.h"
+
 #include "notation.h"
 
 struct setup {
@@ -60,5 +67,3 @@ static inline struct move pick_move(struct chooser *chooser, const struct move *
     }
     return moves[0];
 }
-
-#endif

@@ -1,5 +1,8 @@
 /* The search sees every state of a model once, with any number of threads and while its table
  * grows.  The model here is a grid, on which a move goes one step right or down. */
+#include "explore/search.h"
+#include "explore/search_graph.h"
+
 #include "explore_rig.h"
 
 enum { WIDTH = 24, HEIGHT = 20000 }; /* a column is enough work for several threads */

@@ -1,5 +1,20 @@
 /* The monitor, which passes events and violations on, and how it judges nodes that are other
  * people's programs.  judge_rig.h explains the notation. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+#include "trace/logged.h"
+#include "trace/property.h"
+#include "trace/state.h"
+
 #include "judge_rig.h"
 
 static struct event passed[8];

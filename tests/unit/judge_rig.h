@@ -4,10 +4,14 @@
  *     99 B wins term 2 => S2
  *
  * A violation is shown by its name.  The line `details` gives the words of the last ones. */
-#ifndef UNIT_JUDGE_RIG_H
-#define UNIT_JUDGE_RIG_H
+#pragma once
 
-#include "judge.h"
+#include "base/text.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "trace/event.h"
+#include "trace/property.h"
+
 #include "trace_rig.h"
 
 #define LIVENESS (1u << PROPERTY_L1 | 1u << PROPERTY_L2 | 1u << PROPERTY_L3)
@@ -46,5 +50,3 @@ static inline void judge(const char *line, struct text *out) {
 
 /* One line, made as by printf(). */
 #define JUDGE(...) STORY(judge, text_temp(__VA_ARGS__))
-
-#endif

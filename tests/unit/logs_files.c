@@ -4,6 +4,14 @@
 #include <unistd.h>
 #include <zstd.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
+#include "logs/read/parsing.h"
+#include "logs/read/reader.h"
+#include "logs/read/string_pool.h"
+
 #include "unit/logs_reading.h"
 
 /* ---- order ---- */

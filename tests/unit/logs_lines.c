@@ -1,4 +1,12 @@
 /* One line of a log: its time stamp, its writer, and the rules that match it. */
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
+#include "logs/read/parsing.h"
+#include "logs/read/reader.h"
+
 #include "unit/logs_reading.h"
 
 /* ---- time stamps ---- */

@@ -1,8 +1,14 @@
 /* A reader of logs with a few rules, and a log to feed to it. */
-#ifndef UNIT_LOGS_READING_H
-#define UNIT_LOGS_READING_H
+#pragma once
 
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/reader.h"
+
 #include "unit/test.h"
 
 #define FEW_RULES                                                                                  \
@@ -68,5 +74,3 @@ static inline const char *date_of(int64_t us) {
     calendar_add_time(&out, us, 3);
     return bytes;
 }
-
-#endif

@@ -1,8 +1,15 @@
 /* In stories nodes are letters, sets are words of letters, and times are milliseconds. */
-#ifndef UNIT_NOTATION_H
-#define UNIT_NOTATION_H
+#pragma once
 
-#include "election.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+
 #include "test.h"
 
 enum { A, B, C, D, E };
@@ -68,5 +75,3 @@ static inline bool tries_all(void) {
     const char *all = getenv("ALL");
     return all != NULL && all[0] != '\0';
 }
-
-#endif

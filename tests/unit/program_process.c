@@ -1,7 +1,12 @@
 /* A program's lines arrive whole, its exit is reported, and nothing of it outlives the launcher. */
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#include "base/text.h"
+#include "program/process.h"
+#include "threads/sys.h"
 
 #include "unit/program_shell.h"
 

@@ -1,6 +1,13 @@
 /* Each line that a program can write is understood, or refused with what is wrong and what would be
  * right.  In this file ' stands for a double quote. */
-#include "program/host.h"
+#include "base/json.h"
+#include "base/text.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/term.h"
+
 #include "unit/test.h"
 
 static struct trace_header header = { .elect = { .nodes = 3, .programs = true } };

@@ -1,10 +1,15 @@
 /* Nodes that are a few lines of shell, and what it takes to run them. */
-#ifndef UNIT_PROGRAM_SHELL_H
-#define UNIT_PROGRAM_SHELL_H
+#pragma once
 
 #include <signal.h>
 
-#include "program/host.h"
+#include "base/error.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "program/launcher.h"
+#include "trace/header.h"
+
 #include "unit/test.h"
 
 /* `send DEST TYPE [MORE]` writes a message; `has TEXT` looks into the last line that was read. */
@@ -36,5 +41,3 @@ static inline struct trace_header header_of_programs(uint8_t nodes, int64_t hop_
     header.elect.timers = timers_derive(nodes, QUORUM_NONE, &wanted);
     return header;
 }
-
-#endif

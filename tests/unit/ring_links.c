@@ -1,6 +1,16 @@
 /* What the ring does to a message on a link, and to the clock of a node. */
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/message.h"
+#include "ring/frame.h"
+#include "ring/node_clock.h"
+#include "ring/node_kind.h"
+#include "ring/ring.h"
+#include "trace/command.h"
+
 #include "notation.h"
-#include "ring.h"
 
 static struct ring ring;
 static struct frame sent[2], kept[10];

@@ -1,6 +1,24 @@
 /* Any run can branch at any of its events: replayed up to there it is the same, and what follows is
  * a legal run. */
-#include "run.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "sim/fault_plan.h"
+#include "sim/trial.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+#include "trace/property.h"
+
 #include "unit/test.h"
 
 enum { FORKS = 6, SIM_RUNS = 40, THREAD_RUNS = 9 };

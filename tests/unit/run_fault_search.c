@@ -1,5 +1,22 @@
 /* The search behind the dashboard's "could this have gone wrong?". */
-#include "run.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "run/engine.h"
+#include "run/fault_search.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "sim/fault_plan.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
 #include "unit/test.h"
 
 static struct ways ways;

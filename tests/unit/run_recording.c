@@ -2,8 +2,18 @@
  * order, and the history in memory.  At the end: the names of logs that are followed. */
 #include <unistd.h>
 
-#include "run.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
 #include "run/feeds.h"
+#include "run/history.h"
+#include "run/recording.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "view/view.h"
+
 #include "unit/test.h"
 
 /* ---- a trace file ---- */

@@ -3,7 +3,29 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include "run.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/second_run.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+
 #include "unit/test.h"
 
 #define THREE "nodes 3\nengine sim\nseed 5\n"

@@ -1,6 +1,18 @@
 /* The answers to "why?" agree with the protocol.  In runs with random faults, the answer that an
  * event's recorded reason gives is compared with the one derived from the state before it. */
-#include "run.h"
+#include "base/text.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "run/history.h"
+#include "run/why_look.h"
+#include "sim/fault_plan.h"
+#include "sim/trial.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "why/why.h"
+
 #include "unit/test.h"
 
 enum { EVENTS_MAX = 6000 };

@@ -1,5 +1,18 @@
 /* Statements, conditions, settings and whole files: each is printed as it is read, or refused with
  * its column and what was expected. */
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/rules.h"
+#include "scenario/completion.h"
+#include "scenario/condition.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/header.h"
+
 #include "unit/scenario_print.h"
 #include "unit/test.h"
 

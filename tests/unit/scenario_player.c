@@ -3,7 +3,20 @@
  *
  * A step is a time and what happens then, and on the right all that the player does next.  There
  * are three nodes, with L = P = 100 ms, E = 50 ms and R = 10 ms. */
-#include "scenario/language.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+
 #include "unit/test.h"
 
 static struct scenario scenario;

@@ -1,9 +1,13 @@
 /* A scenario as a file: what is read from it is the same scenario, but for line numbers and
  * comments. The program prints settings and statements, never a whole scenario. */
-#ifndef UNIT_SCENARIO_PRINT_H
-#define UNIT_SCENARIO_PRINT_H
+#pragma once
 
-#include "scenario/language.h"
+#include <stdbool.h>
+
+#include "base/text.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
 
 static inline void print_line(const struct scenario_line *line, struct text *out) {
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;
@@ -30,5 +34,3 @@ static inline void scenario_print(const struct scenario *self, struct text *out)
         print_line(line, out);
     }
 }
-
-#endif

@@ -2,6 +2,27 @@
  * messages they cost, and what they would lose by a small change of a rule that random faults
  * hardly ever show.  tests/transcripts/scenarios has the cases that can be written as a scenario.
  */
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "judge/judge_safety.h"
+#include "judge/violations.h"
+#include "ring/node_clock.h"
+#include "ring/ring.h"
+#include "sim/sim.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+
 #include "sim_rig.h"
 
 static struct chooser chance;

@@ -9,11 +9,23 @@
  *          "1000\n");
  *
  * A hop takes 1.  With three nodes and quorum active H is 106, L 265 and P 270.354. */
-#ifndef UNIT_SIM_RIG_H
-#define UNIT_SIM_RIG_H
+#pragma once
+
+#include "base/node.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "ring/ring.h"
+#include "sim/sim.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/state.h"
 
 #include "notation.h"
-#include "sim.h"
 
 static struct sim sim;
 static struct state seen;   /* what the events add up to */
@@ -178,5 +190,3 @@ static inline uint8_t agreed(void) {
     }
     return first;
 }
-
-#endif

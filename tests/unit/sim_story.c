@@ -1,6 +1,17 @@
 /* The story of an incident has five to ten steps in their order, and says how it ended. */
+#include "base/node.h"
+#include "base/text.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "sim/fault_plan.h"
+#include "sim/sim.h"
+#include "sim/trial.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "view/story.h"
+
 #include "sim_rig.h"
-#include "view.h"
 
 static struct story incident;
 

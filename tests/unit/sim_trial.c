@@ -1,7 +1,23 @@
 /* Random faults: a plan stays within what its policy promises, violates nothing, brings about the
  * situations that matter, and finds broken rules; a plan that fails can be shortened. */
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "sim/fault_plan.h"
+#include "sim/sometimes.h"
+#include "sim/trial.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/property.h"
+
 #include "notation.h"
-#include "sim.h"
 
 static struct trial trial;
 static struct fault_plan plan, other;

@@ -1,6 +1,12 @@
 /* A confirmed write is reported as lost exactly when it is, and pauses are measured correctly. */
-#include "systems/system.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "systems/clients.h"
+#include "trace/event.h"
 #include "trace/parts.h"
+#include "trace/writes.h"
+
 #include "unit/test.h"
 
 enum { A, B, NUMBERS = 20000 };

@@ -1,6 +1,11 @@
 /* Real packets are named.  An election is traced in full, a cluster at rest by samples.  The binary
  * payloads were captured from the systems themselves; long ones are cut. */
-#include "systems/system.h"
+#include "base/macros.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "systems/traffic.h"
+#include "trace/term.h"
+
 #include "unit/test.h"
 
 #define BYTES(literal) literal, sizeof(literal) - 1

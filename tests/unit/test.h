@@ -9,19 +9,23 @@
  *                       "-3 => 9\n");
  *     }
  */
-#ifndef UNIT_TEST_H
-#define UNIT_TEST_H
+#pragma once
 
 #include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
+#include <stdarg.h> /* for cmocka.h */
+#include <stdbool.h>
+#include <stddef.h> /* for cmocka.h */
+#include <stdint.h> /* for cmocka.h */
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+
+/* After the headers that it needs. */
 #include <cmocka.h>
-
-#include "base.h"
 
 enum { TESTS_MAX = 100, STORY_LINE_BYTES = 4000 };
 
@@ -142,5 +146,3 @@ static inline uint8_t take_node(const char **line) {
 int main(void) {
     return _cmocka_run_group_tests("tests", all_tests, test_count, NULL, NULL);
 }
-
-#endif

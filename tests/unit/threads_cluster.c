@@ -4,6 +4,15 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+
 #include "unit/threads_watch.h"
 
 AFTER_EACH_TEST {

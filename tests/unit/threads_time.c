@@ -2,6 +2,16 @@
  * alone, then a cluster on threads. */
 #include <time.h>
 
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "threads/cluster.h"
+#include "threads/pacer.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+
 #include "unit/threads_watch.h"
 
 #define HOUR_NS (3600 * NS_PER_S)

@@ -1,10 +1,25 @@
 /* A cluster in real time.  A test gives commands and waits for events, which it names as text. */
-#ifndef UNIT_THREADS_WATCH_H
-#define UNIT_THREADS_WATCH_H
+#pragma once
 
 #include <dirent.h>
+#include <pthread.h>
 
-#include "threads.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "threads/cluster.h"
+#include "threads/node_threads.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+
 #include "unit/test.h"
 
 /* Real time.  Only a failing test waits so long; but megabytes under a sanitizer are slow. */
@@ -177,5 +192,3 @@ static inline void assert_no_leak(struct resources before) {
     for (int i = 0; i < 500 && entries_of("/proc/self/task") != before.threads; i++) sleep_ms(10);
     assert_int_equal(entries_of("/proc/self/task"), before.threads);
 }
-
-#endif

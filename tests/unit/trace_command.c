@@ -1,6 +1,10 @@
 /* A command is read as it is printed, and cuts the links that it names. */
+#include "base/node.h"
+#include "base/text.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+
 #include "notation.h"
-#include "trace.h"
 
 static void reprint(const char *line, struct text *out) {
     struct command command;

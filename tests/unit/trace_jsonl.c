@@ -1,7 +1,19 @@
 /* The lines of a trace: each is written as it was read, and can be said in words.  A bad one is
  * refused with the field, what it holds and what was expected.  Lines here use ' for ". */
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+
 #include "notation.h"
-#include "trace.h"
 
 #define HEADER                                                                                     \
     "{'type':'header','v':1,'program':'ringleader 0.1.0','engine':'sim',"                          \

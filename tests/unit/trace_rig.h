@@ -13,11 +13,23 @@
  *
  * A promise lasts P by default, and a lease L; that of a program has no end.  A message is by
  * default its sender's heartbeat of term 1, and what arrives is the last that was sent. */
-#ifndef UNIT_TRACE_RIG_H
-#define UNIT_TRACE_RIG_H
+#pragma once
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/term.h"
 
 #include "notation.h"
-#include "trace.h"
 
 static struct {
     struct trace_header header;
@@ -218,5 +230,3 @@ static inline void put_line(const char *text) {
         else trace.put(&event);
     }
 }
-
-#endif

@@ -1,5 +1,18 @@
 /* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
  * explains the notation.  A candidacy lasts 110, a lease 275 and a promise 280.556. */
+#include "base/calendar.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/state.h"
+
 #include "trace_rig.h"
 
 static struct state ring;

@@ -3,9 +3,14 @@
 #include <locale.h>
 #include <math.h>
 
+#include "base/macros.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "tui/draw/draw.h"
+#include "tui/themes.h"
+#include "why/words.h"
+
 #include "unit/test.h"
-#include "why.h"
 
 static struct cells cells;
 static const struct rect whole = { 0, 0, 5, 40 };

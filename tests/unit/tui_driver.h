@@ -1,9 +1,25 @@
 /* The dashboard on a simulated ring, without a terminal: keys go in, and the screen is read.  What
  * a script of keys can show belongs in tests/transcripts/keys. */
-#ifndef UNIT_TUI_DRIVER_H
-#define UNIT_TUI_DRIVER_H
+#pragma once
 
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "run/engine.h"
+#include "run/options.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+
 #include "unit/test.h"
 
 static struct dashboard d;
@@ -100,5 +116,3 @@ static inline void type(const char *keys) {
 static inline void click(int row, int col) {
     key_press(&d, &(struct term_key){ .code = CODE_MOUSE, .row = row, .col = col });
 }
-
-#endif

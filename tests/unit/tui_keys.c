@@ -1,5 +1,17 @@
 /* Every key does something on each of its pages and is in the help; a script of keys with a mistake
  * is refused. */
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "scenario/condition.h"
+#include "trace/command.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "view/story.h"
+
 #include "unit/tui_driver.h"
 
 static struct cells before;

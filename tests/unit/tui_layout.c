@@ -1,5 +1,10 @@
 /* Where the parts of the screen, the panels and the links are, for every size and every ring. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "tui/draw/draw.h"
 #include "tui/draw/stage.h"
+
 #include "unit/test.h"
 
 TEST(every_row_belongs_to_exactly_one_part) {

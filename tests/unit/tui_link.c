@@ -3,7 +3,26 @@
  * LINK_ROUNDS=100 tries more seeds, LINK_SEED=7 begins with another. */
 #include <wordexp.h>
 
-#include "commands.h"
+#include "base/error.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/parse.h"
+#include "io/builtin.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/session.h"
+#include "scenario/scenario.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/jsonl.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+
 #include "unit/tui_driver.h"
 
 enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16 };

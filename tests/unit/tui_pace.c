@@ -1,5 +1,22 @@
 /* The automatic speed shows every election slowly, from the candidacy to the last vote, and is
  * never slow for no reason. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "sim/sim.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "tui/model/dashboard.h"
+
 #include "unit/tui_driver.h"
 
 static struct sim sim;

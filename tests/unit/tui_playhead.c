@@ -1,7 +1,26 @@
 /* Looking back: the playhead, the space-time diagram and the folds of the timeline show what the
  * events say, however one got there. */
-#include "tui/pages/diagram.h"
+#include "base/calendar.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "run/history.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "tui/model/folds.h"
 #include "tui/model/playhead.h"
+#include "tui/pages/diagram.h"
+#include "view/view.h"
+
 #include "unit/test.h"
 
 enum { MANY = 12000, MS = 1000 };

@@ -1,5 +1,27 @@
 /* What was done in the dashboard is saved as a scenario that expects the same outcome; `z` undoes
  * faults one by one; a breakpoint stops where `expect` and `wait` come true. */
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/cluster.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "tui/model/dashboard.h"
+#include "tui/terminal/display.h"
+#include "view/view.h"
+
 #include "unit/tui_driver.h"
 
 /* The scenario as it would be saved now; it lasts until the next call. */

@@ -1,6 +1,23 @@
 /* Whatever keys are pressed and whatever the size, the screen is intact and what it shows can be
  * clicked.  Then: its log of events, and two worlds side by side. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/history.h"
+#include "run/second_run.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
 #include "tui/draw/stage.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "view/view.h"
+
 #include "unit/tui_driver.h"
 
 static const int sizes[][2] = { { 24, 80 }, { 40, 120 }, { 60, 200 } };

@@ -1,7 +1,23 @@
 /* Every event and every state of a node has an answer to "why?", with its numbers.  trace_rig.h
  * explains the notation.  With five nodes and quorum majority L is 275 and P 280.556. */
+#include "base/node.h"
+#include "base/text.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "view/view.h"
+#include "why/why.h"
+#include "why/why_event.h"
+#include "why/why_node.h"
+
 #include "trace_rig.h"
-#include "why/why_lines.h"
 
 static struct state ring;
 static struct why why;

@@ -1,8 +1,20 @@
 /* How the ring is doing, in one sentence and at length.  Of nodes that are other people's programs
  * it repeats what they say, and no rule of the built-in election.  trace_rig.h explains the
  * notation. */
+#include "base/node.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "view/story.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/why.h"
+#include "why/why_node.h"
+
 #include "trace_rig.h"
-#include "why/why_lines.h"
 
 static struct state ring;
 static struct view view;

@@ -1,5 +1,19 @@
 /* From facts to an analysis: the choice of system and election, and the order of the steps. */
+#include "logs/analyse/analysis.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "logs/read/parsing.h"
+#include "logs/read/string_pool.h"
+#include "trace/logged.h"
 
 const struct ending_row ending_table[] = {
     [ENDING_NONE] = { "open", false, LOGGED_VANISHES, "" },

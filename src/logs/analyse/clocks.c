@@ -5,7 +5,15 @@
  * clocks on one side, and shortest paths combine the bounds.  Where bounds contradict each other, a
  * clock has jumped and a new period begins.  A clock is left uncorrected if that is possible.
  */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "logs/read/string_pool.h"
 
 #define UNBOUNDED TIME_NEVER
 enum {

@@ -6,7 +6,10 @@
  * A log that stops may mean dead, frozen, cut off or just quiet.  A member that is cut off logs
  * errors, a dead one restarts, and one that is heard again without a restart was alive.
  */
+#include "base/node.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
 
 enum {
     CLOSED_WITHIN_US = 100000, /* a closed connection is noticed within this time */

@@ -1,5 +1,12 @@
 /* What follows from the tenures: periods with no leader or with two, and failures of followers. */
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "logs/read/string_pool.h"
+#include "trace/logged.h"
 
 enum { NOTICEABLE_US = 100000, MARGIN_US = 2000000 };
 

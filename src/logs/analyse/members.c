@@ -1,7 +1,15 @@
 /* Who is who: which logs, ids, addresses and names belong to the same member. */
+#include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "logs/read/string_pool.h"
 
 enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
 

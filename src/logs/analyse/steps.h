@@ -8,7 +8,14 @@
  */
 #pragma once
 
-#include "logs/read/string_pool.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/time.h"
+#include "logs/facts.h"
 
 /* Lines that state the role of their writer. */
 #define MEANS_ROLE                                                                                 \

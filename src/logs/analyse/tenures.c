@@ -4,7 +4,14 @@
  * where it has none, the lines of others do.  The second pass follows each claim through time and
  * cuts it into tenures, which end when the leader really could no longer act.
  */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "logs/read/string_pool.h"
 
 enum {
     SAME_CHANGE_US = 2000000,  /* lines closer than this are about one change of role */

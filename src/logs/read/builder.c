@@ -3,9 +3,15 @@
  * Lines wait in a queue, where their neighbours can refine and order their times.  When they leave
  * it, repeated facts are folded and times merged into spans, so memory does not grow with the log.
  */
+#include <stdlib.h>
+#include <string.h>
 #include <xxhash.h>
 
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/string_pool.h"
 
 /* A line in the queue. */
 struct queued_line {

@@ -5,14 +5,22 @@
 #include <limits.h>
 #include <poll.h>
 #include <spawn.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/types.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <zstd.h>
 #include <zstd_errors.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "logs/read/parsing.h"
+#include "logs/read/reader.h"
+#include "logs/read/string_pool.h"
 
 enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 

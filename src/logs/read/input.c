@@ -1,7 +1,16 @@
 /* Cuts an input's bytes into lines, and finds the origin, time and facts of each. */
+#include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/reader.h"
+#include "logs/read/string_pool.h"
 
 enum { FIRST_SAMPLES = 16 };    /* later, only lines whose number is a power of two */
 enum { ORIGINS_MAX = 256 };     /* per input; any more share one unnamed origin */

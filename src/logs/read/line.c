@@ -1,6 +1,13 @@
 /* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
  * and may be wrapped by syslog, journald, a container runtime, grep or tail. */
+#include <string.h>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/string_pool.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
 

@@ -1,7 +1,19 @@
 /* Opens a log reader with the built-in rules and the user's, and prints `outage --explain`. */
-#include "logs/facts.h"
-
 #include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/builtin.h"
+#include "io/lines.h"
+#include "io/print.h"
+#include "logs/facts.h"
+#include "logs/read/parsing.h"
+#include "logs/read/reader.h"
 
 enum { RULES_BYTES_MAX = 1 << 18 };
 

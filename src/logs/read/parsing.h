@@ -6,8 +6,13 @@
  */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <sys/types.h>
 
+#include "base/error.h"
+#include "logs/facts.h"
 #include "logs/read/string_pool.h"
 
 /* ---- timestamp.c ----------------------------------------------------------------------------- */

@@ -1,6 +1,17 @@
 /* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts,
  * and drops copies and overlaps. */
+#include "logs/read/reader.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/string_pool.h"
 
 /* ---- the parts of a path --------------------------------------------------------------------- */
 

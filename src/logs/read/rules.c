@@ -1,7 +1,19 @@
 /* Rule files (assets/manual/logs.md): parsing them, and matching lines against their patterns.
  *
  * A pattern is plain text with {fields}, {one|another}, `...` for anything, and a final `$`. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/string_pool.h"
 
 /* symbol, name, the shape of what it matches */
 #define PATTERN_FIELDS(X)                                                                          \

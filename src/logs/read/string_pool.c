@@ -1,6 +1,10 @@
 /* Searching in pieces of text, the string pool and growable lists. */
 #include "logs/read/string_pool.h"
 
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
 enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64, FIRST_ROWS = 16 };
 
 struct pool_block {

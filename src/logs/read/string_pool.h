@@ -1,7 +1,10 @@
-/* logs/read/string_pool.h - pieces of borrowed text, a pool of strings freed together, and growable lists. */
+/* logs/read/string_pool.h - pieces of borrowed text, a pool of strings freed together, and growable
+ * lists. */
 #pragma once
 
-#include "logs/facts.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <string.h>
 
 /* Part of a borrowed text, without a NUL; all 0: none. */
 struct piece {

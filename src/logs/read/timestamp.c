@@ -1,6 +1,14 @@
 /* Parses time stamps and turns them into times.  A missing year, date or zone is taken from the
  * line's other stamps or from earlier lines, or else guessed. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/macros.h"
+#include "base/time.h"
+#include "logs/facts.h"
 #include "logs/read/parsing.h"
+#include "logs/read/string_pool.h"
 
 #define MONTHS "JanFebMarAprMayJunJulAugSepOctNovDec"
 enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };

@@ -1,6 +1,24 @@
 /* A recording of logs that still grow.  Members may appear, and inferences may be withdrawn. */
+#include "logs/report/growing.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/version.h"
+#include "logs/analyse/analysis.h"
 #include "logs/facts.h"
-#include "threads.h"
+#include "logs/read/parsing.h"
+#include "logs/report/to_events.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/term.h"
+#include "trace/writes.h"
 
 /* Times are on the logs' clock, since 1970. */
 struct growing {

@@ -1,5 +1,12 @@
 /* The report of `outage`: all of an analysis as JSON, or only its story as text. */
+#include "logs/report/outage_json.h"
+
+#include "base/calendar.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/writer.h"
 #include "logs/facts.h"
+#include "trace/logged.h"
 
 static void put_time(struct writer *out, const char *key, int64_t t_us) {
     struct text text = text_local(40);

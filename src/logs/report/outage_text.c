@@ -3,7 +3,16 @@
  * Times are on the reference member's clock.  What is inferred has "probably" or "about" before it,
  * and a duration that is not known exactly is a range.
  */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "trace/logged.h"
 
 enum { TENTH_US = 100000, MINUTE_US = 60000000, LINE_BYTES = 480 };
 

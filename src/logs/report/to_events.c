@@ -4,7 +4,24 @@
  * as a span gets one moment in it, chosen so that two leaders act at once only where the analysis
  * has found an overlap.  Then each item becomes an event, with the state of its member after it.
  */
+#include "logs/report/to_events.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
 #include "logs/analyse/steps.h"
+#include "logs/facts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/term.h"
 
 /* Items of the same moment come in this order. */
 enum item_kind {

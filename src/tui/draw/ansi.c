@@ -2,7 +2,16 @@
  *
  * Curses could draw, too, but it blocks while the terminal takes no output, and then so would keys,
  * signals and the trace.  It also writes a fifth more. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "io/print.h"
+#include "run/output.h"
 #include "tui/draw/draw.h"
+#include "tui/themes.h"
 
 enum { GAP_MAX = 4 }; /* rewriting so few unchanged cells is shorter than skipping them */
 _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");

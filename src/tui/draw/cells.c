@@ -1,4 +1,7 @@
 /* The grid of cells, and the frames, bars and texts that pages draw on it. */
+#include <string.h>
+
+#include "base/text.h"
 #include "tui/draw/draw.h"
 
 bool cell_is_foreign(const struct cell *cell) {

@@ -6,7 +6,15 @@
  * text_columns(). */
 #pragma once
 
-#include "tui.h"
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/text.h"
+#include "election/message.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "tui/themes.h"
 
 /* ---- cells (cells.c) ---- */
 

@@ -1,4 +1,9 @@
 /* What goes where when room is short: the rows around a page, and the items within a row. */
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/require.h"
+#include "base/text.h"
 #include "tui/draw/draw.h"
 
 /* As the screen gets lower, first the timeline is left out, then the title. */

@@ -1,5 +1,11 @@
 #include "tui/draw/stage.h"
 
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "tui/draw/draw.h"
+
 enum {
     PANEL_COLS_MIN = 20,
     PANEL_COLS_MAX = 44,

@@ -5,6 +5,10 @@
  * Positions are relative to the stage. */
 #pragma once
 
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
 #include "tui/draw/draw.h"
 
 enum { STAGE_PATH_MAX = 2 * (CELLS_ROWS_MAX + CELLS_COLS_MAX) };

@@ -1,5 +1,14 @@
 /* What styles, nodes, tokens and events look like, and what replaces each glyph in ASCII. */
+#include <stddef.h>
+
+#include "base/macros.h"
+#include "base/require.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "trace/event.h"
+#include "trace/state.h"
 #include "tui/draw/draw.h"
+#include "tui/themes.h"
 
 const char *const theme_names[] = {
 #define X(symbol, name, help) name,

@@ -1,5 +1,19 @@
 /* Notes what the user does as the lines of --do, and writes links that repeat it. */
-#include "tui/pages/pages.h"
+#include <stdio.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "io/print.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/pages/pages.h" /* the page that is shown */
+#include "tui/terminal/display.h"
 
 enum { LINK_BYTES = 4 * ACTIONS_BYTES };
 enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean something else */

@@ -1,5 +1,22 @@
 /* Acting on the ring: in the present, or in the past, where the run forks into branches. */
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/pages.h"
+#include "why/words.h"
 
 void branch_show(struct dashboard *d, int to) {
     REQUIRE(to >= 0 && to < d->branches.count);

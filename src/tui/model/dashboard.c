@@ -1,5 +1,15 @@
 #include "tui/model/dashboard.h"
 
+#include <stdarg.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "tui/draw/draw.h"
+#include "tui/model/playhead.h"
+
 struct text answer_begin(struct dashboard *d, bool bad) {
     struct text text = text_in(d->answer, sizeof d->answer);
     d->answer_bad = bad;

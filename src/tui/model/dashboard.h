@@ -7,9 +7,34 @@
  */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/second_run.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/condition.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/link.h"
 #include "tui/model/playhead.h"
 #include "tui/terminal/display.h"
-#include "tui/model/link.h"
+#include "tui/themes.h"
+#include "view/view.h"
 
 enum { ON_TOP_MAX = 4 };
 

@@ -1,6 +1,11 @@
 #include "tui/model/folds.h"
 
+#include <stdlib.h>
+
+#include "base/time.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/playhead.h"
+#include "why/words.h"
 
 void folds_reach(struct folds *self, int64_t t_us, bool marked) {
     const bool opens = !self->open && t_us - self->mark_us > FOLD_QUIET_US;

@@ -1,7 +1,10 @@
-/* tui/model/folds.h - long quiet periods of logs, which the timeline shortens and playback skips. */
+/* tui/model/folds.h - long quiet periods of logs, which the timeline shortens and playback skips.
+ */
 #pragma once
 
-#include "base.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
 struct dashboard;
 

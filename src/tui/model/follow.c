@@ -1,6 +1,22 @@
 /* Opening logs, and following those that still grow.  New lines can change the past, so the history
  * is rebuilt; the screen keeps its time, its selected member and its picked events. */
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/session.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
 
 /* The history that is being replaced. */
 struct old {

@@ -1,5 +1,20 @@
 /* Keeps the screen in step with the page of a lesson. */
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/second_run.h"
+#include "run/session.h"
+#include "scenario/player.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 
 bool lesson_page(const struct dashboard *d, struct player_page *out) {
     return scenario_step(d, out) && out->line_count > 0;

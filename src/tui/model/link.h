@@ -9,7 +9,14 @@
  */
 #pragma once
 
-#include "run.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/reader.h"
+#include "base/text.h"
+#include "scenario/scenario.h"
 
 struct dashboard;
 

@@ -1,4 +1,27 @@
 /* Prepares the dashboard's first run, and each one that replaces it. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "io/builtin.h"
+#include "run/log_folder.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/second_run.h"
+#include "run/setup.h"
+#include "run/systems.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/header.h"
 #include "tui/model/dashboard.h"
 
 /* The settings that say what the nodes run. */

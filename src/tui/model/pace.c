@@ -1,4 +1,10 @@
 /* Automatic speed: slow while an election is under way, and from just before the next one. */
+#include "base/node.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/timers.h"
+#include "trace/state.h"
 #include "tui/model/dashboard.h"
 
 enum { NORMAL = 1000, HURRIED = 2000 };

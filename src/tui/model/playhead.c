@@ -1,5 +1,22 @@
 #include "tui/model/playhead.h"
 
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/require.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "tui/model/folds.h"
+#include "view/view.h"
+
 /* MARK_COUNT: it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;

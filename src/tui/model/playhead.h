@@ -5,8 +5,16 @@
  */
 #pragma once
 
-#include "run.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "run/history.h"
+#include "run/session.h"
+#include "trace/event.h"
+#include "trace/header.h"
 #include "tui/model/folds.h"
+#include "view/view.h"
 
 /* Of several in one place, the first is drawn. */
 enum mark {

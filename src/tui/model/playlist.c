@@ -1,10 +1,22 @@
 /* Scenarios in a row (a lecture or the course), and the speaker's notes of each page. */
 #include <errno.h>
 #include <fcntl.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/error.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "run/options.h"
+#include "run/output.h"
+#include "run/setup.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "scenario/statement.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 
 static int notes_fd = -1;
 

@@ -1,5 +1,27 @@
 /* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "io/print.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
 #include "tui/model/dashboard.h"
+#include "view/story.h"
+#include "view/view.h"
 
 #define NOT_PROMISED "# not promised as things are: "
 

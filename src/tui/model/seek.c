@@ -1,6 +1,24 @@
 /* Plays a run from its start to the moment that --do and --at name.
  * assets/manual/dashboard.md describes the lines. */
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/timers.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/second_run.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/state.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 
 enum {
     TURN_US = 100000,    /* a key waits at most this long, */

@@ -1,5 +1,22 @@
 /* The cluster's clock, playing the past, and the breakpoint that stops either. */
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "scenario/condition.h"
+#include "scenario/player.h"
+#include "trace/header.h"
+#include "trace/state.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
+#include "tui/model/playhead.h"
+#include "tui/terminal/display.h"
+#include "why/words.h"
 
 enum {
     SOON_US = 500000,         /* see pace_update() */

@@ -1,4 +1,15 @@
 /* Two worlds side by side: choosing, opening and following the second run. */
+#include "base/error.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "io/builtin.h"
+#include "run/second_run.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 
 static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */

@@ -1,5 +1,15 @@
 #include "tui/pages/diagram.h"
 
+#include "base/node.h"
+#include "base/require.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "run/history.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+
 enum {
     SCAN_MAX = 20000, /* events that one search looks at */
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */

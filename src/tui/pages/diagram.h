@@ -3,6 +3,15 @@
  * `end` is always the number of events that may be looked at: those up to the playhead. */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "election/reasons.h"
+#include "run/history.h"
+#include "trace/event.h"
+#include "trace/state.h"
 #include "tui/draw/draw.h"
 
 enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX };

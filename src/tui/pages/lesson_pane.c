@@ -1,4 +1,11 @@
 /* Below the page, while a lesson plays: its text and its request.  Also the speaker's notes. */
+#include <string.h>
+
+#include "base/text.h"
+#include "scenario/player.h"
+#include "trace/event.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };

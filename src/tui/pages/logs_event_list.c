@@ -1,5 +1,17 @@
 /* Events of log files: their marks on the timeline, and the sheet that lists them. */
+#include "base/text.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "view/view.h"
+#include "why/words.h"
 
 /* An event of logs has the mark of its sign. */
 enum mark logs_mark_of(const struct event *event) {

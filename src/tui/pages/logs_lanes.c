@@ -1,6 +1,17 @@
 /* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
  * far apart they are: a row of its own says how long nothing happened. */
+#include "base/text.h"
+#include "run/history.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "why/words.h"
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 

@@ -2,8 +2,30 @@
  *
  * Names are long and the story is what matters: the panels go on the ring only if that leaves room
  * for whole sentences.  Otherwise they go side by side above the story, or one to a line. */
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
+#include "trace/property.h"
+#include "trace/term.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/stage.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
+#include "view/story.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/why.h"
+#include "why/why_logs.h"
+#include "why/words.h"
 
 enum { WORDS_BYTES = 400, STATUS_COLS = 10, TIME_COLS = 9 };
 

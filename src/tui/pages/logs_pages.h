@@ -5,8 +5,19 @@
  */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/text.h"
+#include "trace/event.h"
+#include "trace/logged.h"
+#include "trace/names.h"
 #include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
 #include "tui/pages/pages.h"
+#include "view/story.h"
+#include "view/view.h"
 
 /* These replace the list of pages, and the keys that all full pages share. */
 extern const struct page *const logs_pages[];

@@ -1,5 +1,21 @@
 /* Logs: the line that an event comes from, and what the logs say of its member. */
+#include <inttypes.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "run/history.h"
+#include "run/why_look.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "why/why.h"
+#include "why/why_node.h"
 
 static struct {
     size_t number; /* of the event; SIZE_MAX: there is none */

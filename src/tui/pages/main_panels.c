@@ -1,5 +1,25 @@
 /* Main page: the panel of each node, for the built-in election and for programs alike. */
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/timers.h"
+#include "threads/sys.h"
+#include "trace/cuts.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
+#include "view/view.h"
+#include "why/words.h"
 
 enum {
     BAR_COLS_MIN = 4,

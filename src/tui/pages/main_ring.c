@@ -2,7 +2,21 @@
  *
  * Tokens of the built-in election follow the ring.  Messages of programs do that only between
  * neighbours; the others go across the middle, behind the texts. */
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/stage.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
+#include "view/view.h"
 
 enum {
     TRAIL_CELLS = 4,

@@ -1,5 +1,20 @@
 /* Who believes what: a row for each node, a column for each link, and what it amounts to. */
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/elect.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/why.h"
+#include "why/why_node.h"
+#include "why/words.h"
 
 enum {
     NAME_COLS = 5, /* "▸A ● " */

@@ -1,5 +1,18 @@
 /* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "trace/event.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "view/story.h"
+#include "view/view.h"
+#include "why/words.h"
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 

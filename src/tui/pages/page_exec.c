@@ -1,4 +1,12 @@
 /* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output. */
+#include <string.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "run/systems.h"
+#include "threads/sys.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 
 static struct {

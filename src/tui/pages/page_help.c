@@ -1,6 +1,23 @@
 /* The help: one screen with what matters most, sections with the rest, and a search.
  * Its prose is in assets/dashboard-help.txt; keys and statements come from their tables. */
+#include <string.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "io/builtin.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "scenario/condition.h"
+#include "scenario/statement.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/property.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 
 enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and labels narrower */ };
 enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STATEMENTS, SECTIONS };

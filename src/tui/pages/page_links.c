@@ -1,5 +1,16 @@
 /* The two dialogs that cut links: a partition into groups (p), and a single link (c).
  * The page below previews what they would do; see links_commands(). */
+#include "base/node.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "scenario/player.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 
 uint8_t links_group[NODES_MAX];

@@ -1,6 +1,30 @@
 /* The main page: the ring, and in its middle a headline and the story of the last incident. */
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/quorum.h"
+#include "run/second_run.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/stage.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
+#include "tui/terminal/display.h"
+#include "view/story.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/words.h"
 
 struct story_cursor story_cursor;
 

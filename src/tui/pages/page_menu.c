@@ -1,4 +1,8 @@
 /* A list to choose from. */
+#include "base/require.h"
+#include "base/text.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 
 enum {

@@ -1,4 +1,14 @@
 /* The end of what the selected node's program has written to stderr. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "run/engine.h"
+#include "trace/event.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
 #include "tui/pages/system_parts.h"
 
 enum {

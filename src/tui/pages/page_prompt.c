@@ -1,5 +1,23 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "run/second_run.h"
+#include "run/session.h"
+#include "scenario/completion.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/themes.h"
 
 enum { HISTORY_MAX = 50 };
 

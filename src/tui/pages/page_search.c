@@ -1,5 +1,11 @@
 /* Editing a line of text, and the dialog that searches the sheet below it. */
+#include <string.h>
+
+#include "base/text.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
 
 void line_set(struct line *self, const char *text) {
     text_copy(self->text, sizeof self->text, text);

@@ -1,7 +1,29 @@
 /* The space-time diagram: one lane a node, time downwards; messages are lines, leases are bars.
  * The first lane is repeated on the right, so that tokens go left to right all round the ring. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "run/history.h"
+#include "trace/event.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/diagram.h"
+#include "tui/pages/pages.h"
 #include "tui/pages/system_parts.h"
+#include "tui/terminal/display.h"
+#include "view/story.h"
+#include "view/view.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */

@@ -1,6 +1,24 @@
 /* The answers to "why?": why a node leads or does not, and why an event happened.
  * They are worked out once, when a key asks; the sheet only draws them. */
-#include "tui/pages/logs_pages.h"
+#include <inttypes.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/history.h"
+#include "run/why_look.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
+#include "tui/model/playhead.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "why/why.h"
+#include "why/why_node.h"
+#include "why/words.h"
 
 static struct {
     uint8_t node;

@@ -1,5 +1,26 @@
 /* Searches from the moment that is shown for a way to a violation, and makes a branch of it. */
+#include <stdlib.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/engine.h"
+#include "run/fault_search.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "sim/fault_plan.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/link.h"
 #include "tui/pages/pages.h"
+#include "why/words.h"
 
 /* Real time.  Where that stands still (D7), a unit of work counts as a microsecond. */
 enum { SEARCH_US = 2000000, SHORTEN_US = 1000000, TURN_US = 30000 };

@@ -4,6 +4,7 @@
  * page, --view and the browser follow from that (`make golden` updates the tests that show them).
  * This is a whole page.  v opens it, Up and Down scroll it, Esc closes it:
  *
+ *     #include "trace/term.h"
  *     #include "tui/pages/pages.h"
  *
  *     static void fill(const struct dashboard *d, struct sheet *sheet) {
@@ -36,7 +37,24 @@
  */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "run/history.h"
+#include "scenario/player.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
+#include "tui/terminal/display.h"
+#include "view/story.h"
+#include "view/view.h"
+#include "why/why.h"
 
 /* ==== The list.  The first page is home; the help lists the others in this order. */
 

@@ -2,8 +2,17 @@
  * nodes, and main_ring.c the links and the messages on them.  Two worlds are two scenes. */
 #pragma once
 
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
 #include "tui/draw/stage.h"
-#include "tui/pages/pages.h"
+#include "tui/model/dashboard.h"
+#include "view/view.h"
 
 struct scene {
     const struct dashboard *d;

@@ -1,7 +1,33 @@
 /* The rows around every page of a ring: the title, the status line, and the sentence below.
  *
  * The number before each item's style is its weight: narrow screens leave out the lightest. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "run/second_run.h"
+#include "scenario/condition.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "trace/writes.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
+#include "view/view.h"
+#include "why/situation.h"
+#include "why/words.h"
 
 /* To the millisecond, because a step can be that small: "12.345 s", "1:02:03.456". */
 static struct short_text exact_time(int64_t us, bool unit) {

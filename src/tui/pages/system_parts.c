@@ -1,6 +1,19 @@
 /* What pages show only of a real system: its clients' writes, its name, and its log. */
 #include "tui/pages/system_parts.h"
 
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/scene.h"
+#include "why/situation.h"
+
 enum style system_say_headline(const struct scene *self, struct text *out) {
     const struct writes *writes = &self->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, self->now_us);

@@ -1,6 +1,12 @@
 /* tui/pages/system_parts.h - what pages show only of a real system. */
 #pragma once
 
+#include <stdint.h>
+
+#include "base/text.h"
+#include "trace/state.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
 
 /* As scene_say_leaders(), but writes matter more than who leads. */

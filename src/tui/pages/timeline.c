@@ -1,6 +1,16 @@
 /* The whole run as one line: marks, the playhead, and what lies ahead.
  * Times on the line are folded ones: in logs, long quiet periods are shortened. */
+#include "base/macros.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/history.h"
+#include "tui/draw/draw.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
+#include "tui/model/playhead.h"
 #include "tui/pages/logs_pages.h"
+#include "tui/pages/pages.h"
+#include "why/words.h"
 
 enum { LABEL_COLS = 9 };
 

@@ -1,4 +1,7 @@
 /* The names of keys. */
+#include <stdio.h>
+#include <string.h>
+
 #include "tui/terminal/display.h"
 
 const struct code_name code_names[] = { { "Enter", CODE_ENTER },

@@ -3,17 +3,30 @@
  *
  * Output never blocks: a terminal may take none for hours, when its connection hangs or its window
  * is stopped. */
+#include "tui/terminal/display.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <langinfo.h>
 #include <locale.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 
-#include "tui/terminal/display.h"
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "threads/sys.h"
+#include "tui/draw/draw.h"
+#include "tui/themes.h"
+#include "tui/tui_main.h"
 
 /* Last, because they make macros of words such as `lines`. */
 #include <curses.h>

@@ -5,7 +5,12 @@
  * as well (threads.h), waiting advances it, so every run draws the same frames. */
 #pragma once
 
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
 #include "tui/draw/draw.h"
+#include "tui/themes.h"
 
 /* ---- keys (codes.c) ---- */
 

@@ -11,7 +11,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "run.h"
+#include "base/error.h"
+#include "base/node.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "run/engine.h"
+#include "threads/cluster.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
 
 enum { KILLS = 200, NODES = 5, PATIENCE = 10, SPEED_PERMILLE = 4000 };
 

@@ -5,12 +5,12 @@
  * random order, into one table of 64-bit fingerprints, 8 of 10 slots used, one
  * thread, no prefetching.
  */
-#include <stdint.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
-#include "base.h"
+#include "base/rng.h"
 
 static double now_s(void) {
     struct timespec now;

@@ -6,7 +6,23 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/error.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "base/time.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/why_look.h"
+#include "threads/cluster.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
 #include "tui/model/playhead.h"
+#include "why/why.h"
 
 enum { NODES = 10, LOOKS = 1000, HOURS = 24, KILL_EVERY_S = 600 };
 

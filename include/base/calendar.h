@@ -1,0 +1,23 @@
+/* The Gregorian calendar.  Times are microseconds since 1970. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/text.h"
+#include "base/time.h"
+
+#define US_PER_DAY (86400 * US_PER_S)
+
+struct date {
+    int year, month, day; /* each from 1 */
+};
+
+/* Days since 1970-01-01.  A day beyond the end of its month counts into the next. */
+int64_t calendar_days(struct date date);
+struct date calendar_date(int64_t us);                           /* never earlier than the year 1 */
+int64_t calendar_time_of_day(int64_t us);                        /* microseconds since midnight */
+void calendar_add_date(struct text *out, int64_t us, bool year); /* "2026-12-23", "Dec 23" */
+/* "22:03:11" with 0 to 6 decimals, rounded down. */
+void calendar_add_time(struct text *out, int64_t us, int digits);
+void calendar_add_zone(struct text *out, int32_t zone_s); /* east of UTC: "UTC", "+01:00" */

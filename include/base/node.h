@@ -1,0 +1,71 @@
+/* Nodes, and sets of them.
+ *
+ * A node is a number from 0, shown as "A"; the lower number is the better candidate.  The number
+ * says nothing about its place on the ring.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum {
+    NODES_MIN = 2,
+    NODES_MAX = 10,
+    NODE_NONE = 0xff, /* "nobody", e.g. voted for none */
+};
+
+/* A set of nodes as a bitmask; bit i is node i.  A struct, so that a set and a
+ * node cannot be swapped. */
+struct node_set {
+    uint16_t bits;
+};
+_Static_assert(NODES_MAX <= 16, "a node_set holds every node");
+
+#define SET_EMPTY ((struct node_set){ 0 })
+
+static inline struct node_set set_of(uint8_t node) {
+    return (struct node_set){ (uint16_t)(1u << node) };
+}
+/* The first `count` nodes: the whole ring. */
+static inline struct node_set set_all(uint8_t count) {
+    return (struct node_set){ (uint16_t)((1u << count) - 1u) };
+}
+static inline bool set_has(struct node_set set, uint8_t node) {
+    return node < NODES_MAX && ((set.bits >> node) & 1u) != 0;
+}
+/* NODE_NONE for the empty set. */
+static inline uint8_t set_first(struct node_set set) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if ((set.bits >> i & 1u) != 0) return i;
+    }
+    return NODE_NONE;
+}
+static inline struct node_set set_with(struct node_set set, uint8_t node) {
+    return (struct node_set){ (uint16_t)(set.bits | 1u << node) };
+}
+static inline struct node_set set_without(struct node_set set, uint8_t node) {
+    return (struct node_set){ (uint16_t)(set.bits & ~(1u << node)) };
+}
+static inline struct node_set set_and(struct node_set a, struct node_set b) {
+    return (struct node_set){ (uint16_t)(a.bits & b.bits) };
+}
+static inline struct node_set set_or(struct node_set a, struct node_set b) {
+    return (struct node_set){ (uint16_t)(a.bits | b.bits) };
+}
+static inline struct node_set set_minus(struct node_set a, struct node_set b) {
+    return (struct node_set){ (uint16_t)(a.bits & ~b.bits) };
+}
+static inline bool set_is_empty(struct node_set set) {
+    return set.bits == 0;
+}
+static inline bool set_equal(struct node_set a, struct node_set b) {
+    return a.bits == b.bits;
+}
+static inline uint8_t set_count(struct node_set set) {
+    return (uint8_t)__builtin_popcount(set.bits);
+}
+
+/* The node's name: 'A' for 0.  Requires node < NODES_MAX. */
+static inline char node_letter(uint8_t node) {
+    return (char)('A' + node);
+}

@@ -1,0 +1,77 @@
+/* The reader of one line, for scenarios, the prompt, scripts and the other small languages.
+ *
+ * Each reader_x() either consumes an x and returns true, or notes that an x was wanted and returns
+ * false.  The list of what was wanted then gives both the error message and the completions.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+
+enum { STATEMENT_MESSAGE_BYTES = 384, READER_WANTED_MAX = 40 };
+#define STATEMENT_DURATION_MAX_US (INT64_C(1000000) * US_PER_S)
+
+struct statement_error {
+    uint32_t line, column; /* from 1, in characters; only the errors of a file have a line */
+    char message[STATEMENT_MESSAGE_BYTES];
+};
+
+/* What would have been accepted. */
+struct wanted {
+    enum want { WANT_WORD, WANT_NODE, WANT_DURATION, WANT_VALUE, WANT_END } kind;
+    const char *words; /* the word itself; for the others their name in messages */
+};
+
+struct reader {
+    const char *text; /* borrowed */
+    size_t length;    /* without the comment and trailing blanks */
+    size_t at, end;   /* the current word; at == length: there is none */
+    uint8_t nodes;    /* how many letters are node names */
+    bool failed;
+    struct statement_error error; /* once it has failed */
+    int wanted_count;
+    struct wanted wanted[READER_WANTED_MAX];
+    struct node_set named;      /* these may not be named again */
+    uint16_t column[NODES_MAX]; /* where each node was first named; 0: nowhere */
+};
+
+/* Fails at once if the line is not UTF-8 or has control characters. */
+void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes);
+
+/* These only look at the current word. */
+bool reader_more(const struct reader *self);
+uint32_t reader_column(const struct reader *self);
+bool reader_is(const struct reader *self, const char *word);
+bool reader_starts(const struct reader *self, const char *characters); /* with any of these */
+
+bool reader_word(struct reader *self, const char *words); /* one word, or two: "no leader" */
+int reader_choice(struct reader *self, const char *const *words, int count); /* an index, or -1 */
+size_t reader_any(struct reader *self, const char **word); /* its length; 0: there is none */
+bool reader_node(struct reader *self, uint8_t *out);
+bool reader_duration(struct reader *self, int64_t *out_us);
+bool reader_counted(struct reader *self, struct duration *out);
+bool reader_time(struct reader *self, struct duration *out, bool *relative); /* "2s", "+200ms" */
+bool reader_percent(struct reader *self, uint32_t *out_ppm);
+/* what: static storage, "a term from 1 to 9". */
+bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out);
+bool reader_seed(struct reader *self, uint64_t *out);
+bool reader_name(struct reader *self, char *out, size_t bytes);   /* safe in a file name */
+bool reader_quoted(struct reader *self, char *out, size_t bytes); /* "...", with \" and \\ in it */
+bool reader_text(struct reader *self, char *out, size_t bytes);   /* the rest of the line */
+bool reader_object(struct reader *self, char *out, size_t bytes); /* the same, JSON with a `type` */
+/* Fails unless the line ends here. */
+bool reader_end(struct reader *self);
+
+/* These record an error at the current word and return false; only the first error of a line is
+ * kept.  reader_fail() makes its message from what was wanted. */
+bool reader_fail(struct reader *self);
+bool reader_fail_with(struct reader *self, const char *message);
+bool reader_failf(struct reader *self, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* "one of kill, revive, ..." */
+void reader_say_wanted(const struct reader *self, struct text *out);

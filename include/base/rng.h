@@ -1,0 +1,20 @@
+/* Random numbers.  There is no other source of them, so a seed decides a whole run. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* xoshiro256** 1.0, seeded through SplitMix64 (Blackman & Vigna, 2018; both in the public domain).
+ * Written here because the same seed must give the same run on every libc. */
+struct chooser {
+    uint64_t state[4];
+};
+
+void chooser_init(struct chooser *self, uint64_t seed);
+uint64_t chooser_next(struct chooser *self);
+/* A value in [0, bound).  Requires bound > 0. */
+uint32_t choose(struct chooser *self, uint32_t bound);
+/* True with a probability of ppm in a million; draws nothing for 0 and a million. */
+bool choose_ppm(struct chooser *self, uint32_t ppm);
+/* One SplitMix64 step; also good for deriving one seed from another. */
+uint64_t choose_splitmix64(uint64_t *state);

@@ -1,0 +1,59 @@
+/* `check -- PROGRAM`: every order of messages, wakes and crashes (see explore.h).
+ *
+ * The programs must hand over their `memory`.  check/explorer.h says how it works. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/time.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "judge/unjudged.h"
+#include "program/launcher.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+
+/* Something that changes a node's answer, but is not in its `memory`. */
+struct memory_gap {
+    uint8_t node;
+    char memory[300], input[EVENT_WORD_BYTES + 40];
+    char answer[2][400]; /* when given that memory, and when it had got there by itself */
+    char missing[EVENT_WORD_BYTES + 40]; /* the input from which it learned it; "": unknown */
+};
+
+struct program_check {
+    /* The caller sets these two and zeroes the rest; the check completes them. */
+    struct trace_header header;
+    struct explore_config config;
+
+    struct search_stats stats;
+    uint32_t answers;     /* that the programs were asked for */
+    bool symmetric;       /* the nodes are interchangeable, and the search used that */
+    bool sets;            /* it used message sets, which cover more than was asked */
+    bool sets_fail;       /* with them the programs went wrong, so it did without */
+    bool walked;          /* a random walk found the violation */
+    bool led;             /* some node leads in some state */
+    bool has_terms;       /* some node reports one */
+    uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */
+    enum property broken; /* PROPERTY_COUNT: none */
+    uint32_t steps;       /* of its counterexample */
+    bool forgets;         /* `memory` has a gap, so `broken` means nothing */
+    struct memory_gap gap;
+    struct unjudged unjudged;
+    struct explorer *explorer; /* owned */
+};
+
+/* Borrows command and launcher until program_check_close(), which is due even after an error.
+ * Errors: ERR_USAGE (these programs cannot be explored), ERR_BUDGET, ERR_NO_MEMORY, and those of
+ * process_start(). */
+enum err program_check_run(struct program_check *self, const char *command,
+                           struct launcher *launcher, const struct search_limits *limits,
+                           struct err_info *info);
+void program_check_close(struct program_check *self);
+
+#define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
+/* The events of the counterexample; step n is at n * PROGRAM_CHECK_STEP_US.  False: no memory. */
+bool program_check_replay(struct program_check *self, struct event_sink *sink);

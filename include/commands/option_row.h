@@ -1,0 +1,73 @@
+/* Options.  A command reads them by their names: options_has(), options_text() and
+ * options_number(line, name, default). */
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "run/sweep.h"
+
+/* What an option takes, and what options_number() then returns. */
+enum option_type {
+    TAKES_TEXT,       /* or nothing, if the row has no `argument` */
+    TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */
+    TAKES_NUMBER,     /* from min to max */
+    TAKES_RANGE,      /* A..B or A, from min to max */
+    TAKES_PART,       /* I/N */
+    TAKES_SIZE,       /* WxH */
+    TAKES_DURATION,   /* microseconds, at least min */
+    TAKES_MOMENT,     /* a duration or a time of day: see options_moment() */
+    TAKES_SPEED,      /* permille */
+    TAKES_BYTES,      /* 512M or 4G, as bytes */
+    TAKES_WORD,       /* one of `words`: its index */
+    TAKES_WORDS,      /* repeatable: a bit for the index of each */
+    TAKES_PROPERTIES, /* repeatable: a bit for each enum property; "all" is PROPERTY_COUNT */
+    TAKES_SETTING,    /* only for parse.c: min is the enum setting */
+};
+
+struct option_row {
+    const char *name;     /* without the dashes; NULL ends a table */
+    const char *argument; /* as --help calls it, "" for a flag; shells complete FILE and DIR */
+    const char *help;     /* NULL: --help lists the words */
+    enum option_type type;
+    char letter; /* of the short form; 0: there is none */
+    uint64_t min, max;
+    const char *const *words;   /* ends with NULL */
+    const char *(*word)(int i); /* instead, for a list that is computed; NULL after the last */
+};
+
+#define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
+
+/* Rows that several commands have. */
+/* clang-format off */
+#define FORMAT_OPTION(...) \
+    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(__VA_ARGS__) }
+#define FORCE_OPTION \
+    { "force", "", .help = "overwrite files of any kind" }
+#define QUIET_OPTION \
+    { "quiet", "", "only failures and the verdict", .letter = 'q' }
+#define JOBS_OPTION \
+    { "jobs", "J", "threads (default: one per core)", TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
+#define JUDGE_OPTION \
+    { "judge", "P", "exit 3 if it was not judged: S1, L1, ... or all", TAKES_PROPERTIES, \
+      .words = property_words }
+#define SPEED_OPTION \
+    { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }
+#define LOGS_OPTION \
+    { "logs", "DIR", .help = "keep the logs of a real system's members there: A.log, B.log, ..." }
+#define TRACE_OPTION \
+    { "trace", "FILE", .help = "write the trace (JSON Lines; - = stdout, % = scenario)" }
+#define AT_OPTION \
+    { "at", "DUR", "the cluster time (default: the end); for logs also 22:03:11", \
+      .type = TAKES_MOMENT }
+/* clang-format on */
+extern const char *const property_words[];
+
+/* Tables that several commands have. */
+extern const struct option_row log_options[];       /* all that recording_take() needs */
+extern const struct option_row screen_options[];    /* size, colours, characters */
+extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
+
+/* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
+#define SETTING_BIT(symbol) (UINT32_C(1) << SETTING_##symbol)
+#define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))

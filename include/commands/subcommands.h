@@ -1,0 +1,100 @@
+/* The subcommands of the program, and their options.
+ *
+ * To add a command, write src/commands/cmd_NAME.c and add X(NAME) to SUBCOMMANDS below.  Parsing,
+ * --help, the man page and shell completions follow from that; `make golden` updates the tests that
+ * show them.  More text for --help may go into assets/help/NAME.txt.  This is a whole command:
+ *
+ *     #include "commands/subcommands.h"
+ *     #include "commands/trace_input.h"
+ *     #include "io/writer.h"
+ *
+ *     static const struct option_row options[] = {
+ *         { "limit", "N", "at most so many events (default 10)", TAKES_NUMBER, .max = 1000 },
+ *         FORMAT_OPTION("text", "json"),
+ *         { 0 },
+ *     };
+ *
+ *     static int head_main(const struct options *line) {
+ *         struct writer out = { .out = stdout, .json = options_json(line) };
+ *         uint64_t left = options_number(line, "limit", 10);
+ *         struct trace_input *input = trace_input_open(line);
+ *         if (trace_input_failed(input)) return trace_input_close(input);
+ *         writer_begin(&out, NULL, '[');
+ *         while (left-- > 0 && trace_input_next(input)) {
+ *             writer_begin(&out, NULL, '{');
+ *             writer_show(&out, "t_us", input->event.t_us, "%10s us  ");
+ *             writer_show(&out, "event", event_name(input->event.kind), "%s\n");
+ *             writer_end(&out);
+ *         }
+ *         writer_end(&out);
+ *         return trace_input_close(input);
+ *     }
+ *
+ *     const struct subcommand cmd_head = {
+ *         .name = "head",
+ *         .operands = "TRACE",
+ *         .summary = "the first events of a trace",
+ *         .options = { options },
+ *         .main = head_main,
+ *     };
+ *
+ * writer_show() states a number, bool or string once: its key in JSON (NULL in a list), and a
+ * format for the text, in which %s is the value.  writer_text(&out, format, ...) is only for text.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "commands/option_row.h"
+#include "io/manual.h"
+#include "run/options.h"
+
+/* In the order of --help.  The first one is the default. */
+#define SUBCOMMANDS(X)                                                                             \
+    X(tui)                                                                                         \
+    X(run)                                                                                         \
+    X(sweep)                                                                                       \
+    X(compare)                                                                                     \
+    X(check)                                                                                       \
+    X(grade)                                                                                       \
+    X(survey)                                                                                      \
+    X(exec)                                                                                        \
+    X(outage)                                                                                      \
+    X(verify)                                                                                      \
+    X(replay)                                                                                      \
+    X(snapshot)                                                                                    \
+    X(why)                                                                                         \
+    X(export)                                                                                      \
+    X(list)                                                                                        \
+    X(new)                                                                                         \
+    X(help)
+
+struct subcommand {
+    const char *name;
+    const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
+    const char *summary;  /* one line */
+    const struct option_row *options[4]; /* its own table, then shared ones */
+    uint32_t settings;                   /* SETTING_BIT()s */
+    bool takes_program;                  /* after `--` */
+    bool needs_virtual_time;             /* so the program cannot be a real system */
+    bool has_verdict;                    /* --help lists the exit codes */
+    /* The nth fixed word that the operand can be; false after the last.  May be NULL. */
+    bool (*operand_word)(int nth, const char **word, const char **help);
+    /* Prints more tables for --help.  May be NULL. */
+    void (*more_help)(struct manual *out);
+    /* Returns the exit code. */
+    int (*main)(const struct options *line);
+};
+
+#define X(name) extern const struct subcommand cmd_##name;
+SUBCOMMANDS(X)
+#undef X
+
+/* Ends with NULL. */
+extern const struct subcommand *const subcommands[];
+/* NULL: there is none of this name. */
+const struct subcommand *subcommand_find(const char *name);
+
+/* Answers --help or --version, or runs the command.  Returns the exit code. */
+int subcommand_run(const struct options *line);

@@ -1,0 +1,29 @@
+/* Input: the events of the trace, or of the logs, that a command's operands name. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "base/error.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/recording.h"
+#include "trace/event.h"
+
+struct trace_input {
+    struct recording recording; /* its `header` describes the run */
+    struct event event;         /* the current one; its `kind` is from 0 to EVENT_COUNT - 1 */
+    struct history history;     /* what trace_input_keep_next() has read */
+    enum err err;               /* the first error; a command may set one, too */
+    struct err_info info;
+};
+
+/* There is one input at a time.  After an error it has no more events. */
+struct trace_input *trace_input_open(const struct options *line);
+/* Reads the next event into self->event.  False: there is none. */
+bool trace_input_next(struct trace_input *self);
+/* The same, and adds it to self->history. */
+bool trace_input_keep_next(struct trace_input *self);
+/* Was there an error so far?  A trace that is only cut short does not count. */
+bool trace_input_failed(const struct trace_input *self);
+/* Prints the error, if there was one, and returns the exit code. */
+int trace_input_close(struct trace_input *self);

@@ -1,0 +1,35 @@
+/* When is a set of signatures enough?
+ *
+ * Vocabulary: corosync votequorum(5).  What each policy promises: README.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+
+#define QUORUM_POLICIES(X)                                                                         \
+    X(ACTIVE, "active", "more than half of the nodes that have not been killed")                   \
+    X(MAJORITY, "majority", "more than half of the configured nodes")                              \
+    X(NONE, "none", "nobody counts votes: the textbook ring")
+
+enum quorum_policy {
+#define X(symbol, name, help) QUORUM_##symbol,
+    QUORUM_POLICIES(X)
+#undef X
+    QUORUM_COUNT
+};
+
+extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];
+
+/* Is `signatures` a quorum?  `members` is the active list, read only with
+ * QUORUM_ACTIVE; an empty list has no quorum. */
+bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
+                  struct node_set signatures);
+/* Do some of `awake` make a quorum and all reach each other, both ways?  blocked[from]: whom
+ * that node does not reach.  Other cuts do not matter: such a ring must elect a leader (L1). */
+bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
+                         struct node_set awake, const struct node_set blocked[]);
+/* How many signatures a quorum takes: for "2 of 3 needed". 1 for QUORUM_NONE. */
+uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members);

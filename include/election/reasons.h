@@ -1,0 +1,114 @@
+/* Why a node did what it did, and why a message had no effect.
+ *
+ * The protocol names its reason where it decides; the event carries it, so that explanations can
+ * look it up instead of deciding again.
+ */
+#pragma once
+
+#include <stdbool.h>
+
+/* Of STAND, ROLE, SIGN, LEASE, FOLLOW, and of the SEND of a token: symbol, number of the rule, its
+ * name in traces (fixed: scripts and old traces rely on it), words for people. */
+#define REASONS(X)                                                                                 \
+    X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
+    X(TOKEN_HOME, 2, "its ELECTION token came home with a quorum while it was free",               \
+      "a quorum is free to vote for it")                                                           \
+    X(QUORUM_SIGNED, 4, "its LEADER token came home in time, signed by a quorum in its term",      \
+      "a quorum voted for it in time")                                                             \
+    X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to sign",                       \
+      "a node that is free to vote needs a higher term")                                           \
+    X(TERM_SPENT, 4, "the active list has granted its term, or a later one, to another node",      \
+      "another node has led in its term, or in a later one")                                       \
+    X(SIGNED_ANOTHER, 3, "it signed the LEADER token of another node",                             \
+      "it voted for another node")                                                                 \
+    X(BETTER_LEADER, 3, "it met the LEADER token of a better node (quorum none)",                  \
+      "it met a better leader (quorum none)")                                                      \
+    X(LEASE_ENDED, 6, "its lease ran out before a renewal came home",                              \
+      "its lease ended before it was renewed")                                                     \
+    X(NEVER_LED, 6, "elected, but no quorum signed within the lease time",                         \
+      "too few voted for it in time")                                                              \
+    X(TURN, 1, "free, and its turn to stand", "free to vote, and its turn to stand")               \
+    X(RETRY, 1, "free, its turn, and somebody has stood in vain since it last signed",             \
+      "free to vote, its turn, and a candidacy has failed since it last voted")                    \
+    X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
+    X(NOT_HOME, 8, "its last LEADER token did not come home with a quorum",                        \
+      "its last heartbeat did not bring the votes of a quorum")                                    \
+    X(BETTER, 2, "free, and a better candidate's token", "free to vote, and a better candidate")   \
+    X(VOTED, 3, "voted for it before, and the token's term is not lower",                          \
+      "voted for it before, and the term is not lower")                                            \
+    X(FREE, 3, "free, and the token's term is higher", "free to vote, and the term is higher")     \
+    X(ANY_TERM, 3, "signs whatever the term: rule term-order is broken",                           \
+      "votes whatever the term: rule term-order is broken")                                        \
+    X(SECOND_VOTE, 3, "signs a second time in a term: rule vote-once is broken",                   \
+      "votes a second time in a term: rule vote-once is broken")                                   \
+    X(BOUND, 3, "not signed: bound by a promise", "no vote: it is promised to another")            \
+    X(LOW_TERM, 3, "not signed: free, but the token's term is not higher",                         \
+      "no vote: free, but the term is not higher")                                                 \
+    X(SILENCE, 7, "the node before did not answer", "the node before did not answer")              \
+    X(CLOCK, 5, "told anew: the rate of its clock has changed",                                    \
+      "restated: the rate of its clock has changed")                                               \
+    X(RESIGNED, 9, "it was asked to resign", "it was asked to resign")                             \
+    X(GOES_FIRST, 9, "free, and it has resigned: any candidate goes first",                        \
+      "free to vote, and it has resigned: any candidate goes first")                               \
+    X(RELEASED, 9, "whom it promised to follow has resigned",                                      \
+      "the node that it voted for has resigned")                                                   \
+    X(NOT_ITS_LEADER, 9, "it has promised that leader nothing for that term",                      \
+      "it has promised that leader nothing for that term")
+
+enum reason {
+#define X(symbol, rule, name, words) WHY_##symbol,
+    REASONS(X)
+#undef X
+    WHY_COUNT
+};
+
+extern const struct reason_row {
+    int rule;
+    const char *name, *words;
+} reason_table[WHY_COUNT];
+
+/* Rules 6 and 9: the node gives up leading, and its promise to itself with it. */
+static inline bool reason_gives_up(enum reason why) {
+    return why == WHY_LEASE_ENDED || why == WHY_NEVER_LED || why == WHY_RESIGNED;
+}
+/* Rule 3: the node does not vote for a LEADER token. */
+static inline bool reason_refuses(enum reason why) {
+    return why == WHY_BOUND || why == WHY_LOW_TERM;
+}
+
+/* Why a message had no effect, or less than it could.  Expected on real
+ * networks: counted and traced, never an error.  The first group is the
+ * channel's (the message never arrived); the second the protocol's (it arrived,
+ * or its attempt was given up); from NOT_FOLLOWER on it was back at its origin.  Columns: symbol,
+ * name, arrived?, words. */
+#define DROP_REASONS(X)                                                                            \
+    X(PARTITION, "partition", false, "the link is cut")                                            \
+    X(DOWN, "down", false, "the receiver is dead")                                                 \
+    X(LOSS, "loss", false, "the link lost it")                                                     \
+    X(FULL, "full", false, "the receiver's channel is full")                                       \
+    X(SUPERSEDED, "superseded", true, "a newer one of the same kind and origin replaced it")       \
+    X(UNANSWERED, "unanswered", true, "nobody up to its origin answered")                          \
+    X(NOT_FREE, "not-free", true, "the receiver has promised its vote to another")                 \
+    X(WORSE, "worse", true, "the receiver is the better candidate")                                \
+    X(NOT_FOLLOWER, "not-follower", true, "back, but its node asks for votes or leads already")    \
+    X(HOME_BOUND, "home-bound", true, "back, but its node has promised its vote meanwhile")        \
+    X(GAVE_WAY, "gave-way", true, "back, but its node has let a better candidate pass")            \
+    X(NO_QUORUM, "no-quorum", true, "back without a quorum")                                       \
+    X(NOT_LEADING, "not-leading", true, "back, but its node has given up")                         \
+    X(OTHER_TERM, "other-term", true, "back, but its node is in another term")                     \
+    X(SPENT_TERM, "spent-term", true, "another node was granted its term, or a later one")         \
+    X(TOO_LATE, "too-late", true, "back too late: the lease would be over")                        \
+    X(OVERTAKEN, "overtaken", true, "the lease has been renewed as far already")
+
+enum drop_reason {
+#define X(symbol, name, arrived, words) DROP_##symbol,
+    DROP_REASONS(X)
+#undef X
+    DROP_COUNT
+};
+
+extern const struct drop_row {
+    const char *name;
+    bool arrived;
+    const char *words;
+} drop_table[DROP_COUNT];

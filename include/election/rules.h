@@ -1,0 +1,68 @@
+/* The rules that can be broken on purpose (`--break NAME`).
+ *
+ * One row per rule: symbol, number of the protocol's rule it belongs to (-1: none), name, what is
+ * removed or changed, the property that then fails.  The code of the unbroken protocol asks
+ * rule_broken() at the one place where the rule is applied, so deleting a rule and breaking it by
+ * name are the same edit.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define RULES(X)                                                                                   \
+    X(VOTE_ONCE, 3, "vote-once", "one vote per term", "S1/S3")                                     \
+    X(STABLE_STORAGE, 0, "stable-storage", "(term, voted) is lost at a kill", "S1")                \
+    X(PROMISE, 3, "promise", "a vote for another (rule 3) sets no promise", "S2")                  \
+    X(SELF_PROMISE, 5, "self-promise", "a vote for itself (rule 5) sets no promise", "S5/L1")      \
+    X(ABSTAIN, 0, "abstain", "no promise after a revival (rule 0)", "S2")                          \
+    X(LEASE_FROM_SEND, 4, "lease-from-send", "the lease counts from the heartbeat's return", "S2") \
+    X(LEASE_WITHIN_PROMISE, 3, "lease-within-promise", "the promise is shorter than the lease",    \
+      "S2")                                                                                        \
+    X(TERM_ORDER, 3, "term-order", "rule 3 votes whatever the term", "S3")                         \
+    X(HOME_TERM, 4, "home-term", "rule 4 takes votes of another term", "S4")                       \
+    X(HOME_QUORUM, 4, "home-quorum", "rule 4 takes too few votes", "S2")                           \
+    X(GRANTED_TERM, 4, "granted-term", "rule 4 takes a term granted to another node", "S3/S8")     \
+    X(HOLD_OFF, -1, "hold-off", "the active list changes at once", "S2")                           \
+    X(EXTINCTION, 2, "extinction", "rule 2 forwards worse candidates", "livelock")                 \
+    X(FREE_TO_PASS, 2, "free-to-pass", "rule 2 passes candidates on though promised", "livelock")  \
+    X(ELECTED_TIMEOUT, 6, "elected-timeout", "a candidate never gives up", "livelock")             \
+    X(NEED, 3, "need", "nobody asks for a higher term", "livelock")                                \
+    X(NEED_WHEN_FREE, 3, "need-when-free", "a higher term is asked for though promised",           \
+      "terms race")                                                                                \
+    X(ELECTION_QUORUM, 2, "election-quorum", "rule 2 counts no quorum", "terms race")              \
+    X(HOP_SKIP, 7, "hop-skip", "rule 7 does not skip a silent node", "livelock")                   \
+    X(DIRECTLY, 1, "directly", "nobody asks directly", "livelock")                                 \
+    X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "livelock")               \
+    X(RELEASE, 6, "release", "a node that gives up keeps its own promise", "L1")                   \
+    X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat", "L1")         \
+    X(RELEASE_TERM, 9, "release-term", "a release ends promises of later terms, too", "S5")        \
+    X(STAND_LAST, 9, "stand-last", "a resigned node stops worse candidates", "L1")
+
+enum rule {
+#define X(symbol, number, name, change, caught) RULE_##symbol,
+    RULES(X)
+#undef X
+    RULE_COUNT
+};
+_Static_assert(RULE_COUNT <= 32, "a rule_set holds every rule");
+
+/* Which rules are broken; bit i is enum rule i.  Empty in the real protocol. */
+struct rule_set {
+    uint32_t bits;
+};
+
+static inline bool rule_broken(struct rule_set broken, enum rule rule) {
+    return (broken.bits >> rule & 1u) != 0;
+}
+static inline struct rule_set rule_break(struct rule_set broken, enum rule rule) {
+    return (struct rule_set){ broken.bits | 1u << rule };
+}
+
+extern const struct rule_row {
+    int number;
+    const char *name, *change;
+    const char *caught; /* "S1/S3", "L1" (too late), "livelock" or "terms race" */
+} rule_table[RULE_COUNT];
+/* RULE_COUNT when there is no such rule. */
+enum rule rule_by_name(const char *name);

@@ -1,0 +1,66 @@
+/* The built-in election as a model. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "explore/config.h"
+#include "explore/search.h"
+#include "judge/violations.h"
+#include "trace/event.h"
+
+/* Completes a config from its ticks, drift and elect.nodes, .policy and .broken.  unit_us is
+ * EXPLORE_UNIT_US for a search, or more for readable times in a replay (with drift, a multiple of
+ * it).  False: a timer is longer than 250 units. */
+bool explore_configure(struct explore_config *self, int64_t unit_us);
+/* The number of start states, or UINT64_MAX.  explore_run() needs fewer than 2^32. */
+uint64_t explore_starts(const struct explore_config *config);
+
+enum { EXPLORE_PATH_MAX = 4096 };
+
+struct explore_path {
+    struct explore_config config; /* explore_shorten() may lower its nodes and bounds */
+    struct violation violation;
+    uint32_t start;
+    int length;
+    int loop;                  /* L1: the moves from here on repeat for ever; -1: they do not */
+    bool race;                 /* L1: terms rise without end */
+    bool walked;               /* found by a random walk: there may be a shorter one */
+    uint8_t left[BOUND_COUNT]; /* if so, the faults that it did not use */
+    uint8_t move[EXPLORE_PATH_MAX];
+};
+
+struct explore_result {
+    struct search_stats stats;
+    struct explore_liveness {
+        bool judged;
+        uint64_t leaderless; /* states in which there should be a leader, but is none yet */
+        uint64_t no_quorum;  /* in which none is required until another fault happens */
+        uint64_t one_way;    /* in which one is required, but not that all acknowledge it */
+        uint64_t unsure;     /* from which a path leaves the bounds */
+        int ticks_max;       /* the longest recovery */
+        int bound_ticks;     /* what L1 allows for it */
+    } liveness;
+    bool violated;
+    struct explore_path path; /* if violated */
+};
+
+/* False: out of memory.  Reaching a limit is a result.  Beside a large search there are random
+ * walks; limits->progress can see in *out what they have found. */
+bool explore_run(const struct explore_config *config, const struct search_limits *limits,
+                 struct explore_result *out);
+/* Replaces the path by a shorter one to the same property, with fewer faults or nodes, if a few
+ * short searches find one. */
+void explore_shorten(struct explore_result *result, const struct search_limits *limits);
+
+struct explore_step {
+    int number; /* 0: the start; beyond path->length: the loop is being repeated */
+    int64_t now_us;
+    const char *heading; /* what happens, in words */
+    const struct event *event;
+    int events;
+    bool calm; /* the loop begins after this step; without a loop, it is the last fault */
+};
+/* Replays a path with all its events.  A loop is repeated beyond any bound on recovery. */
+void explore_replay(const struct explore_path *path,
+                    void (*step)(void *context, const struct explore_step *step), void *context);

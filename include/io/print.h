@@ -1,0 +1,24 @@
+/* Printing for people.  The format is ours, with its line breaks.  What %s stands for may be
+ * hostile, so its control characters are escaped.  Formats are those of text_addf(). */
+#pragma once
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+
+void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void print_arguments(FILE *out, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
+
+/* With a backslash before each of the `special` characters. */
+void print_escaped(FILE *out, const char *string, const char *special);
+/* In quotes, as JSON; bytes that are not UTF-8 are made visible. */
+void print_quoted(FILE *out, const char *string);
+/* "; did you mean `kill`?", or "" if no word is close; valid until the next call.  Leading dashes
+ * of `word` are ignored. */
+const char *did_you_mean(const char *word, const char *const *words, int count);
+
+/* The first character of `string`; returns its bytes. */
+size_t print_character(FILE *out, const char *string);
+/* A text of any length; its line breaks are kept. */
+void print_lines(FILE *out, const char *string);

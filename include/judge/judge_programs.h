@@ -1,0 +1,49 @@
+/* The judge of other people's programs and of real systems, by what they report. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "judge/term_set.h"
+#include "trace/event.h"
+
+enum { CLAIMS_MAX = 32 }; /* open at once; further ones are not judged */
+
+struct judge_programs {
+    int64_t overlap_us; /* S2: how long two nodes without terms may both lead */
+    bool reports;       /* some node has reported its state, or stored a value */
+    bool reports_term, reports_lease, reports_leader;
+    char misnamed[EVENT_WORD_BYTES]; /* a role that probably should be `leader` */
+    int64_t faulted_us;              /* the last fault, start or stop */
+    int64_t leaderless_us; /* since when no leader serves a majority; TIME_NEVER: one does */
+    int64_t late_us;       /* L1 has been reported for the leaderless time that began then */
+    int claim_count;
+    /* S6: a node says that it follows a leader that has not yet said that it leads. */
+    struct follow_claim {
+        uint8_t follower, leader;
+        uint32_t term; /* or TERM_NONE */
+        int64_t made_us, due_us;
+        uint64_t last_id; /* the last message sent before the claim */
+        uint32_t coming;  /* how many of those are still on their way to the leader */
+        bool missed;      /* the message that would have told the leader may be lost */
+    } claim[CLAIMS_MAX];
+    uint64_t last_id; /* of all messages sent so far */
+    struct judged_program {
+        uint32_t term;             /* the last one it reported, or TERM_NONE */
+        bool stored;               /* ever */
+        bool restarted;            /* and has reported no term since */
+        bool hung, hung_sender;    /* waits for its disk; in an answer that has sent a message */
+        bool ever_led;             /* with or without a term */
+        bool maybe_ever_led;       /* it died while answering, perhaps before it could say so */
+        bool maybe_led_any;        /* and its last message had no term */
+        struct term_set maybe_led; /* terms it may have led without saying so */
+        int64_t sent_us;           /* when it sent its last message */
+        uint32_t sent_term;        /* the term in that message */
+        uint32_t coming;           /* messages on their way to it */
+        int64_t missed_us;         /* when it last died, or a message to it was lost */
+        int64_t leads_us;          /* since when it leads and is awake, or TIME_NEVER */
+        int64_t lease_us;          /* until when, unless it reports again */
+        struct node_set overlaps;  /* S2 has been reported against these */
+    } node[NODES_MAX];
+};

@@ -1,0 +1,54 @@
+/* The judge of S1-S6 and S8 for the built-in election.  The explorer runs it on its own.
+ *
+ * It does not use struct state, so that a mistake there cannot hide a violation.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "election/quorum.h"
+#include "judge/term_set.h"
+#include "judge/violations.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+struct judged_node {
+    uint32_t term;
+    uint8_t voted;                         /* in `term`, or NODE_NONE */
+    uint8_t promised_to;                   /* by its last promise, or NODE_NONE */
+    int64_t promise_us;                    /* the end of that promise */
+    int64_t lease_us;                      /* the end of its lease; TIME_PAST: it holds none */
+    uint32_t lease_term;                   /* the fencing token that its writes must show */
+    struct node_set members;               /* the active list that its lease was counted by */
+    struct node_set overlaps;              /* S2 has been reported against these */
+    bool uncovered;                        /* S5 has been reported for this lease */
+    struct term_set led;                   /* terms it has led */
+    struct term_set announced;             /* terms in which it sent a heartbeat */
+    struct term_set worked;                /* fencing tokens it has written under */
+    struct term_set signed_for[NODES_MAX]; /* [leader]: terms in which it voted for that node */
+};
+
+struct judge_safety {
+    uint8_t nodes;
+    enum quorum_policy policy;
+    struct node_set members; /* the active list */
+    uint32_t version;
+    uint32_t granted_term;     /* the highest granted so far */
+    uint8_t granted_node;      /* to whom; NODE_NONE before the first */
+    uint32_t fence;            /* the highest fencing token accepted */
+    uint8_t fence_node;        /* whose; NODE_NONE: none yet, or no other node can use it again */
+    struct node_set restating; /* after `drift`: SIGN and LEASE follow at once with new times */
+    struct judged_node node[NODES_MAX];
+};
+
+void judge_safety_init(struct judge_safety *self, const struct trace_header *header);
+/* Appends to `out` what the event breaks. */
+void judge_safety_event(struct judge_safety *self, const struct event *event,
+                        struct violations *out);
+/* The bytes in use for a ring of this size; a copy may leave out the rest. */
+static inline size_t judge_safety_bytes(uint8_t nodes) {
+    return offsetof(struct judge_safety, node) + nodes * sizeof(struct judged_node);
+}

@@ -1,0 +1,73 @@
+/* Checks the properties of a run (PROPERTIES in trace.h), event by event.
+ *
+ * Every run, sweep and replay feeds its events to a monitor.  It numbers and counts them, folds
+ * them into the state and passes them on, each violation right after the event that caused it.
+ * Pure and fixed-size.  Times are cluster time in microseconds.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "judge/judge_common.h"
+#include "judge/judge_liveness.h"
+#include "judge/judge_logs.h"
+#include "judge/judge_programs.h"
+#include "judge/judge_safety.h"
+#include "judge/unjudged.h"
+#include "judge/violations.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+
+struct monitor {
+    struct event_sink sink; /* for engines: calls monitor_event() */
+    struct event_sink *to;  /* borrowed, or NULL; gets each event before `state` changes */
+
+    /* Settings, to be changed after monitor_init().  Bit i is enum property i. */
+    uint32_t judged;         /* violations of other properties are dropped; default: all */
+    uint32_t expected;       /* the scenario asks for their violation */
+    struct node_set may_end; /* programs that may exit without failing the run (N1) */
+    bool strict_liveness;    /* L1-L3 fail a run on threads, too */
+    bool unnumbered;         /* `to` does not need event.seq: saves a copy of each event */
+
+    uint64_t seq;                 /* of the last event */
+    struct trace_verdict verdict; /* always up to date */
+    char warning[NOTE_BYTES];     /* see NOTE_WARNING */
+    struct state state;           /* after all events so far */
+
+    /* The rest belongs to the judges. */
+    struct trace_header header;
+    struct violations found;    /* for the current event */
+    int64_t reported_outage_us; /* O1: when the last reported outage began, or TIME_PAST */
+    uint64_t may_lose;          /* W1: lost writes that are allowed, or have been reported */
+    struct judge_safety safety;
+    struct judge_liveness liveness;
+    struct judge_programs programs;
+    struct judge_logs logs;
+    struct judge_channel channel;
+};
+
+void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to);
+/* The next event; it gets the next sequence number.  The same fact is reported only once. */
+void monitor_event(struct monitor *self, const struct event *event);
+/* Time has reached now_us without another event: checks the deadlines. */
+void monitor_time(struct monitor *self, int64_t now_us);
+/* Adds a violation that the events alone do not show. */
+void monitor_violation(struct monitor *self, const struct violation *violation);
+/* An event that has been through a monitor before: counts and folds it, but passes nothing on. */
+void monitor_replay(struct monitor *self, const struct event *event);
+
+/* How long a run must continue, without new commands, to decide what was open at asked_us: two
+ * nodes have just begun to lead, say.  Ask again after each event.  TIME_PAST: nothing is open. */
+int64_t monitor_open_us(const struct monitor *self, int64_t asked_us);
+struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us);
+/* Does this VIOLATION event fail the run?  Not if it was expected, nor L1-L3 of the built-in
+ * election on threads, where they depend on the machine's load. */
+bool monitor_fails(const struct monitor *self, const struct event *violation);
+/* Explains why no program seems to lead: --leader-sends is missing or wrong, or a role is
+ * misnamed.  For a real system, repeats the last warning.  False: there is no hint. */
+bool monitor_hint(const struct monitor *self, struct text *out);

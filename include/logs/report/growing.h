@@ -1,0 +1,35 @@
+/* A recording of logs that still grow.  It is rebuilt from the start when lines arrive, so it
+ * always equals what the same lines would give as files. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "logs/analyse/analysis.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+enum { LOG_SOURCES_MAX = 3 * NODES_MAX };
+
+struct log_source {
+    const char *path; /* as given to log_reader_input() */
+    const char *name; /* of its member, until its lines show one */
+    bool ended;
+};
+
+/* Borrows the reader.  NULL: no memory. */
+struct growing *growing_open(struct log_reader *reader, const struct analysis_options *options);
+void growing_close(struct growing *self); /* NULL is allowed */
+/* Begins again with all that was read; the sources keep their order.  ERR_NO_MEMORY. */
+enum err growing_rebuild(struct growing *self, const struct log_source *sources, int count,
+                         struct trace_header *header);
+/* False: there are no more events until it is rebuilt. */
+bool growing_next(struct growing *self, struct event *out);
+int64_t growing_now_us(const struct growing *self); /* it runs on from the newest line */
+bool growing_has_lines(const struct growing *self);
+uint8_t growing_member(const struct growing *self, const char *name); /* or NODE_NONE */
+/* Says that it still waits for a line about an election.  False: it does not. */
+bool growing_say_waiting(const struct growing *self, struct text *out);

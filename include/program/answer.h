@@ -1,0 +1,53 @@
+/* Waiting for a program's answer in virtual time. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "program/launcher.h"
+#include "program/process.h"
+#include "threads/buffer.h"
+#include "threads/sys.h"
+
+/* The lines that a program writes in answer to one, up to its `state`. */
+enum { PROGRAM_LINES_MAX = 4096, ANSWER_BYTES_MAX = 4 << 20 };
+struct answer {
+    struct buffer lines; /* each with its newline */
+    int count;
+    bool is_probe; /* no run depends on it: silence does not set launcher.timed_out */
+};
+
+enum answer_end {
+    ANSWER_WHOLE,
+    ANSWER_LACKS,   /* whole, but for a line that was too long */
+    ANSWER_EXTRA,   /* there is more after its `state`; for the caller to find out */
+    ANSWER_SILENT,  /* timed out */
+    ANSWER_UNREADY, /* in real time: no init_ok came */
+    ANSWER_DEAF,    /* none was due, but the program does not even read */
+    ANSWER_ENDED,   /* the program has ended */
+    ANSWER_TOO_LONG,
+    ANSWER_NO_MEMORY,
+};
+
+/* Timeouts for an answer, and for that to `init`, when a program may be slow to start. */
+#define ANSWER_STEP_NS (2 * NS_PER_S)
+#define ANSWER_INIT_NS (10 * NS_PER_S)
+
+/* A program has written nothing for ANSWER_STEP_NS since its `init`. */
+void answer_note_slow_init(struct launcher *launcher);
+enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns);
+/* Returns WHOLE, TOO_LONG or NO_MEMORY. */
+enum answer_end answer_add(struct answer *self, const char *line, size_t length);
+/* Iterates, from *at == 0.  False: there are no more lines. */
+bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length);
+/* The offset of the first line in which two answers differ; their end if they are equal. */
+size_t answer_difference(const struct answer *self, const struct answer *other);
+void answer_free(struct answer *self);
+
+struct silence {
+    int64_t from_ns;           /* real time; 0: it is not silent */
+    int64_t first_ns, last_ns; /* its CPU time at the first and at the last check */
+};
+/* Ask about once a second.  True: timeout_ns are over, and a busy machine is not to blame. */
+bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -1,0 +1,38 @@
+/* Starting programs, so that none outlives us.
+ *
+ * A launcher has a folder, with a $NODE_DIR and a file of stderr for each program.  It also runs a
+ * guard, a few lines of shell.  When our end of the guard's pipe closes, even by SIGKILL, it kills
+ * all programs and their descendants and removes the folder.  Any thread may start programs.
+ */
+#pragma once
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "base/error.h"
+
+enum { PROGRAM_COMMAND_BYTES = 1024 }; /* for a shell */
+
+struct launcher {
+    char folder[200]; /* "": not open */
+    int guard_in;     /* our end of the guard's pipe */
+    pid_t guard;
+    unsigned long begun_ticks; /* when the guard started, in ticks since boot */
+    bool watched;              /* new runs in virtual time are on a screen, which must not freeze */
+    bool (*gives_up)(void);    /* true: stop waiting for answers; may be NULL */
+    void (*_Atomic slow_init)(
+        void);                /* called once, if `init` has no answer after 2 s; may be NULL */
+    atomic_bool timed_out;    /* an answer in virtual time did not come */
+    atomic_bool unrepeatable; /* a program and its twin answered differently */
+    atomic_uint started;      /* counts the programs' folders */
+    pthread_mutex_t lock;     /* of the pools */
+    struct pool *pools;       /* owned: processes to reuse, by command */
+};
+
+/* *self is zeroed.  place: the absolute path in which to make the folder.
+ * Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
+enum err launcher_open(struct launcher *self, const char *place, struct err_info *info);
+/* Returns when all that was started is gone.  No-op if it is not open. */
+void launcher_close(struct launcher *self);

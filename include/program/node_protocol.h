@@ -1,0 +1,106 @@
+/* The node protocol (assets/manual/nodes.md): Maelstrom's JSON lines with src, dest and body,
+ * and three more messages to `ringleader`: init_ok, state and store. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/text.h"
+#include "election/elect.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+enum parsed_kind {
+    PARSED_MESSAGE, /* to a node */
+    PARSED_READY,   /* init_ok */
+    PARSED_STATE,
+    PARSED_STORE,
+    PARSED_UNKNOWN, /* a message to a receiver that does not exist */
+    PARSED_IGNORED, /* an empty line, an `error` for ringleader, or a wrong line */
+};
+
+/* The fields that a `state` has; the others keep their values. */
+enum {
+    STATE_HAS_ROLE = 1 << 0,
+    STATE_HAS_TERM = 1 << 1,
+    STATE_HAS_LEADER = 1 << 2,
+    STATE_HAS_WAKE = 1 << 3,
+    STATE_HAS_LEASE = 1 << 4,
+    STATE_HAS_WHY = 1 << 5,
+    STATE_HAS_MEMORY = 1 << 6,
+};
+
+/* A line that a program wrote.  Its JSON values point into that line. */
+struct parsed_line {
+    enum parsed_kind kind;
+    char type[EVENT_WORD_BYTES]; /* of its body */
+    const char *body;            /* STORE: the value; NULL if the line is no message at all */
+    uint32_t term;               /* TERM_NONE if it has none */
+    uint8_t leader; /* STATE: NODE_NONE for null; MESSAGE: the leader or origin that it names */
+    int64_t msg_id; /* -1: none */
+    /* MESSAGE */
+    uint8_t to;
+    bool answers;   /* it has an `in_reply_to` */
+    bool names_src; /* it says that it is from `src`; NODE_NONE: from ringleader */
+    uint8_t src;
+    /* STATE */
+    unsigned fields; /* STATE_HAS_… */
+    char role[EVENT_WORD_BYTES];
+    int64_t wake_us; /* from now; TIME_NEVER for null */
+    int64_t lease_us;
+    const char *why, *memory;
+};
+
+/* What a program has reported by its `state` lines.  Padding is zero: `check` compares bytes. */
+struct reported {
+    bool says_role; /* ever; if not, it leads when it names itself as leader or has a lease */
+    uint32_t term;  /* the last one, perhaps from an earlier life; TERM_NONE */
+    uint8_t leader; /* whom it follows; itself while it leads; NODE_NONE */
+    char role[EVENT_WORD_BYTES];
+};
+
+static inline bool reported_leads(const struct reported *self) {
+    return role_by_name(self->role) == ROLE_LEADER;
+}
+
+/* What comes before the body of a line to a program. */
+struct line_head {
+    uint8_t from, to; /* from NODE_NONE: ringleader */
+    int64_t now_ms;
+    uint32_t seed;
+    const char *memory; /* JSON: the program is to go on from this alone; or NULL */
+    uint64_t id;        /* programs for Maelstrom get this, and neither time nor seed */
+};
+
+/* With --leader-sends, programs were written for Maelstrom: they get nothing that it would not
+ * send them, and know us as its first client. */
+static inline bool program_is_for_maelstrom(const struct trace_header *header) {
+    return header->programs.leader_sends[0] != '\0';
+}
+/* What programs call a node, or with NODE_NONE ringleader. */
+struct short_text peer_name(const struct trace_header *header, uint8_t node);
+/* A line to a program is this, a body, and `}`. */
+void program_begin_line(const struct trace_header *header, const struct line_head *head,
+                        struct text *out);
+/* The body of `init`.  stored: JSON or NULL; life: from 1. */
+void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
+                      uint32_t life, struct text *out);
+
+/* False: the line is wrong, and *wrong (empty, or NULL) says how.  *out is then IGNORED, or a
+ * STATE without the wrong fields.  An UNKNOWN line may fill *wrong, too. */
+bool program_parse(const struct trace_header *header, const char *line, size_t length,
+                   struct parsed_line *out, struct text *wrong);
+
+/* What is new in a `state`; each is an event. */
+enum {
+    REPORTS_ROLE = 1 << 0,   /* another role or term */
+    REPORTS_LEADS = 1 << 1,  /* it leads: from now, in another term, or for longer */
+    REPORTS_FOLLOW = 1 << 2, /* another leader, or the same one in another term */
+};
+struct reported reported_none(void);                        /* never started */
+struct reported reported_dead(const struct reported *self); /* what outlasts a life */
+void reported_restart(struct reported *self);               /* a follower without a leader */
+/* Returns REPORTS_….  A field that is left out keeps its value, but is not claimed again: a new
+ * term alone claims neither to lead nor to follow in it. */
+unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state);

@@ -1,0 +1,53 @@
+/* Kinds of node. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "ring/frame.h"
+#include "trace/command.h"
+#include "trace/event.h"
+
+struct ring;
+
+/* Every kind has the first six functions, and in real time change_lives() and close().  The others
+ * may be NULL.  A driver may copy a kind and replace some. */
+struct node_kind {
+    /* ---- Called by the ring at now_us, in real time under a lock: they must not wait.  A node
+     * acts by ring_send(), ring_emit() and ring_kill(), now or later. */
+    /* Completes *start and emits it.  False: it cannot start; see ring->err. */
+    bool (*start)(struct ring *ring, uint8_t node, struct event *start);
+    void (*stop)(struct ring *ring, uint8_t node);                            /* after STOP */
+    void (*take)(struct ring *ring, uint8_t node, const struct frame *frame); /* after DELIVER */
+    /* When time() is due, on the node's clock; TIME_NEVER if it is not. */
+    int64_t (*next_local_us)(const struct ring *ring, uint8_t node);
+    void (*time)(struct ring *ring, uint8_t node);
+    /* Every command that names the node, after the ring has done its own part. */
+    void (*command)(struct ring *ring, uint8_t node, const struct command *command);
+    bool has_duty; /* see ring_duty() */
+
+    /* ---- Called by the simulator, for nodes that answer after take() has returned. */
+    /* After start(), take() and time(): waits for the answer and carries it out. */
+    void (*answer)(struct ring *ring, uint8_t node);
+    /* While a run is retraced, answers are held back.  This carries them out up to the one that
+     * caused `was`; false: none did.  replay_rest() carries out all that are left. */
+    bool (*replay_answer)(struct ring *ring, const struct event *was);
+    void (*replay_rest)(struct ring *ring);
+
+    /* ---- Called by the owner of a cluster in real time; the first two without its lock. */
+    bool (*begin)(struct ring *ring); /* starts all nodes at time 0.  False: not ready yet */
+    /* Ends or starts lives for KILL and REVIVE; may wait.  Errors go to ring->err. */
+    void (*change_lives)(struct ring *ring, const struct command *command);
+    void (*freeze)(struct ring *ring); /* after a pause, a stall, or the end of either */
+    /* Those that keep their own time, which neither speed nor `drift` can change. */
+    struct node_set (*own_clocks)(struct ring *ring, struct node_set among);
+
+    /* ---- Called by the owner of any ring. */
+    /* No more commands will come.  If nothing else can happen either, the nodes may report that. */
+    void (*idle)(struct ring *ring);
+    /* The last line of a node's stderr, and the file with all of it. */
+    void (*last_stderr)(struct ring *ring, uint8_t node, struct text *last, struct text *path);
+    void (*close)(struct ring *ring);
+};

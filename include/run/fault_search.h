@@ -1,0 +1,47 @@
+/* Ways from one moment of a run to a violation (ways.c), always in the same order.  A way is a
+ * list of commands; then the ring runs on, but not the run's scenario.  Command i comes at t_us +
+ * at_us + i + 1: no event shares that instant, so a saved scenario has all in the same order. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "judge/monitor.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "sim/fault_plan.h"
+#include "sim/sim.h"
+
+enum { WAYS_STEPS_MAX = NODES_MAX * (NODES_MAX + 4), WAYS_DEPTH_MAX = 32 };
+
+/* Zero it and set the first five members; at the end, close `session`.  Large; must not move. */
+struct ways {
+    const struct session *parent; /* these four as for session_fork(); borrowed */
+    const struct history *past;
+    size_t count;
+    int64_t t_us;
+    uint32_t ignored; /* a bit for each property that does not count */
+
+    enum { WAYS_SEARCHING, WAYS_SHORTENING, WAYS_FOUND, WAYS_FAILED } stage; /* see session.info */
+    uint64_t tried, drawn;       /* all ways; the random ones */
+    uint64_t work, drawn_work;   /* for those; the unit is an event of the built-in election */
+    int depth, covered;          /* steps of the ways being tried; up to so many, all ways hold */
+    bool gaps;                   /* some way was not played to its end */
+    struct fault_plan way, best; /* best: the shortest found */
+    int64_t broken_us;           /* when that breaks a property, … */
+    bool silent;                 /* … by time alone */
+    int edit, in_vain;           /* of shortening: the last change; how many failed in a row */
+    struct session session;      /* on which ways are played */
+    struct sim sim;              /* its ring and its judges at the moment */
+    struct monitor monitor;
+    struct fault step[WAYS_STEPS_MAX]; /* to choose from; a NOTE waits for at_us */
+    int step_count, chosen[WAYS_DEPTH_MAX];
+};
+
+/* Tries one more way.  Requires: it is searching or shortening. */
+void ways_try(struct ways *self);
+/* The best one: "stall A, wait 1.2 s, cut B > C, wait 30 ms". */
+void ways_say(const struct ways *self, struct text *out);

@@ -1,0 +1,67 @@
+/* History: every event by number, and the state at any moment.
+ *
+ * Events are kept in memory in compressed blocks; a day of ten nodes takes about 150 MB.  At
+ * `bytes_max`, or when memory runs out, the oldest blocks are dropped.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "view/view.h"
+
+enum { HISTORY_BLOCK = 2048, HISTORY_BYTES_MAX = 256 << 20 };
+
+struct history {
+    uint64_t run;                /* > 0, and unique among all histories */
+    size_t count;                /* events added; they are numbered [0, count) */
+    size_t first;                /* the oldest that is kept; a multiple of HISTORY_BLOCK */
+    size_t bytes, bytes_max;     /* of the compressed blocks */
+    struct history_store *store; /* owned */
+};
+
+/* A cursor for history_view(), which goes on from it where it can.  Zero it before the first use.
+ */
+struct moment {
+    uint64_t run;  /* of the history */
+    size_t number; /* of events that are folded into state and view */
+    struct state state;
+    struct view view;
+};
+
+/* Each event is of one kind; searches take a set of them. */
+enum history_find {
+    HISTORY_TURNS = 1,    /* everything else */
+    HISTORY_LOSSES = 2,   /* lost messages and skipped nodes */
+    HISTORY_REFUSALS = 4, /* messages that arrived and had no effect */
+    HISTORY_ROUTINE = 8,  /* messages, HOPACKs lost or not, renewals, duties, accepted writes */
+    HISTORY_NEWS = HISTORY_TURNS | HISTORY_LOSSES | HISTORY_REFUSALS,
+};
+enum history_find history_kind(const struct event *event);
+
+/* False: no memory. */
+bool history_open(struct history *self, const struct trace_header *header);
+void history_close(struct history *self);
+/* Never fails: older events make room. */
+void history_add(struct history *self, const struct event *event);
+
+static inline bool history_has(const struct history *self, size_t number) {
+    return number >= self->first && number < self->count;
+}
+/* Copies the event; returns `out`.  Requires history_has(). */
+const struct event *history_get(const struct history *self, size_t number, struct event *out);
+/* The number of events up to and including t_us; at least `first`. */
+size_t history_until(const struct history *self, int64_t t_us);
+/* The earliest time that is known: 0, unless events were dropped. */
+int64_t history_from_us(const struct history *self);
+/* The view after `number` events; it lives in *at.  Requires first <= number <= count. */
+const struct view *history_view(const struct history *self, struct moment *at, size_t number);
+const struct view *history_newest(const struct history *self);
+/* Copies the first event of a `wanted` kind from `number` on, or backward the last one before it.
+ * Returns its number; `count` if there is none.  Blocks without one cost nothing. */
+size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
+                    struct event *out);

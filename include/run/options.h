@@ -1,0 +1,58 @@
+/* A parsed command line.  Options are looked up by their long name; each command declares its
+ * own (commands.h).  One that the command does not have counts as not given. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+
+#define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"
+
+enum { OPTIONS_MAX = 64, OPTIONS_REPEATED_MAX = 16 };
+
+struct option_value {
+    const char *name; /* static storage */
+    const char *text; /* as given, borrowed from argv; "" for a flag */
+    uint64_t number;  /* what the text means: see enum option_type */
+    uint64_t second;  /* the second number of A..B, I/N or WxH */
+};
+
+struct options {
+    const char *command;      /* its name */
+    bool command_given;       /* named, not implied */
+    struct settings settings; /* the options that are settings of a run */
+    int value_count;
+    struct option_value value[OPTIONS_MAX]; /* all other options that were given */
+    int repeated_count;
+    const char *repeated[OPTIONS_REPEATED_MAX]; /* each text of the command's repeatable option */
+    int operand_count;
+    char *const *operands;
+    char *const *program; /* the words after `--`, also in the settings; NULL: none */
+};
+
+/* Adds the value, or replaces the one of its name. */
+void options_set(struct options *self, struct option_value value);
+bool options_has(const struct options *self, const char *name);
+const char *options_text(const struct options *self, const char *name); /* NULL: not given */
+uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise);
+uint64_t options_second(const struct options *self, const char *name, uint64_t otherwise);
+int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
+/* --at, --from or --to as a time of this recording, at least 0; *us stays if it is not given.
+ * ERR_USAGE: it is a time of day, and the recording is not made of logs. */
+enum err options_moment(const struct options *self, const char *name,
+                        const struct trace_header *header, int64_t *us, struct err_info *info);
+/* Was --format json given? */
+bool options_json(const struct options *self);
+/* The number of threads: --jobs, or one per core, but at most `max`. */
+int options_jobs(const struct options *self, int max);
+/* Does the dashboard begin at a moment that the simulator has to reach first? */
+bool options_name_moment(const struct options *self);
+
+/* The options that repeat a run: " --quorum majority --nodes 3".  The nodes' program has to come
+ * last, after all operands: " -- ./raft", or nothing. */
+void options_print_settings(const struct settings *settings, struct text *out);
+void options_print_program(const struct settings *settings, struct text *out);

@@ -1,0 +1,41 @@
+/* Files that a command writes, and stdout. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "run/options.h"
+
+/* A file is replaced only if it is empty, or of the same kind.  Devices and pipes are always
+ * written. */
+enum output_kind { OUTPUT_TRACE, OUTPUT_RECORDING, OUTPUT_FOUND, OUTPUT_NOTES };
+#define OUTPUT_NOTES_BEGIN "=== "
+
+/* May the file be written?  Opens nothing.  ERR_USAGE: the command uses it for something else, or
+ * it is of another kind and --force was not given. */
+enum err output_check(const struct options *line, const char *path, enum output_kind kind,
+                      struct err_info *info);
+/* Checks it, and creates or replaces it; - is stdout.  NULL: *info says why not. */
+FILE *output_open(const struct options *line, const char *path, enum output_kind kind,
+                  struct err_info *info);
+/* Creates a file that does not exist yet.  NULL: *info says why not.
+ *   below  only below the working directory, and not through links: a script of keys may be hostile
+ */
+FILE *output_new(const char *path, bool below, struct err_info *info);
+/* Closes such a file, and removes it unless all was written.  False: it was NULL, or see *info. */
+bool output_close_new(FILE *file, const char *path, struct err_info *info);
+/* Says "cannot write PATH: REASON", and returns `err`. */
+enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info);
+/* Flushes it, and closes it unless it is stdout.  ERR_WRITE. */
+enum err output_close(FILE *file, const char *path, struct err_info *info);
+
+/* Call it after writing to `out`: it remembers the errno of the first write that failed. */
+void output_note(FILE *out);
+/* Flushes stdout, and returns the final exit code.  A reader that has gone (`| head -1`) is no
+ * error; a full disk is reported and gives 4, but 1 stays 1. */
+int output_end(int exit_code);
+
+/* FILE of --trace with % replaced by the name, whose slashes must not choose a folder. */
+void output_trace_name(const char *pattern, const char *name, struct text *out);

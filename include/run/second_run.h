@@ -1,0 +1,72 @@
+/* Second run (--beside): the same seed and commands with other settings or nodes.
+ *
+ * It is simulated from time 0, so it can be opened at any moment, and for a recording.  Next to a
+ * real system it is another real one, which starts now.  A command is meant for a node's role more
+ * than for its name: if the runs have different leaders, these two are partners.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "scenario/setting.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "view/view.h"
+
+/* Which node of the second run gets what is done to a node of the first. */
+struct partners {
+    uint8_t of[NODES_MAX];
+};
+
+struct second_run {
+    struct settings over; /* what differs from the first */
+    struct trace_header header, first;
+    bool left;      /* draw it on the left: it is the one without a quorum */
+    bool caught_up; /* as of the last second_follow() */
+    struct session session;
+    struct history history;
+    struct moment moment, of_first;
+    uint64_t run;             /* of the history that it follows; 0: none yet */
+    size_t followed;          /* events of that history that are done */
+    int64_t behind_us;        /* a real system started this much later */
+    struct partners partners; /* as of the last command, … */
+    int64_t paired_us;        /* … given at this time */
+    struct node_set impaired; /* have a faulty disk, clock or link, and keep their partner */
+};
+
+/* The argument of --beside: settings, `built-in` and maybe settings, or a command. */
+bool second_parse(struct settings *over, const char *words, struct statement_error *error);
+/* Its header, without starting anything.  May add `built-in` to *over. */
+bool second_header(const struct trace_header *first, struct settings *over,
+                   struct trace_header *out, struct err_info *why);
+/* NULL: *why says why not. */
+struct second_run *second_open(const struct trace_header *first, const struct settings *over,
+                               struct err_info *why);
+void second_close(struct second_run *self); /* NULL is allowed */
+/* Works for some milliseconds towards to_us, up to which `first` is complete.  Another history (a
+ * branch) makes it start over.  False: it cannot go on. */
+bool second_follow(struct second_run *self, const struct history *first, int64_t to_us,
+                   struct err_info *why);
+
+/* Its own time at this time of the first run. */
+static inline int64_t second_time_us(const struct second_run *self, int64_t now_us) {
+    return time_max(now_us - self->behind_us, 0);
+}
+/* Its view then, or the newest; valid until the next call. */
+const struct view *second_view(struct second_run *self, int64_t now_us);
+/* What tells this run, or else the first, from the other: "quorum none", "raft". */
+void second_label(const struct second_run *self, bool second, struct text *out);
+/* The partners for a command given at now_us, when the runs are in these states. */
+struct partners second_partners(const struct second_run *self, const struct state *first,
+                                const struct state *second, int64_t now_us);
+void partners_apply(const struct partners *self, struct command *command);

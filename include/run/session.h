@@ -1,0 +1,94 @@
+/* Session: one whole run.  Every command and the dashboard open one, take its events from
+ * session_next(), and close it. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/error.h"
+#include "judge/monitor.h"
+#include "judge/violations.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/trace_file.h"
+#include "scenario/player.h"
+#include "scenario/scenario.h"
+#include "scenario/statement.h"
+#include "threads/cluster.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+enum { SESSION_EXPECTS_MAX = 16 };
+
+struct session_options {
+    const struct trace_header *header; /* copied; not for a recording */
+    const struct options *recording;   /* read what its operands name; NULL: a new run */
+    const struct scenario *scenario;   /* borrowed; NULL: none */
+    enum engine_clock clock;
+    bool interactive; /* the caller reads along and ends the run; else it ends by itself */
+    int64_t for_us;   /* run at least this long */
+};
+
+struct session {
+    struct event_sink sink; /* the monitor's; put is NULL once the session is closed */
+    struct event_sink *to;  /* borrowed, or NULL: gets each event before the state does */
+    struct trace_header header;
+    struct engine engine;
+    struct monitor monitor;
+    struct player player;
+    const struct scenario *scenario; /* that it was opened with */
+    int64_t replaced_us;             /* when that stopped playing; TIME_NEVER */
+    struct session_expect {          /* judged while the scenario goes on */
+        struct player player;        /* count 0: the slot is free */
+        struct scenario_line line;
+    } expect[SESSION_EXPECTS_MAX];
+    int expect_count;
+    struct trace_file trace;
+    FILE *file; /* of the trace; owned unless it is stdout */
+    bool interactive;
+    bool recorded; /* events are numbered and judged already */
+    int64_t for_us;
+    int64_t over_us;  /* when the scenario and for_us were over; TIME_NEVER */
+    int64_t until_us; /* the caller may set it: session_next() stops here; TIME_NEVER */
+    int64_t now_us;   /* all events up to here have been taken */
+    struct event pending[1 + VIOLATIONS_MAX]; /* an event and its violations, to be handed out */
+    int pending_count, pending_next;
+    bool ended;
+    enum err err;
+    struct err_info info;
+};
+
+/* Returns self->err; on failure self->info says why, and the session is closed. */
+enum err session_open(struct session *self, const struct session_options *options);
+/* Writes the trace to `file`, and closes it with the session.  Before the first session_next(). */
+void session_write(struct session *self, FILE *file);
+/* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
+ * verdict is, too. */
+enum engine_answer session_next(struct session *self, bool wait, struct event *out);
+/* Stops the nodes.  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
+void session_end(struct session *self, int signal);
+/* After session_end() it first takes the remaining events.  The monitor can still be read.  Returns
+ * self->err.  Harmless on a closed or zeroed session. */
+enum err session_close(struct session *self);
+
+/* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored. */
+bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why);
+/* Judges this expectation from now on.  The result is an `expect` event with line 0. */
+bool session_expect(struct session *self, const struct statement *statement, struct err_info *why);
+
+/* Opens a branch: a simulated copy of `parent` after `count` events of its past, paused at t_us.
+ * Every event must repeat exactly.  False: self->info says why, and it is closed.
+ * Requires: the past is complete, and not from `check`. */
+bool session_fork(struct session *self, const struct session *parent, const struct history *past,
+                  size_t count, int64_t t_us);
+/* A new branch takes over the lesson of `from`; see player_detour(). */
+void session_detour(struct session *self, const struct session *from);
+
+static inline bool session_follows(const struct session *self) {
+    return self->engine.follow != NULL;
+}
+/* Of logs that grow: reads what has arrived.  True: all begins again, with a new header. */
+bool session_renew(struct session *self);

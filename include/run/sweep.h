@@ -1,0 +1,80 @@
+/* Sweep: many seeds of random faults in virtual time, on all cores. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "sim/fault_plan.h"
+#include "sim/sometimes.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+enum { SWEEP_PATH_BYTES = 1024, JOBS_MAX = 256 };
+
+/* What the command line asks for. */
+struct sweep_request {
+    struct plan_options plan;
+    struct programs programs;       /* plan.programs points here, or is NULL */
+    uint64_t first_seed, last_seed; /* inclusive */
+    uint64_t shard, shards;         /* from 1: of every `shards` seeds, the shard-th */
+    bool as_found;                  /* failures are not shortened */
+    char options[1300];             /* what a seed needs to run again as it did */
+};
+
+/* The greatest value of all runs, and the lowest seed that has it. */
+struct sweep_worst {
+    uint64_t value, seed;
+};
+
+/* What adds up over seeds and over shards. */
+struct sweep_counts {
+    uint64_t runs, failed, events, elections, faults;
+    uint64_t cluster_us;                 /* virtual time */
+    uint64_t sometimes[SOMETIMES_COUNT]; /* runs in which it happened */
+    struct sweep_worst recovery;         /* in permille of its bound */
+    struct sweep_worst outage, split;    /* us: the longest time without a leader; that with two */
+    struct unjudged unjudged;            /* what no run could judge */
+};
+
+struct sweep_failure {
+    uint64_t seed;
+    uint64_t t_us, nodes, faults; /* after shortening */
+    char property[8], detail[EVENT_TEXT_BYTES];
+    char replay[1400];                                        /* the command that runs it again */
+    char trace[SWEEP_PATH_BYTES], scenario[SWEEP_PATH_BYTES]; /* files; "": none was written */
+};
+
+/* A histogram counts runs by milliseconds, above a second to three digits: few enough buckets to be
+ * printed, so that merged shards give the same percentiles as one sweep. */
+enum { HISTOGRAM_BUCKETS = 1000 + 4 * 900 };
+int histogram_bucket(int64_t us); /* the last one takes all that is longer */
+int64_t histogram_us(int bucket);
+
+/* A sweep, or a shard of one.  Large. */
+struct sweep_totals {
+    struct sweep_request request;
+    char version[NAME_BYTES]; /* of the program that ran it */
+    double seconds;           /* real time */
+    struct sweep_counts counts;
+    uint64_t outages[HISTOGRAM_BUCKETS], splits[HISTOGRAM_BUCKETS];
+    struct sweep_failure *failures; /* owned; by rising seed */
+    size_t described;               /* so many; counts.failed may be more */
+    char missing[400];              /* shards to run again: "2/10 7/10" */
+};
+
+uint64_t sweep_seed_count(const struct sweep_request *request);
+static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint64_t nth) {
+    return request->first_seed + request->shard - 1 + nth * request->shards;
+}
+
+/* Runs the seeds of sum->request into the rest of *sum, which begins as zeroes, and prints nothing
+ * but progress.  Of the line it takes --jobs, --keep-going, --out, --force and --quiet.
+ * ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
+enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info);
+/* Adds the results of a shard.  False: no memory. */
+bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard);
+bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure); /* a copy */

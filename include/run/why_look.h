@@ -1,0 +1,22 @@
+/* Finds in the history the events that explain another one. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "run/history.h"
+#include "why/why.h"
+
+/* Which events why_find() stops at. */
+enum why_steps {
+    WHY_STEPS_TURNS,   /* what changed the node: no messages, no skips, not the active list */
+    WHY_STEPS_NOTABLE, /* not the routine of messages, renewals and duties */
+    WHY_STEPS_EACH,    /* each one, HOPACKs too */
+};
+/* Searches like history_find() for an event that concerns the node (NODE_NONE: any).  Returns `end`
+ * if there is none before `end`. */
+size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
+                enum why_steps steps);
+/* Explains an event.  Requires history_has(). */
+void why_look(const struct history *history, size_t number, struct why *out);

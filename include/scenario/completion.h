@@ -1,0 +1,23 @@
+/* Completion of statements, conditions and settings at the prompt. */
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/reader.h"
+
+enum { CANDIDATES_MAX = 32 };
+
+struct candidates {
+    size_t start; /* offset of the word to replace; it ends at the cursor */
+    int count;
+    const char *word[CANDIDATES_MAX];   /* static storage */
+    char hint[STATEMENT_MESSAGE_BYTES]; /* what is expected there; may be "" */
+};
+
+/* Adds the word if it begins with text[start..cursor). */
+void candidates_offer(struct candidates *self, const char *word, const char *text, size_t cursor);
+enum syntax { SYNTAX_STATEMENT, SYNTAX_CONDITION, SYNTAX_SETTINGS };
+/* Looks at the text before the cursor only. */
+void candidates_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
+                     struct candidates *out);

@@ -1,0 +1,98 @@
+/* Conditions: "leader in A B", "lease < 200ms".
+ *
+ * `expect`, `wait` and the dashboard's breakpoints share them.  A new one needs a row here, and a
+ * case in holds() of condition.c.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/command.h"
+#include "trace/property.h"
+#include "trace/state.h"
+
+/* symbol, words, what follows them, is it only for `expect`?, the syntax of the rest, help */
+#define CONDITIONS(X)                                                                              \
+    X(LEADER, "leader", LEADER, false, " [WHO] [in WHO...]",                                       \
+      "some node (of WHO; among WHO...) leads: holds an unexpired lease")                          \
+    X(NO_LEADER, "no leader", GROUP, false, " [in WHO...]", "nobody (among WHO...) leads")         \
+    X(AGREEMENT, "agreement", GROUP, false, " [in WHO...]",                                        \
+      "every live, un-stalled node (among WHO...) acknowledges the same leader, who leads")        \
+    X(STABLE, "stable", NOTHING, false, " for D",                                                  \
+      "someone leads, and keeps leading without its lease ever lapsing, for D")                    \
+    X(ROLE, "role", ROLE, false, " WHO ROLE",                                                      \
+      "each of WHO is follower, candidate (standing or elected), leader, down, stalled")           \
+    X(TERM, "term", TERM, false, " [WHO >=] K", "some node, or each of WHO, has reached term K")   \
+    X(LEASE, "lease", LIMIT, false, " < D", "a leader's lease lasts less than D")                  \
+    X(VIOLATION, "violation", PROPERTY, false, " [PROPERTY]",                                      \
+      "the property (or any) is violated; a run that expects it does not fail")                    \
+    X(WRITE_REFUSED, "write refused", NOTHING, false, "",                                          \
+      "a write is refused for its fencing token, after the line before was carried out")           \
+    X(OUTAGE, "outage below", DURATION, true, " D",                                                \
+      "nobody could act for less than D at a time, since the last such line or the start")         \
+    X(NEVER, "never leader", GROUP, true, " [in WHO...]",                                          \
+      "nobody (of WHO...) leads until the run ends, or `for D`; the lines below go on meanwhile")  \
+    X(KEPT, "nothing lost", NOTHING, true, "",                                                     \
+      "a real system's clients read back all that it has confirmed; by default within 20P")
+
+enum condition_kind {
+    CONDITION_NONE, /* a statement without one */
+#define X(symbol, ...) CONDITION_##symbol,
+    CONDITIONS(X)
+#undef X
+    CONDITION_COUNT
+};
+
+/* Members that the kind does not use are 0. */
+struct condition {
+    enum condition_kind kind;
+    struct node_set who, among; /* the names in `WHO` and in `in WHO...` */
+    struct unresolved words;    /* `leader`, `others` and so on: [0] of `who`, [1] of `among` */
+    int role;                   /* an index into the roles of condition.c */
+    uint32_t term;
+    enum property property; /* PROPERTY_COUNT: any */
+    struct duration limit;
+    bool lasting;         /* `for`: it must hold without a break */
+    struct duration span; /* of `for`, or else of `within` */
+};
+
+bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
+                     struct statement_error *error);
+/* The canonical text, with `for D` but without `within`. */
+void condition_print(const struct condition *self, struct text *out);
+/* A bit for each property whose violation it asks for. */
+uint32_t condition_expected(const struct condition *self);
+/* The programs that may exit on their own, because it asks for them to be `down`. */
+struct node_set condition_may_end(const struct condition *self);
+/* Must it hold until the run ends? */
+static inline bool condition_is_endless(const struct condition *self) {
+    return self->kind == CONDITION_NEVER && self->span.amount == 0;
+}
+
+/* The state of a wait for a condition. */
+struct condition_watch {
+    uint8_t first;    /* the leader that `next`, `others` and so on refer to, or NODE_NONE */
+    uint8_t leader;   /* who led at since_us */
+    int64_t since_us; /* it has held since then without a break; TIME_NEVER: it does not hold */
+    int64_t again_us; /* when time alone may change that */
+    int64_t begun_us; /* when it was first checked; TIME_NEVER: not yet */
+    uint64_t refused, broken[PROPERTY_COUNT]; /* earlier writes and violations do not count */
+    int64_t outages_from_us;                  /* nor do outages before this */
+    struct outage outage;                     /* the longest that has ended */
+};
+
+/* Starts a watch; only what happens from now on counts. */
+void condition_watch(struct condition_watch *self, const struct state *state);
+void condition_forget_outages(struct condition_watch *self, int64_t from_us);
+/* Returns when the condition came true, its `for` included, or TIME_NEVER.  Call it before and
+ * after each event, and at condition_again_us(); now_us must never decrease. */
+int64_t condition_look(struct condition_watch *self, const struct condition *condition,
+                       const struct state *state, int64_t now_us);
+/* When the answer may change without an event; TIME_NEVER: never. */
+int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
+                           int64_t now_us);

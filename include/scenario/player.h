@@ -1,0 +1,136 @@
+/* The player runs a scenario and judges its expectations.
+ *
+ * Call player_time() before an event is folded into the state, and player_event() after.  Call
+ * player_next() after each event, and when the time that it named has come.
+ *
+ * With `reader` set, pages, `ask` and `wait key` wait for a person.  Otherwise the player skips the
+ * text and does itself what `ask` asks for.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "scenario/condition.h"
+#include "scenario/scenario.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/state.h"
+
+enum player_action_kind {
+    PLAYER_SUBMIT,     /* carry out the commands, all in one instant */
+    PLAYER_EXPECT,     /* the expectation on `line` was met or has failed */
+    PLAYER_BACKGROUND, /* start a second player for `background`, while this one goes on */
+    PLAYER_WAIT,       /* nothing to do before until_us, unless an event or a key comes */
+    PLAYER_DONE,
+};
+
+/* Only the members that the kind uses are set. */
+struct player_action {
+    enum player_action_kind kind;
+    bool met;
+    uint32_t line;
+    const struct scenario_line *background; /* borrowed */
+    char text[EVENT_TEXT_BYTES]; /* the statement and, if it failed, the state of the ring */
+    int64_t until_us;            /* may be TIME_NEVER */
+    int command_count;
+    struct command command[STATEMENT_COMMANDS_MAX];
+};
+
+/* What the current line waits for. */
+enum player_stage {
+    STAGE_NEXT,   /* its time, or for the page before it to be turned */
+    STAGE_LEADER, /* a leader, to resolve its words */
+    STAGE_EFFECT, /* the events of its commands */
+    STAGE_WATCH,  /* its condition */
+    STAGE_ASK,    /* the reader's command */
+    STAGE_KEY,    /* the reader's key */
+    STAGE_CHOICE, /* the reader's guess */
+};
+
+struct player {
+    const struct scenario_line *line; /* borrowed, as is the state */
+    int count;
+    const struct state *state;
+    bool reader;
+    bool in_background; /* it is the second player of a PLAYER_BACKGROUND */
+    int64_t began_us;   /* absolute times count from here */
+
+    int index; /* of the current line */
+    enum player_stage stage;
+    int64_t done_us;  /* when the previous line was done */
+    int64_t start_us; /* when this line was reached */
+    int64_t held_us;  /* when what it waits for came true; TIME_NEVER: not yet */
+    struct condition_watch watch;
+    enum command_kind submitted;
+    int pending;             /* EFFECT: commands whose COMMAND event is still to come */
+    struct node_set awaited; /* EFFECT: nodes whose own event is still to come */
+
+    uint8_t asked_leader; /* ASK: who led last, even if the reader has just killed it */
+    bool pressed;         /* the reader has pressed the key, or Enter to skip */
+    int page, page_lines; /* the lines on display */
+    bool read;            /* the reader has responded to that page */
+    bool turned;          /* the reader has just turned it */
+    bool eventful;        /* something has happened since the last key, so the page must stay */
+    int printed;          /* lines that player_next_text() has passed */
+    int question, guess;  /* index of the first choice; the reader's, from 1, or 0 */
+    bool detour;          /* see player_detour() */
+    struct {              /* until the next page */
+        bool pauses;
+        int slower;  /* a factor; 0: none */
+        bool failed; /* the remark is about a failure */
+        char remark[EVENT_TEXT_BYTES];
+    } this_page;
+};
+
+/* Plays lines[0..count) from now on, or from the moment a real system is ready. */
+void player_begin(struct player *self, const struct scenario_line *lines, int count,
+                  const struct state *state, int64_t now_us);
+void player_time(struct player *self, int64_t now_us);
+void player_event(struct player *self, const struct event *event);
+/* All events up to now_us must have been passed in; now_us must never decrease. */
+void player_next(struct player *self, int64_t now_us, struct player_action *out);
+/* The run ends while an endless condition is being watched: reports it as met. */
+void player_end(struct player *self, int64_t now_us, struct player_action *out);
+/* The text of the next `say` that has been played since the last call, or NULL. */
+const char *player_next_text(struct player *self);
+
+/* What a page waits for, and what its `text` is then. */
+enum page_wants {
+    PAGE_NOTHING, /* it goes on by itself at due_us */
+    PAGE_KEY,     /* the key's name: `Enter`, `Space`, `b` */
+    PAGE_COMMAND, /* the command to give */
+    PAGE_EVENT,   /* the condition and the state of the ring: "leader B (nobody leads)" */
+    PAGE_GUESS,
+    PAGE_RIDDLE,
+};
+
+struct player_page {
+    int step, steps; /* from 1; they count pages, or lines if there are no pages */
+    int line_count, choice_count;
+    const char *line[PAGE_LINES_MAX], *choice[CHOICES_MAX]; /* borrowed from the scenario */
+    enum page_wants wants;
+    bool by_itself; /* EVENT: the reader only has to watch */
+    char text[EVENT_TEXT_BYTES];
+    int64_t due_us; /* may be TIME_NEVER */
+};
+
+/* What to show the reader now.  False: no scenario is playing. */
+bool player_page(const struct player *self, int64_t now_us, struct player_page *out);
+/* Will it go on only when the reader turns the page? */
+bool player_waits_for_turning(const struct player *self);
+/* Does any line of the current page wait for this key? */
+bool player_page_has_key(const struct player *self, const char *name);
+/* Returns true if the scenario was waiting for this key.  Enter turns the page, carries out an
+ * `ask`, or ends a `wait`. */
+bool player_key(struct player *self, const char *name);
+/* The commands that the reader is asked for now; returns how many. */
+int player_asked(const struct player *self, struct command out[STATEMENT_COMMANDS_MAX]);
+/* Is this command of the reader's a step towards those, or does a `wait` allow anything? */
+bool player_allows(const struct player *self, const struct command *command);
+/* Copies `from` for a branch in which the reader does what the page does not allow.  The copy stays
+ * on its page; it only watches a riddle, and stops being a detour once that is solved. */
+void player_detour(struct player *self, const struct player *from, const struct state *state,
+                   int64_t now_us);

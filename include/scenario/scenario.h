@@ -1,0 +1,84 @@
+/* A scenario file.
+ *
+ *     nodes 5                          settings come first
+ *     0s     expect leader within 2s   TIME STATEMENT
+ *     +200ms kill leader               +: after the previous line is done
+ *     say Who leads now?               lines for the reader need no time
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/config.h"
+#include "scenario/exercise.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "trace/event.h"
+
+enum {
+    SCENARIO_LINES_MAX = 2048,
+    SPEAKER_NOTES_MAX = 256,
+    NEEDS_BYTES = 100,
+    BESIDE_BYTES = 200,
+    PAGE_LINES_MAX = 12, /* further lines begin a new page */
+    CHOICES_MAX = 4,
+};
+
+#define SCENARIO_ONLY_GALLERY                                                                      \
+    "a file can only name a program of the gallery (ringleader list nodes); any other is chosen "  \
+    "on the command line: ringleader ... -- PROGRAM"
+
+struct scenario_line {
+    struct duration time; /* since the scenario began, or since the previous line was done */
+    bool relative;
+    bool begins_step;      /* of an exercise: `others` and the like refer to a new leader */
+    bool built_in;         /* programs skip it */
+    uint32_t line, column; /* of the statement, from 1 */
+    struct statement statement;
+};
+
+struct speaker_note {
+    int below; /* how many timed lines come before it */
+    char text[EVENT_TEXT_BYTES];
+};
+
+/* Some 700 kB: keep it off the stack.  `program` and `beside` are stored as written; the caller
+ * must check that they name only programs of the gallery. */
+struct scenario {
+    struct settings header;
+    uint32_t needs_line;                         /* 0: there is no `needs` */
+    char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* the texts of these lines, or "" */
+    uint32_t program_column;                     /* of the name after `program` */
+    uint32_t beside_line, beside_column;         /* of the text after `beside`; 0: none */
+    char beside[BESIDE_BYTES];
+    int note_count;
+    struct speaker_note note[SPEAKER_NOTES_MAX];
+    struct exercise exercise;
+    int count;
+    struct scenario_line line[SCENARIO_LINES_MAX];
+};
+
+/* These store up to `max` (>= 1) errors and return how many.  scenario_parse() uses `name` if the
+ * file gives none, and accepts all of A to J, because the size of the ring may be overridden.
+ * scenario_suits() checks the lines against the number and the kind of these nodes. */
+int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
+                   struct statement_error *errors, int max);
+int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
+                   struct statement_error *errors, int max);
+
+/* condition_expected() and condition_may_end() of all lines, except for nodes that it kills. */
+uint32_t scenario_expected(const struct scenario *self);
+struct node_set scenario_may_end(const struct scenario *self);
+/* The length of the page of consecutive `say` lines that begins at lines[from]. */
+int scenario_page_lines(const struct scenario_line *lines, int count, int from);
+
+/* What separates lines in a command-line argument: a newline if it has one, or else `;`. */
+char scenario_line_end(const char *word);
+/* Adds the line that begins at `at`, with `\;` unescaped; returns the start of the next. */
+const char *scenario_next_line(const char *at, char end, struct text *out);

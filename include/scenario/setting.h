@@ -1,0 +1,133 @@
+/* Settings: everything that is chosen before a run begins.
+ *
+ * A scenario's header, the command line and `compare --with` use the same names.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/header.h"
+
+/* symbol, member of struct settings, type, word, option letter or 0, argument, help */
+#define SETTINGS(X)                                                                                \
+    X(NODES, nodes, OTHER, "nodes", 'n', "N",                                                      \
+      "number of nodes, 2 to 10 (default 5; real systems 3 or 4)")                                 \
+    X(QUORUM, quorum, CHOICE, "quorum", 0, "POLICY", "active (default), majority or none")         \
+    X(SEED, seed, OTHER, "seed", 0, "S", "random seed, decimal or 0x...; always printed")          \
+    X(HOP, timers.hop_us, TIMER, "hop", 0, "DUR", "delay of one hop, d")                           \
+    X(HEARTBEAT, timers.heartbeat_us, TIMER, "heartbeat", 0, "DUR", "time between heartbeats, H")  \
+    X(LEASE, timers.lease_us, TIMER, "lease", 0, "DUR", "lease of a leader, L")                    \
+    X(PROMISE, timers.promise_us, TIMER, "promise", 0, "DUR", "how long a vote is promised, P")    \
+    X(STAND, timers.stand_us, TIMER, "stand", 0, "DUR", "time between candidacies, E")             \
+    X(HOP_TIMEOUT, timers.hop_timeout_us, TIMER, "hop-timeout", 0, "DUR",                          \
+      "how long to wait for a hop's acknowledgement, TH")                                          \
+    X(DRIFT, timers.drift_ppm, OTHER, "drift", 0, "PPM",                                           \
+      "how far clock rates may be off, rho (default 10000)")                                       \
+    X(BREAK, broken, OTHER, "break", 0, "RULE",                                                    \
+      "break a rule on purpose (list rules; repeatable)")                                          \
+    X(ENGINE, engine, CHOICE, "engine", 0, "ENGINE", "threads (default) or sim")                   \
+    X(RING, ring, OTHER, "ring", 0, "ORDER",                                                       \
+      "all nodes in ring order: A C B, or as one word A+C+B")                                      \
+    X(NAME, name, WORD, "name", 0, "WORD", "the scenario's name")                                  \
+    X(UNSAFE, unsafe, OTHER, "unsafe", 0, "", "allow timers that break an inequality")             \
+    X(PROGRAM, programs.command, COMMAND, "program", 0, "COMMAND",                                 \
+      "what each node runs instead of the built-in election; on the command line after --")        \
+    X(NAMES, programs.names, WORD, "names", 0, "NAME",                                             \
+      "what programs call the first node: n0 for Maelstrom's (default A)")                         \
+    X(LEADER_SENDS, programs.leader_sends, WORD, "leader-sends", 0, "TYPE",                        \
+      "a message that only leaders send, for programs that report no role")                        \
+    X(OVERLAP, programs.overlap_us, TIMER, "overlap", 0, "DUR",                                    \
+      "how long two programs without terms may lead at once")                                      \
+    X(RECOVER, programs.recover_us, TIMER, "recover", 0, "DUR",                                    \
+      "how soon after the last fault a program must lead (L1)")                                    \
+    X(MAX_OUTAGE, max_outage_us, TIMER, "max-outage", 0, "DUR",                                    \
+      "fail when nobody can act for longer than this (O1)")                                        \
+    X(STATE, programs.state, COMMAND, "state", 0, "COMMAND",                                       \
+      "prints a member's role: PROGRAM then starts a real service (help systems)")                 \
+    X(CLIENT, programs.client, COMMAND, "client", 0, "COMMAND",                                    \
+      "writes to a real system and reads back, one for each member; or none")                      \
+    X(TIMEOUTS, programs.timeouts, CHOICE, "timeouts", 0, "WHICH",                                 \
+      "of a real system: short (default) or shipped (default of survey)")                          \
+    X(FAILOVER, programs.failover_us, TIMER, "failover", 0, "DUR",                                 \
+      "how long a real system may take to fail over: P in scenarios")                              \
+    X(MAX_LOST, programs.max_lost, OTHER, "max-lost", 0, "N",                                      \
+      "fail when more confirmed writes are gone than this (W1; default 0)")
+
+enum setting {
+#define X(symbol, ...) SETTING_##symbol,
+    SETTINGS(X)
+#undef X
+    SETTING_COUNT
+};
+
+/* Those that only the built-in election has, and those that only real systems have. */
+#define SETTINGS_OF_ELECTION                                                                       \
+    (1u << SETTING_QUORUM | 1u << SETTING_HEARTBEAT | 1u << SETTING_LEASE |                        \
+     1u << SETTING_PROMISE | 1u << SETTING_STAND | 1u << SETTING_HOP_TIMEOUT |                     \
+     1u << SETTING_BREAK | 1u << SETTING_UNSAFE | 1u << SETTING_DRIFT)
+#define SETTINGS_OF_SYSTEMS                                                                        \
+    (1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_TIMEOUTS |                         \
+     1u << SETTING_FAILOVER | 1u << SETTING_MAX_LOST)
+
+struct ring_order {
+    uint8_t count; /* 0: not given, so A B C ... */
+    uint8_t node[NODES_MAX];
+    uint16_t column[NODES_MAX]; /* where each node is named */
+};
+
+struct settings {
+    uint32_t given;               /* a bit per enum setting; the others have their defaults */
+    uint32_t line[SETTING_COUNT]; /* where a scenario gave it; 0: none did */
+    uint8_t nodes;
+    enum quorum_policy quorum;
+    uint64_t seed;
+    struct timers timers; /* 0: derived from the others */
+    struct rule_set broken;
+    bool break_none; /* `break none`: rules broken by earlier settings are restored */
+    enum engine_kind engine;
+    struct ring_order ring;
+    char name[NAME_BYTES];
+    bool unsafe;
+    struct programs programs;
+    int64_t max_outage_us; /* 0: no limit */
+};
+
+static inline bool settings_have(const struct settings *self, enum setting setting) {
+    return (self->given >> setting & 1u) != 0;
+}
+static inline bool settings_run_program(const struct settings *self) {
+    return self->programs.command[0] != '\0';
+}
+
+const char *setting_word(enum setting setting);
+enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
+/* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others. */
+int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);
+
+/* The defaults. */
+void settings_init(struct settings *self);
+/* All settings of a run, so that the defaults of a later version do not matter. */
+void settings_of_run(const struct trace_header *header, struct settings *out);
+/* Sets one from an option's value, in which `+` may stand for a blank.  Broken rules add up.  The
+ * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
+ * file may come from anywhere. */
+bool settings_set(struct settings *self, enum setting setting, const char *value,
+                  struct statement_error *error);
+/* Starts from the defaults and reads `quorum=none,break=need+promise` or `quorum none, lease 2s`.
+ * `program=` takes the rest of the line, commas included. */
+bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
+/* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
+void settings_override(struct settings *self, const struct settings *over);
+/* Does `ring` name exactly the nodes that there are? */
+bool settings_check(const struct settings *self, struct statement_error *error);
+/* `nodes 5`, without a newline. */
+void setting_print(const struct settings *self, enum setting setting, struct text *out);
+/* A line for each that is given, except shell commands. */
+void settings_print(const struct settings *self, struct text *out);

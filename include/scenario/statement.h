@@ -1,0 +1,70 @@
+/* Statements: a command, an expectation, or a step of a lesson. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "scenario/condition.h"
+#include "trace/command.h"
+
+enum statement_kind {
+    STATEMENT_COMMAND,
+    STATEMENT_EXPECT,
+    /* the others are for a lesson's reader, and need no time in front of them */
+    STATEMENT_SAY,
+    STATEMENT_ASK,
+    STATEMENT_WAIT,
+    STATEMENT_KEY,
+    STATEMENT_CHOICE,
+    STATEMENT_ANSWER,
+    STATEMENT_RIDDLE,
+    STATEMENT_PAUSE,
+    STATEMENT_SLOW,
+    STATEMENT_END,
+    STATEMENT_KIND_COUNT
+};
+
+/* Members that the kind does not use are 0. */
+struct statement {
+    enum statement_kind kind;
+    struct command command;          /* COMMAND, ASK; its note is the text of SAY, CHOICE and KEY */
+    struct unresolved words;         /* the parts of the command that are resolved when it runs */
+    struct condition condition;      /* EXPECT, WAIT, RIDDLE */
+    int number;                      /* ANSWER, SLOW */
+    uint16_t name_column[NODES_MAX]; /* where each node is first named, from 1; 0: nowhere */
+};
+
+/* Parses one statement, without its time, for a ring of `nodes`.  text need not end with a NUL. */
+bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
+                     struct statement_error *error);
+/* The same from the rest of a line, without statement_check().  Errors are in the reader. */
+bool statement_read(struct reader *in, struct statement *out);
+/* Does a ring of this size have the nodes that it names? */
+bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
+/* Does it apply to this kind of node: the built-in election, programs, or a real system? */
+bool statement_suits(const struct statement *self, const struct elect_config *nodes,
+                     struct statement_error *error);
+/* The canonical text, which parses to the same statement. */
+void statement_print(const struct statement *self, struct text *out);
+/* Syntax and help of each item of the language, except settings; then NULLs. */
+extern const char *const statement_help[][2];
+
+/* What is needed to resolve the words for nodes.  Either node may be NODE_NONE. */
+struct who_context {
+    const struct elect_config *elect;
+    uint8_t leader; /* for `leader` */
+    uint8_t first;  /* for `next`, `others`, `minority`, `majority`: who led at their first use */
+};
+/* words: a bit per enum who. */
+struct node_set who_nodes(const struct who_context *self, uint8_t words);
+
+enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
+/* Resolves a COMMAND or an ASK into one command, or one per link.  Returns how many; 0: it needs a
+ * leader and there is none, or it names no link. */
+int statement_commands(const struct statement *self, const struct who_context *context,
+                       struct command out[STATEMENT_COMMANDS_MAX]);

@@ -1,0 +1,93 @@
+/* A plan of random faults: plain data that determines a run to the byte.
+ *
+ * Swarm testing (Groce et al., ISSTA 2012): each seed switches some kinds of fault on, so that one
+ * run has only stalls and another has everything.  Clock rates and delays are pushed to extremes,
+ * where bounds matter.  Only faults that the policy promises to survive are drawn.  At calm_us all
+ * is healed and a leader is due.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "election/timers.h"
+#include "trace/command.h"
+#include "trace/header.h"
+
+/* Sets of quorum policies. */
+enum {
+    BY_ACTIVE = 1 << QUORUM_ACTIVE,
+    BY_QUORUM = BY_ACTIVE | 1 << QUORUM_MAJORITY,
+    BY_ALL = BY_QUORUM | 1 << QUORUM_NONE,
+};
+
+/* symbol, name, policies, what is drawn.  `none` counts whatever comes home, so it survives only
+ * faults that hide no live node.  Any change here changes the plan of every seed. */
+#define FAULT_KINDS(X)                                                                             \
+    X(CRASH, "crash", BY_ALL, "kill, and revive (not with `none`)")                                \
+    X(STALL, "stall", BY_QUORUM, "stall and wake")                                                 \
+    X(MID_DUTY, "mid-duty", BY_QUORUM, "stall between the test of the lease and the write")        \
+    X(PARTITION, "partition", BY_QUORUM, "partition and heal")                                     \
+    X(ISOLATE, "isolate", BY_QUORUM, "isolate and heal")                                           \
+    X(CUT, "cut", BY_QUORUM, "links cut one way or both, healed one by one or all")                \
+    X(HALF, "half", BY_QUORUM, "at the end one-way cuts that stay, around a connected quorum")     \
+    X(DELAY, "delay", BY_ALL, "extra delays up to a promise long")                                 \
+    X(LOSS, "loss", BY_QUORUM, "messages lost")                                                    \
+    X(DUPLICATE, "duplicate", BY_ALL, "messages delivered twice")                                  \
+    X(REORDER, "reorder", BY_QUORUM, "messages overtaken")                                         \
+    X(DRIFT, "drift", BY_ALL, "clocks at the limits of what rho allows")                           \
+    X(RESIGN, "resign", BY_ALL, "the leader hands over")
+
+enum fault_kind {
+#define X(symbol, name, policies, help) FAULT_##symbol,
+    FAULT_KINDS(X)
+#undef X
+    FAULT_KIND_COUNT
+};
+
+struct fault {
+    int64_t at_us;
+    bool at_leader; /* hits the leader, if there is one then, in place of command.who */
+    bool cure;      /* ends the faults: shrinking keeps it */
+    struct command command;
+};
+
+enum { FAULTS_MAX = 190 };
+
+struct fault_plan {
+    uint64_t seed;
+    struct elect_config config;
+    uint8_t ring[NODES_MAX]; /* the order of the nodes */
+    uint32_t kinds;          /* a bit for each enum fault_kind that is on */
+    bool shuffle;            /* see struct sim */
+    bool as_done; /* the commands as they were carried out: none is aimed, and none is added */
+    int64_t calm_us, end_us;
+    const struct programs *programs; /* borrowed; NULL: the built-in election */
+    int64_t max_outage_us;           /* 0: any */
+    uint16_t count;
+    struct fault fault[FAULTS_MAX]; /* in the order of time */
+};
+
+/* What all seeds of a sweep have in common. */
+struct plan_options {
+    uint8_t nodes_min, nodes_max;
+    enum quorum_policy policy;
+    struct timers timers; /* for timers_derive() */
+    struct rule_set broken;
+    int64_t faults_us;               /* how long faults go on; 0: ten recoveries */
+    const struct programs *programs; /* borrowed; NULL: the built-in election */
+    int64_t max_outage_us;           /* 0: any */
+    const char *const *messages;     /* borrowed: JSON bodies to `tell` programs */
+    int message_count;
+};
+
+void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
+/* The same faults and timers without one node; later nodes move up a name.  False: too few. */
+bool plan_without_node(struct fault_plan *self, uint8_t gone);
+/* How long after calm_us there must be a leader (L1). */
+int64_t plan_recovery_us(const struct fault_plan *self);
+struct trace_header plan_header(const struct fault_plan *self, const char *program);

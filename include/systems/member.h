@@ -1,0 +1,29 @@
+/* The first process in a member's sandbox: `ringleader --member`. */
+#pragma once
+
+#include <stdint.h>
+
+#include "base/error.h"
+
+#define MEMBER_ARGUMENT "--member"
+#define MEMBER_WAITS "waits for its disk" /* a note, once in each hang */
+#define MEMBER_NEEDS_LINUX                                                                         \
+    "real systems need Linux, which gives each node a network of its own: on macOS run "           \
+    "ringleader in a Linux virtual machine"
+
+enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_COUNT };
+
+/* Exits with the service's status.  If it cannot start, its last line on stderr says why. */
+_Noreturn void member_main(void);
+
+/* Runs a command in the sandbox of a member of another ringleader, and waits for it.  This process
+ * must have no threads, and stays in the sandbox.
+ *   run     that ringleader's process; 0: the only one
+ *   status  as a shell reports it
+ * ERR_USAGE: there is no such member, or several; ERR_NO_SANDBOX. */
+enum err member_exec(long run, uint8_t node, char *const *command, int *status,
+                     struct err_info *info);
+
+enum { DISK_FAILS = -1 };
+/* The environment variables that pass the shell command of each job. */
+extern const char *const job_variables[JOB_COUNT];

@@ -1,0 +1,27 @@
+/* A real, unmodified system as the nodes of a ring, in real time.
+ *
+ * Each member lives in a sandbox (systems/member.c).  One thread carries their Ethernet frames over
+ * the ring's links, so every fault happens to real packets; only a few of them become
+ * events.  The same thread collects the members' states and drives their clients.
+ */
+#pragma once
+
+#include "base/error.h"
+#include "program/launcher.h"
+#include "systems/member.h"
+#include "threads/cluster.h"
+#include "trace/header.h"
+
+enum { SYSTEM_PATH_BYTES = 16384 };
+
+struct system_config {
+    char command[JOB_COUNT][PROGRAM_COMMAND_BYTES]; /* for a shell; "": there is no client */
+    char ports[200];                                /* as traffic_init() takes them */
+    char path[SYSTEM_PATH_BYTES];                   /* the members' PATH */
+};
+
+/* Starts all members.  Copies header and config, borrows the launcher.  On failure nothing is left
+ * open and *out is NULL: ERR_NO_SANDBOX, ERR_USAGE (ports), ERR_WRITE (logs), and the errors of
+ * process_start(). */
+enum err system_open(const struct trace_header *header, const struct system_config *config,
+                     struct launcher *launcher, struct cluster **out, struct err_info *info);

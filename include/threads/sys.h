@@ -1,0 +1,45 @@
+/* The operating system.  Any thread may call these. */
+#pragma once
+
+#include <poll.h>
+#include <pthread.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+/* The browser build has no threads, processes, signals or log files.  A call that this constant
+ * makes dead needs no stand-in in src/web. */
+#ifdef __wasm__
+#define IN_BROWSER true
+#else
+#define IN_BROWSER false
+#endif
+/* Ends a sentence about what the browser cannot do. */
+#define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
+
+#define NS_PER_MS INT64_C(1000000)
+#define NS_PER_S INT64_C(1000000000)
+
+/* The monotonic clock; the same, but subject to clock_still() and clock_pass(); UTC since 1970. */
+int64_t sys_real_ns(void);
+int64_t sys_now_ns(void);
+int64_t sys_day_us(void);
+static inline int64_t clock_now_us(void) {
+    return sys_now_ns() / 1000;
+}
+/* Without a terminal, sys_now_ns() can stay at 0 until clock_pass() moves it.  Then a simulated run
+ * shows the same screens on every machine.  Call it before the clock is first read, and not with
+ * threads, which wait in real time. */
+void clock_still(void);
+bool clock_is_still(void);
+void clock_pass(int64_t us);
+
+/* Both ends are non-blocking and closed on exec; main() sees to it that they are not 0..2.  False:
+ * errno; both are -1. */
+bool sys_pipe(int fds[2]);
+bool sys_socket_pair(int fds[2]);
+void sys_close(int *fd); /* and sets it to -1; no-op if it is -1 */
+
+/* poll() for at most timeout_ns; negative: for ever.  False: a signal interrupted it. */
+bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
+/* Starts a thread that leaves signals to the main thread.  False: errno. */
+bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument);

@@ -1,0 +1,155 @@
+/* Commands: statements of a scenario, with `leader` and the like resolved to names.
+ *
+ * To add a fault, add a row to COMMANDS, and its effect to ring_command() in ring/ring.c or, if it
+ * cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands: parser, help,
+ * completion, traces and every engine follow from the row.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+
+/* What follows a command's word. */
+enum command_shape {
+    SHAPE_WHO,      /* WHO… */
+    SHAPE_GROUPS,   /* G | G [| G…] */
+    SHAPE_HEAL,     /* nothing, or WHO WHO */
+    SHAPE_CUT,      /* WHO WHO, or WHO > WHO */
+    SHAPE_DURATION, /* DUR [WHO > WHO] */
+    SHAPE_PERCENT,  /* PERCENT [WHO > WHO] */
+    SHAPE_DRIFT,    /* WHO PPM */
+    SHAPE_DISK,     /* WHO… slow DUR, fails, hangs or works */
+    SHAPE_MESSAGE,  /* WHO… {…} */
+    SHAPE_PLAIN,    /* nothing */
+    SHAPE_TEXT,     /* the rest of the line */
+};
+
+/* symbol, word, shape, does it cut links until `heal`?, syntax, help */
+#define COMMANDS(X)                                                                                \
+    X(KILL, "kill", SHAPE_WHO, false, "kill WHO... [mid-answer]",                                  \
+      "crash; mid-answer: a program dies between two lines of its next answer")                    \
+    X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...", "start again from stable storage")      \
+    X(STALL, "stall", SHAPE_WHO, false, "stall WHO... [mid-duty]",                                 \
+      "freeze a node; mid-duty: between its next check of the lease and its write")                \
+    X(WAKE, "wake", SHAPE_WHO, false, "wake WHO...", "let a stalled node continue")                \
+    X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO...",                                         \
+      "a leader gives up its lease and hands over; a program is asked to")                         \
+    X(TELL, "tell", SHAPE_MESSAGE, false, "tell WHO... {\"type\": ...}",                           \
+      "send a program a message from ringleader; what it does then is up to it")                   \
+    X(PARTITION, "partition", SHAPE_GROUPS, true, "partition WHO... | WHO... [| ...]",             \
+      "only nodes in the same group reach each other; nodes not named form one more group")        \
+    X(ISOLATE, "isolate", SHAPE_WHO, true, "isolate WHO...", "cut a node from all others")         \
+    X(HEAL, "heal", SHAPE_HEAL, false, "heal [WHO WHO]",                                           \
+      "restore all links, or those between two")                                                   \
+    X(CUT, "cut", SHAPE_CUT, true, "cut WHO WHO | cut WHO > WHO",                                  \
+      "cut a link both ways, or one way")                                                          \
+    X(DELAY, "delay", SHAPE_DURATION, false, "delay DUR [WHO > WHO]",                              \
+      "extra delay of each message")                                                               \
+    X(LOSS, "loss", SHAPE_PERCENT, false, "loss PERCENT [WHO > WHO]", "messages lost")             \
+    X(DUPLICATE, "duplicate", SHAPE_PERCENT, false, "duplicate PERCENT [WHO > WHO]",               \
+      "messages delivered twice")                                                                  \
+    X(REORDER, "reorder", SHAPE_PERCENT, false, "reorder PERCENT [WHO > WHO]",                     \
+      "messages held back so that later ones overtake them")                                       \
+    X(DRIFT, "drift", SHAPE_DRIFT, false, "drift WHO PPM",                                         \
+      "the node's clock runs this much too fast (negative: too slow)")                             \
+    X(DISK, "disk", SHAPE_DISK, false, "disk WHO... slow DUR|fails|hangs|works",                   \
+      "a program's `store` takes so long, and it does nothing else until then; or keeps nothing")  \
+    X(SHUTDOWN, "shutdown", SHAPE_WHO, false, "shutdown WHO...",                                   \
+      "stop a member of a real system cleanly, with SIGTERM")                                      \
+    X(READ, "read", SHAPE_PLAIN, false, "read",                                                    \
+      "the clients of a real system read back what was confirmed, as soon as one node leads")      \
+    X(NOTE, "note", SHAPE_TEXT, false, "note TEXT", "a remark for the trace")
+
+/* Other words for `disk WHO... hangs` and `disk WHO... works`: word, hangs, syntax, help */
+#define DISK_VERBS(X)                                                                              \
+    X("hang", true, "hang disk WHO...",                                                            \
+      "whatever writes to the disk waits, also after kill and revive")                             \
+    X("free", false, "free disk WHO...", "the disk works again, and what has waited is written")
+
+enum command_kind {
+#define X(symbol, ...) COMMAND_##symbol,
+    COMMANDS(X)
+#undef X
+    COMMAND_COUNT
+};
+
+extern const struct command_info {
+    const char *word, *syntax, *help;
+    enum command_shape shape;
+    bool cuts;
+} command_info[COMMAND_COUNT];
+
+#define NOTE_WARNING "warning: " /* the last note that begins so is repeated with the verdict */
+enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
+
+struct command {
+    enum command_kind kind;
+    struct node_set who; /* SHAPE_WHO, SHAPE_DRIFT, SHAPE_DISK, SHAPE_MESSAGE */
+    bool midway;         /* STALL: mid-duty; KILL: mid-answer */
+    uint8_t x, y;        /* the ends of a link; NODE_NONE: all links */
+    bool one_way;        /* CUT */
+    bool fails, hangs;   /* DISK */
+    int64_t delay_us;    /* SHAPE_DURATION, and a slow DISK */
+    uint32_t ppm;        /* SHAPE_PERCENT: 0..1,000,000 */
+    int32_t drift_ppm;   /* DRIFT */
+    uint8_t group_count; /* PARTITION: the groups as named, 1..NODES_MAX */
+    struct node_set group[NODES_MAX];
+    char note[NOTE_BYTES]; /* NOTE: the text; TELL: the message's body, JSON */
+};
+
+static inline const char *command_word(enum command_kind kind) {
+    return command_info[kind].word;
+}
+/* Does it do something to nodes or links? */
+static inline bool command_disturbs(enum command_kind kind) {
+    return kind != COMMAND_NOTE && kind != COMMAND_READ;
+}
+bool command_affects_links(enum command_kind kind);  /* does it use x and y? */
+enum command_kind command_by_word(const char *word); /* COMMAND_COUNT: unknown */
+int64_t
+command_amount(const struct command *command); /* the us or ppm of a link fault or a drift */
+/* The help of its kind, or of its word in DISK_VERBS. */
+const char *command_means(const struct command *command);
+/* Warns of a `drift` beyond the bound that the timers allow for.  False: nothing to warn of. */
+bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out);
+
+/* What WHO can be besides names: symbol, word, help */
+#define WHO_WORDS(X)                                                                               \
+    X(LEADER, "leader", "who leads now")                                                           \
+    X(NEXT, "next", "the node after the leader")                                                   \
+    X(OTHERS, "others", "all but the leader")                                                      \
+    X(MINORITY, "minority", "the leader and those after it, the most that are fewer than half")    \
+    X(MAJORITY, "majority", "the rest")                                                            \
+    X(ALL, "all", "every node")
+
+enum who {
+#define X(symbol, word, help) WHO_##symbol,
+    WHO_WORDS(X)
+#undef X
+    WHO_COUNT
+};
+extern const char *const who_words[WHO_COUNT];
+
+/* The parts of a statement that are resolved only when it runs; all zero: none. */
+struct unresolved {
+    uint8_t who[NODES_MAX]; /* bits of enum who, for each WHO of the statement in turn */
+    struct duration delay;  /* DELAY, DISK: a duration counted in timers */
+};
+
+/* Reads the i-th WHO of a statement.  open NULL: only names are allowed.  False: there is none. */
+bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names);
+void who_print(struct node_set names, uint8_t words, struct text *out); /* " A C leader" */
+/* open NULL: nothing may be unresolved.  False: there is no command (nothing is consumed or
+ * written), or it is wrong (`in` has failed). */
+bool command_read(struct reader *in, struct command *out, struct unresolved *open);
+/* Reads what command_print() writes, for a ring of `nodes`. */
+bool command_parse(const char *string, uint8_t nodes, struct command *out);
+/* The canonical text: names in order, single spaces. */
+void command_print(const struct command *command, struct text *out);
+void command_print_unresolved(const struct command *command, const struct unresolved *open,
+                              struct text *out);

@@ -1,0 +1,35 @@
+/* Which links are cut.  Each direction of a link is cut on its own. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "trace/command.h"
+
+struct cuts {
+    uint8_t nodes;
+    struct node_set blocked[NODES_MAX]; /* [from]: the nodes it does not reach */
+    uint32_t generation[NODES_MAX]
+                       [NODES_MAX]; /* [from][to]: each cut adds 1 and loses what is in flight */
+};
+
+static inline void cuts_init(struct cuts *self, uint8_t nodes) {
+    *self = (struct cuts){ .nodes = nodes };
+}
+/* Applies PARTITION, ISOLATE, HEAL or CUT; false for any other command. */
+bool cuts_command(struct cuts *self, const struct command *command);
+/* A node always reaches itself. */
+static inline bool cuts_reach(const struct cuts *self, uint8_t from, uint8_t to) {
+    return !set_has(self->blocked[from], to);
+}
+/* x and the nodes that have a working link with it in both directions. */
+struct node_set cuts_mutual(const struct cuts *self, uint8_t x);
+/* x and the nodes of `among` that are connected to it by a path of such links. */
+struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8_t x);
+/* Splits all nodes into such groups, that of node A first.  Returns their number. */
+uint8_t cuts_sides(const struct cuts *self, struct node_set side[NODES_MAX]);
+bool cuts_any(const struct cuts *self);
+/* Do all links within each group work, and none between groups?  If not, the ring is
+ * half-connected. */
+bool cuts_are_clean(const struct cuts *self);

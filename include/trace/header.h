@@ -1,0 +1,82 @@
+/* The header and the verdict of a trace: how a run was set up, and how it ended. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "election/message.h"
+#include "trace/event.h"
+
+enum { NAME_BYTES = 64, PROGRAM_BYTES = 512, TYPES_MAX = 24, TRACE_LINE_BYTES = 4096 };
+#define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
+
+enum engine_kind { ENGINE_THREADS, ENGINE_SIM, ENGINE_CHECK, ENGINE_COUNT };
+const char *engine_name(enum engine_kind kind);
+
+/* Nodes that are other people's programs (assets/manual/nodes.md); otherwise all zero. */
+struct programs {
+    char command[PROGRAM_BYTES];         /* for a shell */
+    char names[8];                       /* what programs call the first node: "n0"; "" for "A" */
+    char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
+    int64_t overlap_us, recover_us;      /* the bounds of S2 (0: default) and L1 (0: not judged) */
+    /* Only for a real system (assets/manual/systems.md). */
+    char system[NAME_BYTES]; /* "Redis 7.0.15"; "" for the user's own service */
+    char timeouts[8];        /* "short" or "shipped" */
+    int64_t max_lost;        /* W1: how many confirmed writes may be lost */
+    /* Not in the trace; "" and 0 mean the system's own. */
+    char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
+    int64_t failover_us;                              /* P */
+};
+
+/* A trace made from log files; otherwise all zero. */
+struct logs_header {
+    char system[NAME_BYTES];          /* "etcd" */
+    char term[EVENT_WORD_BYTES];      /* its word for a term */
+    char name[NODES_MAX][NAME_BYTES]; /* of each member, safe to print */
+    struct node_set unlogged;         /* members known only from the logs of others */
+    uint8_t clock;                    /* all times are on this member's clock */
+    int64_t ahead_us[NODES_MAX];      /* how far each clock is ahead of it at the end */
+    int64_t within_us[NODES_MAX];     /* give or take; TIME_NEVER: at least, or unknown */
+    bool majority;                    /* a leader needs a majority to act */
+    bool zoned, dated;                /* the time stamps have a zone; a year */
+    int64_t zone_us;                  /* east of UTC */
+    int64_t began_us;                 /* time 0, since 1970 in UTC (assumed, without a zone) */
+    int64_t last_us;                  /* when the last line was written */
+    int64_t incident_us;              /* when the first thing went wrong, or TIME_NEVER */
+};
+
+struct trace_header {
+    char program[NAME_BYTES];  /* "ringleader 0.1.0" */
+    char scenario[NAME_BYTES]; /* its name, or "" */
+    enum engine_kind engine;
+    uint64_t seed;
+    uint8_t ring[NODES_MAX]; /* the nodes in ring order */
+    struct elect_config elect;
+    struct programs programs;
+    int64_t max_outage_us;          /* O1; 0: not judged */
+    char log_folder[PROGRAM_BYTES]; /* keeps a real system's logs; absolute or ""; not in the trace
+                                     */
+    struct logs_header logs;
+};
+
+/* What the programs call a node: "A", or "n0". */
+struct short_text header_name(const struct trace_header *self, uint8_t node);
+/* "Redis 7.0.15, short time-outs"; nothing for the user's own service. */
+void header_add_system(const struct trace_header *self, struct text *out);
+
+struct trace_verdict {
+    int exit;
+    uint64_t events;
+    uint64_t violations; /* unexpected ones */
+    uint64_t expectations_met, expectations_failed;
+    uint64_t elections;
+    uint64_t messages[MESSAGE_COUNT]; /* sent, by kind */
+    int type_count;
+    struct message_type {
+        char word[EVENT_WORD_BYTES];
+        uint64_t count;
+    } type[TYPES_MAX]; /* the same for programs; the last entry, "...", counts all further types */
+};

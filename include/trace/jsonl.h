@@ -1,0 +1,37 @@
+/* A trace as JSON Lines: a header, the events and a verdict, one object a line. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "election/config.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+/* Each writes a line without its newline, at most TRACE_LINE_BYTES long. */
+void write_header_line(const struct trace_header *header, struct text *out);
+void write_event_line(const struct event *event, const struct trace_header *header,
+                      struct text *out);
+void write_verdict_line(const struct trace_verdict *verdict, const struct trace_header *header,
+                        struct text *out);
+
+struct trace_line {
+    enum trace_line_kind { LINE_HEADER, LINE_EVENT, LINE_VERDICT } kind;
+    struct trace_header header;
+    struct event event;
+    struct trace_verdict verdict;
+};
+
+/* Reads a line without its newline; `elect` is that of the trace's header.  Unknown fields are
+ * ignored.  On ERR_TRACE, `info` names the field and what was expected, and *column is where the
+ * JSON is broken, or 1. */
+enum err read_trace_line(const char *line, size_t length, const struct elect_config *elect,
+                         struct trace_line *out, int *column, struct err_info *info);
+
+/* The JSON name of field i of a kind of event, after t_us, seq and event; NULL after the last. */
+const char *event_field_name(enum event_kind kind, int i);
+/* The JSON name of the first field in which two events differ, or NULL.  `seq` and the text of a
+ * command are not compared. */
+const char *event_difference(const struct event *a, const struct event *b, bool programs);

@@ -1,0 +1,81 @@
+/* Properties: what must always hold.
+ *
+ * To add one, add a row to PROPERTIES; judge/judge_common.c begins with an example of the check.
+ */
+#pragma once
+
+#include <stdbool.h>
+
+#include "election/config.h"
+
+/* The runs in which a property is judged. */
+enum {
+    FOR_QUORUM = 1,   /* the built-in election with a quorum */
+    FOR_BUILTIN = 3,  /* the built-in election, also with `quorum none` */
+    FOR_PROGRAMS = 4, /* other people's programs */
+    FOR_SYSTEMS = 8,  /* real systems, which are polled too seldom for most properties */
+    FOR_LOGS = 16,    /* traces made from log files */
+    FOR_CHECK = 32,   /* `check` of the built-in election, which runs only judge_safety.c */
+    NEEDS_TERMS = 64, /* of programs that report no term it is "not judged" */
+};
+
+/* symbol, name (S: safety, L: liveness), title, what a violation is called (at most 18 columns),
+ * help, where it is judged */
+#define PROPERTIES(X)                                                                              \
+    X(S1, "S1", "election safety", "term has 2 leaders",                                           \
+      "at most one node becomes leader in a term",                                                 \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS | FOR_CHECK | NEEDS_TERMS)                             \
+    X(S2, "S2", "lease exclusivity", "two leases at once",                                         \
+      "at no instant do two nodes hold an unexpired lease",                                        \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_LOGS | FOR_CHECK)                             \
+    X(S3, "S3", "vote and term", "wrong vote or term",                                             \
+      "a node votes for one leader per term; its term never falls; granted terms rise",            \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK | NEEDS_TERMS)                                        \
+    X(S4, "S4", "certificate", "lease lacks votes",                                                \
+      "every lease rests on the votes of a quorum, given in its term", FOR_QUORUM | FOR_CHECK)     \
+    X(S5, "S5", "lease within promises", "lease is too long",                                      \
+      "while a lease runs, a quorum's promises to it run", FOR_QUORUM | FOR_CHECK)                 \
+    X(S6, "S6", "leader view", "wrong one followed",                                               \
+      "a node only follows a leader that has sent it a heartbeat",                                 \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK)                                                      \
+    X(S7, "S7", "channel", "impossible message",                                                   \
+      "what arrives was sent, in order, and not across a cut or at a dead node",                   \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS)                                                    \
+    X(S8, "S8", "fencing", "stale write taken",                                                    \
+      "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
+      FOR_BUILTIN | FOR_CHECK)                                                                     \
+    X(L1, "L1", "recovery", "no leader in time",                                                   \
+      "once faults stop, a connected quorum agrees on a leader in time",                           \
+      FOR_QUORUM | FOR_PROGRAMS | FOR_SYSTEMS)                                                     \
+    X(L2, "L2", "start", "start is too slow",                                                      \
+      "all start at once: a leader after two rounds of the ring", FOR_QUORUM)                      \
+    X(L3, "L3", "stability", "leader disturbed",                                                   \
+      "a rejoining node or a dead follower does not disturb a leader", FOR_QUORUM)                 \
+    X(N1, "N1", "program", "a program fails",                                                      \
+      "a node's program keeps to the protocol and does not exit", FOR_PROGRAMS | FOR_SYSTEMS)      \
+    X(O1, "O1", "outage limit", "outage is too long",                                              \
+      "with `max-outage`: a leader can act again within that time", 0)                             \
+    X(W1, "W1", "durability", "writes are gone",                                                   \
+      "no write that a real system has confirmed is gone", FOR_SYSTEMS)
+
+enum property {
+#define X(symbol, ...) PROPERTY_##symbol,
+    PROPERTIES(X)
+#undef X
+    PROPERTY_COUNT
+};
+
+extern const struct property_info {
+    const char *name, *title, *breach, *help;
+    unsigned runs; /* FOR_ bits */
+} property_info[PROPERTY_COUNT];
+
+static inline const char *property_name(enum property property) {
+    return property_info[property].name;
+}
+static inline bool property_is_liveness(enum property property) {
+    return property_info[property].name[0] == 'L';
+}
+enum property property_by_name(const char *name); /* PROPERTY_COUNT: unknown */
+/* Never true for O1, which is judged only on request. */
+bool property_applies(enum property property, const struct elect_config *elect);

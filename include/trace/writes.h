@@ -1,0 +1,65 @@
+/* The writes of a real system's clients: what an outage costs them */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+
+#define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
+#define WRITES_LAG_US (1500 * US_PER_MS) /* a confirmed write has its event by then */
+enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */
+
+/* A node confirmed writes without a pause; or (`gone`) those it confirmed then are lost. */
+struct write_span {
+    int64_t from_us, until_us;
+    uint8_t node;
+    bool by_leader; /* clients name it as the leader; otherwise it is just the client's node */
+    bool gone;
+};
+
+struct write_cost {
+    int64_t pause_us, pause_from_us; /* the longest time without a durable write */
+    int64_t paused_us;               /* all such times together */
+    int64_t two_us;                  /* how long two leaders confirmed writes */
+    int64_t until_us;                /* counted up to here */
+    int64_t kept_us;                 /* the last durable write before that */
+};
+
+/* Part of struct state. */
+struct writes {
+    int64_t ready_us;   /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
+    int64_t last_us;    /* the last confirmation */
+    int64_t checked_us; /* everything confirmed until then was read back, or TIME_PAST */
+    int64_t asked_us;   /* the last `read` command, or TIME_NEVER */
+    uint64_t confirmed, gone;
+    struct node_writes {
+        uint64_t confirmed, gone;
+        struct write_span lost; /* from its first lost write to its last */
+    } node[NODES_MAX];
+    struct write_cost past; /* of the spans that are no longer kept */
+    int span_count;
+    struct write_span span[WRITE_SPANS_MAX];
+};
+
+static inline bool writes_ready(const struct writes *self) {
+    return self->ready_us != TIME_NEVER;
+}
+/* Was there a `read` command, and has the last one been answered? */
+static inline bool writes_read_back(const struct writes *self) {
+    return self->checked_us >= self->asked_us;
+}
+/* For how long no write has been confirmed; 0 while they are, and during the start. */
+int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
+/* What became of the writes that a node confirmed in [from, until); GONE if any is lost. */
+enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_GONE };
+enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
+                            int64_t until_us);
+/* Requires until_us <= now.  If from_us is before past.until_us, the sums cover the whole run. */
+struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us);
+/* "6,665 confirmed, 1,616 of them gone, written to A from 16.0 s to 51.2 s" */
+void writes_say(const struct writes *self, struct text *out);
+struct short_text short_count(uint64_t count); /* "6,665" */
+struct short_text short_seconds(int64_t us);   /* "16.0 s": clients measure no finer */

@@ -1,0 +1,100 @@
+/* The story of the last incident, in five to ten steps.
+ *
+ * An incident begins with a cause and is over when a node leads steadily again: "cut: AB | CDE,
+ * heartbeat lost, A's lease is over, promises over, C stands, C asks for votes, C leads term 2".
+ * Copy a story with `=`.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "trace/event.h"
+#include "trace/state.h"
+
+/* symbol, sign, its style, is it a cause?, short sentence, full sentence ("": the same).  In a
+ * sentence @ is `who`, {a|b} the singular or plural to go with it, $ is `node` and * " term 3".
+ * Sentences that need more are put together in view/story.c. */
+#define STORY_KINDS(X)                                                                             \
+    X(START, "▸", FOLLOWER, true, "@ {starts|start}", "")                                          \
+    X(KILL, "✖", WARN, true, "@ {is|are} killed", "")                                              \
+    X(REVIVE, "●", FOLLOWER, true, "@ {is|are} back", "")                                          \
+    X(STALL, "‖", STALLED, true, "@ {is|are} stalled", "")                                         \
+    X(WAKE, "▸", FOLLOWER, true, "@ {wakes|wake} up", "")                                          \
+    X(RESIGN, "○", FOLLOWER, true, "@ {hands|hand} over", "")                                      \
+    X(CUT, "✂", CUT, true, "", "")                                                                 \
+    X(HEAL, "·", FOLLOWER, true, "links are healed", "")                                           \
+    X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
+    X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
+    X(LAPSE, "☆", WARN, false, "$'s lease is over", "$'s lease is over: it leads nobody")          \
+    X(FREE, "·", FOLLOWER, false, "promises over", "votes are no longer promised to $")            \
+    X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
+    X(STAND, "◇", TOKEN_ELECTION, false, "@ {stands|stand}", "")                                   \
+    X(ASK, "◉", TOKEN_LEADER, false, "", "") /* for votes */                                       \
+    X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \
+    X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
+    X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
+    X(FOLLOW, "●", FOLLOWER, false, "@ {follows|follow} $", "")                                    \
+    X(TWO_LEADERS, "!", BAD, false, "", "@ {leads|lead at the same time}")                         \
+    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $: old term")         \
+    X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
+    X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
+    X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
+    X(LOST, "✗", BAD, false, "", "") /* `amount` confirmed writes */                               \
+    X(VIOLATION, "!", BAD, false, "", "")                                                          \
+    X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_say() on the event `first` */
+
+enum story_kind {
+#define X(symbol, ...) STORY_##symbol,
+    STORY_KINDS(X)
+#undef X
+    STORY_COUNT
+};
+
+struct story_step {
+    int64_t t_us, last_us; /* when it happened first and last */
+    uint64_t first, last; /* its events, numbered from 0; for what time alone did, the next event */
+    int64_t amount; /* FAULT: us or ppm, or 1 for a disk that hangs; LOST: writes; LOGGED: weight */
+    enum story_kind kind;
+    uint32_t term;  /* of the lease or candidacy; KILL STALL: the term it led, or 0 */
+    uint32_t times; /* how often it happened */
+    struct node_set who;
+    uint8_t node;  /* the first of them, or NODE_NONE; FREE FOLLOW: the leader */
+    uint8_t votes; /* LEAD STILL_LEAD: its votes; STUCK: the size of the largest side */
+    uint8_t nodes, voters, need; /* the size of the ring, of those who vote and of a quorum; the
+                                    last two are 0 for programs */
+    uint8_t command;             /* CUT FAULT: enum command_kind; LOGGED: enum logged_kind */
+    uint8_t property;            /* VIOLATION */
+    uint8_t x, y;                /* CUT FAULT: the link; NODE_NONE: all */
+    uint8_t side_count;          /* CUT: see cuts_sides() */
+    struct node_set side[NODES_MAX];
+};
+
+enum { STORY_STEPS_MAX = 24 };
+
+struct story {
+    int64_t began_us;
+    bool over; /* the next disturbance begins a new incident */
+    int count;
+    struct story_step early_loss; /* a heartbeat lost while all was well; times 0: none */
+    struct story_step step[STORY_STEPS_MAX]; /* oldest first; the first is never dropped */
+};
+
+void story_init(struct story *self);
+/* The next event, with the state before it. */
+void story_event(struct story *self, const struct state *before, const struct event *event);
+/* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
+void story_time(struct story *self, const struct state *state, int64_t now_us);
+bool story_step_is_cause(const struct story_step *step);
+const char *story_step_sign(const struct story_step *step); /* one column */
+/* At most 35 columns, or if `brief` 18. */
+void story_step_say(const struct story_step *step, bool brief, struct text *out);
+
+/* For view/logs/, which makes the story of log files.  A new step begins an incident, if need be.
+ */
+void story_logged(struct story *self, const struct state *before, const struct event *event);
+struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
+                             int64_t t_us, uint8_t node);
+struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us);

@@ -1,0 +1,56 @@
+/* Signals that end a command which has something to clean up. */
+#include "io/interrupt.h"
+
+#include <signal.h>
+#include <stdatomic.h>
+#include <stddef.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/time.h"
+#include "threads/sys.h"
+
+enum { GRACE_S = 2 }; /* for cleaning up, which takes some milliseconds */
+
+static atomic_int noted; /* set by a handler on any thread, read by all */
+static int64_t deadline_us = TIME_NEVER;
+
+static void on_signal(int number) {
+    int none = 0;
+    if (atomic_compare_exchange_strong(&noted, &none, number)) (void)alarm(GRACE_S);
+}
+
+/* Still running: a write blocks on a pipe that is not read, and would do so for ever. */
+static void on_alarm(int number) {
+    (void)number;
+    _exit(EXIT_SIGNAL_BASE + noted);
+}
+
+void signals_install(void) {
+    if (IN_BROWSER) return;
+    static const int ending[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
+    struct sigaction action = { .sa_handler = on_signal }; /* no SA_RESTART: waits must end */
+    struct sigaction last = { .sa_handler = on_alarm };
+    sigemptyset(&action.sa_mask);
+    sigemptyset(&last.sa_mask);
+    sigaction(SIGALRM, &last, NULL);
+    for (size_t i = 0; i < COUNT_OF(ending); i++) {
+        struct sigaction before;
+        sigaction(ending[i], NULL, &before);
+        /* nohup and friends: what was ignored stays ignored */
+        if (before.sa_handler != SIG_IGN) sigaction(ending[i], &action, NULL);
+    }
+}
+
+int signals_pending(void) {
+    return noted;
+}
+
+bool signals_interrupt(void) {
+    return noted != 0 || (deadline_us != TIME_NEVER && clock_now_us() >= deadline_us);
+}
+
+void signals_interrupt_after(int64_t us) {
+    deadline_us = clock_now_us() + us;
+}

@@ -1,0 +1,31 @@
+/* A member's own machine, made of Linux namespaces (sandbox.c).
+ *
+ * It has its own processes, mounts, host name and network.  Its only interface, eth0, leads to a
+ * packet socket.  The kernel removes everything when the first process in it exits.  The calling
+ * process must have no threads.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "base/error.h"
+
+#define SANDBOX_NETWORK "10.77.0." /* A is 1; the same number ends its hardware address */
+enum { SANDBOX_MTU_BYTES = 9000 }; /* most messages are one packet */
+
+/* Moves this process into a new sandbox; its next child is the first process there.  Returns the
+ * packet socket (non-blocking); -1: *info says what the kernel refused, and what to do. */
+int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info);
+/* For that first process: mounts /proc, /etc/hosts, and an empty /run and /dev/shm.  The run's
+ * `folder` and `logs` (may be NULL) stay visible even below those two.  False: *info. */
+bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
+                   struct err_info *info);
+/* Joins the sandbox that this process has opened; children are processes there.  False: errno. */
+bool sandbox_enter(pid_t opener);
+
+/* Passes a descriptor over a local socket; -1 says that there is none. */
+bool sandbox_send_fd(int socket, int fd);
+/* Waits for it; closed on exec.  -1: there is none, or the other end has closed. */
+int sandbox_receive_fd(int socket);
