@@ -361,7 +361,7 @@ struct path_writer {
 /* Describes an event that is worth a line below its step's heading; else adds nothing. */
 static void describe_event(const struct event *event, bool last, struct text *out) {
     const bool leader = event->message == MESSAGE_LEADER;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_COMMAND:
     case EVENT_VIOLATION:
     case EVENT_DUTY: return;

@@ -93,7 +93,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
     const bool programs = self->header->elect.programs;
     const bool system = programs && self->header->elect.system;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_START:
     case EVENT_STOP:
     case EVENT_STAND:

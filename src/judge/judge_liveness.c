@@ -212,7 +212,7 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
 void judge_liveness_event(struct monitor *m, const struct event *event) {
     struct judge_liveness *self = &m->liveness;
     const struct state *state = &m->state;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_COMMAND: on_command(self, state, &event->command); break;
     case EVENT_START: begin_phase(self, state, ANY_DISTURBANCE); break;
     case EVENT_STOP: on_stop(self, state, event->node); break;

@@ -350,7 +350,7 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
     }
     self->leaderless_us = served ? TIME_NEVER : time_min(self->leaderless_us, event->t_us);
 
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_START: self->faulted_us = event->t_us; break;
     case EVENT_COMMAND:
         if (command_disturbs(event->command.kind)) self->faulted_us = event->t_us;

@@ -243,7 +243,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         judge_promises(self, out);
     }
 
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_START:
     case EVENT_SIGN:
         judge_vote(self, event, event->leader, out);

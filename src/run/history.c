@@ -127,7 +127,7 @@ static const struct contents *contents_of(const struct history *self, size_t num
 }
 
 enum history_find history_kind(const struct event *event) {
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_WRITE: return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_LOG: return logged_weight(event) == WEIGHT_NONE ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_SKIP: return HISTORY_LOSSES;

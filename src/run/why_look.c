@@ -18,7 +18,7 @@ enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message 
 /* Is it the node's own event, a message from it or to it, or about all nodes? */
 static bool concerns(const struct event *event, uint8_t node) {
     const struct command *command = &event->command;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_SEND: return event->from == node;
     case EVENT_DELIVER: return event->to == node;
     case EVENT_DROP:
@@ -96,7 +96,7 @@ static bool find_answer(const struct history *history, size_t number, const stru
         const bool same = answer->message == event->message && answer->origin == event->origin;
         if (is_in_between(answer, event->node)) continue;
         if (answer->t_us != event->t_us || answer->node != event->node) return false;
-        switch ((int)answer->kind) {
+        switch (answer->kind) {
         case EVENT_SIGN: return answer->leader != answer->node; /* else rule 5 */
         case EVENT_LEASE:
         case EVENT_RELEASE: return true;

@@ -43,7 +43,7 @@ static int commands_of(const struct player *self, uint8_t leader,
 
 /* The event with which a node obeys a command; EVENT_COUNT: the command takes effect at once. */
 static enum event_kind effect_of(enum command_kind kind) {
-    switch ((int)kind) {
+    switch (kind) {
     case COMMAND_KILL:
     case COMMAND_SHUTDOWN: return EVENT_STOP;
     case COMMAND_REVIVE: return EVENT_START;
@@ -491,7 +491,7 @@ bool player_key(struct player *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
     const int digit = name[0] - '0';
     if (self->detour) return false;
-    switch ((int)self->stage) {
+    switch (self->stage) {
     case STAGE_NEXT:
         if (!enter || !player_waits_for_turning(self)) return false;
         self->turned = self->read = true;

@@ -166,7 +166,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
     for (int i = 0, choices = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         const char *problem = NULL;
-        switch ((int)line->statement.kind) {
+        switch (line->statement.kind) {
         case STATEMENT_SAY: has_page = true; break;
         case STATEMENT_CHOICE:
             choices = scenario_choices(self->line, self->count, i);

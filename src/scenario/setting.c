@@ -86,7 +86,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
 static bool read_other(struct reader *in, enum setting setting, struct settings *self) {
     int64_t number;
     uint8_t node;
-    switch ((int)setting) {
+    switch (setting) {
     case SETTING_NODES:
         if (!reader_int(in, "a number from 2 to 10", NODES_MIN, NODES_MAX, &number)) return false;
         self->nodes = (uint8_t)number;
@@ -296,7 +296,7 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
     const void *member = (const char *)self + rows[setting].offset;
     text_add(out, rows[setting].word);
-    switch ((int)setting) {
+    switch (setting) {
     case SETTING_NODES: text_addf(out, " %u", self->nodes); break;
     case SETTING_QUORUM: text_addf(out, " %s", quorum_table[self->quorum].name); break;
     case SETTING_SEED: text_addf(out, " %llu", (unsigned long long)self->seed); break;

@@ -87,7 +87,7 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     char *text = out->command.note;
     int64_t number = 0;
     bool read = true;
-    switch ((int)out->kind) {
+    switch (out->kind) {
     case STATEMENT_EXPECT: return condition_read(in, true, &out->condition);
     case STATEMENT_SAY: return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
     case STATEMENT_ASK: return command_read(in, &out->command, &out->words);

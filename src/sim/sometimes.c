@@ -73,7 +73,7 @@ static void on_command(struct sometimes *self, const struct state *before,
 void sometimes_event(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t node = event->node;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_STOP:
         self->kept = set_without(self->kept, node);
         saw(self, SOMETIMES_ALL_DEAD, set_is_empty(set_without(state_live(before), node)));

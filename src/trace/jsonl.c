@@ -275,7 +275,7 @@ static void write_value(const struct field *field, const void *record, int64_t n
     const void *at = (const char *)record + field->offset;
     const struct trace_verdict *verdict = record;
     const uint32_t term = (uint32_t)number;
-    switch ((int)field->type) {
+    switch (field->type) {
     case FIELD_NUMBER: text_add_int(out, number); break;
     case FIELD_VERSION: text_add_int(out, SCHEMA); break;
     case FIELD_NUMBER_OR_NULL:
@@ -513,7 +513,7 @@ static int64_t read_number(struct parser *p, const char *value) {
     if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL) return TIME_NEVER;
     if (field->type == FIELD_NODE_OR_NULL && json_type_of(value) == JSON_NULL) return NODE_NONE;
     if (!check_type(p, field, value)) return 0;
-    switch ((int)field->type) {
+    switch (field->type) {
     case FIELD_NUMBER: return read_integer(p, value, field->min, field->max);
     case FIELD_VERSION: return read_integer(p, value, 0, INT32_MAX);
     case FIELD_NUMBER_OR_NULL: return read_integer(p, value, 0, TIME_NEVER - 1);

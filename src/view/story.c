@@ -453,7 +453,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
     if (event->kind == EVENT_VIOLATION) on_violation(self, before, event);
     if (event->node >= before->elect.nodes) return;
 
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_START:
         add_cause(self, before, event, event->revived ? STORY_REVIVE : STORY_START);
         break;
@@ -544,7 +544,7 @@ static void say_fault(const struct story_step *step, struct text *out) {
 /* What only the full sentence has room for. */
 static void say_details(const struct story_step *step, struct text *out) {
     const uint8_t count = set_count(step->who);
-    switch ((int)step->kind) {
+    switch (step->kind) {
     case STORY_KILL:
     case STORY_STALL:
         if (step->term != 0 && step->times == 1) expand(": it led*", step, false, out);
@@ -577,7 +577,7 @@ void story_step_say(const struct story_step *step, bool brief, struct text *out)
     const char *full = kinds[step->kind].full;
     const uint8_t count = set_count(step->who);
     expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
-    switch ((int)step->kind) {
+    switch (step->kind) {
     case STORY_CUT: say_cut(step, out); break;
     case STORY_FAULT: say_fault(step, out); break;
     case STORY_ASK:

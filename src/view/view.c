@@ -54,7 +54,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
     const struct state_node *node =
         event->node < self->nodes ? &self->state->node[event->node] : NULL;
     const struct event *last = self->notable_count > 0 ? &view_log_at(self, 0)->event : event;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_SIGN:
         return node == NULL || node->voted != event->leader || node->term != event->term ||
                node->promise_us < event->t_us;
@@ -78,7 +78,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
 static bool is_news(const struct view *self, const struct event *event) {
     if (event->node >= self->nodes) return true;
     const struct state_node *node = &self->state->node[event->node];
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_ROLE:
         return event->text[0] != '\0' || !text_equal(self->reported[event->node].role, event->word);
     case EVENT_LEASE: return event->until_us != TIME_NEVER && !node->led;
@@ -101,7 +101,7 @@ static bool repeats(const struct view_line *line, const struct event *b, bool pr
                a->logged.watcher == b->logged.watcher && text_equal(a->word, b->word);
     }
     if (!programs && a->term != b->term) return false;
-    switch ((int)a->kind) {
+    switch (a->kind) {
     case EVENT_STAND:
     case EVENT_STORE: return true;
     case EVENT_SKIP: return a->to == b->to;
@@ -182,7 +182,7 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
 
 static void note_report(struct view *self, const struct event *event) {
     struct view_report *report = &self->reported[event->node];
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_START:
         report->role[0] = report->why[0] = report->error[0] = '\0';
         report->follows_us = report->woken_us = report->error_us = TIME_PAST;

@@ -243,7 +243,7 @@ const char *why_quorum(const struct state *state, enum message_kind kind, struct
 /* Does the guard hold according to the state? */
 static bool is_true(const struct decision *d, enum guard guard) {
     const struct token *token = &d->token;
-    switch ((int)guard) {
+    switch (guard) {
     case IS_FOLLOWER: return d->n->role == ROLE_FOLLOWER;
     case IS_FREE: return d->n->promise_us <= d->t_us;
     case HAS_QUORUM: return state_is_quorum(d->state, token->votes);
@@ -261,7 +261,7 @@ static bool is_true(const struct decision *d, enum guard guard) {
 /* The rule that, when broken, skips this guard; RULE_COUNT: none. */
 static enum rule rule_of(const struct decision *d, enum guard guard) {
     const bool candidacy = d->token.kind == MESSAGE_ELECTION;
-    switch ((int)guard) {
+    switch (guard) {
     case IS_FREE: return candidacy && d->token.origin != d->node ? RULE_FREE_TO_PASS : RULE_COUNT;
     case HAS_QUORUM: return candidacy ? RULE_ELECTION_QUORUM : RULE_HOME_QUORUM;
     case IS_BETTER: return RULE_EXTINCTION;
@@ -279,7 +279,7 @@ static const char *voting_guard(const struct decision *d, enum guard guard, bool
     const char *role = n->role == ROLE_ELECTED ? "asks for votes already" : "is leader";
     const bool directly = state_stands_directly(d->state, d->node);
     const int64_t turn_us = directly ? d->timers->hop_timeout_us : d->timers->stagger_us;
-    switch ((int)guard) {
+    switch (guard) {
     case IS_FOLLOWER:
         return why_words("a follower: %s %s", d->name,
                          held ? "neither leads nor asks for votes" : role);
@@ -320,7 +320,7 @@ static const char *leading_guard(const struct decision *d, enum guard guard, boo
     const struct token *token = &d->token;
     const char *role = n->role == ROLE_LEADER ? "leads" : "asks for votes";
     const char *lease = why_time(d->timers->lease_us);
-    switch ((int)guard) {
+    switch (guard) {
     case IS_LEADING:
         return why_words("leading, or asking for votes: %s %s", d->name,
                          held ? role : "has stepped down");
@@ -505,7 +505,7 @@ static void follows_vote(const struct decision *d, const struct event *event, st
 
 static void follows_role(const struct decision *d, const struct event *event, struct why *out) {
     const struct state *state = d->state;
-    switch ((int)event->why) {
+    switch (event->why) {
     case WHY_TOKEN_HOME:
         why_so(out,
                "it votes for itself in term %u, stored before it asks anybody; it leads only once "
@@ -579,7 +579,7 @@ static void follows_send(const struct decision *d, const struct event *event, st
 }
 
 static void say_consequences(const struct decision *d, const struct event *event, struct why *out) {
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_STAND: follows_stand(d, out); break;
     case EVENT_SIGN: follows_vote(d, event, out); break;
     case EVENT_ROLE: follows_role(d, event, out); break;

@@ -109,7 +109,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
     const char *from = node_name(event->from), *to = node_name(event->to);
     const bool ack = event->message == MESSAGE_HOPACK;
     why_say(out, WHY_IS_RULE, "no rule: the channel lost it before the protocol saw it");
-    switch ((int)event->reason) {
+    switch (event->reason) {
     case DROP_PARTITION:
         why_guard(out, false, "the link is open: %s > %s is cut", from, to);
         why_if(out, "`heal` (the key h) restores all links, `heal %s %s` this one", from, to);
@@ -320,7 +320,7 @@ static void explain_violation(const struct state *state, const struct event *eve
 /* A trace may come from anywhere: does this ring have the nodes that the event is about? */
 static bool has_nodes(const struct state *state, const struct event *event) {
     const uint8_t nodes = state->elect.nodes;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_LIST:
     case EVENT_COMMAND:
     case EVENT_EXPECT:
@@ -345,7 +345,7 @@ static void explain_election(const struct state *state, const struct why_case *a
     const struct state_node *n = &state->node[event->node < NODES_MAX ? event->node : 0];
     const int64_t lease_us = time_minus(n->lease_us, event->t_us);
     say_fixed(&by_kind[event->kind], out);
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_COMMAND: explain_command(state, &event->command, out); break;
     case EVENT_SEND:
     case EVENT_DELIVER:

@@ -203,7 +203,7 @@ static void why_program_node(const struct state *state, const struct view_report
     const struct state_node *n = &state->node[node];
     const uint8_t leader = n->follows == node ? NODE_NONE : n->follows;
     const char *status = text_temp("follows %s", node_name(leader));
-    switch ((int)state_status(state, node, now_us)) {
+    switch (state_status(state, node, now_us)) {
     case STATUS_DOWN: status = n->started ? "is down" : "has not started"; break;
     case STATUS_STALLED: status = n->hung ? "waits for its disk" : "is stalled"; break;
     case STATUS_LEADER: status = "leads"; break;

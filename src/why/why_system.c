@@ -4,7 +4,7 @@
 #include "why/why_lines.h"
 
 const char *why_in_system(const struct event *event) {
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_ROLE:
     case EVENT_LEASE:
     case EVENT_FOLLOW:

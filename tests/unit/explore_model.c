@@ -49,7 +49,7 @@ static void command_node(enum command_kind kind, uint8_t node) {
 
 static void mirror_fault(struct move move, uint8_t nodes) {
     struct command command = { .kind = COMMAND_HEAL, .x = NODE_NONE, .y = NODE_NONE };
-    switch ((int)move.kind) {
+    switch (move.kind) {
     case MOVE_KILL: command_node(COMMAND_KILL, move.a); return;
     case MOVE_REVIVE: command_node(COMMAND_REVIVE, move.a); return;
     case MOVE_STALL:
@@ -81,7 +81,7 @@ static void duplicate(uint64_t id) {
 
 /* Before the state makes the move: then its message ids are still to be had. */
 static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
-    switch ((int)move.kind) {
+    switch (move.kind) {
     case MOVE_DELIVER: ring_receive(&ring, &frames[explored.flight[move.a].id]); return;
     case MOVE_DOUBLE: duplicate(explored.flight[move.a].id); return;
     case MOVE_LOSE:

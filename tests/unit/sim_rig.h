@@ -58,7 +58,7 @@ static inline void show_event(struct text *out, const struct event *event) {
     if (verbs[event->kind] != NULL) {
         text_addf(out, "%s %s", node_name(event->node), bounces ? "bounces" : verbs[event->kind]);
     }
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_START:
         assert_int_equal(event->revived, event->t_us > 0);
         if (event->leader == NODE_NONE) return;
@@ -93,6 +93,7 @@ static inline void show_event(struct text *out, const struct event *event) {
             text_addf(out, " leaving %s", letters(event->leaving).at);
         return;
     case EVENT_COMMAND: command_print(&event->command, out); return;
+    default: return;
     }
 }
 

@@ -526,7 +526,7 @@ static bool apply_item(struct member_state *state, const struct item *item) {
     const struct member_state before = *state;
 
     if (item->is_line) apply_line(state, item->entry);
-    switch ((int)item->kind) {
+    switch (item->kind) {
     case ITEM_FROM:
         *state = (struct member_state){ .tenure = MEMBER_ELECTED,
                                         .follows = NODE_NONE,

@@ -20,7 +20,7 @@
 /* MARK_COUNT: it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
-    switch ((int)event->kind) {
+    switch (event->kind) {
     case EVENT_LOG: return logs_mark_of(event);
     case EVENT_VIOLATION: return MARK_VIOLATION;
     case EVENT_EXPECT: return event->met ? MARK_COUNT : MARK_VIOLATION;
