@@ -14,7 +14,7 @@
 #endif
 
 /* Returns when a key is there, or after so long; -1: for ever.  Meanwhile the program is unwound
- * (the Makefile's --asyncify), so no caller of this may be reached through a pointer. */
+ * (--asyncify in web.mk), so no caller of this may be reached through a pointer. */
 OF_PAGE("wait") void page_wait(int ms);
 /* Takes the next key: its name (code_names, or "Click"), with a NUL.  False: none is there. */
 OF_PAGE("key") bool page_key(char *name, size_t bytes, int *row, int *col);

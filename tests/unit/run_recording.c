@@ -165,7 +165,7 @@ TEST(a_moment_includes_all_events_of_its_instant) {
     assert_int_equal(history_until(&history, INT64_MAX), MANY);
 }
 
-/* The cost of looking back, in blocks.  The Makefile lets the linker wrap this call. */
+/* The cost of looking back, in blocks.  tests/tests.mk lets the linker wrap this call. */
 static uint64_t unpacked;
 size_t __real_ZSTD_decompress(void *, size_t, const void *, size_t);
 __typeof__(__real_ZSTD_decompress) __wrap_ZSTD_decompress;

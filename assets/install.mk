@@ -1,0 +1,48 @@
+# Installing and packaging; the Makefile includes this.
+
+PREFIX ?= /usr/local
+
+# The man page and the completions (`ringleader list`), and where they are looked for.  Debian's zsh
+# has a folder of its own for packages; fish looks into /usr/local only if XDG_DATA_DIRS says so.
+SHARE = $(PREFIX)/share
+ZSH_FOLDER = $(if $(and $(filter /usr,$(PREFIX)),$(wildcard /etc/debian_version)),vendor-completions,site-functions)
+FISH_FOLDER = $(if $(filter /usr/local,$(PREFIX)),/etc/fish/completions,$(SHARE)/fish/vendor_completions.d)
+WRITTEN = man='$(SHARE)/man/man1/ringleader.1' \
+    completion-bash='$(SHARE)/bash-completion/completions/ringleader' \
+    completion-fish='$(FISH_FOLDER)/ringleader.fish' \
+    completion-zsh='$(SHARE)/zsh/$(ZSH_FOLDER)/_ringleader'
+
+SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/nodes/* assets/systems/*.py \
+    assets/systems/*.logs assets/manual/*.md assets/ci/*.yml))
+.PHONY: install
+install: all ## into PREFIX=/usr/local (and DESTDIR)
+	install -d '$(DESTDIR)$(PREFIX)/bin'
+	install -m 755 $(PROGRAM) '$(DESTDIR)$(PREFIX)/bin/ringleader'
+	@for f in $(WRITTEN); do \
+	    what=$${f%%=*} to='$(DESTDIR)'"$${f#*=}"; \
+	    if [ $$what = man ]; then assets/man.sh $(PROGRAM); else $(PROGRAM) list $$what; fi > '$(BUILD)/'$$what && \
+	    install -d "$${to%/*}" && \
+	    install -m 644 '$(BUILD)/'$$what "$$to" || exit 1; done
+	@$(foreach d,$(sort $(dir $(SHARED))),to='$(DESTDIR)$(SHARE)/ringleader/$(d:assets/%=%)' && \
+	    install -d "$$to" && install -m 644 $(filter $d%,$(SHARED)) "$$to" &&) :
+	@case '$(PREFIX)' in "$$HOME"/*) ! command -v zsh > /dev/null || \
+	    echo "zsh completes ringleader with this in ~/.zshrc, before compinit: fpath+=('$(SHARE)/zsh/$(ZSH_FOLDER)')" ;; \
+	esac
+
+.PHONY: uninstall
+uninstall: ## what install left
+	rm -f '$(DESTDIR)$(PREFIX)/bin/ringleader'
+	@for f in $(WRITTEN); do rm -f '$(DESTDIR)'"$${f#*=}" || exit 1; done
+	rm -rf '$(DESTDIR)$(SHARE)/ringleader'
+
+.PHONY: static
+static: $(BUILD)/static/ringleader ## one file that runs on any Linux of this processor
+	@mkdir -p build && ln -sf $(<:build/%=%) build/ringleader-static && ls -lL build/ringleader-static
+$(BUILD)/static/ringleader: $(BUILD)/main.o $(LIBRARY)
+	@mkdir -p $(@D)
+	$(call say,LINK,$@)$(CC) $(OUR_LDFLAGS) -static-pie -s -o $@ $^ $(call pkg,--static --libs $(PACKAGES)) $(LDLIBS) || \
+	    { echo 'static libraries of ncurses, zstd and C are needed; Debian has them in its -dev packages' >&2; exit 1; }
+
+.PHONY: deb
+deb: ## a Debian package, in build/deb
+	@.ci/deps deb && assets/deb.sh '$(VERSION)' '$(COMMIT)'

@@ -1,0 +1,52 @@
+# The page: the same sources as WebAssembly, in one HTML file.  The Makefile includes this.
+
+WEB := build/web
+WEB_CC ?= clang
+# A page has no threads, processes, terminal or log files: see src/web/web_system.c.
+WEB_LEFT_OUT := systems/% logs/% threads/% tui/terminal/% commands/% \
+    $(addprefix program/,process.c live.c pool.c) \
+    $(addprefix run/,programs.c sweep.c systems.c feeds.c follow.c log_operands.c)
+WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
+    $(addprefix commands/,parse.c trace_input.c report.c narrator.c cmd_tui.c cmd_run.c cmd_replay.c cmd_check.c \
+    log_text.c system_text.c)
+WEB_SOURCES := $(sort $(WEB_KEPT:%=src/%) \
+    $(filter-out $(addprefix src/,$(WEB_LEFT_OUT)),$(wildcard src/*/*.c src/*/*/*.c)))
+WEB_OBJECTS := $(WEB_SOURCES:src/%.c=$(WEB)/%.o) $(WEB)/builtin_table.o
+WEB_TARGET := --target=wasm32-wasi -Oz
+WEB_CFLAGS := $(WEB_TARGET) $(STD_CFLAGS) $(WARN) -D_GNU_SOURCE -D_WASI_EMULATED_GETPID $(HEADERS) \
+    -isystem src/web/libc -include missing.h -idirafter $(call pkg,--variable=includedir libxxhash)
+web_compile = $(WEB_CC) $(WEB_CFLAGS) $(if $(filter-out 0,$(WERROR)),-Werror) -MD -MP -c -o $@ $<
+
+.PHONY: web web-page browser
+browser: | web
+	@.ci/deps browser
+
+web: ## build/web/ringleader.html: the dashboard as a page for any browser; SOURCE=https://... links to these files
+	@.ci/deps web
+	@$(MAKE) --no-print-directory web-page
+web-page: $(WEB)/ringleader.html
+	@:
+$(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard assets/web/*) $(WEB)/source.list
+	$(call say,PAGE,$@)SOURCE='$(SOURCE)' assets/web/pack.py $< > $@
+# Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.
+$(WEB)/ringleader.wasm: $(WEB_OBJECTS)
+	$(call say,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ \
+	    -Wl,--gc-sections,--strip-all,--stack-first,-z,stack-size=2097152 && \
+	wasm-opt -Oz --asyncify --pass-arg=asyncify-imports@page.wait --pass-arg=asyncify-ignore-indirect \
+	    -Oz -o $@ $@.linked
+$(WEB)/%.o: src/%.c
+	@mkdir -p $(@D)
+	$(call say,WASM,$<)$(web_compile) $(EXTRA_CFLAGS)
+$(WEB)/web/web_main.o: EXTRA_CFLAGS = $(VERSION_CFLAGS)
+$(WEB)/web/web_main.o: $(WEB)/version.list
+$(WEB)/source.list: always
+	@$(call note,$(SOURCE))
+$(WEB)/version.list: always
+	@$(call note,$(VERSION_CFLAGS))
+
+$(WEB)/builtin_table.c: assets/embed.sh assets/dashboard-help.txt assets/scenarios $(wildcard assets/scenarios/*)
+	@mkdir -p $(@D)
+	$(call say,EMBED,$@)assets/embed.sh assets/scenarios > $@
+$(WEB)/builtin_table.o: $(WEB)/builtin_table.c
+	$(call say,WASM,$<)$(web_compile)
+-include $(wildcard $(WEB_OBJECTS:.o=.d))
