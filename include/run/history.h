@@ -14,7 +14,8 @@
 #include "trace/state.h"
 #include "view/view.h"
 
-enum { HISTORY_BLOCK = 2048, HISTORY_BYTES_MAX = 256 << 20 };
+#define HISTORY_DEFAULT_MIB 256
+enum { HISTORY_BLOCK = 2048, HISTORY_BYTES_MAX = HISTORY_DEFAULT_MIB << 20 };
 
 struct history {
     uint64_t run;                /* > 0, and unique among all histories */

@@ -32,7 +32,8 @@
       "how far clock rates may be off, rho (default 10000)")                                       \
     X(BREAK, broken, OTHER, "break", 0, "RULE",                                                    \
       "break a rule on purpose (list rules; repeatable)")                                          \
-    X(ENGINE, engine, CHOICE, "engine", 0, "ENGINE", "threads (default) or sim")                   \
+    X(ENGINE, engine, CHOICE, "engine", 0, "ENGINE",                                               \
+      "threads (default) or sim (default of compare)")                                             \
     X(RING, ring, OTHER, "ring", 0, "ORDER",                                                       \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
     X(NAME, name, WORD, "name", 0, "WORD", "the scenario's name")                                  \

@@ -18,6 +18,9 @@
 #include "trace/command.h"
 #include "trace/header.h"
 
+/* Unless the options give a time, faults continue for as long as this many recoveries take. */
+#define PLAN_DEFAULT_RECOVERIES 10
+
 /* Sets of quorum policies. */
 enum {
     BY_ACTIVE = 1 << QUORUM_ACTIVE,

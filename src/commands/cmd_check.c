@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -47,6 +48,9 @@
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */
 
+#define DEFAULT_MEMORY_GIB 4
+#define DEFAULT_TERMS_TEXT TEXT_OF(EXPLORE_TERMS_MAX) ", the most"
+
 static const struct option_row options[] = {
     { "nodes", "N", "number of nodes, 2 to 5 (default 3)", TAKES_NUMBER, 'n', .min = NODES_MIN,
       .max = EXPLORE_NODES_MAX },
@@ -66,7 +70,8 @@ static const struct option_row options[] = {
     { "between-ticks", "", .help = "nodes and links fail and recover only between two ticks" },
     { "clocks", "exact|drift", "drift: each clock may be a fifth fast or slow, and P allows for it",
       TAKES_WORD, .words = WORD_LIST("exact", "drift") },
-    { "terms", "T", "how far terms may spread, 1 to 14 (default 2); for programs the highest",
+    { "terms", "T",
+      "how far terms may spread (default " DEFAULT_TERMS_TEXT "); for programs the highest",
       TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX },
     { "channel", "K", "messages waiting for a stalled node, or on a program's link (default 2)",
       TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX },
@@ -75,7 +80,9 @@ static const struct option_row options[] = {
       .help = "programs crash only between two answers, not in the middle of one" },
     { "states", "MAX", "stop after this many states", TAKES_NUMBER, .min = 1,
       .max = UINT32_MAX / 2 },
-    { "memory", "SIZE", "stop at this much memory, 512M or 4G (default 4G)", .type = TAKES_BYTES },
+    { "memory", "SIZE",
+      "stop at this much memory, 512M or 4G (default " TEXT_OF(DEFAULT_MEMORY_GIB) "G)",
+      .type = TAKES_BYTES },
     { "time", "DUR", "stop after this much real time", TAKES_DURATION, .min = 1 },
     JOBS_OPTION,
     { "no-shorten", "", .help = "print the counterexample as found, without shortening it" },
@@ -207,7 +214,7 @@ static bool is_asked(const struct check *self, enum property property) {
 static void read_options(struct check *self, const struct options *line) {
     const bool programs = settings_have(&line->settings, SETTING_PROGRAM);
     const bool reduce = !options_has(line, "no-reduction");
-    uint64_t bytes = options_number(line, "memory", UINT64_C(4) << 30);
+    uint64_t bytes = options_number(line, "memory", (uint64_t)DEFAULT_MEMORY_GIB << 30);
     bytes = bytes > BASE_BYTES ? bytes - BASE_BYTES : 0;
     *self = (struct check){ .line = line, .programs = programs };
     self->limits = (struct search_limits){

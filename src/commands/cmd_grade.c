@@ -36,8 +36,12 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
+/* What is left of two minutes is for ending the programs. */
+#define DEFAULT_TIMEOUT_S 110
+
 static const struct option_row options[] = {
-    { "timeout", "DUR", "give up without points after this much real time (default 110s)",
+    { "timeout", "DUR",
+      "give up without points after this much real time (default " TEXT_OF(DEFAULT_TIMEOUT_S) "s)",
       TAKES_DURATION, .min = 1 },
     JOBS_OPTION,
     FORMAT_OPTION("text", "json"),
@@ -50,8 +54,6 @@ static const struct option_row options[] = {
 #define MORE " --kills 0 --states 30000"
 #define SWEEP_SEEDS " --seeds 1..12 -n 2..6"
 enum { STEP_SEEDS = 3 };
-/* What is left of two minutes is for ending the programs. */
-#define TIMEOUT_US (110 * US_PER_S)
 
 /* The searches of `check`. */
 enum grade_search {
@@ -579,7 +581,7 @@ static int grade_main(const struct options *line) {
         self.first_term = 1;
         self.scenario = scenario;
         signals_install();
-        signals_interrupt_after(options_us(line, "timeout", TIMEOUT_US));
+        signals_interrupt_after(options_us(line, "timeout", DEFAULT_TIMEOUT_S * US_PER_S));
         programs_launcher.gives_up = signals_interrupt;
         mark_all(&self);
         code = put_report(&self);

@@ -6,6 +6,7 @@
 
 #include "base/calendar.h"
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -32,6 +33,9 @@
 #include "trace/header.h"
 #include "trace/state.h"
 #include "trace/writes.h"
+
+/* Without --for, a fault lasts this much longer than the system may take to fail over. */
+#define DEFAULT_MARGIN_S 15
 
 #define BEFORE_US (3 * US_PER_S)
 #define AFTER_US (20 * US_PER_S) /* and on, until the writes are read back */
@@ -286,7 +290,7 @@ static int survey_main(const struct options *options) {
     }
     if (code != EXIT_HOLDS) return code;
     const int64_t lasts_us =
-        options_us(options, "for", header.programs.failover_us + 15 * US_PER_S);
+        options_us(options, "for", header.programs.failover_us + DEFAULT_MARGIN_S * US_PER_S);
     signals_install();
     begin_table(&out, &header, lasts_us);
     for (int i = 0; i < FAULT_COUNT && fflush(stdout) == 0; i++) {
@@ -302,8 +306,9 @@ static int survey_main(const struct options *options) {
 }
 
 static const struct option_row survey_options[] = {
-    { "for", "DUR", "how long each fault lasts (default: a failover and 15s)", TAKES_DURATION,
-      .min = 1 },
+    { "for", "DUR",
+      "how long each fault lasts (default: a failover and " TEXT_OF(DEFAULT_MARGIN_S) "s)",
+      TAKES_DURATION, .min = 1 },
     { "only", "FAULT", "only this row: kill, cut, frozen, hung-disk, ... (repeatable)", TAKES_WORDS,
       .words = fault_names },
     TRACE_OPTION,

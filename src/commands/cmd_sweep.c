@@ -37,14 +37,18 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
+#define DEFAULT_PROGRAM_FAULTS_S 3
+#define DEFAULT_FAULTS_TEXT                                                                        \
+    TEXT_OF(PLAN_DEFAULT_RECOVERIES) " recoveries; programs " TEXT_OF(DEFAULT_PROGRAM_FAULTS_S) "s"
+
 static const struct option_row options[] = {
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from (default 2..10)", TAKES_RANGE, 'n',
       .min = NODES_MIN, .max = NODES_MAX },
     { "seeds", "A..B", "every seed from A to B (default 1..1000)", TAKES_RANGE,
       .max = UINT64_MAX - 1 },
     { "shard", "I/N", "run part I of N of the seeds (1/8 to 8/8)", .type = TAKES_PART },
-    { "for", "DUR", "how long faults continue, cluster time (default: 10 recoveries)",
-      TAKES_DURATION, .min = 1 },
+    { "for", "DUR", "cluster time with faults (default: " DEFAULT_FAULTS_TEXT ")", TAKES_DURATION,
+      .min = 1 },
     { "tell", "MESSAGE",
       "a message to send to programs at random, such as {\"type\":\"stand\"} (repeatable)",
       .type = TAKES_TEXTS },
@@ -84,7 +88,7 @@ void sweep_read_request(struct sweep_request *self, const struct options *line) 
         plan->programs = &self->programs;
         plan->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
         /* A program's answer takes thousands of times as long as a step of ours: fewer faults. */
-        if (plan->faults_us == 0) plan->faults_us = 3 * US_PER_S;
+        if (plan->faults_us == 0) plan->faults_us = DEFAULT_PROGRAM_FAULTS_S * US_PER_S;
         if (plan->timers.hop_us == 0) plan->timers.hop_us = 5 * US_PER_MS;
         /* Ten elections of a program whose timeout is two or three seconds. */
         if (self->programs.recover_us == 0) self->programs.recover_us = 30 * US_PER_S;

@@ -8,6 +8,7 @@
 #include "commands/option_row.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
+#include "run/history.h"
 #include "run/options.h"
 #include "run/setup.h"
 #include "scenario/setting.h"
@@ -25,7 +26,9 @@ const struct option_row screen_options[] = {
 
 const struct option_row dashboard_options[] = {
     SPEED_OPTION,
-    { "memory", "SIZE", "memory for the past, 512M or 4G (default 256M)", .type = TAKES_BYTES },
+    { "memory", "SIZE",
+      "memory for the past, 512M or 4G (default " TEXT_OF(HISTORY_DEFAULT_MIB) "M)",
+      .type = TAKES_BYTES },
     { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
     { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
     { "record", "FILE", .help = "record the screen as an asciicast" },

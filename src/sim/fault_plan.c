@@ -374,7 +374,8 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     chooser_init(&generator.chance, choose_splitmix64(&seed)); /* the run uses the plain seed */
     draw_setup(&generator, options);
 
-    self->calm_us = options->faults_us != 0 ? options->faults_us : 10 * recovery_scale_us(t);
+    self->calm_us = options->faults_us != 0 ? options->faults_us
+                                            : PLAN_DEFAULT_RECOVERIES * recovery_scale_us(t);
     if (is_on(self, FAULT_HALF)) /* anywhere between two heartbeats */
         self->calm_us += t->heartbeat_us / 1000 * pick(&generator, 1000);
     self->end_us = self->calm_us + (programs ? US_PER_S : plan_recovery_us(self)) +
