@@ -44,6 +44,9 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
                      struct statement_error *error);
 /* The same from the rest of a line, without statement_check().  Errors are in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
+/* Is the text a command for nodes under another tool's name, such as `stop A` or `restart leader`?
+ * Then statement_parse() fails, and its message names our word. */
+bool statement_is_misnamed_command(const char *text);
 /* Does a ring of this size have the nodes that it names? */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
 /* Does it apply to this kind of node: the built-in election, programs, or a real system? */

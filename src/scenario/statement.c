@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -81,6 +82,56 @@ bool statement_fail(struct statement_error *error, uint32_t column, const char *
     return false;
 }
 
+/* ---- other words for our commands ------------------------------------------------------------ */
+
+/* What Jepsen, Docker or systemctl call our commands.  By spelling alone, `start` would be taken
+ * for `stall`, and `resume` for `revive`. */
+static const struct synonym {
+    const char *word;
+    enum command_kind meant;
+} synonyms[] = {
+    { "pause", COMMAND_STALL },    { "resume", COMMAND_WAKE }, { "start", COMMAND_REVIVE },
+    { "restart", COMMAND_REVIVE }, { "crash", COMMAND_KILL },  { "stop", COMMAND_KILL },
+};
+
+/* The synonym that the current word is, or NULL. */
+static const struct synonym *find_synonym(const struct reader *in) {
+    for (size_t i = 0; i < COUNT_OF(synonyms); i++) {
+        if (reader_is(in, synonyms[i].word)) return &synonyms[i];
+    }
+    return NULL;
+}
+
+/* Is the word after the current one a node's name, or a word such as `leader`? */
+static bool nodes_follow(const struct reader *in) {
+    struct reader ahead = *in;
+    struct unresolved words = { 0 };
+    struct node_set names;
+    const char *skipped;
+
+    ahead.nodes = NODES_MAX; /* also a name that this ring lacks shows what was meant */
+    (void)reader_any(&ahead, &skipped);
+    return who_read(&ahead, 0, &words, &names);
+}
+
+/* Fails the reader if the current word is a synonym, and names the command to use instead. */
+static void refuse_synonym(struct reader *in) {
+    const struct synonym *synonym = find_synonym(in);
+    if (synonym == NULL) return;
+
+    /* Without nodes, `pause` is a statement of lessons. */
+    if (reader_is(in, keywords[STATEMENT_PAUSE]) && !nodes_follow(in)) return;
+
+    (void)reader_failf(in, "`%s` is no command for nodes; did you mean `%s`?", synonym->word,
+                       command_word(synonym->meant));
+}
+
+bool statement_is_misnamed_command(const char *text) {
+    struct reader in;
+    reader_init(&in, text, strlen(text), NODES_MAX);
+    return find_synonym(&in) != NULL && nodes_follow(&in);
+}
+
 /* ---- reading and printing -------------------------------------------------------------------- */
 
 static bool read_arguments(struct reader *in, struct statement *out) {
@@ -90,7 +141,7 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     switch (out->kind) {
     case STATEMENT_EXPECT: return condition_read(in, true, &out->condition);
     case STATEMENT_SAY: return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
-    case STATEMENT_ASK: return command_read(in, &out->command, &out->words);
+    case STATEMENT_ASK: refuse_synonym(in); return command_read(in, &out->command, &out->words);
     case STATEMENT_WAIT:
         if (!reader_word(in, "key")) return condition_read(in, false, &out->condition);
         out->kind = STATEMENT_KEY;
@@ -111,6 +162,8 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
+    refuse_synonym(in);
+
     bool read = command_read(in, &out->command, &out->words);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
         if (kind == STATEMENT_KEY || !reader_word(in, keywords[kind])) continue;

@@ -119,6 +119,24 @@ TEST(blanks_comments_and_order_do_not_matter) {
 #define CONDITION_LIST "leader, no leader, agreement, stable, role, term, lease, violation"
 #define ENDS "the line ends here, but expected "
 
+TEST(the_word_of_another_tool_suggests_the_command_of_that_meaning) {
+    STORY(reprint, "pause A        => 1: `pause` is no command for nodes; did you mean `stall`?\n"
+                   "pause leader   => 1: [...]did you mean `stall`?\n"
+                   "pause J        => 1: [...]did you mean `stall`?\n"
+                   "resume A       => 1: [...]did you mean `wake`?\n"
+                   "resume         => 1: [...]did you mean `wake`?\n"
+                   "start A        => 1: [...]did you mean `revive`?\n"
+                   "restart all    => 1: [...]did you mean `revive`?\n"
+                   "crash A B      => 1: [...]did you mean `kill`?\n"
+                   "stop A         => 1: [...]did you mean `kill`?\n"
+                   "ask stop A     => 5: [...]did you mean `kill`?\n");
+}
+
+TEST(pause_without_nodes_is_the_statement_of_lessons) {
+    STORY(reprint, "pause    => pause\n"
+                   "pause 2s => 7: unexpected `2s`: expected the end of the line\n");
+}
+
 TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
     STORY(reprint,
           "pratition A | B => 1: unknown word `pratition`; did you mean `partition`? [...]\n"

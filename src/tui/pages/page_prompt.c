@@ -307,7 +307,8 @@ static bool run_line(struct dashboard *d) {
     memcpy(line, prompt.line.text, sizeof line);
     for (int end = prompt.line.length; end > 0 && line[end - 1] == ' '; end--) line[end - 1] = '\0';
     const char *text = line + strspn(line, " ");
-    const struct prompt_word *own = find_word(text);
+    /* `stop`, `pause` and `restart` are the prompt's own words, but not with nodes behind them. */
+    const struct prompt_word *own = statement_is_misnamed_command(text) ? NULL : find_word(text);
     prompt.error_at = 0;
     if (*text == '\0') return true;
     if (d->view->header.elect.logs && (own == NULL || !own->for_logs))
