@@ -79,23 +79,41 @@ struct logged {
     bool inferred;  /* no line says so; it follows from this one */
     bool watcher;   /* the line was written by a watcher of `node` */
     bool own_term;  /* the line itself says that `node` has become the leader of `term` */
-    bool caused;    /* the message `word` came from `from`, which logged sending it */
+    bool caused;    /* the message `topic` came from `from`, which logged sending it */
     bool shifted;   /* the line's own time differs, because its writer's clock does */
     bool assumed;   /* the duration holds only if the clocks agree */
 };
 _Static_assert(sizeof(struct logged) <= EVENT_TEXT_BYTES, "logs must not make every event longer");
 
-/* Only the members listed for its kind have a meaning.  Zero the whole struct first: events are
- * compared as bytes.  What a program did not report is TERM_NONE, NODE_NONE or TIME_NEVER. */
+/* Something that happened.  The comment at each member begins with the kinds of event that have it,
+ * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
+ * so look at `kind` before reading one, and initialise only one of them.
+ *
+ * Zero the whole struct first: events are compared and compressed as bytes.  What a program did not
+ * report is TERM_NONE, NODE_NONE or TIME_NEVER. */
 struct event {
+    /* Every kind has these four. */
     int64_t t_us; /* never falls within a trace */
     uint64_t seq; /* from 1; set by the monitor */
     enum event_kind kind;
-    uint8_t node;              /* whose event it is, or NODE_NONE */
-    uint8_t leader;            /* SIGN FOLLOW RELEASE; START: whom it had voted for, or NODE_NONE */
-    uint8_t from, to;          /* SEND DELIVER DROP; SKIP: to */
-    uint8_t origin;            /* SEND DELIVER DROP: of the token, or of the acknowledged token */
-    enum message_kind message; /* SEND DELIVER DROP */
+    uint8_t node; /* whose event it is, or NODE_NONE */
+
+    /* Other nodes */
+    union {
+        uint8_t leader;       /* SIGN FOLLOW RELEASE: whom `node` votes for, follows, is free of */
+        uint8_t voted_for;    /* START: the vote in its stable storage, or NODE_NONE */
+        uint8_t other_member; /* LOG: the other member that it mentions, or NODE_NONE */
+    };
+    uint8_t from; /* SEND DELIVER DROP LOG: the sender of the message */
+    union {
+        uint8_t to;      /* SEND DELIVER DROP: the receiver of the message */
+        uint8_t skipped; /* SKIP: the node that did not answer */
+        uint8_t follows; /* LOG: whom `node` follows after the event, or NODE_NONE */
+    };
+    uint8_t origin; /* SEND DELIVER DROP SKIP: who began the token, or the acknowledged token */
+
+    /* Enumerations and flags */
+    enum message_kind message; /* SEND DELIVER DROP SKIP */
     enum role role;            /* ROLE */
     enum reason why;           /* STAND ROLE SIGN LEASE FOLLOW RELEASE SEND */
     enum drop_reason reason;   /* DROP */
@@ -109,42 +127,79 @@ struct event {
     bool ended;                /* ERROR: the program exited */
     bool silent;               /* ROLE: the program has never reported a leader */
     bool routine;              /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
-    bool by_leader;   /* CONFIRM LOST: `node` took them as the leader, not as the client's node */
-    uint32_t term;    /* START ROLE SIGN: the node's term from now on; LEASE to DROP: theirs */
-    uint32_t need;    /* SEND */
-    uint32_t hop;     /* SEND */
-    uint32_t count;   /* DUTY WRITE: its number in the term; CONFIRM LOST: writes; SEND of a real
-                         system: packets on the link since the last SEND */
-    uint32_t bytes;   /* SEND of a real system: their size */
-    uint32_t highest; /* WRITE: the highest fencing token accepted so far */
-    uint32_t version; /* LIST; LEASE ROLE with `active`: the list it was counted by */
-    uint32_t line;    /* EXPECT: in the scenario; VIOLATION: seq of its cause */
+    bool by_leader; /* CONFIRM LOST: `node` took them as the leader, not as the client's node */
+
+    /* Terms and counts */
+    uint32_t term; /* START STAND ROLE SIGN LEASE FOLLOW RELEASE DUTY WRITE SEND DELIVER DROP LOG:
+                      the term that the event is about */
+    uint32_t need; /* SEND: as in struct message */
+    uint32_t hop;  /* SEND: as in struct message */
+    union {
+        uint32_t write_number; /* DUTY WRITE: counted from 1 in each term */
+        uint32_t write_count;  /* CONFIRM LOST: how many writes */
+        uint32_t packets;      /* SEND of a real system: those on the link since the last SEND */
+        uint32_t waited_ms;    /* LOG: the timeout that had passed when the line was written */
+    };
+    uint32_t bytes; /* SEND of a real system: the size of its `packets` */
+    union {
+        uint32_t highest_token; /* WRITE: the highest fencing token accepted so far */
+        uint32_t term_after;    /* LOG: the term of `node` after the event, or TERM_NONE */
+    };
+    uint32_t list_version; /* LIST, and LEASE ROLE with the quorum `active`: of the active list */
+    union {
+        uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
+        uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property */
+        uint32_t log_line;      /* LOG: the number of the line in `logged.file`, or 0 */
+    };
+
+    /* Ids and times */
     union {
         struct {
-            uint64_t id;      /* SEND DELIVER DROP */
+            uint64_t id;      /* SEND DELIVER DROP: of the message */
             uint64_t copy_of; /* SEND: the id of the duplicated message, or 0 */
-            int64_t until_us; /* START SIGN: promise end; LEASE: lease end; CLOCK: time left out;
-                                 CONFIRM LOST: the last write; READ: checked up to then */
-            int64_t sent_us;  /* SEND of LEADER: when it left home; CONFIRM LOST: the first write */
+            union {
+                int64_t promise_until_us; /* START SIGN: when the node's promise ends */
+                int64_t lease_until_us;   /* LEASE: when it ends */
+                int64_t left_out_us;      /* CLOCK: how much time was left out */
+                int64_t last_write_us;    /* CONFIRM LOST: when the last of the writes was made */
+                int64_t checked_until_us; /* READ: the writes up to then were checked */
+            };
+            union {
+                int64_t sent_us;        /* SEND of a LEADER token: when it left its origin */
+                int64_t first_write_us; /* CONFIRM LOST: when the first of the writes was made */
+            };
         };
-        /* LOG.  It also uses `leader` (the other member it mentions), `line` (in its file), `to`
-         * and `highest` (whom `node` now follows, in which term) and `count` (a timeout, in ms). */
         struct {
-            int64_t earliest_us, latest_us; /* it happened between these */
-            int64_t least_us, most_us;      /* how long it lasts; TIME_NEVER: beyond the logs */
+            int64_t earliest_us, latest_us; /* LOG: it happened between these */
+            int64_t least_us, most_us; /* LOG: how long it lasts; TIME_NEVER: beyond the logs */
         };
     };
-    struct node_set signatures;                /* LEASE SEND; READ: whose clients read */
-    struct node_set members, joining, leaving; /* LIST */
+
+    /* Sets of nodes */
     union {
-        struct command command; /* COMMAND */
-        struct logged logged;   /* LOG */
-        char
-            text[EVENT_TEXT_BYTES]; /* EXPECT: the statement; VIOLATION ERROR: detail; STORE: the
-                                       value; of programs: SEND: the body; ROLE LEASE FOLLOW: why */
+        struct node_set signatures; /* LEASE SEND: the votes that were collected */
+        struct node_set readers;    /* READ: the nodes whose clients have read */
     };
-    char word[EVENT_WORD_BYTES]; /* of programs: the message's type or the role's name; else "" */
+    struct node_set members, joining, leaving; /* LIST */
+
+    /* Texts, and the large parts of single kinds */
+    union {
+        struct command command;              /* COMMAND */
+        struct logged logged;                /* LOG */
+        char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
+        char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
+        char stored_value[EVENT_TEXT_BYTES]; /* STORE: its first EVENT_BODY_BYTES */
+        char body[EVENT_TEXT_BYTES];         /* SEND of a program: its first EVENT_BODY_BYTES */
+        char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its own, or "" */
+    };
+    union {
+        /* The built-in election leaves these "": it has `message` and `role`. */
+        char message_type[EVENT_WORD_BYTES]; /* SEND DELIVER DROP of a program */
+        char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: its own word for the role */
+        char topic[EVENT_WORD_BYTES]; /* LOG: the message that it names, or what it warns of */
+    };
 };
+_Static_assert(sizeof(struct event) == 392, "a history holds millions of events: keep them small");
 
 /* Receives events in the order in which they happen. */
 struct event_sink {

@@ -567,7 +567,7 @@ static void take_judged_event(struct event_sink *sink, const struct event *event
     if (!self->check->programs) history_add(&self->history, event);
     else if (self->text != NULL) print_program_event(self, event);
     if (event->kind != EVENT_VIOLATION) return;
-    text_copy(self->check->detail, sizeof self->check->detail, event->text);
+    text_copy(self->check->detail, sizeof self->check->detail, event->detail);
     self->found = true;
     self->monitor.judged = 0; /* once is enough */
 }

@@ -121,7 +121,7 @@ static int play(const struct options *line, const struct scenario *scenario,
         if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER) figure[LEADER] = event.t_us;
         if (run->wrong[0] != '\0') continue;
         if (event.kind == EVENT_EXPECT && !event.met)
-            snprintf(run->wrong, sizeof run->wrong, "line %" PRIu32, event.line);
+            snprintf(run->wrong, sizeof run->wrong, "line %" PRIu32, event.scenario_line);
         if (event.kind == EVENT_VIOLATION && monitor_fails(&session.monitor, &event))
             text_copy(run->wrong, sizeof run->wrong, property_name((enum property)event.property));
     }

@@ -71,7 +71,7 @@ static void add_node(uint8_t node, struct text *out) {
 
 /* A program's message by its type, or "heartbeat of A". */
 static void add_message(const struct event *event, struct text *out) {
-    if (header->elect.programs) text_addf(out, "%s", event->word);
+    if (header->elect.programs) text_addf(out, "%s", event->message_type);
     else text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
 }
 
@@ -224,7 +224,8 @@ static bool is_news(struct chart *self, const struct view *view, const struct ev
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP;
     if (state->elect.programs) {
-        if (!event->routine && !view_is_routine(view, event->from, event->word, event->t_us))
+        if (!event->routine &&
+            !view_is_routine(view, event->from, event->message_type, event->t_us))
             return true;
     } else if (event->message != MESSAGE_LEADER ||
                !state_leads(state, event->origin, event->t_us)) {

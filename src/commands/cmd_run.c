@@ -79,16 +79,16 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 
     if (event->kind == EVENT_EXPECT && !event->met) {
         int i = 0;
-        while (i < scenario->count && scenario->line[i].line != event->line) i++;
+        while (i < scenario->count && scenario->line[i].line != event->scenario_line) i++;
         text_format(failure, sizeof failure,
                     "%.100s:%" PRIu32 ":%" PRIu32 ": failed at %" PRId64 " ms: %.200s",
-                    self->job->shown, event->line,
+                    self->job->shown, event->scenario_line,
                     i < scenario->count ? scenario->line[i].column : 1, event->t_us / US_PER_MS,
-                    event->text);
+                    event->statement);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self->monitor, event)) {
         text_format(failure, sizeof failure,
                     "violated at %" PRId64 " ms: %.240s (trace line %" PRIu32 ")",
-                    event->t_us / US_PER_MS, event->text, event->line + 1);
+                    event->t_us / US_PER_MS, event->statement, event->scenario_line + 1);
         outcome->violated_first |= outcome->failure_count == 0;
         if (event->property == PROPERTY_N1 && outcome->misbehaviour[0] == '\0')
             text_copy(outcome->misbehaviour, sizeof outcome->misbehaviour, failure);

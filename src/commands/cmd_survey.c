@@ -98,7 +98,10 @@ static void begin_phase(struct row *row, enum phase phase, const struct session 
 static void take(struct row *row, const struct session *session, const struct event *event) {
     const struct command *command = &event->command;
     const bool failed = event->kind == EVENT_ERROR || (event->kind == EVENT_EXPECT && !event->met);
-    if (failed && row->remark[0] == '\0') text_copy(row->remark, sizeof row->remark, event->text);
+    if (failed && row->remark[0] == '\0') {
+        text_copy(row->remark, sizeof row->remark,
+                  event->kind == EVENT_ERROR ? event->detail : event->statement);
+    }
     row->elections += event->kind == EVENT_LEASE && row->phase != BEFORE;
     if (event->kind == EVENT_LEASE && row->phase == DURING && event->node != row->old) {
         if (row->next == NODE_NONE) row->next_us = event->t_us - row->mark[DURING].t_us;

@@ -49,7 +49,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         else text_add(&text, "failed in the run");
     }
     text_add(&text, ": ");
-    text_add(&text, event->text);
+    text_add(&text, violated ? event->detail : event->statement);
     if (!violated || monitor_fails(&self->monitor, event))
         outcome_fail(&self->outcome, text.at, NULL);
     else if (self->prints_notes)
@@ -85,7 +85,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
             monitor->state.broken[last.property] == 0) {
             struct violation livelock = { .property = (enum property)last.property,
                                           .t_us = last.t_us };
-            memcpy(livelock.detail, last.text, sizeof livelock.detail);
+            memcpy(livelock.detail, last.detail, sizeof livelock.detail);
             monitor_violation(monitor, &livelock);
         }
     }

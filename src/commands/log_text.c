@@ -122,7 +122,7 @@ void narrate_logged(struct narrator *self, const struct event *event) {
         logged_add_time(logs, event, &time);
         if (event->logged.file[0] != '\0')
             text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",
-                      event->logged.file, event->line);
+                      event->logged.file, event->log_line);
         else if (event->logged.inferred) text_add(&words, "  (inferred)");
     }
     print(self->out, "%-13s  %s\n", time.at, words.at);
@@ -142,7 +142,8 @@ void report_logged_outage(struct writer *out, const struct logs_state *logs) {
 
 void logs_add_violated(const struct logs_header *logs, const struct event *cause,
                        struct text *out) {
-    if (cause->logged.file[0] != '\0') text_addf(out, "%s:%u:1: ", cause->logged.file, cause->line);
+    if (cause->logged.file[0] != '\0')
+        text_addf(out, "%s:%u:1: ", cause->logged.file, cause->log_line);
     text_add(out, "violated at ");
     logs_add_moment(logs, cause->t_us, out);
 }
@@ -162,7 +163,7 @@ void logs_chart_words(const struct trace_header *header, const struct names *nam
     const uint8_t nodes = header->elect.nodes;
     const bool is_line = event->kind == EVENT_LOG;
     if (is_line && event->logged.caused && event->from < nodes && event->node < nodes)
-        text_addf(arrow, "%s", event->word[0] != '\0' ? event->word : "message");
+        text_addf(arrow, "%s", event->topic[0] != '\0' ? event->topic : "message");
     if (logged_weight(event) < WEIGHT_STORY) return;
     logged_say(header, names, event, false, note);
     if (is_line && event->logged.inferred) text_add(note, " (inferred)");
@@ -211,6 +212,6 @@ void logs_put_source(struct writer *out, const struct logs_header *logs,
     writer_put(out, "time", time.at);
     writer_bool(out, "inferred", event->logged.inferred, NULL);
     if (event->logged.text[0] == '\0') return;
-    writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->line));
+    writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->log_line));
     writer_put(out, "line", event->logged.text);
 }

@@ -69,17 +69,17 @@ static void quote_role(const struct narrator *self, const struct event *event, s
         return;
     }
     /* A program has words of its own.  That it begins as a follower is not news. */
-    const bool follower = text_equal(event->word, "follower");
+    const bool follower = text_equal(event->role_name, "follower");
     if (follower && !led && !self->is_candidate[event->node]) return;
     if (led || follower) text_add(out, giving_up);
-    else text_addf(out, "I am %s", event->role == ROLE_ELECTED ? "a candidate" : event->word);
-    text_addf(out, "%s%s.", event->text[0] != '\0' ? ": " : "", event->text);
+    else text_addf(out, "I am %s", event->role == ROLE_ELECTED ? "a candidate" : event->role_name);
+    text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
 /* Of a leader's duties fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
 static bool is_routine(const struct event *event) {
     const enum event_kind kind = event->kind;
-    uint32_t count = event->count;
+    uint32_t count = event->write_number;
     while (count > 3 && count % 10 == 0) count /= 10;
     if (kind == EVENT_DUTY) return count > 3;
     if (kind == EVENT_ERROR) return true; /* its violation is printed */
@@ -105,9 +105,10 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->is_candidate[node] = true;
         return;
     case EVENT_ROLE:
-        if (system && text_equal(event->word, "unknown"))
+        if (system && text_equal(event->role_name, "unknown"))
             text_addf(line, "%s does not answer", node_name(node));
-        else if (!system || !text_equal(event->word, "starting")) quote_role(self, event, quote);
+        else if (!system || !text_equal(event->role_name, "starting"))
+            quote_role(self, event, quote);
         self->leads[node] &= event->role == ROLE_LEADER;
         if (event->role == ROLE_ELECTED) self->follows[node] = NODE_NONE;
         if (programs) self->is_candidate[node] = event->role == ROLE_ELECTED;
@@ -125,7 +126,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->is_candidate[node] = false;
         return;
     case EVENT_DUTY:
-        text_addf(quote, "Leader duty %" PRIu32 ", term %" PRIu32 ".", event->count, event->term);
+        text_addf(quote, "Leader duty %" PRIu32 ", term %" PRIu32 ".", event->write_number,
+                  event->term);
         return;
     case EVENT_COMMAND: text_add(line, "--- "); break;
     case EVENT_EXPECT: text_add(line, event->met ? "ok      " : "FAILED  "); break;

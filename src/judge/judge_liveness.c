@@ -189,7 +189,7 @@ static void on_lease(struct monitor *m, const struct event *event) {
         /* A heartbeat that took no longer than one round shows that the ring works again. */
         const struct timers *t = &m->state.elect.timers;
         const int64_t slack_us = 2 * (t->lease_us / 1000 * t->drift_ppm / 1000 + 1);
-        self->unsettled = event->until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
+        self->unsettled = event->lease_until_us - event->t_us < t->lease_us - t->ring_us - slack_us;
         if (!self->unsettled && is_whole(&m->state)) self->steady = self->agreed;
     }
     if (self->steady != NODE_NONE && self->steady != event->node)

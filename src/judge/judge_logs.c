@@ -24,11 +24,11 @@ void judge_logs_event(struct monitor *m, const struct event *event) {
     m->logs.suspected |= logged->what == LOGGED_TWO_MAY;
     if (logged->inferred) return;
 
-    if (logged->what == LOGGED_TWO_ACT && event->leader < NODES_MAX) {
+    if (logged->what == LOGGED_TWO_ACT && event->other_member < NODES_MAX) {
         m->logs.proven = true;
         names_fit(&names, &m->header, NAME_BYTES - 1);
         struct text text = violations_add(&m->found, PROPERTY_S2, "%s and %s can both act for ",
-                                          names.of[event->leader], names.of[event->node]);
+                                          names.of[event->other_member], names.of[event->node]);
         duration_range_say(logged_duration(event), &text);
     }
 

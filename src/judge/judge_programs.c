@@ -105,8 +105,8 @@ static void judge_role(struct monitor *m, const struct event *event) {
     }
 
     if (event->role != ROLE_LEADER) {
-        if (may_mean_leader(event->word))
-            memcpy(m->programs.misnamed, event->word, sizeof event->word);
+        if (may_mean_leader(event->role_name))
+            memcpy(m->programs.misnamed, event->role_name, sizeof event->role_name);
     } else if (!m->state.node[event->node].led) {
         judge_leader(m, event);
     } else if (event->term != TERM_NONE) {
@@ -388,7 +388,7 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
         if (!state->elect.system && event->leader != at && event->leader < state->elect.nodes)
             add_claim(self, event);
         break;
-    case EVENT_ERROR: violations_add(&m->found, PROPERTY_N1, "%s", event->text); break;
+    case EVENT_ERROR: violations_add(&m->found, PROPERTY_N1, "%s", event->detail); break;
     default: break;
     }
     judge_claims(m, event->t_us); /* this event may have settled one */

@@ -99,10 +99,10 @@ static void judge_certificate(const struct judge_safety *self, const struct even
                        "%s's lease of term %u counts a vote that %s never gave for it", holder,
                        event->term, node_name(i));
     }
-    if (self->policy == QUORUM_ACTIVE && event->version != self->version) {
+    if (self->policy == QUORUM_ACTIVE && event->list_version != self->version) {
         violations_add(out, PROPERTY_S4,
                        "%s's lease was counted by list version %u, but the list is at version %u",
-                       holder, event->version, self->version);
+                       holder, event->list_version, self->version);
     }
     if (quorum_holds(self->policy, self->nodes, self->members, event->signatures)) return;
     const uint8_t votes = set_count(event->signatures);
@@ -151,7 +151,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
     }
     self->restating = set_without(self->restating, event->node); /* its SIGN came before */
     if (holder->lease_us <= event->t_us) end_lease(self, event->node);
-    holder->lease_us = event->until_us;
+    holder->lease_us = event->lease_until_us;
     holder->lease_term = event->term;
 
     /* S2: no other lease runs. */
@@ -245,14 +245,16 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
 
     switch (event->kind) {
     case EVENT_START:
-    case EVENT_SIGN:
-        judge_vote(self, event, event->leader, out);
+    case EVENT_SIGN: {
+        const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
+        judge_vote(self, event, candidate, out);
         if (event->kind == EVENT_START) end_lease(self, at);
-        else term_set_add(&self->node[at].signed_for[event->leader], event->term);
-        self->node[at].promised_to = event->leader;
-        self->node[at].promise_us = event->until_us;
+        else term_set_add(&self->node[at].signed_for[candidate], event->term);
+        self->node[at].promised_to = candidate;
+        self->node[at].promise_us = event->promise_until_us;
         judge_promises(self, out);
         break;
+    }
     case EVENT_RELEASE:
         self->node[at].promise_us = time_min(self->node[at].promise_us, event->t_us);
         judge_promises(self, out);
@@ -272,7 +274,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         break;
     case EVENT_LIST:
         self->members = event->members;
-        self->version = event->version;
+        self->version = event->list_version;
         break;
     case EVENT_COMMAND:
         if (event->command.kind == COMMAND_DRIFT) self->restating = event->command.who;

@@ -83,14 +83,14 @@ static int find_type(const struct trace_verdict *verdict, const char *word) {
 static void count(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     verdict->events++;
-    if (event->kind == EVENT_SEND && event->word[0] == '\0') {
+    if (event->kind == EVENT_SEND && event->message_type[0] == '\0') {
         verdict->messages[event->message]++;
     } else if (event->kind == EVENT_SEND) {
-        int i = find_type(verdict, event->word);
+        int i = find_type(verdict, event->message_type);
         if (i == TYPES_MAX) i--; /* the last entry counts all further types */
         if (i == verdict->type_count) {
             text_copy(verdict->type[i].word, EVENT_WORD_BYTES,
-                      i + 1 < TYPES_MAX ? event->word : "...");
+                      i + 1 < TYPES_MAX ? event->message_type : "...");
             verdict->type_count++;
         }
         verdict->type[i].count++;
@@ -128,8 +128,8 @@ static void pass_violation(struct monitor *self, const struct violation *violati
     event.t_us = violation->t_us;
     event.property = (uint8_t)violation->property;
     event.expected = excused || (self->expected >> violation->property & 1u) != 0;
-    event.line = (uint32_t)cause;
-    memcpy(event.text, violation->detail, sizeof event.text);
+    event.cause_seq = (uint32_t)cause;
+    memcpy(event.detail, violation->detail, sizeof event.detail);
     pass_on(self, &event);
     state_event(&self->state, &event);
 }

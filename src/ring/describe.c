@@ -23,8 +23,8 @@ void describe_start(struct event *out, int64_t t_us, const struct elect *elect,
                     const struct node_clock *clock, bool revived) {
     describe(out, t_us, EVENT_START, elect->me);
     out->term = elect->stable.term;
-    out->leader = elect->stable.voted;
-    out->until_us = node_clock_cluster(clock, elect->promise_us);
+    out->voted_for = elect->stable.voted;
+    out->promise_until_us = node_clock_cluster(clock, elect->promise_us);
     out->revived = revived;
 }
 
@@ -35,7 +35,7 @@ void describe_command(struct event *out, int64_t t_us, const struct command *com
 
 void describe_list(struct event *out, int64_t t_us, const struct active *active) {
     describe(out, t_us, EVENT_LIST, NODE_NONE);
-    out->version = active->version;
+    out->list_version = active->version;
     out->members = active->members;
     out->joining = active_joining(active);
     out->leaving = active_leaving(active);
@@ -78,7 +78,7 @@ void describe_drop(struct event *out, int64_t t_us, const struct message *messag
 void describe_duty(struct event *out, int64_t t_us, const struct duty_write *write) {
     describe(out, t_us, EVENT_DUTY, write->node);
     out->term = write->term;
-    out->count = write->count;
+    out->write_number = write->count;
 }
 
 void describe_write(struct event *out, int64_t t_us, const struct duty_write *write, bool accepted,
@@ -86,7 +86,7 @@ void describe_write(struct event *out, int64_t t_us, const struct duty_write *wr
     describe_duty(out, t_us, write);
     out->kind = EVENT_WRITE;
     out->accepted = accepted;
-    out->highest = highest;
+    out->highest_token = highest;
 }
 
 bool describe_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
@@ -105,17 +105,20 @@ bool describe_effect(struct event *out, int64_t t_us, const struct effect *effec
     describe(out, t_us, kinds[effect->kind], node);
     out->why = effect->why;
     out->term = effect->term;
-    if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE) out->version = version;
+    if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE) out->list_version = version;
     if (effect->kind == EFFECT_SIGN || effect->kind == EFFECT_FOLLOW ||
         effect->kind == EFFECT_RELEASE) {
         out->leader = effect->stable.voted;
     }
-    if (effect->kind == EFFECT_SIGN || effect->kind == EFFECT_LEASE)
-        out->until_us = node_clock_cluster(clock, effect->until_us);
+    if (effect->kind == EFFECT_SIGN)
+        out->promise_until_us = node_clock_cluster(clock, effect->until_us);
     if (effect->kind == EFFECT_ROLE) out->role = effect->role;
-    if (effect->kind == EFFECT_LEASE) out->signatures = effect->signatures;
+    if (effect->kind == EFFECT_LEASE) {
+        out->lease_until_us = node_clock_cluster(clock, effect->until_us);
+        out->signatures = effect->signatures;
+    }
     if (effect->kind == EFFECT_SKIP) {
-        out->to = effect->to;
+        out->skipped = effect->to;
         out->message = effect->message.kind;
         out->origin = effect->message.origin;
     }

@@ -84,8 +84,8 @@ static void report_expectation(struct session *self, const struct player_action 
     struct event event;
     describe(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
     event.met = result->met;
-    event.line = result->line;
-    memcpy(event.text, result->text, sizeof event.text);
+    event.scenario_line = result->line;
+    memcpy(event.statement, result->text, sizeof event.statement);
     fold(self, &event, self->recorded);
 }
 

@@ -129,7 +129,7 @@ static bool find_sent(const struct history *history, size_t before, const struct
         if (history_get(history, --at, sent)->kind != EVENT_SEND) continue;
         if (!skip && about->id != 0 && sent->id == about->id) return true;
         if (skip && sent->message != MESSAGE_HOPACK && sent->from == about->node &&
-            sent->to == about->to)
+            sent->skipped == about->skipped)
             return true;
     }
     return false;

@@ -113,7 +113,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_LIST_JOIN, !set_is_empty(set_minus(event->members, before->members)));
         break;
     case EVENT_SKIP:
-        saw(self, SOMETIMES_SKIPPED_LIVE, set_has(state_awake(before), event->to));
+        saw(self, SOMETIMES_SKIPPED_LIVE, set_has(state_awake(before), event->skipped));
         break;
     case EVENT_WRITE: saw(self, SOMETIMES_LATE_WRITE, !event->accepted); break;
     case EVENT_RELEASE: saw(self, SOMETIMES_HANDED_OVER, true); break;

@@ -36,7 +36,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->by_time = event->t_us > self->state->now_us;
         self->violation.property = (enum property)event->property;
         self->violation.t_us = event->t_us;
-        memcpy(self->violation.detail, event->text, sizeof self->violation.detail);
+        memcpy(self->violation.detail, event->detail, sizeof self->violation.detail);
     }
     self->lives += event->kind == EVENT_START;
     sometimes_event(&self->sometimes, self->state, event);

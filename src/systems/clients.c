@@ -22,9 +22,9 @@ static bool emit(struct clients *self, enum event_kind kind, uint8_t node, bool 
     if (batch->count == 0) return false;
     describe(&event, self->now_us, kind, node);
     event.by_leader = by_leader;
-    event.count = batch->count;
-    event.sent_us = batch->from_us;
-    event.until_us = batch->until_us;
+    event.write_count = batch->count;
+    event.first_write_us = batch->from_us;
+    event.last_write_us = batch->until_us;
     batch->count = 0;
     self->sink->put(self->sink, &event);
     return true;
@@ -187,8 +187,8 @@ struct node_set clients_report(struct clients *self) {
     }
     if (!report_lost(self, readers)) return SET_EMPTY;
     describe(&event, self->now_us, EVENT_READ, NODE_NONE);
-    event.signatures = readers;
-    event.until_us = reading->until_us;
+    event.readers = readers;
+    event.checked_until_us = reading->until_us;
     self->sink->put(self->sink, &event);
     if (self->wanted_us <= reading->until_us) self->wanted_us = 0;
     *reading = (struct reading){ .judged = 0 };

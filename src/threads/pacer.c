@@ -97,7 +97,7 @@ void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sin
     struct event event;
     if (self->left_out_ns == 0) return;
     describe(&event, now_us, EVENT_CLOCK, NODE_NONE);
-    event.until_us = self->left_out_ns / 1000;
+    event.left_out_us = self->left_out_ns / 1000;
     self->left_out_ns = 0;
     sink->put(sink, &event);
 }

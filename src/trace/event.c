@@ -57,8 +57,8 @@ static void say_message(const struct event *event, struct text *out) {
     const bool send = event->kind == EVENT_SEND, heartbeat = event->message == MESSAGE_LEADER;
     if (send && event->copy_of != 0) text_add(out, "copy ");
     text_addf(out, "%s > %s ", node_name(event->from), node_name(event->to));
-    if (event->word[0] != '\0') {
-        text_addf(out, "%s", event->word);
+    if (event->message_type[0] != '\0') {
+        text_addf(out, "%s", event->message_type);
         term_say(", ", event->term, out);
         return;
     }
@@ -110,36 +110,51 @@ static void say_role(const struct event *event, struct rule_set broken, struct t
                                            [ROLE_ELECTED] = "asks for votes",
                                            [ROLE_LEADER] = "leads" };
     const char *node = node_name(event->node);
-    if (event->word[0] == '\0') {
+    if (event->role_name[0] == '\0') {
         text_addf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
         say_reason(event->why, broken, out);
         return;
     }
-    const bool noun = event->role == ROLE_ELECTED || text_equal(event->word, "follower");
+    const bool noun = event->role == ROLE_ELECTED || text_equal(event->role_name, "follower");
     if (event->role == ROLE_LEADER) text_addf(out, "%s leads", node);
-    else text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->word);
+    else text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->role_name);
     term_say(", ", event->term, out);
-    if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
+    if (event->explanation[0] != '\0') text_addf(out, ": %s", event->explanation);
 }
 
-/* Events that begin a promise or a lease.  A broken rule can leave the promise out. */
-static void say_timed(const struct event *event, struct text *out) {
-    const char *node = node_name(event->node), *leader = node_name(event->leader);
-    const bool runs = event->until_us > event->t_us;
-    const struct short_text left = short_time(time_minus(event->until_us, event->t_us));
-    if (event->kind == EVENT_START) {
-        text_addf(out, "%s %s", node, event->revived ? "is revived" : "starts");
-        term_say(", ", event->term, out);
-        if (event->term == TERM_NONE || event->leader == NODE_NONE) return;
-        if (runs)
-            text_addf(out, ", had voted for %s; votes for nobody else for %s", leader, left.at);
-        else text_addf(out, ", had voted for %s; does not wait", leader);
-    } else if (event->kind == EVENT_SIGN) {
-        text_addf(out, "%s votes for %s in term %u", node,
-                  event->leader == event->node ? "itself" : leader, event->term);
-        if (runs) text_addf(out, " (promised for %s)", left.at);
-        else text_add(out, " without a promise");
-    } else if (event->until_us == TIME_NEVER) {
+/* A broken rule can leave out the promise of a node that had voted. */
+static void say_start(const struct event *event, struct text *out) {
+    text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
+    term_say(", ", event->term, out);
+    if (event->term == TERM_NONE || event->voted_for == NODE_NONE) return;
+
+    text_addf(out, ", had voted for %s; ", node_name(event->voted_for));
+    if (event->promise_until_us > event->t_us) {
+        text_addf(out, "votes for nobody else for %s",
+                  short_time(time_minus(event->promise_until_us, event->t_us)).at);
+    } else {
+        text_add(out, "does not wait");
+    }
+}
+
+/* A broken rule can leave out the promise that goes with a vote. */
+static void say_vote(const struct event *event, struct text *out) {
+    text_addf(out, "%s votes for %s in term %u", node_name(event->node),
+              event->leader == event->node ? "itself" : node_name(event->leader), event->term);
+
+    if (event->promise_until_us > event->t_us) {
+        text_addf(out, " (promised for %s)",
+                  short_time(time_minus(event->promise_until_us, event->t_us)).at);
+    } else {
+        text_add(out, " without a promise");
+    }
+}
+
+static void say_lease(const struct event *event, struct text *out) {
+    const char *node = node_name(event->node);
+    const struct short_text left = short_time(time_minus(event->lease_until_us, event->t_us));
+
+    if (event->lease_until_us == TIME_NEVER) {
         text_addf(out, "%s leads until it says otherwise", node);
     } else if (set_is_empty(event->signatures)) { /* a program */
         text_addf(out, "%s holds a lease for %s", node, left.at);
@@ -157,9 +172,9 @@ void event_say(const struct event *event, struct text *out) {
 void event_say_broken(const struct event *event, struct rule_set broken, struct text *out) {
     const char *node = node_name(event->node);
     switch (event->kind) {
-    case EVENT_START:
-    case EVENT_SIGN:
-    case EVENT_LEASE: say_timed(event, out); return;
+    case EVENT_START: say_start(event, out); return;
+    case EVENT_SIGN: say_vote(event, out); return;
+    case EVENT_LEASE: say_lease(event, out); return;
     case EVENT_STOP: text_addf(out, "%s is dead", node); return;
     case EVENT_STALL: text_addf(out, "%s is stalled", node); return;
     case EVENT_WAKE: text_addf(out, "%s wakes up", node); return;
@@ -168,18 +183,18 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
     case EVENT_FOLLOW:
         text_addf(out, "%s follows %s", node, node_name(event->leader));
         term_say(" in ", event->term, out);
-        if (event->text[0] != '\0') text_addf(out, ": %s", event->text);
+        if (event->explanation[0] != '\0') text_addf(out, ": %s", event->explanation);
         return;
     case EVENT_RELEASE:
         text_addf(out, "%s is free: %s has resigned", node, node_name(event->leader));
         return;
     case EVENT_DUTY:
-        text_addf(out, "%s sends write %u of term %u", node, event->count, event->term);
+        text_addf(out, "%s sends write %u of term %u", node, event->write_number, event->term);
         return;
     case EVENT_WRITE:
         text_addf(out, "resource %s %s's write %u, fencing token %u",
-                  event->accepted ? "accepts" : "REFUSES", node, event->count, event->term);
-        if (!event->accepted) text_addf(out, " (it has seen %u)", event->highest);
+                  event->accepted ? "accepts" : "REFUSES", node, event->write_number, event->term);
+        if (!event->accepted) text_addf(out, " (it has seen %u)", event->highest_token);
         return;
     case EVENT_SEND: say_message(event, out); return;
     case EVENT_DELIVER:
@@ -187,9 +202,11 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
         text_add(out, " arrives");
         return;
     case EVENT_DROP: say_drop(event, out); return;
-    case EVENT_SKIP: text_addf(out, "%s skips %s: no answer", node, node_name(event->to)); return;
+    case EVENT_SKIP:
+        text_addf(out, "%s skips %s: no answer", node, node_name(event->skipped));
+        return;
     case EVENT_LIST:
-        text_addf(out, "active list %u: %s", event->version,
+        text_addf(out, "active list %u: %s", event->list_version,
                   set_is_empty(event->members) ? "empty" : short_set(event->members).at);
         if (!set_is_empty(event->joining))
             text_addf(out, "; to join: %s", short_set(event->joining).at);
@@ -197,24 +214,27 @@ void event_say_broken(const struct event *event, struct rule_set broken, struct 
             text_addf(out, "; to leave: %s", short_set(event->leaving).at);
         return;
     case EVENT_COMMAND: command_print(&event->command, out); return;
-    case EVENT_EXPECT: text_addf(out, "%s: %smet", event->text, event->met ? "" : "not "); return;
+    case EVENT_EXPECT:
+        text_addf(out, "%s: %smet", event->statement, event->met ? "" : "not ");
+        return;
     case EVENT_VIOLATION:
-        text_addf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION", event->text);
+        text_addf(out, "%s: %s", event->expected ? "expected violation" : "VIOLATION",
+                  event->detail);
         return;
     case EVENT_CLOCK:
         text_addf(out, "the process did not run for %s; that time is left out",
-                  short_time(event->until_us).at);
+                  short_time(event->left_out_us).at);
         return;
     case EVENT_ALARM: text_addf(out, "%s is woken, as it had asked", node); return;
     case EVENT_HANG: text_addf(out, "%s waits for its disk", node); return;
-    case EVENT_STORE: text_addf(out, "%s stores %s", node, event->text); return;
-    case EVENT_ERROR: text_addf(out, "%s", event->text); return;
+    case EVENT_STORE: text_addf(out, "%s stores %s", node, event->stored_value); return;
+    case EVENT_ERROR: text_addf(out, "%s", event->detail); return;
     case EVENT_READY: text_add(out, "the cluster has started"); return;
     case EVENT_CONFIRM:
     case EVENT_LOST: writes_say_event(event, out); return;
     case EVENT_READ:
         text_addf(out, "the writes up to %s are read back, through %s",
-                  short_seconds(event->until_us).at, short_set(event->signatures).at);
+                  short_seconds(event->checked_until_us).at, short_set(event->readers).at);
         return;
     case EVENT_LOG: text_addf(out, "a log says: %s", event->logged.text); return;
     case EVENT_COUNT: break;

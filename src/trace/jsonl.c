@@ -41,7 +41,7 @@ enum { STAMP_FIELDS = 3 };
 #define NODE FIELD("node", NODE, node, ALWAYS)
 #define TERM NUMBER("term", term, ALWAYS)
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
-#define PROMISE TIME("promise_until_us", until_us, ALWAYS)
+#define PROMISE TIME("promise_until_us", promise_until_us, ALWAYS)
 #define SIGNATURES FIELD("signatures", SET, signatures, ALWAYS)
 #define WHY(when) WORD("why", why, reason_table, .name, when)
 #define LINK                                                                                       \
@@ -53,73 +53,76 @@ enum { STAMP_FIELDS = 3 };
 #define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
 #define REASON WORD("reason", reason, drop_table, .name, ALWAYS)
 #define WRITES                                                                                     \
-    NODE, FIELD("by_leader", BOOL, by_leader, ALWAYS), NUMBER("count", count, ALWAYS),             \
-        POSITIVE_TIME("from_us", sent_us, ALWAYS), POSITIVE_TIME("until_us", until_us, ALWAYS)
+    NODE, FIELD("by_leader", BOOL, by_leader, ALWAYS), NUMBER("count", write_count, ALWAYS),       \
+        POSITIVE_TIME("from_us", first_write_us, ALWAYS),                                          \
+        POSITIVE_TIME("until_us", last_write_us, ALWAYS)
 
 static const struct field *const events[EVENT_COUNT] = {
-    [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, leader, ALWAYS), PROMISE,
+    [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), PROMISE,
                           FIELD("revived", BOOL, revived, NEW)),
     [EVENT_STOP] = EVENT(NODE),
     [EVENT_STALL] = EVENT(NODE),
     [EVENT_WAKE] = EVENT(NODE),
     [EVENT_STAND] = EVENT(NODE, NUMBER("term", term, NEW), WHY(SET)),
     [EVENT_ROLE] = EVENT(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
-                         NUMBER("list", version, ACTIVE), WHY(ALWAYS)),
+                         NUMBER("list", list_version, ACTIVE), WHY(ALWAYS)),
     [EVENT_SIGN] = EVENT(NODE, TERM, LEADER, PROMISE, WHY(SET)),
-    [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", until_us, ALWAYS), SIGNATURES,
-                          NUMBER("list", version, ACTIVE), WHY(SET)),
+    [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), SIGNATURES,
+                          NUMBER("list", list_version, ACTIVE), WHY(SET)),
     [EVENT_FOLLOW] = EVENT(NODE, TERM, LEADER, WHY(SET)),
     [EVENT_RELEASE] = EVENT(NODE, TERM, LEADER, WHY(SET)),
-    [EVENT_DUTY] = EVENT(NODE, TERM, NUMBER("count", count, ALWAYS)),
+    [EVENT_DUTY] = EVENT(NODE, TERM, NUMBER("count", write_number, ALWAYS)),
     [EVENT_WRITE] =
-        EVENT(NODE, TERM, NUMBER("count", count, ALWAYS), FIELD("accepted", BOOL, accepted, ALWAYS),
-              NUMBER("highest", highest, ALWAYS)),
+        EVENT(NODE, TERM, NUMBER("count", write_number, ALWAYS),
+              FIELD("accepted", BOOL, accepted, ALWAYS), NUMBER("highest", highest_token, ALWAYS)),
     [EVENT_SEND] =
         EVENT(MESSAGE, SIGNATURES, NUMBER("need", need, ALWAYS), TIME("sent_us", sent_us, ALWAYS),
               NUMBER("hop", hop, ALWAYS), COPY, WHY(SET)),
     [EVENT_DELIVER] = EVENT(MESSAGE),
     [EVENT_DROP] = EVENT(MESSAGE, REASON),
-    [EVENT_SKIP] = EVENT(NODE, FIELD("skipped", NODE, to, ALWAYS),
+    [EVENT_SKIP] = EVENT(NODE, FIELD("skipped", NODE, skipped, ALWAYS),
                          WORD("message", message, message_table, .name, NEW),
                          FIELD("origin", NODE, origin, NEW)),
-    [EVENT_LIST] = EVENT(NUMBER("version", version, ALWAYS), FIELD("members", SET, members, ALWAYS),
-                         FIELD("pending", CHANGES, joining, ALWAYS)),
+    [EVENT_LIST] =
+        EVENT(NUMBER("version", list_version, ALWAYS), FIELD("members", SET, members, ALWAYS),
+              FIELD("pending", CHANGES, joining, ALWAYS)),
     [EVENT_COMMAND] = EVENT(FIELD("text", COMMAND, command, ALWAYS)),
-    [EVENT_EXPECT] = EVENT(FIELD("text", TEXT, text, ALWAYS), NUMBER("line", line, ALWAYS),
-                           FIELD("met", BOOL, met, ALWAYS)),
+    [EVENT_EXPECT] = EVENT(FIELD("text", TEXT, statement, ALWAYS),
+                           NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS)),
     [EVENT_VIOLATION] =
         EVENT(WORD("property", property, property_info, .name, ALWAYS),
-              FIELD("detail", TEXT, text, ALWAYS), FIELD("expected", BOOL, expected, ALWAYS),
-              NUMBER("cause_seq", line, NEW)),
-    [EVENT_CLOCK] = EVENT(POSITIVE_TIME("left_out_us", until_us, ALWAYS)),
+              FIELD("detail", TEXT, detail, ALWAYS), FIELD("expected", BOOL, expected, ALWAYS),
+              NUMBER("cause_seq", cause_seq, NEW)),
+    [EVENT_CLOCK] = EVENT(POSITIVE_TIME("left_out_us", left_out_us, ALWAYS)),
     [EVENT_ALARM] = EVENT(NODE),
     [EVENT_HANG] = EVENT(NODE),
-    [EVENT_STORE] = EVENT(NODE, FIELD("value", TEXT, text, ALWAYS)),
+    [EVENT_STORE] = EVENT(NODE, FIELD("value", TEXT, stored_value, ALWAYS)),
     [EVENT_ERROR] = EVENT(FIELD("node", NODE_OR_NULL, node, ALWAYS),
-                          FIELD("detail", TEXT, text, ALWAYS), FIELD("ended", BOOL, ended, SET)),
+                          FIELD("detail", TEXT, detail, ALWAYS), FIELD("ended", BOOL, ended, SET)),
     [EVENT_READY] = FIELDS(STAMP),
     [EVENT_CONFIRM] = EVENT(WRITES),
     [EVENT_LOST] = EVENT(WRITES),
-    [EVENT_READ] = EVENT(FIELD("readers", SET, signatures, ALWAYS),
-                         POSITIVE_TIME("until_us", until_us, ALWAYS)),
+    [EVENT_READ] = EVENT(FIELD("readers", SET, readers, ALWAYS),
+                         POSITIVE_TIME("until_us", checked_until_us, ALWAYS)),
     [EVENT_LOG] = log_fields,
 };
 
 /* Where programs differ: their own words, and null for what they do not report. */
 #define OWN_TERM FIELD("term", TERM, term, ALWAYS)
-#define OWN_WHY FIELD("why", TEXT, text, SET)
+#define OWN_WHY FIELD("why", TEXT, explanation, SET)
 #define OWN_MESSAGE                                                                                \
-    LINK, FIELD("message", TEXT, word, ALWAYS), OWN_TERM, FIELD("routine", BOOL, routine, SET)
+    LINK, FIELD("message", TEXT, message_type, ALWAYS), OWN_TERM,                                  \
+        FIELD("routine", BOOL, routine, SET)
 
 static const struct field *const program_events[EVENT_COUNT] = {
     [EVENT_START] = EVENT(NODE, OWN_TERM, FIELD("revived", BOOL, revived, ALWAYS)),
-    [EVENT_ROLE] = EVENT(NODE, FIELD("role", TEXT, word, ALWAYS), OWN_TERM,
+    [EVENT_ROLE] = EVENT(NODE, FIELD("role", TEXT, role_name, ALWAYS), OWN_TERM,
                          FIELD("names_no_leader", BOOL, silent, SET), OWN_WHY),
     [EVENT_LEASE] =
-        EVENT(NODE, OWN_TERM, FIELD("until_us", NUMBER_OR_NULL, until_us, ALWAYS), OWN_WHY),
+        EVENT(NODE, OWN_TERM, FIELD("until_us", NUMBER_OR_NULL, lease_until_us, ALWAYS), OWN_WHY),
     [EVENT_FOLLOW] = EVENT(NODE, OWN_TERM, FIELD("leader", NODE_OR_NULL, leader, ALWAYS), OWN_WHY),
-    [EVENT_SEND] = EVENT(OWN_MESSAGE, FIELD("body", TEXT, text, ALWAYS),
-                         NUMBER("packets", count, SET), NUMBER("bytes", bytes, SET), COPY),
+    [EVENT_SEND] = EVENT(OWN_MESSAGE, FIELD("body", TEXT, body, ALWAYS),
+                         NUMBER("packets", packets, SET), NUMBER("bytes", bytes, SET), COPY),
     [EVENT_DELIVER] = EVENT(OWN_MESSAGE),
     [EVENT_DROP] = EVENT(OWN_MESSAGE, REASON),
 };
@@ -638,7 +641,7 @@ static void read_event(struct parser *p, const char *object, bool programs, stru
     memset(out, 0, sizeof *out);
     out->node = NODE_NONE;
     read_object(p, object, event_fields(kind, programs), out);
-    if (programs && kind == EVENT_ROLE) out->role = role_by_name(out->word);
+    if (programs && kind == EVENT_ROLE) out->role = role_by_name(out->role_name);
 }
 
 enum err read_trace_line(const char *line, size_t length, const struct elect_config *elect,

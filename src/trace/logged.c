@@ -84,15 +84,15 @@ static void update_member(struct logs_state *self, const struct event *event) {
         status == MEMBER_ELECTED || status == MEMBER_LEADER || status == MEMBER_HEARSAY;
     const bool joins =
         status == MEMBER_STARTED || status == MEMBER_FOLLOWER || status == MEMBER_CANDIDATE;
-    if (what == LOGGED_TWO_ACT && event->leader < NODES_MAX)
-        self->two_act = set_with(set_of(event->node), event->leader);
+    if (what == LOGGED_TWO_ACT && event->other_member < NODES_MAX)
+        self->two_act = set_with(set_of(event->node), event->other_member);
     if (what == LOGGED_VANISHES ||
         (what == LOGGED_LOG_ENDS && set_has(logs_actors(self), event->node)))
         self->accounted = false;
 
-    if (changes && leads) self->term = event->highest;
+    if (changes && leads) self->term = event->term_after;
     if ((changes && joins) || what == LOGGED_FOLLOWS) member->term_logged = false;
-    if (leads || (event->term != TERM_NONE && event->term == event->highest))
+    if (leads || (event->term != TERM_NONE && event->term == event->term_after))
         member->term_logged = true;
     if (changes) member->since_us = event->t_us;
     if (status != MEMBER_UNKNOWN) member->was = status;
@@ -118,9 +118,9 @@ void logs_state_event(struct state *state, const struct event *event) {
 
     if (what == LOGGED_HEARS || what == LOGGED_RIVAL || what == LOGGED_COPIES ||
         what == LOGGED_FOLLOWS)
-        note_alive(self, event->leader, event->t_us);
+        note_alive(self, event->other_member, event->t_us);
     if (what == LOGGED_WRITES) note_alive(self, event->node, event->latest_us);
-    if (event->line > 0 && !event->logged.inferred && !event->logged.watcher &&
+    if (event->log_line > 0 && !event->logged.inferred && !event->logged.watcher &&
         what != LOGGED_PAUSES)
         note_alive(self, event->node, event->t_us);
     note_alive(self, event->from, event->t_us);
@@ -137,8 +137,8 @@ void logs_state_event(struct state *state, const struct event *event) {
     node->role = status == MEMBER_CANDIDATE ? ROLE_ELECTED : ROLE_FOLLOWER;
     if (set_has(logs_claimants(self), event->node)) node->role = ROLE_LEADER;
     node->changed_us = self->member[event->node].since_us;
-    node->term = node->lease_term = node->follows_term = event->highest;
-    node->follows = event->to < state->elect.nodes ? event->to : NODE_NONE;
+    node->term = node->lease_term = node->follows_term = event->term_after;
+    node->follows = event->follows < state->elect.nodes ? event->follows : NODE_NONE;
     node->led = set_has(logs_actors(self), event->node);
     node->lease_us = node->led ? TIME_NEVER : TIME_PAST;
     if (status == MEMBER_POWERLESS) node->lease_us = node->changed_us;
@@ -192,10 +192,10 @@ void logged_say(const struct trace_header *header, const struct names *names,
         return;
     }
     const enum logged_kind what = event->logged.what;
-    const bool named = event->leader < header->elect.nodes;
+    const bool named = event->other_member < header->elect.nodes;
     const char *other = what == LOGGED_FOLLOWS ? "a leader" : "one of the others";
     if (what == LOGGED_MISSES && event->logged.status == MEMBER_FOLLOWER) other = "its leader";
-    if (named) other = names->of[event->leader];
+    if (named) other = names->of[event->other_member];
 
     const char *at = logged_info[what].brief;
     if (!brief || *at == '\0') at = logged_info[what].sentence;
@@ -208,7 +208,7 @@ void logged_say(const struct trace_header *header, const struct names *names,
         } else if (*at == '$') {
             text_add(out, other);
         } else if (*at == '#') {
-            text_addf(out, "%s", event->word[0] != '\0' ? event->word : "trouble");
+            text_addf(out, "%s", event->topic[0] != '\0' ? event->topic : "trouble");
         } else if (*at == '%') {
             duration_range_say(logged_duration(event), out);
         } else if (*at == '*' && event->term != TERM_NONE) {

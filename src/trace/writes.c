@@ -78,8 +78,8 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
 /* ---- the fold ---- */
 
 static struct write_span span_of(const struct event *event) {
-    return (struct write_span){ event->sent_us, event->until_us, event->node, event->by_leader,
-                                event->kind == EVENT_LOST };
+    return (struct write_span){ event->first_write_us, event->last_write_us, event->node,
+                                event->by_leader, event->kind == EVENT_LOST };
 }
 
 static void widen(struct write_span *self, struct write_span by) {
@@ -110,7 +110,7 @@ void writes_event(struct writes *self, const struct event *event) {
         self->ready_us = event->t_us;
         self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
     }
-    if (event->kind == EVENT_READ) self->checked_us = event->until_us;
+    if (event->kind == EVENT_READ) self->checked_us = event->checked_until_us;
     if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_READ)
         self->asked_us = event->t_us;
     if ((event->kind != EVENT_CONFIRM && event->kind != EVENT_LOST) || event->node >= NODES_MAX)
@@ -119,14 +119,14 @@ void writes_event(struct writes *self, const struct event *event) {
     struct node_writes *node = &self->node[event->node];
     add_span(self, span_of(event));
     if (event->kind == EVENT_CONFIRM) {
-        self->confirmed += event->count;
-        node->confirmed += event->count;
-        self->last_us = time_max(self->last_us, event->until_us);
+        self->confirmed += event->write_count;
+        node->confirmed += event->write_count;
+        self->last_us = time_max(self->last_us, event->last_write_us);
     } else {
         if (node->gone == 0) node->lost = span_of(event);
         widen(&node->lost, span_of(event));
-        self->gone += event->count;
-        node->gone += event->count;
+        self->gone += event->write_count;
+        node->gone += event->write_count;
     }
 }
 
@@ -171,8 +171,8 @@ void writes_say(const struct writes *self, struct text *out) {
 }
 
 void writes_say_event(const struct event *event, struct text *out) {
-    const bool one = event->count == 1;
-    text_addf(out, "%s confirmed write%s", short_count(event->count).at, one ? "" : "s");
+    const bool one = event->write_count == 1;
+    text_addf(out, "%s confirmed write%s", short_count(event->write_count).at, one ? "" : "s");
     if (event->kind == EVENT_LOST) text_addf(out, " %s GONE, written", one ? "is" : "are");
     say_span(span_of(event), out);
 }

@@ -58,8 +58,8 @@ static bool take_event(struct dashboard *d) {
         recorder_event(d->branch->recorder, &event, present_view(d));
         d->changed = true;
         if (event.kind == EVENT_EXPECT && !d->reading) {
-            if (!event.met) answer_refuse(d, "not met: %s", event.text);
-            else if (event.line == 0) answer_with(d, "met: %s", event.text);
+            if (!event.met) answer_refuse(d, "not met: %s", event.statement);
+            else if (event.scenario_line == 0) answer_with(d, "met: %s", event.statement);
         }
         return !breakpoint_check(d, event.t_us);
     }

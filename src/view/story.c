@@ -475,7 +475,9 @@ void story_event(struct story *self, const struct state *before, const struct ev
     case EVENT_FOLLOW:
         if (programs) on_follow(self, before, event);
         break;
-    case EVENT_LOST: add_damage(self, before, event, STORY_LOST)->amount += event->count; break;
+    case EVENT_LOST:
+        add_damage(self, before, event, STORY_LOST)->amount += event->write_count;
+        break;
     case EVENT_WRITE:
         if (!event->accepted) add_damage(self, before, event, STORY_REFUSED);
         break;
@@ -613,7 +615,7 @@ void story_logged(struct story *self, const struct state *before, const struct e
         struct story_step *step = &self->step[i];
         if (step->amount == WEIGHT_MARK) break;
         if (step->command != event->logged.what || step->node != event->node ||
-            step->x != event->leader)
+            step->x != event->other_member)
             continue;
         story_repeat(step, before, event->t_us);
         return;
@@ -621,5 +623,5 @@ void story_logged(struct story *self, const struct state *before, const struct e
     struct story_step *step = story_add(self, before, STORY_LOGGED, event->t_us, event->node);
     step->command = event->logged.what;
     step->amount = weight;
-    step->x = event->leader;
+    step->x = event->other_member;
 }

@@ -64,7 +64,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
             last->leader == event->leader && last->term == event->term)
             return false;
         return node == NULL || node->follows != event->leader || node->follows_term != event->term;
-    case EVENT_DUTY: return event->count == 1;
+    case EVENT_DUTY: return event->write_number == 1;
     case EVENT_WRITE: return !event->accepted;
     case EVENT_LIST: return self->header.elect.policy == QUORUM_ACTIVE;
     case EVENT_DROP: return event->message != MESSAGE_HOPACK && drop_table[event->reason].arrived;
@@ -80,14 +80,15 @@ static bool is_news(const struct view *self, const struct event *event) {
     const struct state_node *node = &self->state->node[event->node];
     switch (event->kind) {
     case EVENT_ROLE:
-        return event->text[0] != '\0' || !text_equal(self->reported[event->node].role, event->word);
-    case EVENT_LEASE: return event->until_us != TIME_NEVER && !node->led;
+        return event->explanation[0] != '\0' ||
+               !text_equal(self->reported[event->node].role, event->role_name);
+    case EVENT_LEASE: return event->lease_until_us != TIME_NEVER && !node->led;
     case EVENT_FOLLOW:
         return event->leader != event->node && event->leader < self->nodes &&
                event->leader != node->follows;
     case EVENT_SEND:
         return event->copy_of == 0 && !event->routine &&
-               !view_is_routine(self, event->from, event->word, event->t_us);
+               !view_is_routine(self, event->from, event->message_type, event->t_us);
     case EVENT_DROP: return false;
     default: return (event_info[event->kind].traits & IS_ROUTINE) == 0;
     }
@@ -97,19 +98,20 @@ static bool repeats(const struct view_line *line, const struct event *b, bool pr
     const struct event *a = &line->event;
     if (a->kind != b->kind || a->node != b->node) return false;
     if (a->kind == EVENT_LOG) {
-        return a->logged.what == b->logged.what && a->leader == b->leader && a->term == b->term &&
-               a->logged.watcher == b->logged.watcher && text_equal(a->word, b->word);
+        return a->logged.what == b->logged.what && a->other_member == b->other_member &&
+               a->term == b->term && a->logged.watcher == b->logged.watcher &&
+               text_equal(a->topic, b->topic);
     }
     if (!programs && a->term != b->term) return false;
     switch (a->kind) {
     case EVENT_STAND:
     case EVENT_STORE: return true;
-    case EVENT_SKIP: return a->to == b->to;
-    case EVENT_ROLE: return programs && text_equal(a->word, b->word);
+    case EVENT_SKIP: return a->skipped == b->skipped;
+    case EVENT_ROLE: return programs && text_equal(a->role_name, b->role_name);
     case EVENT_FOLLOW: return programs && a->leader == b->leader;
     case EVENT_SEND:
         if (!programs) return a->message == b->message;
-        return text_equal(a->word, b->word) &&
+        return text_equal(a->message_type, b->message_type) &&
                (b->t_us == line->last_us || set_has(line->to, b->to));
     case EVENT_DROP:
         return a->reason == b->reason && a->message == b->message && a->origin == b->origin &&
@@ -188,21 +190,22 @@ static void note_report(struct view *self, const struct event *event) {
         report->follows_us = report->woken_us = report->error_us = TIME_PAST;
         break;
     case EVENT_ROLE:
-        text_copy(report->role, sizeof report->role, event->word);
-        text_copy(report->why, sizeof report->why, event->text);
+        text_copy(report->role, sizeof report->role, event->role_name);
+        text_copy(report->why, sizeof report->why, event->explanation);
         break;
     case EVENT_FOLLOW:
         if (self->state->node[event->node].follows != event->leader)
             report->follows_us = event->t_us;
-        if (event->text[0] != '\0') text_copy(report->why, sizeof report->why, event->text);
+        if (event->explanation[0] != '\0')
+            text_copy(report->why, sizeof report->why, event->explanation);
         break;
     case EVENT_ALARM: report->woken_us = event->t_us; break;
     case EVENT_STORE:
-        text_copy(report->stored, sizeof report->stored, event->text);
+        text_copy(report->stored, sizeof report->stored, event->stored_value);
         report->stored_us = event->t_us;
         break;
     case EVENT_ERROR:
-        text_copy(report->error, sizeof report->error, event->text);
+        text_copy(report->error, sizeof report->error, event->detail);
         report->error_us = event->t_us;
         break;
     default: break;
@@ -241,7 +244,7 @@ static void note_arrival(struct view *self, const struct event *event) {
 /* The leader that commits on this side with this event, or NODE_NONE. */
 static uint8_t find_committer(const struct state *before, const struct event *event,
                               struct node_set side) {
-    if (event->kind == EVENT_LEASE && event->until_us != TIME_NEVER) {
+    if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
         const bool enough =
             before->elect.programs || state_is_quorum(before, set_and(event->signatures, side));
         return enough && set_has(side, event->node) ? event->node : NODE_NONE;
@@ -292,18 +295,18 @@ void view_event(struct view *self, const struct event *event) {
     if (elect->programs && event->node < self->nodes) note_report(self, event);
 
     if (event->kind == EVENT_SEND && elect->programs && !elect->system) {
-        weigh_type(self, event->word);
+        weigh_type(self, event->message_type);
     } else if (event->kind == EVENT_DELIVER || event->kind == EVENT_DROP) {
         note_arrival(self, event);
     } else if (event->kind == EVENT_ERROR && elect->programs) {
-        text_copy(self->error, sizeof self->error, event->text);
+        text_copy(self->error, sizeof self->error, event->detail);
         self->error_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         struct view_property *property = &self->property[event->property];
         property->unexpected += !event->expected;
         self->violations += !event->expected;
         if (property->first_us != TIME_PAST) return;
-        text_copy(property->detail, sizeof property->detail, event->text);
+        text_copy(property->detail, sizeof property->detail, event->detail);
         property->first_us = event->t_us;
     }
 }

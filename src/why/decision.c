@@ -485,11 +485,11 @@ static void follows_stand(const struct decision *d, struct why *out) {
 }
 
 static void follows_vote(const struct decision *d, const struct event *event, struct why *out) {
-    const char *left = why_time(time_minus(event->until_us, event->t_us));
+    const char *left = why_time(time_minus(event->promise_until_us, event->t_us));
     const bool own = event->leader == event->node;
     if (event->why == WHY_ANY_TERM) (void)why_broken(d->state, RULE_TERM_ORDER, out);
     if (event->why == WHY_SECOND_VOTE) (void)why_broken(d->state, RULE_VOTE_ONCE, out);
-    if (event->until_us <= event->t_us) {
+    if (event->promise_until_us <= event->t_us) {
         (void)why_broken(d->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
         why_so(out, "it is free to vote for another at once");
     } else if (own) {
@@ -590,8 +590,8 @@ static void say_consequences(const struct decision *d, const struct event *event
         break;
     case EVENT_RELEASE: why_so(out, "it may vote for another at once, or stand itself"); break;
     case EVENT_LEASE:
-        why_so(out, "it leads until %s, for another %s", why_clock(event->until_us),
-               why_time(time_minus(event->until_us, event->t_us)));
+        why_so(out, "it leads until %s, for another %s", why_clock(event->lease_until_us),
+               why_time(time_minus(event->lease_until_us, event->t_us)));
         if (!why_broken(d->state, RULE_LEASE_FROM_SEND, out))
             why_if(out, "L counts from the sending; counted from the arrival, the lease would "
                         "outlast the promises it rests on (--break lease-from-send)");

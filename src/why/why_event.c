@@ -135,7 +135,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
 }
 
 static void explain_skip(const struct state *state, const struct why_case *about, struct why *out) {
-    const uint8_t node = about->event->node, next = about->event->to;
+    const uint8_t node = about->event->node, next = about->event->skipped;
     const char *me = node_name(node), *to = node_name(next);
     const int64_t timeout_us = state->elect.timers.hop_timeout_us;
     const int64_t waited_us =
@@ -199,7 +199,7 @@ static void explain_message(const struct state *state, const struct why_case *ab
         why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
         why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout);
     } else if (sends && (event->why == WHY_SILENCE || skipped)) {
-        const char *silent = skipped ? node_name(about->cause->to) : "the node before";
+        const char *silent = skipped ? node_name(about->cause->skipped) : "the node before";
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false, "answered: %s did not within TH = %s, so the next one is tried",
                   silent, timeout);
@@ -270,18 +270,18 @@ static void explain_start(const struct state *state, const struct event *event, 
         why_so(out,
                "a kill lost its promise, so it votes for nobody else for %s: whatever it had "
                "promised is over by then",
-               why_time(time_minus(event->until_us, event->t_us)));
+               why_time(time_minus(event->promise_until_us, event->t_us)));
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
                 "vote (--break abstain shows it)");
 }
 
 static void explain_list(const struct state *state, const struct event *event, struct why *out) {
     const struct elect_config *elect = &state->elect;
-    const bool changed = event->version != state->version;
+    const bool changed = event->list_version != state->version;
     why_guard(out, changed,
               changed ? "the list changes: version %u is now %s"
                       : "the list changes: not yet, version %u stays %s",
-              event->version, why_names(event->members));
+              event->list_version, why_names(event->members));
     if (elect->policy != QUORUM_ACTIVE)
         why_so(out, "it does not matter: the quorum of this run is %s",
                quorum_table[elect->policy].name);
@@ -307,7 +307,7 @@ static void explain_violation(const struct state *state, const struct event *eve
         const char *head = text_temp("%s %s: ", name, title);
         why_say(out, WHY_IS_RULE, "property %s, %s: %s", name, title, property_info[property].help);
         why_guard(out, false, "%s holds: %s", name,
-                  event->text + (text_starts(event->text, head) ? strlen(head) : 0));
+                  event->detail + (text_starts(event->detail, head) ? strlen(head) : 0));
     } else {
         why_say(out, WHY_IS_RULE, "a property that this program does not know");
     }
@@ -354,7 +354,7 @@ static void explain_election(const struct state *state, const struct why_case *a
     case EVENT_START: explain_start(state, event, out); break;
     case EVENT_LIST: explain_list(state, event, out); break;
     case EVENT_VIOLATION: explain_violation(state, event, out); break;
-    case EVENT_EXPECT: why_guard(out, event->met, "true in time: %s", event->text); break;
+    case EVENT_EXPECT: why_guard(out, event->met, "true in time: %s", event->statement); break;
     case EVENT_STOP:
         if (state_leads(state, event->node, event->t_us))
             why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
@@ -373,7 +373,7 @@ static void explain_election(const struct state *state, const struct why_case *a
     case EVENT_WRITE:
         why_guard(out, event->accepted,
                   "its number is high enough: it writes with %u, seen so far: %u", event->term,
-                  event->highest);
+                  event->highest_token);
         if (!event->accepted)
             why_so(out, "a leader of a later term has written: this one is late, and does no harm");
         break;
@@ -404,11 +404,11 @@ static void explain_program(const struct state *state, const struct why_case *ab
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
         why_fact(out, "answers", "the wake that it had asked for");
     if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
-        why_fact(out, "answers", "%s from %s%s%s", cause->word, node_name(cause->from),
-                 sent != NULL ? ": " : "", sent != NULL ? sent->text : "");
+        why_fact(out, "answers", "%s from %s%s%s", cause->message_type, node_name(cause->from),
+                 sent != NULL ? ": " : "", sent != NULL ? sent->body : "");
     const struct event *message = event->kind == EVENT_SEND ? event : NULL;
     if (arrives) message = sent;
-    if (message != NULL && message->text[0] != '\0') why_fact(out, "body", "%s", message->text);
+    if (message != NULL && message->body[0] != '\0') why_fact(out, "body", "%s", message->body);
 
     if (event->kind == EVENT_HANG)
         why_so(out, "it hears and says nothing until its disk is freed; a kill loses the value");
@@ -425,8 +425,8 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     why_answer(out, "%s", says.at);
     if (before->elect.programs) explain_program(before, about, out);
     else explain_election(before, about, out);
-    if (violation && event->line > 0)
-        why_so(out, "broken by event %u of the trace: ask why of that", event->line);
+    if (violation && event->cause_seq > 0)
+        why_so(out, "broken by event %u of the trace: ask why of that", event->cause_seq);
 
     /* Rules that are switched off and may have to do with it, unless they are named already. */
     for (unsigned i = 0; i < RULE_COUNT; i++) {

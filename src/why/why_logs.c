@@ -234,17 +234,17 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     logged_say(header, &names, event, false, &text);
     why_say(out, WHY_IS_SAYS, "%s", text.at);
     if (event->kind != EVENT_LOG) {
-        why_so(out, "broken by event %u: ask about that one", event->line);
+        why_so(out, "broken by event %u: ask about that one", event->cause_seq);
         return;
     }
     const struct logged *logged = &event->logged;
     if (logged->text[0] != '\0') {
         why_add(out, WHY_IS_SOURCE, logged->inferred ? "from" : "logged", "%s:%u", logged->file,
-                event->line);
+                event->log_line);
         why_add(out, WHY_IS_SOURCE, "line", "%s", logged->text);
         if (logged->caused && event->from < header->elect.nodes)
             why_say(out, WHY_IS_NOTE, "%s has logged that it sent this `%s`", names.of[event->from],
-                    event->word);
+                    event->topic);
         if (logged->shifted)
             why_say(out, WHY_IS_NOTE,
                     "its writer's clock differs: times here are by the clock of %s",
@@ -254,8 +254,8 @@ void why_logged(const struct trace_header *header, const struct event *event, st
     if (how != NULL)
         why_add(out, WHY_IS_SO, event->logged.inferred ? "inferred" : "how", "%s", how);
     text = text_in(text.at, text.bytes);
-    if (event->count > 0) {
-        logs_add_time(&header->logs, event->t_us + event->count * US_PER_MS, 0, &text);
+    if (event->waited_ms > 0) {
+        logs_add_time(&header->logs, event->t_us + event->waited_ms * US_PER_MS, 0, &text);
         why_so(out, "the line ends a time-out at %s: this moment is that time minus the time-out",
                text.at);
         text = text_in(text.at, text.bytes);

@@ -43,7 +43,7 @@ static void watch(const char *line, struct text *out) {
         if (event->kind != EVENT_VIOLATION) text_add(out, event_name(event->kind));
         else {
             text_addf(out, "%s%s after %u", event->expected ? "expected " : "",
-                      property_name(event->property), event->line);
+                      property_name(event->property), event->cause_seq);
         }
     }
     if (monitor.verdict.exit != 0) text_addf(out, "; exit %d", monitor.verdict.exit);
@@ -326,7 +326,7 @@ static uint64_t violations(struct logged what, bool majority) {
     struct event event = { .kind = EVENT_LOG, .from = NODE_NONE, .term = 7, .logged = what };
     event.logged.status = MEMBER_LEADER;
     for (event.node = A; event.node <= B; event.node++) {
-        event.leader = event.node == A ? B : A;
+        event.other_member = event.node == A ? B : A;
         monitor_event(&monitor, &event);
     }
     return monitor.verdict.violations;

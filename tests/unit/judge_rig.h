@@ -25,7 +25,7 @@ static inline void note_violation(struct event_sink *sink, const struct event *e
     if (event->kind != EVENT_VIOLATION) return;
     assert_int_equal(event->t_us, trace.now_us);
     if (found->length == 0) words = text_in(details, sizeof details);
-    text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->text);
+    text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->detail);
     text_addf(found, "%s%s", found->length > 0 ? " " : "", property_name(event->property));
 }
 

@@ -136,7 +136,7 @@ static void continue_branch(struct session *session, const struct history *paren
                 !property_is_liveness((enum property)event.property))
                 print_message("# quorum %s, %s: %s\n",
                               quorum_table[session->header.elect.policy].name,
-                              property_name((enum property)event.property), event.text);
+                              property_name((enum property)event.property), event.detail);
             if (parent != NULL && !matches_parent(parent, number++)) parent = NULL;
         }
         clock_pass(50 * US_PER_MS);

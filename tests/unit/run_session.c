@@ -150,7 +150,7 @@ TEST(a_paced_engine_leaves_out_a_suspension_and_traces_it) {
     take_until(TIME_NEVER);
     clock_pass(3600 * US_PER_S);
     assert_int_equal(engine_next(&engine, TIME_NEVER, false, &event), ENGINE_EVENT);
-    assert_true(event.kind == EVENT_CLOCK && event.until_us == 3600 * US_PER_S);
+    assert_true(event.kind == EVENT_CLOCK && event.left_out_us == 3600 * US_PER_S);
     EXPECT_TEXT(take_until(TIME_NEVER), "0 events, idle");
     assert_int_equal(engine_now_us(&engine), 0);
 }
@@ -187,7 +187,7 @@ TEST(events_are_numbered_without_gaps_and_a_violation_follows_its_cause) {
     for (; session_next(&session, true, &event) == ENGINE_EVENT; last = event) {
         assert_true(event.seq == last.seq + 1 && event.t_us >= last.t_us);
         if (event.kind == EVENT_VIOLATION)
-            assert_true(event.line == last.seq && event.t_us == last.t_us);
+            assert_true(event.cause_seq == last.seq && event.t_us == last.t_us);
     }
     assert_int_equal(session.monitor.verdict.events, last.seq);
     assert_int_equal(session.monitor.verdict.expectations_met, 2);

@@ -45,7 +45,7 @@ static void load(const char *text) {
     state_init(&ring, &elect);
     player_begin(&player, scenario.line, scenario.count, &ring, 0);
     for (uint8_t node = 0; node < 3; node++)
-        emit((struct event){ .kind = EVENT_START, .node = node, .leader = NODE_NONE });
+        emit((struct event){ .kind = EVENT_START, .node = node, .voted_for = NODE_NONE });
 }
 
 static void emit_as(struct event event, enum event_kind kind) {
@@ -61,7 +61,8 @@ static void node_event(uint8_t node, const char *line) {
     line += strspn(line, " ");
     event.leader = take_node(&line);
     if (take(&line, "term")) event.term = (uint32_t)take_number(&line);
-    if (take(&line, "until")) assert_true(take_duration(&line, &event.until_us));
+    int64_t *end_us = text_starts(verb, "leads") ? &event.lease_until_us : &event.promise_until_us;
+    if (take(&line, "until")) assert_true(take_duration(&line, end_us));
     event.accepted = take(&line, "accepted");
 
     if (take(&verb, "leads")) {

@@ -52,8 +52,6 @@ static inline void show_event(struct text *out, const struct event *event) {
         [EVENT_SEND] = "sends",       [EVENT_DELIVER] = "gets",    [EVENT_DROP] = "drops",
         [EVENT_SKIP] = "skips",
     };
-    const char *leader = node_name(event->leader),
-               *until = text_temp("%s", ms_of(event->until_us).at);
     const bool bounces = event->kind == EVENT_WRITE && !event->accepted;
     if (verbs[event->kind] != NULL) {
         text_addf(out, "%s %s", node_name(event->node), bounces ? "bounces" : verbs[event->kind]);
@@ -61,32 +59,39 @@ static inline void show_event(struct text *out, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         assert_int_equal(event->revived, event->t_us > 0);
-        if (event->leader == NODE_NONE) return;
-        text_addf(out, " in term %u, voted %s, until %s", event->term, leader, until);
+        if (event->voted_for == NODE_NONE) return;
+        text_addf(out, " in term %u, voted %s, until %s", event->term, node_name(event->voted_for),
+                  ms_of(event->promise_until_us).at);
         return;
     case EVENT_ROLE:
         text_addf(out, " %s in term %u", role_names[event->role], event->term);
         if (event->why == WHY_LEASE_ENDED) text_add(out, ": its lease is over");
         return;
-    case EVENT_SIGN: text_addf(out, " %s in term %u until %s", leader, event->term, until); return;
+    case EVENT_SIGN:
+        text_addf(out, " %s in term %u until %s", node_name(event->leader), event->term,
+                  ms_of(event->promise_until_us).at);
+        return;
     case EVENT_LEASE:
         text_addf(out, " term %u by %s until %s", event->term, letters(event->signatures).at,
-                  until);
-        if (sim.ring.config.policy == QUORUM_ACTIVE) text_addf(out, ", list %u", event->version);
+                  ms_of(event->lease_until_us).at);
+        if (sim.ring.config.policy == QUORUM_ACTIVE)
+            text_addf(out, ", list %u", event->list_version);
         return;
     case EVENT_FOLLOW:
-    case EVENT_RELEASE: text_addf(out, " %s in term %u", leader, event->term); return;
+    case EVENT_RELEASE:
+        text_addf(out, " %s in term %u", node_name(event->leader), event->term);
+        return;
     case EVENT_DUTY:
     case EVENT_WRITE:
         text_addf(out, " in term %u", event->term);
-        if (bounces) text_addf(out, ": the fence is at %u", event->highest);
+        if (bounces) text_addf(out, ": the fence is at %u", event->highest_token);
         return;
     case EVENT_SEND:
     case EVENT_DELIVER:
     case EVENT_DROP: show_message(out, event); return;
-    case EVENT_SKIP: text_addf(out, " %s", node_name(event->to)); return;
+    case EVENT_SKIP: text_addf(out, " %s", node_name(event->skipped)); return;
     case EVENT_LIST:
-        text_addf(out, "list %u %s", event->version, letters(event->members).at);
+        text_addf(out, "list %u %s", event->list_version, letters(event->members).at);
         if (!set_is_empty(event->joining))
             text_addf(out, " joining %s", letters(event->joining).at);
         if (!set_is_empty(event->leaving))

@@ -41,7 +41,7 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
         if (event.node == A && event.kind == EVENT_DROP) assert_int_equal(event.reason, DROP_DOWN);
     }
     EXPECT_TEXT(next_event(), "nobody list");
-    EXPECT_TEXT(text_temp("%u: %s", event.version, short_set(event.members).at), "2: B C");
+    EXPECT_TEXT(text_temp("%u: %s", event.list_version, short_set(event.members).at), "2: B C");
 }
 
 TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
@@ -84,7 +84,8 @@ TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
     assert_int_equal(ring.refused, 0);
     submit("wake A");
     wait_for("A write refused");
-    assert_true(event.term == duty.term && event.count == duty.count && event.highest > duty.term);
+    assert_true(event.term == duty.term && event.write_number == duty.write_number &&
+                event.highest_token > duty.term);
 }
 
 TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {

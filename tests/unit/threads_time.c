@@ -165,7 +165,7 @@ TEST(a_suspension_of_an_hour_is_left_out_and_traced_and_causes_no_election) {
     const int64_t before_us = cluster_now_us(cluster);
     clock_pass(HOUR_NS / 1000);
     wait_for("nobody clock");
-    assert_true(event.until_us >= HOUR_NS / 1000 && event.t_us < before_us + 60 * US_PER_S);
+    assert_true(event.left_out_us >= HOUR_NS / 1000 && event.t_us < before_us + 60 * US_PER_S);
     assert_no_election();
 }
 

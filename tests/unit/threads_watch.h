@@ -73,8 +73,9 @@ static inline const char *last_event(void) {
     }
     text_addf(&out, "%s %s", node_name(event.node), event_name(kind));
     if (kind == EVENT_START && event.revived) text_add(&out, " again");
-    if (kind == EVENT_SEND || kind == EVENT_DELIVER) text_addf(&out, " %s", event.word);
-    if (kind == EVENT_ERROR || kind == EVENT_STORE) text_addf(&out, " %s", event.text);
+    if (kind == EVENT_SEND || kind == EVENT_DELIVER) text_addf(&out, " %s", event.message_type);
+    if (kind == EVENT_ERROR) text_addf(&out, " %s", event.detail);
+    if (kind == EVENT_STORE) text_addf(&out, " %s", event.stored_value);
     if (kind == EVENT_WRITE) text_add(&out, event.accepted ? " accepted" : " refused");
     return bytes;
 }

@@ -205,16 +205,16 @@ TEST(text_that_is_not_utf8_is_mended) {
     };
     event("'expect','text':'','line':12,'met':true");
     for (size_t i = 0; i < COUNT_OF(pairs); i++) {
-        strcpy(record.event.text, pairs[i][0]);
+        strcpy(record.event.statement, pairs[i][0]);
         read_line(written());
-        EXPECT_TEXT(record.event.text, pairs[i][1]);
+        EXPECT_TEXT(record.event.statement, pairs[i][1]);
     }
 }
 
 TEST(the_longest_lines_can_be_read_back) {
     begin();
     event("'expect','text':'','line':12,'met':true");
-    memset(record.event.text, 1, EVENT_TEXT_BYTES - 1);
+    memset(record.event.statement, 1, EVENT_TEXT_BYTES - 1);
     read_line(written());
     event("'command','text':'note x'");
     memset(record.event.command.note, 0xff, NOTE_BYTES - 1);

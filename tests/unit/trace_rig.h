@@ -63,6 +63,11 @@ static inline struct event blank_event(enum event_kind kind, uint8_t node) {
     return event;
 }
 
+/* When the lease or the promise ends that the event begins. */
+static inline int64_t *end_of(struct event *event) {
+    return event->kind == EVENT_LEASE ? &event->lease_until_us : &event->promise_until_us;
+}
+
 /* What follows the verb.  A node without a keyword before it becomes `leader`. */
 static inline void read_details(char *line, struct event *event, int64_t *promised_us) {
     for (const char *word; *(word = next_word(&line)) != '\0';) {
@@ -71,24 +76,24 @@ static inline void read_details(char *line, struct event *event, int64_t *promis
         else if (text_equal(word + 1, "'s")) event->origin = node_of(word);
         else if (message_by_word(word) != MESSAGE_COUNT) event->message = message_by_word(word);
         else if (node_of(word) != NODE_NONE || text_equal(word, "-")) event->leader = node_of(word);
-        else if (text_equal(word, "voted")) event->leader = node_of(next_word(&line));
+        else if (text_equal(word, "voted")) event->voted_for = node_of(next_word(&line));
         else if (text_equal(word, "term")) event->term = next_number(&line);
-        else if (text_equal(word, "until")) event->until_us = next_time(&line);
+        else if (text_equal(word, "until")) *end_of(event) = next_time(&line);
         else if (text_equal(word, "promised")) *promised_us = next_time(&line);
         else if (text_equal(word, "by")) event->signatures = nodes_of(next_word(&line));
-        else if (text_equal(word, "list")) event->version = next_number(&line);
+        else if (text_equal(word, "list")) event->list_version = next_number(&line);
         else if (text_equal(word, "joining")) event->joining = nodes_of(next_word(&line));
         else if (text_equal(word, "leaving")) event->leaving = nodes_of(next_word(&line));
         else if (text_equal(word, "direct")) event->direct = true;
         else if (text_equal(word, "reordered")) event->reordered = true;
         else if (text_equal(word, "copy")) event->copy_of = next_number(&line);
         else if (text_equal(word, "type"))
-            text_copy(event->word, EVENT_WORD_BYTES, next_word(&line));
+            text_copy(event->message_type, EVENT_WORD_BYTES, next_word(&line));
         else if (text_equal(word, "reason")) {
             word = next_word(&line);
             while (!text_equal(word, drop_table[event->reason].name)) event->reason++;
         } else if (text_equal(word, "saying")) {
-            text_copy(event->text, sizeof event->text, line);
+            text_copy(event->explanation, sizeof event->explanation, line);
             return;
         } else fail_msg("what is `%s`?", word);
     }
@@ -98,7 +103,7 @@ static inline void put_role(struct event event, const char *role) {
     static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_TOKEN_HOME, WHY_QUORUM_SIGNED };
     event.kind = EVENT_ROLE;
     event.role = text_equal(role, "elected") ? ROLE_ELECTED : role_by_name(role);
-    if (trace.header.elect.programs) text_copy(event.word, sizeof event.word, role);
+    if (trace.header.elect.programs) text_copy(event.role_name, sizeof event.role_name, role);
     else if (event.why != WHY_RESIGNED) event.why = usual[event.role];
     trace.put(&event);
 }
@@ -113,7 +118,7 @@ static inline void put_votes(const struct event *lease, int64_t promised_us) {
     struct event vote = blank_event(EVENT_SIGN, lease->node);
     vote.leader = lease->node;
     vote.term = lease->term;
-    vote.until_us = promised_us;
+    vote.promise_until_us = promised_us;
     trace.put(&vote);
 
     struct event heartbeat = blank_event(EVENT_SEND, lease->node);
@@ -164,12 +169,14 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         event.message = MESSAGE_LEADER;
         if (!config->programs) event.term = 1;
     } else if (event.kind == EVENT_LEASE) {
-        event.until_us = config->programs ? TIME_NEVER : trace.now_us + config->timers.lease_us;
+        event.lease_until_us =
+            config->programs ? TIME_NEVER : trace.now_us + config->timers.lease_us;
         if (!config->programs) event.signatures = set_of(node);
     } else if (event.kind == EVENT_SIGN || event.kind == EVENT_START) {
-        event.until_us = trace.now_us + (event.kind == EVENT_SIGN ? config->timers.promise_us : 0);
+        event.promise_until_us =
+            trace.now_us + (event.kind == EVENT_SIGN ? config->timers.promise_us : 0);
     }
-    event.version = trace.version;
+    event.list_version = trace.version;
     event.revived = event.kind == EVENT_START && trace.now_us > 0;
     event.accepted = is_verb(verb, "passes");
     event.ended = event.kind == EVENT_ERROR;
@@ -179,7 +186,7 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     read_details(text_temp("%s", details), &event, promised_us);
     if (*promised_us == TIME_PAST) {
         *promised_us =
-            time_plus(event.until_us, config->timers.promise_us - config->timers.lease_us);
+            time_plus(event.lease_until_us, config->timers.promise_us - config->timers.lease_us);
     }
     if (is_message) {
         event.from = sends ? node : event.leader;
@@ -213,7 +220,7 @@ static inline void put_line(const char *text) {
     const char *who = next_word(&line);
     if (text_equal(who, "list")) {
         event = blank_event(EVENT_LIST, NODE_NONE);
-        event.version = trace.version = next_number(&line);
+        event.list_version = trace.version = next_number(&line);
         event.members = nodes_of(next_word(&line));
         read_details(line, &event, &promised_us);
         trace.put(&event);

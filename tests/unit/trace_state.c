@@ -239,7 +239,7 @@ TEST(events_that_name_no_node_do_no_harm) {
         struct event event = blank_event(kind, NODE_NONE);
         event.id = 1;
         event.property = 0xff;
-        event.until_us = INT64_MAX;
+        event.lease_until_us = INT64_MAX;
         event.command = (struct command){ .kind = COMMAND_CUT, .x = NODE_NONE, .y = 12 };
         fold(&event);
     }

@@ -218,7 +218,7 @@ static void happens(int ms, uint8_t node, enum event_kind kind, enum role role) 
                                         .to = 2,
                                         .id = 1,
                                         .role = role,
-                                        .until_us = TIME_NEVER });
+                                        .lease_until_us = TIME_NEVER });
 }
 
 /* Only the program knows when it will start an election. */

@@ -53,7 +53,7 @@ static void happen(const char *line) {
         next.term = (uint32_t)history->count;
         add(next);
         next.kind = EVENT_LEASE;
-        next.until_us = next.t_us + US_PER_S;
+        next.lease_until_us = next.t_us + US_PER_S;
     } else if (next.node == NODE_NONE && command_parse(line, 3, &next.command)) {
         next.kind = EVENT_COMMAND;
     } else {
@@ -61,7 +61,10 @@ static void happen(const char *line) {
     }
     if (next.kind == EVENT_VIOLATION) next.property = (uint8_t)property_by_name(line);
     if (next.kind == EVENT_SIGN) next.leader = 0;
-    if (take(&line, "until")) assert_true(take_duration(&line, &next.until_us));
+    if (take(&line, "until")) {
+        int64_t *end_us = next.kind == EVENT_LEASE ? &next.lease_until_us : &next.promise_until_us;
+        assert_true(take_duration(&line, end_us));
+    }
     if (next.kind == EVENT_SEND || next.kind == EVENT_DELIVER || next.kind == EVENT_DROP) {
         next.id = (uint64_t)take_number(&line);
         const uint8_t other = take_node(&line);

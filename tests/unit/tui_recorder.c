@@ -159,7 +159,7 @@ TEST(what_is_saved_fails_under_a_quorum_rule_that_behaves_differently) {
 
 static void decide(const char *line, struct text *out) {
     struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
-    text_copy(event.text, sizeof event.text, line);
+    text_copy(event.statement, sizeof event.statement, line);
     open_ring("nodes 3");
     recorder_event(d.branch->recorder, &event, present_view(&d));
     (void)parsed();

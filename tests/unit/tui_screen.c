@@ -323,7 +323,7 @@ static void violate(int ms, enum property property, bool expected) {
                                                        .t_us = ms * US_PER_MS,
                                                        .property = (uint8_t)property,
                                                        .expected = expected,
-                                                       .text = "so it is" });
+                                                       .detail = "so it is" });
 }
 
 TEST(the_first_violation_is_kept_and_expected_ones_do_not_count) {

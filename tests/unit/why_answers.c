@@ -140,11 +140,11 @@ TEST(a_skip_names_what_is_in_the_way) {
     five(QUORUM_MAJORITY);
     struct event skip = blank_event(EVENT_SKIP, B);
     put_line("cut B > C");
-    skip.to = C;
+    skip.skipped = C;
     ask(&skip, NULL, NULL);
     says(WHY_IS_SO, "the link B > C is cut: the message is lost");
     skip.node = C;
-    skip.to = B;
+    skip.skipped = B;
     ask(&skip, NULL, NULL);
     says(WHY_IS_SO, "the link B > C is cut: its answer is lost");
     put_line("B stops");
@@ -283,7 +283,7 @@ static void check_events_of(uint8_t node) {
         about.accepted = about.met = row % 2 == 0;
         if (about.kind == EVENT_COMMAND) {
             about.command = (struct command){ row % COMMAND_COUNT, .x = NODE_NONE, .y = NODE_NONE };
-        } else text_copy(about.text, sizeof about.text, "some words");
+        } else text_copy(about.detail, sizeof about.detail, "some words");
         check_with_each_cause(&about);
 
         const bool is_message = about.kind >= EVENT_SEND && about.kind <= EVENT_SKIP;

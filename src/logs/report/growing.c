@@ -211,8 +211,10 @@ bool growing_next(struct growing *self, struct event *out) {
         out->t_us = out->earliest_us = out->latest_us = before_us - began_us;
         out->seq = self->seq + 1;
         out->node = ended;
-        out->leader = out->from = out->to = NODE_NONE;
-        out->term = out->highest = TERM_NONE;
+        out->other_member = NODE_NONE;
+        out->from = NODE_NONE;
+        out->follows = NODE_NONE;
+        out->term = out->term_after = TERM_NONE;
         out->logged.what = LOGGED_LOG_ENDS;
         out->logged.status = (uint8_t)self->member[ended].status;
         self->member[ended].reported = true;
@@ -221,7 +223,7 @@ bool growing_next(struct growing *self, struct event *out) {
         *out = self->event;
         self->has_event = false;
         out->seq += self->added;
-        if (out->kind == EVENT_VIOLATION) out->line += (uint32_t)self->added;
+        if (out->kind == EVENT_VIOLATION) out->cause_seq += (uint32_t)self->added;
     }
     self->seq = out->seq;
     soften_ending(self, out);

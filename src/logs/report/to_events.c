@@ -583,7 +583,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
     if (strlen(path) > fits) path += strlen(path) - fits;
     text_copy(out->logged.file, sizeof out->logged.file, path);
     text_copy(out->logged.text, sizeof out->logged.text, fact->text);
-    out->line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
+    out->log_line = fact->line_no < UINT32_MAX ? (uint32_t)fact->line_no : UINT32_MAX;
     out->logged.shifted = entry->at.from_us > fact->at.to_us || entry->at.to_us < fact->at.from_us;
 
     /* for a failure that was inferred from a timeout: how long its writer waited */
@@ -593,7 +593,7 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
         entry_means(entry, MEANS(MISSED) | MEANS(LOST) | MEANS(DOWN) | MEANS_CAMPAIGN) &&
         !entry_means(entry, MEANS(GONE) | MEANS(HANDED));
     if (fails && waited && item->inferred && entry->at.from_us > item->t_us)
-        out->count = (uint32_t)((span_middle(entry->at) - item->t_us) / US_PER_MS);
+        out->waited_ms = (uint32_t)((span_middle(entry->at) - item->t_us) / US_PER_MS);
     if (!item->is_line) return;
 
     out->term = term_of(entry->term);
@@ -605,10 +605,10 @@ static void put_entry(const struct analysis *analysis, const struct item *item, 
         word = rule->receives;
         out->logged.caused = entry->cause != NULL;
         out->from = entry->cause != NULL ? entry->cause->member : entry->who;
-        if (item->what == LOGGED_RECEIVES) out->leader = out->from;
+        if (item->what == LOGGED_RECEIVES) out->other_member = out->from;
     }
     if (item->what == LOGGED_WARNS) word = rule->words;
-    if (strlen(word) < sizeof out->word) text_copy(out->word, sizeof out->word, word);
+    if (strlen(word) < sizeof out->topic) text_copy(out->topic, sizeof out->topic, word);
 }
 
 static void make_event(const struct log_player *self, const struct item *item, struct event *out) {
@@ -620,9 +620,9 @@ static void make_event(const struct log_player *self, const struct item *item, s
     out->least_us = time_max(item->length.least_us, 0);
     out->most_us = time_max(item->length.most_us, 0);
     out->node = item->member;
-    out->leader = item->other;
-    out->from = out->to = NODE_NONE;
-    out->term = out->highest = TERM_NONE;
+    out->other_member = item->other;
+    out->from = out->follows = NODE_NONE;
+    out->term = out->term_after = TERM_NONE;
     out->logged.what = (uint8_t)item->what;
     out->logged.inferred = item->inferred;
     out->logged.assumed = item->length.assumed;
@@ -632,8 +632,8 @@ static void make_event(const struct log_player *self, const struct item *item, s
     const struct member_state *state = &self->state[item->member];
     out->logged.status = (uint8_t)status_of(state);
     out->logged.cut_off = state->cut_off;
-    out->to = state->follows;
-    out->highest = state->term;
+    out->follows = state->follows;
+    out->term_after = state->term;
 }
 
 static void queue_event(struct event_sink *sink, const struct event *event) {

@@ -34,7 +34,7 @@ static enum mark mark_of(const struct event *event) {
         if (command_info[command].cuts) return MARK_CUT;
         return MARK_OTHER;
     case EVENT_ROLE:
-        if (event->word[0] != '\0') /* reported by a program */
+        if (event->role_name[0] != '\0') /* reported by a program */
             return event->role == ROLE_LEADER ? MARK_LEADER : MARK_COUNT;
         if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_SIGNED) return MARK_LEADER;
         return event->why == WHY_LEASE_ENDED ? MARK_LAPSE : MARK_COUNT;

@@ -88,7 +88,7 @@ void recorder_event(struct recorder *self, const struct event *event, const stru
         self->commanded_us = event->t_us;
         if (!self->cut) self->row[self->count - 1].command = event->command;
     } else if (event->kind == EVENT_EXPECT) {
-        add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->text);
+        add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         if ((self->broken >> event->property & 1u) == 0 && !event->expected)
             add_outcome(self, state, text_temp("violation %s", property_name(event->property)));

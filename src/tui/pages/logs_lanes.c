@@ -118,7 +118,7 @@ static void draw_arrow(const struct lanes *lanes, const struct event *event, int
     }
     cells_put(lanes->cells, lanes->rect, row, to - step, step > 0 ? U'▸' : U'◂',
               STYLE_TOKEN_ELECTION);
-    text_addf(&word, "%s", event->word);
+    text_addf(&word, "%s", event->topic);
     const int cols = text_columns(word.at);
     if (cols + 4 > lanes->spacing) return;
     (void)cells_text(lanes->cells, lanes->rect, row, step > 0 ? from + 2 : from - 1 - cols,
@@ -147,7 +147,7 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
     draw_time(lanes, event, row, above);
     draw_lanes(lanes, after, row);
     const bool of_other = event->logged.what == LOGGED_TWO_SAY;
-    const uint8_t node = of_other ? event->leader : event->node;
+    const uint8_t node = of_other ? event->other_member : event->node;
     const bool changes =
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
@@ -255,7 +255,7 @@ static void logs_lanes_draw(struct dashboard *d, const struct layout *layout, st
     if (!any || event.kind != EVENT_LOG || event.logged.text[0] == '\0') return;
     struct text source = text_local(WORDS_BYTES);
     text_addf(&source, "%s%s:%u  %s", event.logged.inferred ? "inferred from " : "",
-              event.logged.file, event.line, event.logged.text);
+              event.logged.file, event.log_line, event.logged.text);
     (void)draw_lines(cells, (struct rect){ words.row + 1, rect.col, SOURCE_ROWS, rect.cols }, 0,
                      STYLE_TITLE, source.at);
 }

@@ -25,7 +25,7 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     } else if (event->kind != EVENT_SEND) {
         event_say_broken(event, view->header.elect.broken, out);
     } else if (view->header.elect.programs) {
-        text_addf(out, "%s sends %s to ", node_name(event->from), event->word);
+        text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
         if (set_count(line->to) == view->nodes - 1) text_add(out, "all others");
         else text_add(out, short_set(line->to).at);
     } else {

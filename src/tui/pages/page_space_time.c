@@ -386,9 +386,9 @@ static void draw_event(const struct canvas *c, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
     event_say_broken(event, c->d->view->header.elect.broken, &what);
-    if (event->kind == EVENT_SEND && event->text[0] != '\0') text_addf(&what, ": %s", event->text);
+    if (event->kind == EVENT_SEND && event->body[0] != '\0') text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).at);
-    if (event->version > 0) text_addf(&when, ", active list %u", event->version);
+    if (event->list_version > 0) text_addf(&when, ", active list %u", event->list_version);
     if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
         text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
                   short_duration(arrow->end_us - event->t_us).at);
