@@ -6,6 +6,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/text.h"
 #include "threads/buffer.h"
 
 struct lines {
@@ -31,3 +32,7 @@ void lines_close(struct lines *self);
 /* Puts FILE:LINE:COLUMN: before the message, which may be info->text itself.  ERR_TRACE. */
 enum err lines_refuse(const struct lines *self, int column, const char *message,
                       struct err_info *info);
+
+/* What to call input `number` (from 1) in messages: its path, "stdin" for -, or "pipe2" for
+ * /dev/fd/63.  Only that last name is written to *out. */
+const char *lines_input_name(const char *path, int number, struct text *out);

@@ -7,8 +7,8 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "ring/ring.h"
-#include "run/options.h"
 #include "run/recording.h"
+#include "run/recording_source.h"
 #include "sim/sim.h"
 #include "threads/buffer.h"
 #include "threads/cluster.h"
@@ -50,8 +50,9 @@ struct engine {
 /* On failure self->info says why.  engine_close() is due in any case. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock);
-/* The same of the trace or logs that the command line names.  Errors as recording_take(). */
-enum err engine_open_recording(struct engine *self, const struct options *line,
+/* Opens a trace or logs, and sets *header.  Errors as recording_take(), in self->info.
+ * engine_close() is due in any case. */
+enum err engine_open_recording(struct engine *self, const struct recording_source *source,
                                struct trace_header *header);
 void engine_close(struct engine *self);
 
@@ -77,6 +78,3 @@ void engine_stderr(const struct engine *self, uint8_t node, struct text *last, s
 bool engine_retrace(struct engine *self, const struct event *was, struct event *out);
 /* Of the simulator: ends retracing, pauses, and sets the clock forward to t_us. */
 void engine_jump(struct engine *self, int64_t t_us);
-
-/* What is wrong with logs that grow (--follow), preferably this member's.  False: nothing. */
-bool follow_say(const struct follow *self, uint8_t member, struct text *out);

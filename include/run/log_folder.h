@@ -1,16 +1,24 @@
-/* --logs: the folder in which the members of a real system keep their logs. */
+/* The folder in which the members of a real system keep their logs (--logs). */
 #pragma once
 
+#include <stdbool.h>
+
 #include "base/error.h"
-#include "run/options.h"
 #include "trace/header.h"
 
-/* May a run keep its logs where --logs says?  Creates nothing.  ERR_USAGE: it is no real system, or
- * there are logs already and --force was not given.
+struct log_folder {
+    const char
+        *path;  /* borrowed; NULL: the logs are not kept, and the functions below do nothing */
+    bool force; /* the logs of an earlier run may be removed */
+};
+
+/* May a run keep its logs there?  Creates nothing.  ERR_USAGE: it is no real system, or there are
+ * logs already that may not be removed.
  *   run  its own subfolder, if the command has several runs; else NULL */
-enum err output_check_logs(const struct options *line, const char *run,
-                           const struct trace_header *header, struct err_info *info);
-/* Checks that, makes the folder, removes earlier logs, and puts its path into the header.
- * ERR_WRITE. Both do nothing without --logs. */
-enum err output_open_logs(const struct options *line, const char *run, struct trace_header *header,
-                          struct err_info *info);
+enum err log_folder_check(struct log_folder logs, const char *run,
+                          const struct trace_header *header, struct err_info *info);
+
+/* Makes the folder, removes earlier logs, and puts its absolute path into the header.  Errors as
+ * log_folder_check(), and ERR_WRITE. */
+enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
+                         struct err_info *info);

@@ -6,7 +6,10 @@
 #include <stdint.h>
 
 #include "base/error.h"
-#include "base/text.h"
+#include "run/log_folder.h"
+#include "run/output.h"
+#include "run/recording_source.h"
+#include "run/sweep.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
 
@@ -52,7 +55,13 @@ int options_jobs(const struct options *self, int max);
 /* Does the dashboard begin at a moment that the simulator has to reach first? */
 bool options_name_moment(const struct options *self);
 
-/* The options that repeat a run: " --quorum majority --nodes 3".  The nodes' program has to come
- * last, after all operands: " -- ./raft", or nothing. */
-void options_print_settings(const struct settings *settings, struct text *out);
-void options_print_program(const struct settings *settings, struct text *out);
+/* ==== What the lower layers are told.  The results borrow from the command line. */
+
+/* From --force, the operands, --keys and --trace. */
+struct overwrite_policy options_overwrite_policy(const struct options *self);
+/* From --logs and --force. */
+struct log_folder options_log_folder(const struct options *self);
+/* From the operands, --follow, --rules, --system, --group and --timeout. */
+struct recording_source options_recording_source(const struct options *self);
+/* From --jobs, --keep-going, --quiet, --out and --force. */
+struct sweep_options options_sweep(const struct options *self);

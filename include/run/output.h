@@ -6,19 +6,29 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "run/options.h"
 
 /* A file is replaced only if it is empty, or of the same kind.  Devices and pipes are always
  * written. */
 enum output_kind { OUTPUT_TRACE, OUTPUT_RECORDING, OUTPUT_FOUND, OUTPUT_NOTES };
 #define OUTPUT_NOTES_BEGIN "=== "
 
+/* Which existing files a command may replace.  All pointers are borrowed, and may be NULL. */
+struct overwrite_policy {
+    bool force; /* also a file of another kind */
+
+    /* Never those that the command uses for something else, not even with `force`. */
+    char *const *inputs; /* scenarios, traces or logs that it reads; - is stdin */
+    int input_count;
+    const char *keys;  /* the script of keys that it plays */
+    const char *trace; /* the trace that it writes; only OUTPUT_TRACE may replace that */
+};
+
 /* May the file be written?  Opens nothing.  ERR_USAGE: the command uses it for something else, or
- * it is of another kind and --force was not given. */
-enum err output_check(const struct options *line, const char *path, enum output_kind kind,
+ * it is of another kind and the policy does not force it. */
+enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
                       struct err_info *info);
 /* Checks it, and creates or replaces it; - is stdout.  NULL: *info says why not. */
-FILE *output_open(const struct options *line, const char *path, enum output_kind kind,
+FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info);
 /* Creates a file that does not exist yet.  NULL: *info says why not.
  *   below  only below the working directory, and not through links: a script of keys may be hostile

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "io/lines.h"
 #include "logs/report/to_events.h"
-#include "run/options.h"
+#include "run/recording_source.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -34,19 +34,25 @@ struct recording {
 /* Opens a trace and reads its header.  On ERR_READ, ERR_TRACE or ERR_NO_MEMORY nothing stays open.
  */
 enum err recording_open(struct recording *self, const char *path, struct err_info *info);
-/* The same of a command's operands: the first trace, or all logs.  Also ERR_USAGE. */
-enum err recording_take(struct recording *self, const struct options *line, struct err_info *info);
-/* The same for logs only, and only as far as their analysis; the second does the rest. */
-enum err recording_take_logs(struct recording *self, const struct options *line,
+/* Opens the source's first trace, or reads all its logs.  Errors as recording_open(), and
+ * ERR_USAGE.
+ */
+enum err recording_take(struct recording *self, const struct recording_source *source,
+                        struct err_info *info);
+/* Reads the source's logs as far as self->analysis.  ERR_USAGE if it is a trace.  After an error
+ * nothing stays open. */
+enum err recording_take_logs(struct recording *self, const struct recording_source *source,
                              struct err_info *info);
+/* After recording_take_logs(): makes the header, and the events for recording_next().
+ * ERR_NO_MEMORY. */
 enum err recording_make_events(struct recording *self);
+
 /* Checks the order of the lines.  At END *err is ERR_CUT_SHORT if the verdict is missing. */
 enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
                                   struct err_info *info);
+/* Harmless on a recording that is closed already. */
 void recording_close(struct recording *self);
 
-/* Is this a regular file with a trace? */
-bool recording_is_trace(const char *path);
 /* "12.345 s"; of logs "2026-12-23 22:03:11.4 UTC". */
 void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out);
 /* at_us, or with a note on `out` last_us if the recording ends earlier. */

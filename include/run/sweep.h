@@ -7,7 +7,7 @@
 
 #include "base/error.h"
 #include "judge/unjudged.h"
-#include "run/options.h"
+#include "run/output.h"
 #include "sim/fault_plan.h"
 #include "sim/sometimes.h"
 #include "trace/event.h"
@@ -23,6 +23,15 @@ struct sweep_request {
     uint64_t shard, shards;         /* from 1: of every `shards` seeds, the shard-th */
     bool as_found;                  /* failures are not shortened */
     char options[1300];             /* what a seed needs to run again as it did */
+};
+
+/* How the seeds are run.  Unlike the request, this has no effect on the result of any seed. */
+struct sweep_options {
+    int jobs;               /* threads, from 1 to JOBS_MAX; never more than there are seeds */
+    bool keep_going;        /* else the first failure ends the sweep */
+    bool quiet;             /* no line of progress, even if stderr is a terminal */
+    const char *out_folder; /* borrowed: gets trace and scenario of each failure; NULL: none */
+    struct overwrite_policy overwrite; /* of the files in that folder */
 };
 
 /* The greatest value of all runs, and the lowest seed that has it. */
@@ -72,9 +81,9 @@ static inline uint64_t sweep_nth_seed(const struct sweep_request *request, uint6
 }
 
 /* Runs the seeds of sum->request into the rest of *sum, which begins as zeroes, and prints nothing
- * but progress.  Of the line it takes --jobs, --keep-going, --out, --force and --quiet.
- * ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
-enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info);
+ * but progress.  ERR_NO_THREAD, ERR_NO_MEMORY, ERR_WRITE, or an error of the programs. */
+enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
+                   struct err_info *info);
 /* Adds the results of a shard.  False: no memory. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard);
 bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure); /* a copy */

@@ -1,4 +1,4 @@
-/* Traces as files.  Log files are read as if they were a trace. */
+/* Writing a trace to a file.  run/recording.h reads one. */
 #pragma once
 
 #include <stdio.h>
@@ -13,6 +13,9 @@ struct trace_file {
     const struct trace_header *header; /* borrowed */
 };
 
+/* Writes the header.  `file` may be NULL; the caller closes it. */
 void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file);
+/* Writes one event.  After a write has failed, nothing more is written: see self->failure. */
 void trace_file_event(struct trace_file *self, const struct event *event);
+/* Writes the verdict, which is the last line. */
 void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict);

@@ -132,3 +132,7 @@ bool settings_check(const struct settings *self, struct statement_error *error);
 void setting_print(const struct settings *self, enum setting setting, struct text *out);
 /* A line for each that is given, except shell commands. */
 void settings_print(const struct settings *self, struct text *out);
+/* The options that repeat a run, but for its program: " --quorum majority --nodes 3". */
+void settings_print_options(const struct settings *self, struct text *out);
+/* What ends such a command line, after all operands: " -- ./raft", or nothing. */
+void settings_print_program(const struct settings *self, struct text *out);

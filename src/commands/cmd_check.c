@@ -581,7 +581,9 @@ static enum err write_counterexample(struct check *check, FILE *out, struct err_
     self.text = options_has(check->line, "quiet") ? NULL : out;
 
     const char *path = options_text(check->line, "trace");
-    FILE *trace = path != NULL ? output_open(check->line, path, OUTPUT_TRACE, info) : NULL;
+    FILE *trace = path != NULL
+                      ? output_open(options_overwrite_policy(check->line), path, OUTPUT_TRACE, info)
+                      : NULL;
     enum err err = check->programs ? write_programs(&self, out, trace, info)
                                    : write_election(&self, out, trace, info);
     if (path != NULL && trace == NULL) err = ERR_WRITE; /* *info has the reason */
@@ -949,7 +951,8 @@ static int check_main(const struct options *line) {
     static struct check self; /* large */
     struct err_info info = { "" };
     const char *trace = options_text(line, "trace");
-    if (trace != NULL && output_check(line, trace, OUTPUT_TRACE, &info) != ERR_NONE)
+    if (trace != NULL &&
+        output_check(options_overwrite_policy(line), trace, OUTPUT_TRACE, &info) != ERR_NONE)
         return setup_fail(ERR_USAGE, &info);
     /* a trace on stdout has it to itself */
     FILE *out = trace != NULL && strcmp(trace, "-") == 0 ? stderr : stdout;

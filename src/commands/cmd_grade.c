@@ -182,7 +182,7 @@ static const struct options *begin_line(const struct grading *self, const char *
         text_add_char(&command, ' ');
         text_add_shell_word(&command, operand);
     }
-    options_print_program(&self->line->settings, &command);
+    settings_print_program(&self->line->settings, &command);
     return &line;
 }
 
@@ -242,11 +242,12 @@ static void try_sweep(struct grading *self, struct finding *out) {
     struct err_info info = { "" };
     settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
     text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
-    options_print_settings(&settings, &words);
+    settings_print_options(&settings, &words);
     const struct options *line = begin_line(self, words.at, NULL, out);
     if (line == NULL) return;
     sweep_read_request(&sum.request, line);
-    self->exit = setup_fail(sweep_run(&sum, line, &info), &info);
+    const struct sweep_options how = options_sweep(line);
+    self->exit = setup_fail(sweep_run(&sum, &how, &info), &info);
     out->holds = sum.counts.failed == 0;
     if (sum.described > 0) {
         text_format(out->seen, sizeof out->seen, "seed %" PRIu64 ": %s", sum.failures->seed,

@@ -12,6 +12,7 @@
 #include "run/options.h"
 #include "run/output.h"
 #include "run/recording.h"
+#include "run/recording_source.h"
 #include "run/setup.h"
 #include "run/trace_file.h"
 #include "threads/cluster.h"
@@ -30,10 +31,10 @@ static enum err write_trace(struct recording *recording, const struct options *o
     static struct event event;
     const char *path = options_text(options, "trace");
     struct trace_file trace;
-    enum err err = output_check(options, path, OUTPUT_TRACE, info);
+    enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
     if (err == ERR_NONE) err = recording_make_events(recording);
     if (err != ERR_NONE) return err;
-    FILE *file = output_open(options, path, OUTPUT_TRACE, info);
+    FILE *file = output_open(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
     if (file == NULL) return ERR_WRITE;
     trace_file_begin(&trace, &recording->header, file);
     while (trace.file != NULL && recording_next(recording, &event, &err, info) == ENGINE_EVENT)
@@ -53,7 +54,9 @@ static int outage_main(const struct options *options) {
     if (options->operand_count == 0)
         return setup_refuse(
             "outage: expected log files, a folder, or a log on stdin (ringleader help logs)");
-    enum err err = recording_take_logs(&recording, options, &info);
+
+    const struct recording_source source = options_recording_source(options);
+    enum err err = recording_take_logs(&recording, &source, &info);
     if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
         analysis_write(recording.analysis, options_has(options, "all"), &out);

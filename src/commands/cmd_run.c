@@ -115,12 +115,12 @@ static void write_look(const struct options *line, const struct job *job, int64_
         settings.engine = ENGINE_SIM;
         trace = "look.jsonl";
         text_addf(out, "look: ringleader run -q --trace %s", trace);
-        options_print_settings(&settings, out);
+        settings_print_options(&settings, out);
         if (options_has(line, "for")) text_addf(out, " --for %s", options_text(line, "for"));
         if (options_has(line, "step")) text_addf(out, " --step %s", options_text(line, "step"));
         text_add_char(out, ' ');
         text_add_shell_word(out, job->source);
-        options_print_program(&settings, out);
+        settings_print_program(&settings, out);
         text_add(out, "; ");
     }
     text_add(out, "ringleader replay ");
@@ -163,7 +163,8 @@ static void play(const struct options *line, const struct job *job, struct narra
 
     /* The engine is opened first, so that an earlier trace survives if that fails. */
     if (session_open(&session, &opening) == ERR_NONE && job->trace[0] != '\0') {
-        FILE *trace = output_open(line, job->trace, OUTPUT_TRACE, &session.info);
+        FILE *trace =
+            output_open(options_overwrite_policy(line), job->trace, OUTPUT_TRACE, &session.info);
         if (trace != NULL) session_write(&session, trace);
         else session.err = ERR_WRITE;
     }
@@ -239,13 +240,15 @@ static int prepare_outputs(const struct options *line, struct job *jobs, int cou
                 traces ? "trace" : "logs", other->shown, job->shown, job->header.scenario,
                 traces ? "trace" : "folder");
         }
-        if (traces) err = output_check(line, job->trace, OUTPUT_TRACE, &info);
+        if (traces)
+            err = output_check(options_overwrite_policy(line), job->trace, OUTPUT_TRACE, &info);
         if (err == ERR_NONE)
-            err = output_check_logs(line, count > 1 ? job->header.scenario : NULL, &job->header,
-                                    &info);
+            err = log_folder_check(options_log_folder(line),
+                                   count > 1 ? job->header.scenario : NULL, &job->header, &info);
     }
     for (struct job *job = jobs; err == ERR_NONE && job < jobs + count; job++)
-        err = output_open_logs(line, count > 1 ? job->header.scenario : NULL, &job->header, &info);
+        err = log_folder_open(options_log_folder(line), count > 1 ? job->header.scenario : NULL,
+                              &job->header, &info);
     return setup_fail(err, &info);
 }
 

@@ -172,12 +172,14 @@ static int play(const struct options *options, struct trace_header *header,
     ENSURE(scenario_parse(text.at, text.length, fault->name, &scenario, &error, 1) == 0);
     text_copy(header->scenario, sizeof header->scenario, fault->name);
     *row = (struct row){ .next = NODE_NONE, .next_us = TIME_NEVER };
-    const enum err err = output_open_logs(options, fault->name, header, &session.info);
+    const enum err err =
+        log_folder_open(options_log_folder(options), fault->name, header, &session.info);
     if (err != ERR_NONE) return setup_fail(err, &session.info);
     const struct session_options opening = { .header = header, .scenario = &scenario };
     if (session_open(&session, &opening) == ERR_NONE && trace != NULL) {
         output_trace_name(trace, fault->name, &path);
-        FILE *file = output_open(options, path.at, OUTPUT_TRACE, &session.info);
+        FILE *file =
+            output_open(options_overwrite_policy(options), path.at, OUTPUT_TRACE, &session.info);
         if (file != NULL) session_write(&session, file);
         else session.err = ERR_WRITE;
     }
@@ -289,7 +291,9 @@ static int survey_main(const struct options *options) {
     int code = prepare(options, &header);
     for (int i = 0; i < FAULT_COUNT && code == EXIT_HOLDS; i++) { /* not only after ten minutes */
         if ((chosen >> i & 1) != 0)
-            code = setup_fail(output_check_logs(options, faults[i].name, &header, &info), &info);
+            code = setup_fail(
+                log_folder_check(options_log_folder(options), faults[i].name, &header, &info),
+                &info);
     }
     if (code != EXIT_HOLDS) return code;
     const int64_t lasts_us =

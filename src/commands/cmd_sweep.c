@@ -95,7 +95,7 @@ void sweep_read_request(struct sweep_request *self, const struct options *line) 
     }
 
     struct text again = text_in(self->options, sizeof self->options);
-    options_print_settings(settings, &again);
+    settings_print_options(settings, &again);
     if (options_has(line, "nodes")) text_addf(&again, " --nodes %s", options_text(line, "nodes"));
     if (options_has(line, "for")) text_addf(&again, " --for %s", options_text(line, "for"));
     if (self->as_found) text_add(&again, " --no-shorten");
@@ -103,7 +103,7 @@ void sweep_read_request(struct sweep_request *self, const struct options *line) 
         text_add(&again, " --tell ");
         text_add_shell_word(&again, line->repeated[i]);
     }
-    options_print_program(settings, &again);
+    settings_print_program(settings, &again);
 }
 
 /* ---- printing -------------------------------------------------------------------------------- */
@@ -623,7 +623,8 @@ static int sweep_main(const struct options *line) {
         sweep_read_request(&sum.request, line);
         programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }
-    const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, line, &info);
+    const struct sweep_options how = options_sweep(line);
+    const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, &how, &info);
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
     if (has_result) put_sum(&sum, line);

@@ -17,6 +17,7 @@
 #include "judge/violations.h"
 #include "run/options.h"
 #include "run/recording.h"
+#include "run/recording_source.h"
 #include "run/setup.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
@@ -144,7 +145,8 @@ static int verify_main(const struct options *line) {
     int code = EXIT_HOLDS;
     memset(&self, 0, sizeof self);
     enum err err = logs_refuse_mixed(line, &info);
-    if (err == ERR_NONE) err = recording_take(&self.recording, line, &info);
+    const struct recording_source source = options_recording_source(line);
+    if (err == ERR_NONE) err = recording_take(&self.recording, &source, &info);
     const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces)) return setup_fail(err, &info);
 

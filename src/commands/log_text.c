@@ -15,8 +15,8 @@
 #include "io/writer.h"
 #include "logs/read/reader.h"
 #include "run/options.h"
-#include "run/recording.h"
 #include "run/setup.h"
+#include "run/trace_or_logs.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/logged.h"
@@ -40,13 +40,14 @@ enum err logs_refuse_mixed(const struct options *line, struct err_info *info) {
     const int count = line->operand_count;
     int trace = 0;
     if (count == 1) return ERR_NONE;
-    while (trace < count && !recording_is_trace(line->operands[trace])) trace++;
+    while (trace < count && !trace_or_logs_is_trace(line->operands[trace])) trace++;
     for (int i = 0; trace < count && i < count; i++) {
         const char *path = line->operands[i];
         struct log_reader *reader;
         struct stat about;
         /* A pipe can be read only once.  What is not a log either gets its error as a trace. */
-        if (text_equal(path, "-") || stat(path, &about) != 0 || recording_is_trace(path)) continue;
+        if (text_equal(path, "-") || stat(path, &about) != 0 || trace_or_logs_is_trace(path))
+            continue;
         if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
         const enum err err =
             logs_read(&reader, options_text(line, "rules"), &path, 1, &(struct err_info){ "" });

@@ -7,13 +7,15 @@
 #include "run/history.h"
 #include "run/options.h"
 #include "run/recording.h"
+#include "run/recording_source.h"
 #include "run/setup.h"
 #include "threads/cluster.h"
 
 struct trace_input *trace_input_open(const struct options *line) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
-    self.err = recording_take(&self.recording, line, &self.info);
+    const struct recording_source source = options_recording_source(line);
+    self.err = recording_take(&self.recording, &source, &self.info);
     return &self;
 }
 

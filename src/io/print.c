@@ -6,8 +6,6 @@
 
 #include "base/text.h"
 
-const char *program_version = "ringleader";
-
 /* Enough for the longest path, even if all its characters are escaped. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
 

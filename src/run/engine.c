@@ -13,10 +13,10 @@
 #include "program/launcher.h"
 #include "program/live.h"
 #include "program/lockstep.h"
-#include "run/operands.h"
-#include "run/options.h"
+#include "run/follow.h"
 #include "run/programs.h"
 #include "run/recording.h"
+#include "run/recording_source.h"
 #include "run/systems.h"
 #include "sim/sim.h"
 #include "threads/buffer.h"
@@ -155,13 +155,15 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     return err;
 }
 
-enum err engine_open_recording(struct engine *self, const struct options *line,
+enum err engine_open_recording(struct engine *self, const struct recording_source *source,
                                struct trace_header *header) {
     *self = (struct engine){ 0 };
-    if (!IN_BROWSER && options_has(line, "follow")) return follow_open(self, line, header);
+    if (!IN_BROWSER && source->follow)
+        return follow_open(&self->follow, source, header, &self->info);
+
     self->recording = calloc(1, sizeof *self->recording);
     if (self->recording == NULL) return ERR_NO_MEMORY;
-    const enum err err = recording_take(self->recording, line, &self->info);
+    const enum err err = recording_take(self->recording, source, &self->info);
     if (err != ERR_NONE) return err;
     *header = self->recording->header;
     programs_from_trace(header->programs.command);
@@ -192,11 +194,17 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
     }
 }
 
+static enum engine_answer next_of_growing_logs(struct engine *self, struct event *out) {
+    if (self->err != ERR_NONE) return ENGINE_FAILED;
+    if (self->stopped) return ENGINE_END;
+    return follow_next(self->follow, out) ? ENGINE_EVENT : ENGINE_IDLE;
+}
+
 enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
                                struct event *out) {
     if (self->sim != NULL) return next_of_sim(self, until_us, wait, out);
     if (has_cluster(self)) return next_of_cluster(self, until_us, wait, out);
-    if (!IN_BROWSER && self->follow != NULL) return follow_next(self, out);
+    if (!IN_BROWSER && self->follow != NULL) return next_of_growing_logs(self, out);
     if (self->stopped) return ENGINE_END;
     self->recording->no_wait = !wait;
     const struct lines *file = &self->recording->lines;

@@ -12,12 +12,11 @@
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/text.h"
+#include "io/lines.h"
 #include "logs/read/reader.h"
 #include "program/launcher.h"
 #include "program/process.h"
-#include "run/operands.h"
-#include "run/programs.h"
-#include "run/recording.h"
+#include "run/trace_or_logs.h"
 #include "threads/sys.h"
 
 #define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */
@@ -114,7 +113,7 @@ void feeds_name(struct feeds *self) {
         struct feed *feed = &self->feed[i];
         struct text pipe = text_local(16);
         if (feed->kind == FEED_COMMAND) name_command(feed);
-        else set_name(feed, recording_name_pipe(feed->path, i + 1, &pipe));
+        else set_name(feed, lines_input_name(feed->path, i + 1, &pipe));
         all_same &= text_equal(feed->name, self->feed[0].name);
     }
     for (int i = 0; i < self->count; i++) {
@@ -143,7 +142,7 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
         return err_say(info, ERR_USAGE,
                        "--follow: `%.60s`: expected a command or a file, of at most %d bytes", path,
                        PROGRAM_COMMAND_BYTES - 1);
-    if (recording_is_trace(path))
+    if (trace_or_logs_is_trace(path))
         return err_say(info, ERR_USAGE, "--follow is for logs, and %.200s is a trace", path);
     struct feed *feed = &self->feed[self->count++];
     feed->process.out = -1;
@@ -153,7 +152,7 @@ static enum err add_feed(struct feeds *self, const char *path, struct err_info *
                                            : FEED_PIPE;
     text_copy(feed->path, sizeof feed->path, path);
     const bool is_word = strpbrk(path, " \t\n;&|<>()$`'\"\\~") == NULL;
-    if (feed->kind == FEED_COMMAND && is_word && !programs_on_path(path))
+    if (feed->kind == FEED_COMMAND && is_word && !self->shell->has_command(path))
         return err_say(info, ERR_USAGE, "--follow: there is no file and no command %.200s", path);
     return ERR_NONE;
 }
@@ -182,15 +181,16 @@ static enum err add_folder(struct feeds *self, const char *folder, struct err_in
     return err;
 }
 
-static enum err start_command(struct feed *self, struct err_info *info) {
+static enum err start_command(struct feed *self, const struct feed_shell *shell,
+                              struct err_info *info) {
     struct text line = text_local(4 * PROGRAM_COMMAND_BYTES);
     text_add(&line, "exec </dev/null 2>&1 ");
     text_add(&line, self->kind == FEED_FILE ? "tail -n +1 -F -- " : "/bin/sh -c ");
     text_add_argument(&line, self->path);
     if (line.cut) return err_say(info, ERR_USAGE, "--follow: `%.60s` is too long", self->path);
     self->process.no_terminal = true;
-    const enum err err = programs_open(info);
-    return err == ERR_NONE ? process_start(&self->process, &programs_launcher, line.at, info) : err;
+    const enum err err = shell->open(info);
+    return err == ERR_NONE ? process_start(&self->process, shell->launcher, line.at, info) : err;
 }
 
 /* Stdin may be shared with the shell, so it stays blocking.  It is only read after poll(). */
@@ -205,9 +205,10 @@ static enum err open_pipe(struct feed *self, struct err_info *info) {
     return err_say(info, ERR_USAGE, "--follow: %.200s is a terminal, not a log", self->path);
 }
 
-enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *operands, int count,
-                    struct err_info *info) {
+enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct feed_shell *shell,
+                    char *const *operands, int count, struct err_info *info) {
     enum err err = ERR_NONE;
+    self->shell = shell;
     for (int i = 0; err == ERR_NONE && i < count; i++) {
         struct stat about;
         const bool folder = stat(operands[i], &about) == 0 && S_ISDIR(about.st_mode);
@@ -216,7 +217,7 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *
     feeds_name(self);
     for (struct feed *feed = self->feed; err == ERR_NONE && feed < self->feed + self->count;
          feed++) {
-        err = (feed->kind == FEED_PIPE ? open_pipe : start_command)(feed, info);
+        err = feed->kind == FEED_PIPE ? open_pipe(feed, info) : start_command(feed, shell, info);
         /* files are named as they are without --follow */
         feed->input =
             log_reader_input(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);

@@ -1,4 +1,4 @@
-/* run/feeds.h - logs that are still written: what `replay --follow` reads.
+/* Logs that are still written: what `replay --follow` reads.
  *
  * An operand is a file, which is followed by its name, a folder of such files, a pipe ("-" is
  * stdin), or else a command for a shell, whose stdout and stderr are the log.  Commands have no
@@ -29,17 +29,25 @@ struct feed {
     char tail[FEED_TAIL_BYTES]; /* the most recent output */
 };
 
+/* How the commands of feeds are started. */
+struct feed_shell {
+    struct launcher *launcher;
+    enum err (*open)(struct err_info *info); /* opens the launcher, unless it is open */
+    bool (*has_command)(const char *word);   /* is there a program of this name? */
+};
+
 struct feeds {
+    const struct feed_shell *shell; /* borrowed */
     int count;
     struct feed feed[FEEDS_MAX];
     bool news;   /* data has arrived or a feed has ended; the caller clears it */
     bool behind; /* the last feeds_read() left data unread */
 };
 
-/* Starts all feeds.  `self` must be zeroed; `reader` is borrowed.  Fails with ERR_USAGE or as
- * process_start().  Call feeds_close() even after a failure. */
-enum err feeds_open(struct feeds *self, struct log_reader *reader, char *const *operands, int count,
-                    struct err_info *info);
+/* Starts all feeds.  `self` must be zeroed; `reader` and `shell` are borrowed.  Fails with
+ * ERR_USAGE or as process_start().  Call feeds_close() even after a failure. */
+enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct feed_shell *shell,
+                    char *const *operands, int count, struct err_info *info);
 /* Passes new data to the reader, for a few milliseconds at most.  Errors are the reader's. */
 enum err feeds_read(struct feeds *self, struct err_info *info);
 void feeds_close(struct feeds *self);

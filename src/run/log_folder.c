@@ -13,12 +13,11 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "run/options.h"
 #include "run/output.h"
 #include "trace/header.h"
 
-static void name_logs(const struct options *line, const char *run, struct text *out) {
-    text_add(out, options_text(line, "logs"));
+static void name_logs(struct log_folder logs, const char *run, struct text *out) {
+    text_add(out, logs.path);
     if (run != NULL) output_trace_name("/%", run, out);
 }
 
@@ -33,20 +32,20 @@ static const char *next_log(DIR *folder) {
     return NULL;
 }
 
-enum err output_check_logs(const struct options *line, const char *run,
-                           const struct trace_header *header, struct err_info *info) {
+enum err log_folder_check(struct log_folder logs, const char *run,
+                          const struct trace_header *header, struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     enum err err = ERR_NONE;
-    if (!options_has(line, "logs")) return ERR_NONE;
+    if (logs.path == NULL) return ERR_NONE;
     if (!header->elect.system)
         return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
-    name_logs(line, run, &path);
+    name_logs(logs, run, &path);
     DIR *folder = opendir(path.at);
     if (folder == NULL)
         return errno == ENOENT ? ERR_NONE
                                : output_refuse(path.at, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
                                                strerror(errno), info);
-    const char *log = options_has(line, "force") ? NULL : next_log(folder);
+    const char *log = logs.force ? NULL : next_log(folder);
     if (log != NULL)
         err = err_say(info, ERR_USAGE,
                       "--logs: %.200s has %.60s already; name another folder, or add --force",
@@ -55,14 +54,14 @@ enum err output_check_logs(const struct options *line, const char *run,
     return err;
 }
 
-enum err output_open_logs(const struct options *line, const char *run, struct trace_header *header,
-                          struct err_info *info) {
+enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
+                         struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     char whole[PATH_MAX];
-    enum err err = output_check_logs(line, run, header, info);
-    if (err != ERR_NONE || !options_has(line, "logs")) return err;
-    name_logs(line, run, &path);
-    const bool made = (mkdir(options_text(line, "logs"), 0777) == 0 || errno == EEXIST) &&
+    enum err err = log_folder_check(logs, run, header, info);
+    if (err != ERR_NONE || logs.path == NULL) return err;
+    name_logs(logs, run, &path);
+    const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
                       (mkdir(path.at, 0777) == 0 || errno == EEXIST);
     DIR *folder = made && realpath(path.at, whole) != NULL ? opendir(whole) : NULL;
     if (folder == NULL) return output_refuse(path.at, ERR_WRITE, strerror(errno), info);

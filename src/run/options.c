@@ -8,7 +8,10 @@
 #include "base/error.h"
 #include "base/require.h"
 #include "base/text.h"
-#include "scenario/setting.h"
+#include "run/log_folder.h"
+#include "run/output.h"
+#include "run/recording_source.h"
+#include "run/sweep.h"
 #include "trace/header.h"
 #include "trace/logged.h"
 
@@ -76,18 +79,46 @@ bool options_name_moment(const struct options *self) {
     return options_has(self, "do") || options_has(self, "at") || options_has(self, "mark");
 }
 
-void options_print_settings(const struct settings *settings, struct text *out) {
-    for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        if (!settings_have(settings, (enum setting)i) || i == SETTING_PROGRAM) continue;
-        struct text line = text_local(600);
-        setting_print(settings, (enum setting)i, &line);
-        /* `break promise need`, as a file has it, is --break promise+need */
-        char *blank = i == SETTING_BREAK || i == SETTING_RING ? strchr(line.at, ' ') : NULL;
-        while (blank != NULL && (blank = strchr(blank + 1, ' ')) != NULL) *blank = '+';
-        text_addf(out, " --%s", line.at);
-    }
+struct overwrite_policy options_overwrite_policy(const struct options *self) {
+    return (struct overwrite_policy){
+        .force = options_has(self, "force"),
+        .inputs = self->operands,
+        .input_count = self->operand_count,
+        .keys = options_text(self, "keys"),
+        .trace = options_text(self, "trace"),
+    };
 }
 
-void options_print_program(const struct settings *settings, struct text *out) {
-    if (settings_run_program(settings)) text_addf(out, " -- %s", settings->programs.command);
+struct log_folder options_log_folder(const struct options *self) {
+    return (struct log_folder){
+        .path = options_text(self, "logs"),
+        .force = options_has(self, "force"),
+    };
+}
+
+struct recording_source options_recording_source(const struct options *self) {
+    return (struct recording_source){
+        .paths = self->operands,
+        .path_count = self->operand_count,
+        .follow = options_has(self, "follow"),
+        .rules = options_text(self, "rules"),
+        .analysis = {
+            .system = options_text(self, "system"),
+            .group = options_text(self, "group"),
+            .timeout_us = options_us(self, "timeout", 0),
+        },
+        .command = self->command,
+        .several_traces = text_equal(self->command, "verify"),
+        .could_follow = text_equal(self->command, "replay"),
+    };
+}
+
+struct sweep_options options_sweep(const struct options *self) {
+    return (struct sweep_options){
+        .jobs = options_jobs(self, JOBS_MAX),
+        .keep_going = options_has(self, "keep-going"),
+        .quiet = options_has(self, "quiet"),
+        .out_folder = options_text(self, "out"),
+        .overwrite = options_overwrite_policy(self),
+    };
 }

@@ -11,7 +11,6 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "io/print.h"
-#include "run/options.h"
 
 static const struct {
     const char *name, *begins;
@@ -34,17 +33,17 @@ static bool is_same(const char *path, const struct stat *status) {
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
 
-enum err output_check(const struct options *line, const char *path, enum output_kind kind,
+enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
                       struct err_info *info) {
     struct stat status;
     if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
         return ERR_NONE;
-    bool in_use = is_same(options_text(line, "keys"), &status) ||
-                  (kind != OUTPUT_TRACE && is_same(options_text(line, "trace"), &status));
-    for (int i = 0; i < line->operand_count; i++) in_use |= is_same(line->operands[i], &status);
+    bool in_use =
+        is_same(policy.keys, &status) || (kind != OUTPUT_TRACE && is_same(policy.trace, &status));
+    for (int i = 0; i < policy.input_count; i++) in_use |= is_same(policy.inputs[i], &status);
     if (in_use)
         return output_refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
-    if (status.st_size == 0 || options_has(line, "force")) return ERR_NONE;
+    if (status.st_size == 0 || policy.force) return ERR_NONE;
 
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
@@ -57,9 +56,9 @@ enum err output_check(const struct options *line, const char *path, enum output_
                    path, kinds[kind].name);
 }
 
-FILE *output_open(const struct options *line, const char *path, enum output_kind kind,
+FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info) {
-    if (output_check(line, path, kind, info) != ERR_NONE) return NULL;
+    if (output_check(policy, path, kind, info) != ERR_NONE) return NULL;
     FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
     if (file == NULL) output_refuse(path, ERR_WRITE, strerror(errno), info);
     return file;

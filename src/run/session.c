@@ -17,6 +17,7 @@
 #include "judge/violations.h"
 #include "ring/describe.h"
 #include "run/engine.h"
+#include "run/follow.h"
 #include "run/history.h"
 #include "run/trace_file.h"
 #include "scenario/condition.h"
@@ -377,4 +378,21 @@ void session_detour(struct session *self, const struct session *from) {
     self->replaced_us = 0;
     self->monitor.expected = from->monitor.expected;
     self->monitor.may_end = from->monitor.may_end;
+}
+
+bool session_renew(struct session *self) {
+    struct engine *engine = &self->engine;
+    if (engine->err != ERR_NONE || engine->stopped) return false;
+
+    engine->err = follow_read(engine->follow, &engine->behind, &engine->info);
+    if (engine->err != ERR_NONE || !follow_is_due(engine->follow)) return false;
+    engine->err = follow_rebuild(engine->follow, &self->header);
+    if (engine->err != ERR_NONE) return false;
+
+    self->now_us = 0;
+    self->pending_next = 0;
+    self->pending_count = 0;
+    monitor_init(&self->monitor, &self->header, &self->sink);
+    player_begin(&self->player, NULL, 0, &self->monitor.state, 0);
+    return true;
 }

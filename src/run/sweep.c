@@ -22,7 +22,6 @@
 #include "judge/unjudged.h"
 #include "judge/violations.h"
 #include "run/engine.h"
-#include "run/options.h"
 #include "run/output.h"
 #include "run/programs.h"
 #include "run/session.h"
@@ -260,8 +259,8 @@ enum {
 
 /* Shared by the workers.  The lock guards all that follows it. */
 struct work {
-    const struct options *line;
-    bool keep_going, shows_progress;
+    const struct sweep_options *options;
+    bool shows_progress;
     int64_t began_us;
     pthread_mutex_t lock;
     struct sweep_totals *sum;
@@ -298,7 +297,7 @@ static void write_event(struct event_sink *sink, const struct event *event) {
 /* Runs the plan once more, into a file. */
 static enum err write_trace(struct worker *self, const char *path, struct err_info *info) {
     const struct trace_header header = plan_header(&self->plan, program_version);
-    FILE *file = output_open(self->work->line, path, OUTPUT_TRACE, info);
+    FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_TRACE, info);
     if (file == NULL) return ERR_WRITE;
     trace_file_begin(&self->trace, &header, file);
     (void)trial_run(&self->trial, &self->plan, &self->sink);
@@ -315,7 +314,7 @@ static enum err write_scenario(const struct worker *self, const char *path, stru
     const struct trace_header header = plan_header(plan, "");
     struct text head = text_local(1200);
     struct settings settings;
-    FILE *file = output_open(self->work->line, path, OUTPUT_FOUND, info);
+    FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_FOUND, info);
     if (file == NULL) return ERR_WRITE;
     settings_of_run(&header, &settings); /* with all timers: a shortened ring would get others */
     settings_print(&settings, &head);
@@ -335,7 +334,7 @@ static enum err write_scenario(const struct worker *self, const char *path, stru
 /* Writes the files of --out; *failure names those that exist. */
 static enum err write_failure(struct worker *self, struct sweep_failure *failure,
                               struct err_info *info) {
-    const char *folder = options_text(self->work->line, "out");
+    const char *folder = self->work->options->out_folder;
     const enum property property = self->trial.violation.property;
     char path[SWEEP_PATH_BYTES];
     if (folder == NULL) return ERR_NONE;
@@ -430,7 +429,8 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
     early[nth - work->counted] = counts;
     while (work->early_count > 0 && early->runs > 0) {
         add_seed(work->sum, early);
-        if (early->failed > 0 && !work->keep_going) { /* whatever other workers have begun */
+        if (early->failed > 0 &&
+            !work->options->keep_going) { /* whatever other workers have begun */
             work->early_count = 0;
             work->counted = UINT64_MAX;
             return;
@@ -475,7 +475,8 @@ static void *work_through_seeds(void *argument) {
         count_seed(work, nth, counts_of(self));
         if (work->shows_progress) show_progress(work);
         if (holds) continue;
-        if (!work->keep_going) { /* the worker keeps its failure, in case it is the first of all */
+        if (!work->options
+                 ->keep_going) { /* the worker keeps its failure, in case it is the first of all */
             work->end = 0;
             break;
         }
@@ -503,17 +504,17 @@ static bool start_worker(struct work *work, struct worker *worker) {
     return false;
 }
 
-enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct err_info *info) {
+enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
+                   struct err_info *info) {
     struct work work = {
-        .line = line,
-        .keep_going = options_has(line, "keep-going"),
-        .shows_progress = isatty(STDERR_FILENO) != 0 && !options_has(line, "quiet"),
+        .options = options,
+        .shows_progress = isatty(STDERR_FILENO) != 0 && !options->quiet,
         .began_us = clock_now_us(),
         .lock = PTHREAD_MUTEX_INITIALIZER,
         .sum = sum,
         .end = sweep_seed_count(&sum->request),
     };
-    const int jobs = options_jobs(line, work.end < JOBS_MAX ? (int)work.end : JOBS_MAX);
+    const int jobs = work.end < (uint64_t)options->jobs ? (int)work.end : options->jobs;
     struct worker *workers = calloc((size_t)jobs, sizeof *workers), *first = NULL;
     int started = 0;
     text_copy(sum->version, sizeof sum->version, program_version);
@@ -527,7 +528,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct options *line, struct 
         if (workers[i].trial.failed && (first == NULL || workers[i].plan.seed < first->plan.seed))
             first = &workers[i];
     }
-    if (first != NULL && !work.keep_going) {
+    if (first != NULL && !options->keep_going) {
         if (work.shows_progress)
             print(stderr, "\rseed %" PRIu64 ": %s; shortening it\033[K", first->plan.seed,
                   first->trial.violation.detail);

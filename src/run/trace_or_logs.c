@@ -1,17 +1,13 @@
-/* Tells whether the operands of a command are a trace or log files. */
+#include "run/trace_or_logs.h"
+
 #include <string.h>
 #include <sys/stat.h>
 
 #include "base/error.h"
 #include "base/json.h"
 #include "base/macros.h"
-#include "base/require.h"
 #include "base/text.h"
 #include "io/lines.h"
-#include "run/operands.h"
-#include "run/options.h"
-#include "run/recording.h"
-#include "threads/sys.h"
 
 /* Is it a line of a trace?  It may be torn, or reformatted by another program. */
 static bool is_record(const char *line, size_t bytes) {
@@ -49,9 +45,9 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     return err;
 }
 
-enum err operands_peek(struct lines *file, const char *path, enum content *out,
-                       struct err_info *info) {
-    enum err err = lines_open(file, path, LINE_MAX_BYTES, info);
+enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
+                            struct err_info *info) {
+    enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
     if (err == ERR_NONE) err = read_first_line(file, info);
     *out = CONTENT_NOTHING;
     if (err != ERR_NONE) return err;
@@ -70,60 +66,17 @@ enum err operands_peek(struct lines *file, const char *path, enum content *out,
     return ERR_NONE;
 }
 
-/* Of a regular file; a pipe can be read only once, and counts as CONTENT_OTHER like a folder.
- * False: no memory.  Other errors are reported when the file is read. */
-static bool sniff(const char *path, enum content *out) {
+bool trace_or_logs_sniff(const char *path, enum content *out) {
     struct stat about;
     struct lines file;
     *out = CONTENT_OTHER;
     if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode))) return true;
-    const enum err err = operands_peek(&file, path, out, &(struct err_info){ "" });
+    const enum err err = trace_or_logs_peek(&file, path, out, &(struct err_info){ "" });
     lines_close(&file);
     return err != ERR_NO_MEMORY;
 }
 
-bool recording_is_trace(const char *path) {
+bool trace_or_logs_is_trace(const char *path) {
     enum content content;
-    return sniff(path, &content) && content == CONTENT_TRACE;
-}
-
-enum err operands_read(struct recording *self, const struct options *line, bool empty_is_trace,
-                       const char **trace, struct err_info *info) {
-    REQUIRE(line->operand_count > 0);
-    memset(self, 0, sizeof *self);
-    *trace = empty_is_trace ? line->operands[0] : NULL;
-    for (int i = 0; i < line->operand_count; i++) {
-        enum content content;
-        if (!sniff(line->operands[i], &content)) return ERR_NO_MEMORY;
-        if (content == CONTENT_OTHER) *trace = NULL;
-        if (content != CONTENT_TRACE) continue;
-        *trace = line->operands[i];
-        break;
-    }
-    return *trace != NULL ? ERR_NONE : operands_read_logs(self, line, trace, info);
-}
-
-enum err recording_take(struct recording *self, const struct options *line, struct err_info *info) {
-    if (IN_BROWSER) {
-        enum content content;
-        if (!sniff(line->operands[0], &content)) return ERR_NO_MEMORY;
-        if (content == CONTENT_OTHER || line->operand_count > 1 || options_has(line, "follow"))
-            return err_say(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
-        return recording_open(self, line->operands[0], info);
-    }
-
-    const char *trace;
-    enum err err = operands_read(self, line, true, &trace, info);
-    if (err == ERR_NONE && trace == NULL) {
-        err = recording_make_events(self);
-    } else if (err == ERR_NONE && line->operand_count > 1 && !text_equal(line->command, "verify")) {
-        err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
-                      line->command, trace);
-    } else if (err == ERR_NONE) {
-        operands_close_logs(self);
-        if (self->lines.unread.at == NULL) return recording_open(self, line->operands[0], info);
-        err = recording_read_header(self, info); /* of a pipe that is open already */
-    }
-    if (err != ERR_NONE) recording_close(self);
-    return err;
+    return trace_or_logs_sniff(path, &content) && content == CONTENT_TRACE;
 }

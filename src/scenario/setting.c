@@ -333,3 +333,28 @@ void settings_print(const struct settings *self, struct text *out) {
         text_add_char(out, '\n');
     }
 }
+
+/* Turns every blank but the first into a plus. */
+static void join_values(char *line) {
+    bool is_value = false;
+    for (char *at = line; *at != '\0'; at++) {
+        if (*at != ' ') continue;
+        if (is_value) *at = '+';
+        is_value = true;
+    }
+}
+
+void settings_print_options(const struct settings *self, struct text *out) {
+    for (unsigned i = 0; i < SETTING_COUNT; i++) {
+        if (!settings_have(self, (enum setting)i) || i == SETTING_PROGRAM) continue;
+        struct text line = text_local(600);
+        setting_print(self, (enum setting)i, &line);
+        /* `break promise need`, as a file has it, is --break promise+need */
+        if (i == SETTING_BREAK || i == SETTING_RING) join_values(line.at);
+        text_addf(out, " --%s", line.at);
+    }
+}
+
+void settings_print_program(const struct settings *self, struct text *out) {
+    if (settings_run_program(self)) text_addf(out, " -- %s", self->programs.command);
+}

@@ -14,6 +14,7 @@
 #include "run/options.h"
 #include "run/output.h"
 #include "run/recording.h"
+#include "run/recording_source.h"
 #include "run/second_run.h"
 #include "run/session.h"
 #include "run/setup.h"
@@ -54,7 +55,8 @@ static int refuse_without_terminal(const struct options *options, const char *st
         return setup_fail(ERR_NO_TERMINAL, &info);
     }
     if (is_replay(options)) {
-        const enum err err = recording_take(&recording, options, &info);
+        const struct recording_source source = options_recording_source(options);
+        const enum err err = recording_take(&recording, &source, &info);
         if (err != ERR_NONE) return setup_fail(err, &info);
         recording_close(&recording);
         text_add(&instead, "replay --headless");
@@ -92,17 +94,19 @@ static int open_outputs(const struct options *options) {
         return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
     if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
         return setup_refuse("--record writes an asciicast; name it NAME.cast");
-    if ((trace != NULL && output_check(options, trace, OUTPUT_TRACE, &info) != ERR_NONE) ||
-        (record != NULL && output_check(options, record, OUTPUT_RECORDING, &info) != ERR_NONE))
+    if ((trace != NULL &&
+         output_check(options_overwrite_policy(options), trace, OUTPUT_TRACE, &info) != ERR_NONE) ||
+        (record != NULL && output_check(options_overwrite_policy(options), record, OUTPUT_RECORDING,
+                                        &info) != ERR_NONE))
         return setup_fail(ERR_USAGE, &info);
 
     if (trace != NULL) {
-        FILE *file = output_open(options, trace, OUTPUT_TRACE, &info);
+        FILE *file = output_open(options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL) return setup_fail(ERR_WRITE, &info);
         session_write(&session, file);
     }
     if (record == NULL) return EXIT_HOLDS;
-    cast.file = output_open(options, record, OUTPUT_RECORDING, &info);
+    cast.file = output_open(options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
     return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
 }
 
@@ -128,8 +132,9 @@ static int show_session(const char *warning) {
 static int show_run(const struct scenario *scenario, const char *warning) {
     const struct options *given = next.given;
     const bool replay = is_replay(given), follows = options_has(given, "follow");
+    const struct recording_source source = options_recording_source(given);
     const struct session_options opening = { .header = &next.header,
-                                             .recording = replay ? given : NULL,
+                                             .recording = replay ? &source : NULL,
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
@@ -214,7 +219,8 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
 }
 
 int snapshot_main(const struct options *options, FILE *out, FILE *errors) {
-    const struct session_options opening = { .recording = options, .interactive = true };
+    const struct recording_source source = options_recording_source(options);
+    const struct session_options opening = { .recording = &source, .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
     if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);

@@ -151,7 +151,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (source != NULL) text_add_shell_word(out, source);
     /* The mark comes early, so that it survives when a link is cut off. */
     add_option(out, "mark", link_mark(d).at);
-    options_print_settings(&settings, out);
+    settings_print_options(&settings, out);
     if (source == NULL && written != NULL) add_option(out, "scenario", written);
     if (d->actions.world[0] != '\0') add_option(out, "beside", d->actions.world);
 
@@ -164,7 +164,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
 
     add_do(d, out);
     if (!d->playhead->past) add_option(out, "at", actions_time(d->present_us).at);
-    options_print_program(&settings, out);
+    settings_print_program(&settings, out);
     if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
         text_add(out, " -- none");
     if (!d->actions.text.cut && !out->cut) return NULL;

@@ -197,7 +197,8 @@ int next_first(struct next_run *self, const struct options *given) {
         choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
     }
     if (!prepare(self)) return setup_say(&self->wrong);
-    return setup_fail(output_open_logs(&self->options, NULL, &self->header, &info), &info);
+    return setup_fail(
+        log_folder_open(options_log_folder(&self->options), NULL, &self->header, &info), &info);
 }
 
 /* ---- replacing the run ------------------------------------------------------------------ */
@@ -224,9 +225,11 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
     bool good = prepare(next);
     why = next->wrong.first;
     if (good && next->header.elect.system)
-        good = output_open_logs(&next->options, NULL, &next->header, &why) == ERR_NONE;
+        good = log_folder_open(options_log_folder(&next->options), NULL, &next->header, &why) ==
+               ERR_NONE;
     if (good && options_has(&next->options, "trace")) {
-        FILE *file = output_open(&next->options, next->trace, OUTPUT_TRACE, &why);
+        FILE *file =
+            output_open(options_overwrite_policy(&next->options), next->trace, OUTPUT_TRACE, &why);
         good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
     }
     if (good) return next->begins = d->over = true;

@@ -207,7 +207,7 @@ int notes_open(const struct options *options) {
     struct err_info info;
     struct stat ours, its;
     if (path == NULL) return EXIT_HOLDS;
-    if (output_check(options, path, OUTPUT_NOTES, &info) != ERR_NONE)
+    if (output_check(options_overwrite_policy(options), path, OUTPUT_NOTES, &info) != ERR_NONE)
         return setup_fail(ERR_USAGE, &info);
 
     bool visible = text_equal(path, "-");

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "run/engine.h"
+#include "run/follow.h"
 #include "run/history.h"
 #include "threads/sys.h"
 #include "trace/event.h"

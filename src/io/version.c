@@ -1,0 +1,3 @@
+#include "io/version.h"
+
+const char *program_version = "ringleader";

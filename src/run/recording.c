@@ -1,0 +1,268 @@
+#include "run/recording.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "io/lines.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "logs/analyse/analysis.h"
+#include "logs/read/reader.h"
+#include "logs/report/to_events.h"
+#include "run/log_operands.h"
+#include "run/recording_source.h"
+#include "run/trace_or_logs.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+#include "trace/logged.h"
+
+/* ---- a trace ---- */
+
+/* Parses the next line that is not empty; ENGINE_EVENT stands for a record of any kind.  A last
+ * line that is torn counts as the end. */
+static enum engine_answer next_record(struct recording *self, struct trace_line *out, enum err *err,
+                                      struct err_info *info) {
+    for (;;) {
+        const char *line = NULL;
+        size_t bytes = 0;
+        if (self->no_wait && lines_wait(&self->lines)) return ENGINE_IDLE;
+        *err = lines_next(&self->lines, &line, &bytes, info);
+        if (*err != ERR_NONE) return ENGINE_FAILED;
+        if (bytes == 0) return ENGINE_END;
+
+        const bool whole = line[bytes - 1] == '\n';
+        if (self->lines.line_no == 1 && bytes >= 3 && memcmp(line, BYTE_ORDER_MARK, 3) == 0) {
+            line += 3;
+            bytes -= 3;
+        }
+        while (bytes > 0 && strchr("\r\n \t", line[bytes - 1]) != NULL) bytes--;
+        if (bytes == 0) continue;
+
+        int column;
+        *err = read_trace_line(line, bytes, &self->header.elect, out, &column, info);
+        if (*err == ERR_NONE) return ENGINE_EVENT;
+        (void)lines_refuse(&self->lines, column, info->text, info);
+        return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
+    }
+}
+
+/* Requires that self->lines is open. */
+static enum err read_header(struct recording *self, struct err_info *info) {
+    struct trace_line record;
+    enum err err = ERR_NONE;
+    self->of_trace = true;
+    self->header.elect.nodes = NODES_MAX;
+    if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
+        if (err != ERR_NONE) return err;
+        self->lines.line_no = 1;
+        return lines_refuse(&self->lines, 1, "the file is empty; expected a trace's header line",
+                            info);
+    }
+    if (record.kind != LINE_HEADER)
+        return lines_refuse(&self->lines, 1, "expected the trace's header line first", info);
+    self->header = record.header;
+    return ERR_NONE;
+}
+
+enum err recording_open(struct recording *self, const char *path, struct err_info *info) {
+    *self = (struct recording){ .of_trace = true };
+    enum err err = lines_open(&self->lines, path, TRACE_LINE_READ_BYTES, info);
+    if (err == ERR_NONE) err = read_header(self, info);
+    if (err != ERR_NONE) recording_close(self);
+    return err;
+}
+
+/* May this record follow those before it? */
+static bool is_in_order(const struct recording *self, const struct trace_line *record,
+                        struct err_info *why) {
+    const struct event *event = &record->event;
+    if (record->kind == LINE_HEADER) return err_say(why, false, "a second header");
+    if (record->kind == LINE_VERDICT)
+        return !self->has_verdict || err_say(why, false, "a second verdict");
+    if (self->has_verdict) return err_say(why, false, "an event after the verdict");
+    if (event->t_us < self->t_us)
+        return err_say(why, false,
+                       "time falls: t_us %" PRId64 " after %" PRId64
+                       "; events must be in time order",
+                       event->t_us, self->t_us);
+    if (event->seq <= self->seq)
+        return err_say(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise", event->seq,
+                       self->seq);
+    return true;
+}
+
+static enum engine_answer next_of_trace(struct recording *self, struct event *out, enum err *err,
+                                        struct err_info *info) {
+    struct trace_line record;
+    enum engine_answer answer;
+    while ((answer = next_record(self, &record, err, info)) == ENGINE_EVENT) {
+        if (!is_in_order(self, &record, info)) {
+            *err = lines_refuse(&self->lines, 1, info->text, info);
+            return ENGINE_FAILED;
+        }
+        if (record.kind == LINE_EVENT) {
+            *out = record.event;
+            return ENGINE_EVENT;
+        }
+        self->has_verdict = true;
+        self->verdict = record.verdict;
+    }
+    if (answer == ENGINE_END && !self->has_verdict) {
+        err_info_say(info, "the trace ends %s: it was cut short, and is taken as far as it goes",
+                     *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
+        (void)lines_refuse(&self->lines, 1, info->text, info);
+        *err = ERR_CUT_SHORT;
+    }
+    return answer;
+}
+
+/* ---- log files ---- */
+
+enum err recording_make_events(struct recording *self) {
+    self->events = calloc(1, sizeof *self->events);
+    if (self->events == NULL || log_recording_open(self->events, self->analysis, false) != ERR_NONE)
+        return ERR_NO_MEMORY;
+    self->header = self->events->header;
+    text_copy(self->header.program, sizeof self->header.program, program_version);
+    return ERR_NONE;
+}
+
+/* False: there are no more events, and the verdict is set. */
+static bool next_of_logs(struct recording *self, struct event *out) {
+    self->has_verdict = !log_recording_next(self->events, out);
+    if (self->has_verdict) self->verdict = self->events->verdict;
+    else self->lines.line_no = out->seq + 1;
+    return !self->has_verdict;
+}
+
+static void close_logs(struct recording *self) {
+    if (self->events != NULL) log_recording_close(self->events);
+    free(self->events);
+    analysis_free(self->analysis);
+    log_reader_close(self->reader);
+    self->events = NULL;
+    self->analysis = NULL;
+    self->reader = NULL;
+}
+
+/* Sets *trace to a path that is a trace, or else reads all paths as logs and analyses them.
+ *   empty_is_trace  if all are empty or missing, the first is taken for a trace */
+static enum err find_trace_or_read_logs(struct recording *self,
+                                        const struct recording_source *source, bool empty_is_trace,
+                                        const char **trace, struct err_info *info) {
+    REQUIRE(source->path_count > 0);
+    memset(self, 0, sizeof *self);
+
+    *trace = empty_is_trace ? source->paths[0] : NULL;
+    for (int i = 0; i < source->path_count; i++) {
+        enum content content;
+        if (!trace_or_logs_sniff(source->paths[i], &content)) return ERR_NO_MEMORY;
+        if (content == CONTENT_OTHER) *trace = NULL;
+        if (content != CONTENT_TRACE) continue;
+        *trace = source->paths[i];
+        break;
+    }
+    if (*trace != NULL) return ERR_NONE;
+
+    const enum err err =
+        log_operands_read(&self->reader, source, empty_is_trace, &self->lines, trace, info);
+    if (err != ERR_NONE || *trace != NULL) return err;
+
+    struct text name = text_in(self->name, sizeof self->name);
+    text_addf(&name, "%.40s", text_equal(source->paths[0], "-") ? "stdin" : source->paths[0]);
+    if (source->path_count > 1) text_addf(&name, " and %d more", source->path_count - 1);
+    self->lines.path = self->name;
+
+    return analysis_new(&self->analysis, self->reader, &source->analysis, info);
+}
+
+enum err recording_take_logs(struct recording *self, const struct recording_source *source,
+                             struct err_info *info) {
+    const char *trace;
+    enum err err = find_trace_or_read_logs(self, source, false, &trace, info);
+    if (err == ERR_NONE && trace != NULL)
+        err = err_say(info, ERR_USAGE,
+                      "%.150s is a trace, not a log: `ringleader verify` judges it, and "
+                      "`ringleader replay` shows it",
+                      trace);
+
+    if (err != ERR_NONE) recording_close(self);
+    return err;
+}
+
+/* ---- either of them ---- */
+
+/* The browser reads one trace, and no logs. */
+static enum err take_in_browser(struct recording *self, const struct recording_source *source,
+                                struct err_info *info) {
+    enum content content;
+    if (!trace_or_logs_sniff(source->paths[0], &content)) return ERR_NO_MEMORY;
+    if (content == CONTENT_OTHER || source->path_count > 1 || source->follow)
+        return err_say(info, ERR_USAGE, "the browser version has no log files; " PAGE_ADVICE);
+    return recording_open(self, source->paths[0], info);
+}
+
+enum err recording_take(struct recording *self, const struct recording_source *source,
+                        struct err_info *info) {
+    if (IN_BROWSER) return take_in_browser(self, source, info);
+
+    const char *trace;
+    enum err err = find_trace_or_read_logs(self, source, true, &trace, info);
+    if (err == ERR_NONE && trace == NULL) {
+        err = recording_make_events(self);
+    } else if (err == ERR_NONE && source->path_count > 1 && !source->several_traces) {
+        err = err_say(info, ERR_USAGE, "%s takes one trace, or several logs; %.200s is a trace",
+                      source->command, trace);
+    } else if (err == ERR_NONE) {
+        close_logs(self);
+        if (self->lines.unread.at == NULL) return recording_open(self, source->paths[0], info);
+        err = read_header(self, info); /* of a pipe that is open already */
+    }
+
+    if (err != ERR_NONE) recording_close(self);
+    return err;
+}
+
+enum engine_answer recording_next(struct recording *self, struct event *out, enum err *err,
+                                  struct err_info *info) {
+    *err = ERR_NONE;
+    if (IN_BROWSER || self->reader == NULL) {
+        const enum engine_answer answer = next_of_trace(self, out, err, info);
+        if (answer != ENGINE_EVENT) return answer;
+    } else if (!next_of_logs(self, out)) {
+        return ENGINE_END;
+    }
+    self->t_us = out->t_us;
+    self->seq = out->seq;
+    return ENGINE_EVENT;
+}
+
+void recording_close(struct recording *self) {
+    lines_close(&self->lines);
+    if (!IN_BROWSER) close_logs(self);
+}
+
+void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
+    if (header->elect.logs) logs_add_moment(&header->logs, t_us, out);
+    else text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
+}
+
+int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
+                        const char *command, FILE *out) {
+    if (at_us <= last_us) return at_us;
+    struct text time = text_local(64);
+    recording_add_time(header, last_us, &time);
+    print(out, "ringleader: %s: the %s at %s: as of then\n", command,
+          header->elect.logs ? "logs end" : "trace ends", time.at);
+    return last_us;
+}
