@@ -6,8 +6,8 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "io/output.h"
 #include "run/log_folder.h"
-#include "run/output.h"
 #include "run/recording_source.h"
 #include "run/sweep.h"
 #include "scenario/setting.h"

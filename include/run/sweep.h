@@ -6,8 +6,8 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "io/output.h"
 #include "judge/unjudged.h"
-#include "run/output.h"
 #include "sim/fault_plan.h"
 #include "sim/sometimes.h"
 #include "trace/event.h"

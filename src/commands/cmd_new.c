@@ -8,9 +8,9 @@
 #include "base/text.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
+#include "io/output.h"
 #include "io/print.h"
 #include "run/options.h"
-#include "run/output.h"
 #include "run/setup.h"
 #include "trace/header.h"
 

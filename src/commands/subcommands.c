@@ -6,10 +6,10 @@
 
 #include "base/error.h"
 #include "commands/reference.h"
+#include "io/output.h"
 #include "io/print.h"
 #include "io/version.h"
 #include "run/options.h"
-#include "run/output.h"
 #include "run/programs.h"
 
 const struct subcommand *const subcommands[] = {

@@ -13,7 +13,7 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "run/output.h"
+#include "io/output.h"
 #include "trace/header.h"
 
 static void name_logs(struct log_folder logs, const char *run, struct text *out) {

@@ -7,9 +7,9 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "io/lines.h"
+#include "io/trace_or_logs.h"
 #include "logs/read/reader.h"
 #include "run/recording_source.h"
-#include "run/trace_or_logs.h"
 
 /* Can the path be read only once?  What does not exist gets its error as a file. */
 static bool is_pipe(const char *path) {

@@ -6,7 +6,7 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "run/output.h"
+#include "io/output.h"
 #include "trace/header.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"

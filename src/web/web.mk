@@ -5,7 +5,7 @@ WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
 WEB_LEFT_OUT := systems/% logs/% threads/% tui/terminal/% commands/% \
     $(addprefix program/,process.c live.c pool.c) \
-    $(addprefix run/,programs.c sweep.c systems.c feeds.c follow.c log_operands.c)
+    $(addprefix run/,programs.c sweep.c systems.c follow.c log_operands.c)
 WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
     $(addprefix commands/,parse.c trace_input.c report.c narrator.c cmd_tui.c cmd_run.c cmd_replay.c cmd_check.c \
     log_text.c system_text.c)

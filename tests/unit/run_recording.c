@@ -5,7 +5,7 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "run/feeds.h"
+#include "logs/read/feeds.h"
 #include "run/history.h"
 #include "run/recording.h"
 #include "threads/cluster.h"

@@ -8,8 +8,8 @@
 
 #include "base/text.h"
 #include "base/time.h"
+#include "io/output.h"
 #include "io/print.h"
-#include "run/output.h"
 #include "tui/draw/draw.h"
 #include "tui/themes.h"
 

@@ -1,4 +1,4 @@
-#include "run/feeds.h"
+#include "logs/read/feeds.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -13,10 +13,11 @@
 #include "base/macros.h"
 #include "base/text.h"
 #include "io/lines.h"
+#include "io/trace_or_logs.h"
+#include "logs/read/parsing.h"
 #include "logs/read/reader.h"
 #include "program/launcher.h"
 #include "program/process.h"
-#include "run/trace_or_logs.h"
 #include "threads/sys.h"
 
 #define TURN_NS INT64_C(20000000)  /* the longest that reading may delay a key */

@@ -1,4 +1,4 @@
-#include "run/trace_or_logs.h"
+#include "io/trace_or_logs.h"
 
 #include <string.h>
 #include <sys/stat.h>
