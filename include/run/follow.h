@@ -14,7 +14,7 @@
 struct follow;
 
 /* Starts to follow the source's paths, and sets *header.  Unless *out is NULL, follow_close() is
- * due even after an error.  Errors as logs_read() and feeds_open(). */
+ * due even after an error.  Errors as logs_load() and feeds_open(). */
 enum err follow_open(struct follow **out, const struct recording_source *source,
                      struct trace_header *header, struct err_info *info);
 /* Ends the commands that were started, and frees it. */

@@ -8,7 +8,9 @@
 #include "commands/subcommands.h"
 #include "io/output.h"
 #include "io/writer.h"
+#include "logs/read/load.h"
 #include "logs/read/reader.h"
+#include "logs/report/explain.h"
 #include "logs/report/outage_json.h"
 #include "run/options.h"
 #include "run/recording.h"
@@ -20,8 +22,8 @@
 
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
-    enum err err = logs_read(&reader, options_text(options, "rules"), NULL, 0, info);
-    if (err == ERR_NONE) err = logs_explain(reader, options_text(options, "explain"), info);
+    enum err err = logs_load(&reader, options_text(options, "rules"), NULL, 0, info);
+    if (err == ERR_NONE) err = explain_log_line(reader, options_text(options, "explain"), info);
     log_reader_close(reader);
     return err;
 }
@@ -59,7 +61,7 @@ static int outage_main(const struct options *options) {
     enum err err = recording_take_logs(&recording, &source, &info);
     if (err == ERR_NONE && trace != NULL) err = write_trace(&recording, options, &info);
     if (err == ERR_NONE && (trace == NULL || !text_equal(trace, "-")))
-        analysis_write(recording.analysis, options_has(options, "all"), &out);
+        outage_json_write(recording.analysis, options_has(options, "all"), &out);
     recording_close(&recording);
     return setup_fail(err, &info);
 }

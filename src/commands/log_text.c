@@ -14,6 +14,7 @@
 #include "io/print.h"
 #include "io/trace_or_logs.h"
 #include "io/writer.h"
+#include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "run/options.h"
 #include "run/setup.h"
@@ -50,7 +51,7 @@ enum err logs_refuse_mixed(const struct options *line, struct err_info *info) {
             continue;
         if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
         const enum err err =
-            logs_read(&reader, options_text(line, "rules"), &path, 1, &(struct err_info){ "" });
+            logs_load(&reader, options_text(line, "rules"), &path, 1, &(struct err_info){ "" });
         log_reader_close(reader);
         if (err == ERR_NO_MEMORY) return err;
         if (err != ERR_NONE) continue;

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "logs/read/feeds.h"
+#include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "logs/report/growing.h"
 #include "run/programs.h"
@@ -78,7 +79,7 @@ bool follow_say(const struct follow *self, uint8_t selected, struct text *out) {
     }
     if (ended > 1) text_addf(out, "%d have ended; ", ended);
     if (shown_feed == NULL) return growing_say_waiting(self->growing, out);
-    feed_say_end(shown_feed, out);
+    feeds_say_end(shown_feed, out);
     return true;
 }
 
@@ -96,7 +97,7 @@ enum err follow_open(struct follow **out, const struct recording_source *source,
     *out = self;
     if (self == NULL) return ERR_NO_MEMORY;
 
-    enum err err = logs_read(&self->reader, source->rules, NULL, 0, info);
+    enum err err = logs_load(&self->reader, source->rules, NULL, 0, info);
     if (err == ERR_NONE)
         err =
             feeds_open(&self->feeds, self->reader, &shell, source->paths, source->path_count, info);

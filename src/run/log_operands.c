@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "io/lines.h"
 #include "io/trace_or_logs.h"
+#include "logs/read/files.h"
+#include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "run/recording_source.h"
 
@@ -27,8 +29,9 @@ static enum err read_pipe(struct log_reader *reader, const struct recording_sour
         fputs("ringleader: reading stdin to its end; if it has none, add --follow\n", stderr);
 
     struct text name = text_local(16);
-    const enum err err = log_reader_descriptor(reader, lines_input_name(path, at + 1, &name),
-                                               pipe->fd, pipe->unread.at, pipe->unread.end, info);
+    const enum err err =
+        log_files_read_descriptor(reader, lines_input_name(path, at + 1, &name), pipe->fd,
+                                  pipe->unread.at, pipe->unread.end, info);
     lines_close(pipe);
     return err;
 }
@@ -37,12 +40,12 @@ enum err log_operands_read(struct log_reader **reader, const struct recording_so
                            bool empty_is_trace, struct lines *pipe, const char **trace,
                            struct err_info *info) {
     const bool may_be_trace = empty_is_trace && source->path_count == 1;
-    enum err err = logs_read(reader, source->rules, NULL, 0, info);
+    enum err err = logs_load(reader, source->rules, NULL, 0, info);
 
     for (int i = 0; err == ERR_NONE && i < source->path_count; i++) {
         const char *path = source->paths[i];
         if (!is_pipe(path)) {
-            err = log_reader_path(*reader, path, info);
+            err = log_files_read(*reader, path, info);
             continue;
         }
 

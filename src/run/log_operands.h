@@ -7,7 +7,7 @@
 #include "io/lines.h"
 #include "run/recording_source.h"
 
-/* Reads all paths into a new *reader, which the caller closes in any case.  Errors as logs_read().
+/* Reads all paths into a new *reader, which the caller closes in any case.  Errors as logs_load().
  *   empty_is_trace  a single pipe that brings nothing is taken for a trace
  *   pipe            zeroed.  If the first path is a pipe with a trace, it is left open here with
  *                   all of it unread, and *trace is its name.  A later one is ERR_USAGE.

@@ -130,7 +130,7 @@ static enum engine_answer next_of_trace(struct recording *self, struct event *ou
 
 enum err recording_make_events(struct recording *self) {
     self->events = calloc(1, sizeof *self->events);
-    if (self->events == NULL || log_recording_open(self->events, self->analysis, false) != ERR_NONE)
+    if (self->events == NULL || to_events_open(self->events, self->analysis, false) != ERR_NONE)
         return ERR_NO_MEMORY;
     self->header = self->events->header;
     text_copy(self->header.program, sizeof self->header.program, program_version);
@@ -139,14 +139,14 @@ enum err recording_make_events(struct recording *self) {
 
 /* False: there are no more events, and the verdict is set. */
 static bool next_of_logs(struct recording *self, struct event *out) {
-    self->has_verdict = !log_recording_next(self->events, out);
+    self->has_verdict = !to_events_next(self->events, out);
     if (self->has_verdict) self->verdict = self->events->verdict;
     else self->lines.line_no = out->seq + 1;
     return !self->has_verdict;
 }
 
 static void close_logs(struct recording *self) {
-    if (self->events != NULL) log_recording_close(self->events);
+    if (self->events != NULL) to_events_close(self->events);
     free(self->events);
     analysis_free(self->analysis);
     log_reader_close(self->reader);

@@ -11,8 +11,9 @@
 #include "base/error.h"
 #include "base/time.h"
 #include "logs/analyse/analysis.h"
-#include "logs/facts.h"
+#include "logs/read/input.h"
 #include "logs/read/reader.h"
+#include "logs/report/outage_text.h"
 #include "logs/report/to_events.h"
 #include "trace/event.h"
 #include "trace/logged.h"
@@ -96,7 +97,7 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
             snprintf(line, sizeof line, "2026-03-04 %02ld:%02ld:%02ld%s says %d of %c in %d %ds\n",
                      ms / 3600000, ms / 60000 % 60, ms / 1000 % 60, fraction, at[1] % MEANINGS_USED,
                      'a' + at[0] / 4 % 8, term - (at[0] >> 6 & 1), step);
-        if (inputs[me] == NULL) inputs[me] = log_reader_input(reader, paths[me], NULL);
+        if (inputs[me] == NULL) inputs[me] = log_input_open(reader, paths[me], NULL);
         (void)log_input_feed(inputs[me], line, (size_t)length, &info);
     }
     for (int i = 0; i < MEMBERS; i++) {
@@ -145,20 +146,20 @@ static void count_line(struct line_sink *self, const char *line) {
 
 static void check_telling(const struct analysis *analysis) {
     struct counter counter = { { count_line }, 0 };
-    analysis_report(analysis, false, &counter.sink);
+    outage_text_story(analysis, false, &counter.sink);
     must(counter.lines <= STORY_LINES_MAX, "a long story");
-    analysis_report(analysis, true, &counter.sink);
-    analysis_report_limits(analysis, &counter.sink);
+    outage_text_story(analysis, true, &counter.sink);
+    outage_text_limits(analysis, &counter.sink);
 
     struct log_recording recording;
     struct event event;
     int64_t last_us = 0;
-    must(log_recording_open(&recording, analysis, false) == ERR_NONE, "no recording");
-    while (log_recording_next(&recording, &event)) {
+    must(to_events_open(&recording, analysis, false) == ERR_NONE, "no recording");
+    while (to_events_next(&recording, &event)) {
         must(event.t_us >= last_us, "events out of order");
         last_us = event.t_us;
     }
-    log_recording_close(&recording);
+    to_events_close(&recording);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

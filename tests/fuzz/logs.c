@@ -9,10 +9,12 @@
 
 #include "base/error.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/read/fact.h"
+#include "logs/read/input.h"
+#include "logs/read/line.h"
+#include "logs/read/piece.h"
 #include "logs/read/reader.h"
-#include "logs/read/string_pool.h"
+#include "logs/read/reader_state.h" /* struct log_input */
 
 #include "fuzz/fuzz.h"
 
@@ -50,7 +52,7 @@ static uint64_t read_in_pieces(struct piece rules, struct piece log, size_t most
     struct err_info info;
     struct log_reader *reader = log_reader_open();
     (void)log_reader_rules(reader, "f.logs", rules.at, rules.length, &info);
-    struct log_input *input = log_reader_input(reader, "a.log", NULL);
+    struct log_input *input = log_input_open(reader, "a.log", NULL);
     input->written_us = INT64_C(1709700000) * US_PER_S;
     for (size_t at = 0; at < log.length; at += most)
         (void)log_input_feed(input, log.at + at, log.length - at < most ? log.length - at : most,

@@ -7,10 +7,13 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/read/fact.h"
+#include "logs/read/files.h"
+#include "logs/read/input.h"
+#include "logs/read/piece.h"
 #include "logs/read/reader.h"
-#include "logs/read/string_pool.h"
+#include "logs/read/rules.h"
+#include "logs/read/stems.h"
 
 #include "unit/logs_reading.h"
 
@@ -148,7 +151,7 @@ TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
 
 TEST(a_log_that_is_rotated_within_a_second_keeps_its_order) {
     read_log(AT "01 became leader at term 1\n" AT "01.700 x\n");
-    input = log_reader_input(reader, "a.log.1", NULL);
+    input = log_input_open(reader, "a.log.1", NULL);
     feed(AT "01.200 x\n" AT "01 begins\n");
     const struct log *logs = end_log()->logs;
     EXPECT_TEXT(logs[0].path, "a.log.1");
@@ -160,7 +163,7 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     FOR_EACH (path, "a.log", "b.log", "a.log.10.gz", "b.log-20240305", "a.log.2",
               "b.log-20240304.bz2", "a.log.1") {
-        input = log_reader_input(reader, path, NULL);
+        input = log_input_open(reader, path, NULL);
         feed(text_equal(path, "a.log.1") ? AT "00 x\n" AT "01 x\n" : AT "01 x\n");
     }
     const struct facts *facts = end_log();
@@ -293,7 +296,7 @@ static void open_path(const char *line, struct text *out) {
         return;
     }
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
-    enum err err = log_reader_path(reader, line, &info);
+    enum err err = log_files_read(reader, line, &info);
     if (err == ERR_NONE) err = log_reader_check(reader, &info);
     if (err != ERR_NONE) {
         text_addf(out, "%s: %s", err_text(err), info.text);
@@ -328,7 +331,7 @@ TEST(bytes_that_the_caller_has_read_already_count) {
     const int fd = open("zstd", O_RDONLY);
     assert_int_equal(read(fd, head, sizeof head), sizeof head);
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
-    assert_false(log_reader_descriptor(reader, "stdin", fd, head, sizeof head, &info));
+    assert_false(log_files_read_descriptor(reader, "stdin", fd, head, sizeof head, &info));
     assert_int_equal(log_reader_facts(reader)->lines, 6000);
     close(fd);
 }

@@ -3,9 +3,12 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/read/explanation.h"
+#include "logs/read/fact.h"
+#include "logs/read/input.h"
+#include "logs/read/line.h"
 #include "logs/read/reader.h"
+#include "logs/read/rules.h"
 
 #include "unit/logs_reading.h"
 
@@ -141,7 +144,7 @@ TEST(a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_l
                                "  12:00:00 is no stamp here\n")),
                 "2020-05-01 23:59, 2020-05-02 00:01, 2020-05-02 00:02");
     read_log("Mar  1 07:00:00 begins\n");
-    input = log_reader_input(reader, "b.log", NULL);
+    input = log_input_open(reader, "b.log", NULL);
     feed("2019-03-02 07:00:00 x\n");
     EXPECT_TEXT(date_of(end_log()->logs->facts->at.from_us), "2019-03-01 07:00:00.000");
 }
@@ -222,7 +225,7 @@ static struct log_explanation found;
 
 static void explain(const char *rules, const char *line) {
     if (rules != NULL) assert_int_equal(load_rules(rules), ERR_NONE);
-    assert_int_equal(log_reader_explain(reader, line, &found, &info), ERR_NONE);
+    assert_int_equal(log_input_explain(reader, line, &found, &info), ERR_NONE);
 }
 
 static void text_for_patterns(const char *line, struct text *out) {

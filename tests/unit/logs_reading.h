@@ -5,9 +5,10 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/read/fact.h"
+#include "logs/read/input.h"
 #include "logs/read/reader.h"
+#include "logs/read/reader_state.h"
 
 #include "unit/test.h"
 
@@ -39,7 +40,7 @@ static inline enum err load_rules(const char *rules) {
 /* Its file was last written on 6 March 2024. */
 static inline void begin_log(void) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
-    input = log_reader_input(reader, "a.log", NULL);
+    input = log_input_open(reader, "a.log", NULL);
     input->written_us = MARCH_5_US + US_PER_DAY;
 }
 

@@ -1,11 +1,13 @@
 /* The analysis: who led when, how long none did, and how the clocks differ. */
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/error.h"
 
 struct analysis;
+struct facts;
 struct log_reader;
 
 /* What the user has specified; NULL or 0: it is taken from the logs. */
@@ -20,3 +22,19 @@ struct analysis_options {
 enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info);
 void analysis_free(struct analysis *self); /* NULL is allowed */
+
+/* The result is valid until the facts change.  ERR_TRACE with a message in *info: no line is about
+ * an election, or the options match nothing.  ERR_NO_MEMORY.  Close it after an error, too. */
+enum err analysis_open(struct analysis *self, const struct facts *facts,
+                       const struct analysis_options *options, struct err_info *info);
+
+void analysis_close(struct analysis *self);
+
+/* Does a duration, or the order of two leaders, depend on clocks that are only assumed to agree? */
+bool analysis_assumes_clocks(const struct analysis *self);
+
+/* The number of log lines behind its entries. */
+uint64_t analysis_lines(const struct analysis *self);
+
+/* When the first thing went wrong, or TIME_NEVER. */
+int64_t analysis_incident_us(const struct analysis *self);

@@ -11,7 +11,7 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "logs/report/growing.h"
+#include "logs/read/input.h"
 #include "program/launcher.h"
 #include "program/process.h"
 #include "trace/header.h"
@@ -53,7 +53,7 @@ enum err feeds_read(struct feeds *self, struct err_info *info);
 void feeds_close(struct feeds *self);
 
 /* Why a feed has ended: "b: ended with status 255: ssh: connect to host b port 22: …". */
-void feed_say_end(const struct feed *self, struct text *out);
+void feeds_say_end(const struct feed *self, struct text *out);
 
 /* Names each feed after its kubectl pod, ssh host, container or file. */
 void feeds_name(struct feeds *self);

@@ -6,16 +6,13 @@
 #include <stdint.h>
 
 #include "base/error.h"
-#include "base/node.h"
 #include "base/text.h"
 #include "logs/analyse/analysis.h"
 #include "trace/event.h"
 #include "trace/header.h"
 
-enum { LOG_SOURCES_MAX = 3 * NODES_MAX };
-
 struct log_source {
-    const char *path; /* as given to log_reader_input() */
+    const char *path; /* as given to log_input_open() */
     const char *name; /* of its member, until its lines show one */
     bool ended;
 };

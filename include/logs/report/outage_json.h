@@ -8,4 +8,4 @@
 struct analysis;
 
 /* The report of `outage`.  all: every leader, not only ten lines. */
-void analysis_write(const struct analysis *analysis, bool all, struct writer *out);
+void outage_json_write(const struct analysis *analysis, bool all, struct writer *out);

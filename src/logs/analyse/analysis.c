@@ -9,76 +9,19 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
-#include "logs/read/string_pool.h"
-#include "trace/logged.h"
-
-const struct ending_row ending_table[] = {
-    [ENDING_NONE] = { "open", false, LOGGED_VANISHES, "" },
-    [ENDING_UNKNOWN] = { "unknown", true, LOGGED_VANISHES, "" },
-    [ENDING_GAVE_WAY] = { "gave way", false, LOGGED_GIVES_WAY, "" },
-    [ENDING_RESIGNED] = { "resigned", false, LOGGED_STEPS_DOWN, "" },
-    [ENDING_STOPPED] = { "stopped", false, LOGGED_STOPS, "was shut down" },
-    [ENDING_PAUSED] = { "paused", false, LOGGED_PAUSES, "was paused" },
-    [ENDING_DIED] = { "died", true, LOGGED_DIES, "probably died" },
-    [ENDING_FROZEN] = { "frozen", true, LOGGED_FREEZES, "probably froze" },
-    [ENDING_CUT_OFF] = { "cut off", true, LOGGED_CUT_OFF, "was probably cut off" },
-    [ENDING_SILENT] = { "silent", true, LOGGED_SILENT, "probably fell silent" },
-    [ENDING_REPLACED] = { "replaced", true, LOGGED_REPLACED,
-                          "probably fell silent or handed over" },
-};
-
-/* ---- look-ups by time ------------------------------------------------------------------------ */
-
-size_t count_before(const void *rows, size_t count, size_t row_bytes, size_t offset, int64_t t_us) {
-    size_t low = 0, high = count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        int64_t row_us;
-        memcpy(&row_us, (const char *)rows + middle * row_bytes + offset, sizeof row_us);
-        if (row_us < t_us) low = middle + 1;
-        else high = middle;
-    }
-    return low;
-}
-
-const struct entry *entries_from(const struct analysis *self, int64_t t_us) {
-    return self->entries.at + count_before(self->entries.at, self->entries.count,
-                                           sizeof(struct entry), offsetof(struct entry, at.from_us),
-                                           t_us);
-}
-
-/* The index of the first span that ends after t_us. */
-static size_t span_after(const span_list *spans, int64_t t_us) {
-    return count_before(spans->at, spans->count, sizeof(struct span), offsetof(struct span, to_us),
-                        time_plus(t_us, 1));
-}
-
-int64_t member_next_us(const struct member *self, int64_t t_us) {
-    const size_t i = span_after(&self->activity, t_us);
-    return i < self->activity.count ? time_max(self->activity.at[i].from_us, t_us) : TIME_NEVER;
-}
-
-int64_t member_last_us(const struct member *self, int64_t t_us) {
-    const size_t i = span_after(&self->activity, t_us);
-    if (i < self->activity.count && self->activity.at[i].from_us < t_us) return t_us;
-    return i > 0 ? self->activity.at[i - 1].to_us : TIME_PAST;
-}
-
-struct span member_downtime(const struct member *self, const struct entry *start) {
-    enum { STARTUP_US = 15000000 }; /* it may log this long before its `start` line */
-    const span_list *spans = &self->activity;
-    struct span longest = span_at(start->at.from_us);
-    for (size_t i = span_after(spans, start->at.from_us - STARTUP_US); i < spans->count; i++) {
-        if (spans->at[i].from_us > start->at.to_us) break;
-        if (i == 0) continue;
-        const struct span pause = { spans->at[i - 1].to_us, spans->at[i].from_us };
-        if (pause.to_us - pause.from_us >= longest.to_us - longest.from_us) longest = pause;
-    }
-    return longest;
-}
+#include "logs/analyse/analyzer.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/analyse/gaps.h"
+#include "logs/analyse/members.h"
+#include "logs/analyse/tenures.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/reader.h"
+#include "logs/read/reader_state.h"
+#include "logs/read/rules.h"
 
 /* ---- which system, which election ------------------------------------------------------------ */
 
@@ -375,7 +318,7 @@ bool analysis_assumes_clocks(const struct analysis *self) {
         const struct member *a = &self->member[self->tenures.at[i - 1].member];
         const struct member *b = &self->member[self->tenures.at[i].member];
         assumes |= a != b && a->has_log && b->has_log &&
-                   time_max(member_within_us(a), member_within_us(b)) == TIME_NEVER;
+                   time_max(clocks_error_us(a), clocks_error_us(b)) == TIME_NEVER;
     }
     for (size_t i = 0; i < self->gaps.count; i++) assumes |= self->gaps.at[i].length.assumed;
     for (size_t i = 0; i < self->overlaps.count; i++)
@@ -390,9 +333,4 @@ uint64_t analysis_lines(const struct analysis *self) {
         if (message || entry_means(e, ~(MEANS_NOTHING | MEANS(WATCHER)))) lines += e->fact->times;
     }
     return lines;
-}
-
-int64_t member_within_us(const struct member *self) {
-    if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER) return TIME_NEVER;
-    return time_max(self->ahead_us - self->ahead.from_us, self->ahead.to_us - self->ahead_us);
 }

@@ -5,15 +5,20 @@
  * clocks on one side, and shortest paths combine the bounds.  Where bounds contradict each other, a
  * clock has jumped and a new period begins.  A clock is left uncorrected if that is possible.
  */
+#include "logs/analyse/clocks.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/time.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
-#include "logs/read/string_pool.h"
+#include "logs/analyse/analyzer.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/rules.h"
 
 #define UNBOUNDED TIME_NEVER
 enum {
@@ -189,8 +194,8 @@ static const struct endpoint *cause_before(const struct route *route, size_t eff
     const struct span at = route->effects[effect].entry->at;
     const int64_t shift_us = route->sign * ahead_us;
     const size_t count =
-        count_before(route->causes, route->cause_count, sizeof(struct endpoint),
-                     offsetof(struct endpoint, t_us), at.to_us - shift_us + JITTER_US + 1);
+        list_count_before(route->causes, route->cause_count, sizeof(struct endpoint),
+                          offsetof(struct endpoint, t_us), at.to_us - shift_us + JITTER_US + 1);
     if (count == 0) return NULL;
     const struct endpoint *cause = &route->causes[count - 1];
     return at.from_us - shift_us - cause->entry->at.to_us <= within_us ? cause : NULL;
@@ -696,4 +701,9 @@ struct span clocks_convert(const struct analyzer *self, struct span span, uint8_
     const int64_t applied_us = period->ahead_us[to] - period->ahead_us[from];
     return (struct span){ time_plus(span.from_us, bounds.from_us - applied_us),
                           time_plus(span.to_us, bounds.to_us - applied_us) };
+}
+
+int64_t clocks_error_us(const struct member *self) {
+    if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER) return TIME_NEVER;
+    return time_max(self->ahead_us - self->ahead.from_us, self->ahead.to_us - self->ahead_us);
 }

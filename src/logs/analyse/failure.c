@@ -4,186 +4,31 @@
  * delay.  So each line is a clue that gives a span, and the onset is where the spans intersect.
  *
  * A log that stops may mean dead, frozen, cut off or just quiet.  A member that is cut off logs
- * errors, a dead one restarts, and one that is heard again without a restart was alive.
- */
+ * errors, a dead one restarts, and one that is heard again without a restart was alive. */
+#include "logs/analyse/failure.h"
+
 #include "base/node.h"
 #include "base/time.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
+#include "logs/analyse/activity.h"
+#include "logs/analyse/analyzer.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/contact.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/analyse/timing.h"
+#include "logs/read/fact.h"
+#include "logs/read/rules.h"
 
 enum {
     CLOSED_WITHIN_US = 100000, /* a closed connection is noticed within this time */
     DUE_AFTER_US = 300000,     /* a pause is counted from when a timer was due */
     LAST_LINES_US = 100000,    /* lines this soon after the onset may predate the failure */
-    EXPIRES_US = 30000000,     /* a suspicion lasts at least this long */
+
 };
 
 /* Lines that show that some member leads. */
 #define MEANS_WON (MEANS(LEADER) | MEANS(LEADS) | MEANS(NAMES) | MEANS(FOLLOWS) | MEANS(COPIES))
-
-/* ---- the timing of the system ---------------------------------------------------------------- */
-
-struct span delay_span(const struct analysis *analysis, const struct delay *delay) {
-    const int64_t least_us = analysis->timeout.from_us * delay->least.permille / 1000;
-    const int64_t most_us = analysis->timeout.to_us * delay->most.permille / 1000;
-    return (struct span){ time_max(0, least_us + delay->least.plus_us),
-                          time_max(0, most_us + delay->most.plus_us) };
-}
-
-int64_t beat_interval_us(const struct analysis *analysis, const struct entry *beat) {
-    const uint32_t times = beat->fact->times;
-    const int64_t seen_us = times > 2 ? (beat->last_us - beat->at.from_us) / (times - 1) : 0;
-    return seen_us >= analysis->system->beat_us / 3 ? seen_us : analysis->system->beat_us;
-}
-
-int64_t suspicion_lasts_us(const struct analysis *analysis) {
-    return time_max(EXPIRES_US, 3 * delay_span(analysis, &analysis->system->silence).to_us);
-}
-
-int64_t notices_within_us(const struct analysis *analysis) {
-    const struct log_system *system = analysis->system;
-    int64_t within_us = system->beat_us * 5 / 2;
-    for (int i = 0; i < system->rule_count; i++) {
-        const struct log_rule *rule = &system->rules[i];
-        if ((rule->means & MEANS(DOWN)) != 0 && rule->delay.given)
-            within_us = time_max(within_us, delay_span(analysis, &rule->delay).to_us + US_PER_S);
-    }
-    return within_us > 0 ? within_us : TIME_NEVER;
-}
-
-int quorum_loss(const struct analysis *analysis) {
-    int voters = 0;
-    for (uint8_t i = 0; i < analysis->members; i++)
-        voters += analysis->system->leading != LEADS_WATCHED || analysis->member[i].has_log;
-    return voters < 3 ? 2 : (voters + 1) / 2;
-}
-
-bool system_has_rule(const struct log_system *system, uint32_t meanings) {
-    for (int i = 0; i < system->rule_count; i++) {
-        if ((system->rules[i].means & meanings) != 0) return true;
-    }
-    return false;
-}
-
-/* ---- contact --------------------------------------------------------------------------------- */
-
-static void suspect(struct suspicion *self, const struct analysis *analysis,
-                    const struct entry *entry) {
-    /* not every system logs that contact is back; watchers do */
-    const bool expired = entry->at.from_us - self->last_us > suspicion_lasts_us(analysis);
-    if ((expired && !entry->watcher) || entry_means(entry, MEANS(HANDED))) self->count = 0;
-    self->last_us = time_max(self->last_us, entry->last_us);
-    for (int i = 0; i < self->count; i++) {
-        const struct entry *line = self->line[i];
-        if (line->fact->rule == entry->fact->rule || entry_means(line, MEANS(HANDED))) return;
-        if (entry_means(entry, MEANS_CAMPAIGN) && entry_means(line, MEANS_CAMPAIGN)) return;
-    }
-    if (self->count < SUSPICION_LINES_MAX) self->line[self->count++] = entry;
-}
-
-static bool suspects_leader(const struct contact *self, const struct entry *entry) {
-    const bool named = entry->who == self->leader, unnamed = entry->fact->who[0] == '\0';
-    if (entry_means(entry, MEANS(MISSED))) return named || unnamed;
-    if (entry_means(entry, MEANS(GONE)))
-        return named || (unnamed && entry_means(entry, MEANS(LOST)));
-    if (entry_means(entry, MEANS(LOST))) return self->unlogged && (named || unnamed);
-    return entry_means(entry, MEANS(HANDED) | MEANS_CAMPAIGN) && !entry->watcher;
-}
-
-bool entry_hears(const struct entry *entry, uint8_t member) {
-    const bool hears = entry_means(entry, MEANS(HEARS) | MEANS(COPIES) | MEANS(RIVAL));
-    return entry->who == member && !entry_is_of(entry, member) &&
-           (hears || (entry->fact->rule->receives[0] != '\0' && !entry->watcher));
-}
-
-void contact_update(struct contact *self, const struct analysis *analysis,
-                    const struct entry *entry) {
-    if (entry_means(entry, MEANS(ELECTED))) self->replaced = true;
-    if (entry->member != self->leader || (entry->watcher && entry->who == self->leader)) {
-        struct suspicion *suspicion = &self->suspicion[entry->member];
-        const bool follows = entry_means(entry, MEANS(FOLLOWS)) &&
-                             (entry->who == self->leader || entry->fact->who[0] == '\0');
-        /* just after a connection closed, what the leader had sent may still be read */
-        const bool stale = suspicion->count > 0 && entry_means(suspicion->line[0], MEANS(GONE)) &&
-                           entry->at.from_us - suspicion->line[0]->at.to_us < US_PER_S / 2;
-        if (suspects_leader(self, entry)) suspect(suspicion, analysis, entry);
-        else if ((follows && !stale) || entry_hears(entry, self->leader)) suspicion->count = 0;
-        return;
-    }
-
-    /* a line of the leader, or of its watcher about another member */
-    if (entry_means(entry, MEANS(LEADS)) && analysis->system->beat_us > 0)
-        *self = (struct contact){ self->leader, self->clock, entry->last_us, .beat = entry };
-    if (entry->who == NODE_NONE || entry->who == self->leader) return;
-    const bool misses = entry_means(entry, MEANS(MISSED) | MEANS(GONE));
-    if (misses) self->missed = set_with(self->missed, entry->who);
-    if (entry_means(entry, MEANS(HEARS))) self->missed = set_without(self->missed, entry->who);
-    if (leads_alone(analysis)) return;
-    if (misses) suspect(&self->suspicion[entry->who], analysis, entry);
-    else if (entry_means(entry, MEANS(HEARS))) self->suspicion[entry->who].count = 0;
-}
-
-int contact_suspicions(const struct contact *self) {
-    int count = 0;
-    for (int i = 0; i < NODES_MAX; i++) count += self->suspicion[i].count > 0;
-    return count;
-}
-
-int contact_witnesses(const struct contact *self, const struct analysis *analysis) {
-    int count = 0;
-    for (uint8_t i = 0; i < analysis->members; i++)
-        count += i != self->leader && analysis->member[i].has_log;
-    return count;
-}
-
-/* What is logged about the leader after since_us. */
-struct aftermath {
-    int64_t since_us;
-    int64_t next_us;           /* its next line of any kind, or TIME_NEVER */
-    const struct entry *own;   /* its next line that means something, or NULL */
-    const struct entry *heard; /* the next line in which another member hears it, or NULL */
-};
-
-static struct aftermath look_ahead(const struct analysis *analysis, uint8_t member,
-                                   int64_t since_us, const struct entry *won) {
-    enum { LINES_MAX = 5000 };
-    struct aftermath after = { since_us,
-                               .next_us = member_next_us(&analysis->member[member], since_us) };
-    const struct entry *first = entries_from(analysis, since_us);
-    for (const struct entry *e = first; e < entries_end(analysis) && e - first < LINES_MAX; e++) {
-        const bool hiccup = entry_means(e, MEANS(WOKE)) && e->fact->long_us < US_PER_S;
-        if (after.own == NULL && entry_is_of(e, member) && entry_means(e, ~MEANS_NOTHING) &&
-            !hiccup)
-            after.own = e;
-        if (after.heard == NULL && (won == NULL || e >= won) && entry_hears(e, member))
-            after.heard = e;
-        if (after.own != NULL && (after.heard != NULL || entry_means(after.own, MEANS(START))))
-            break;
-    }
-    return after;
-}
-
-bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us) {
-    const int64_t within_us = notices_within_us(analysis);
-    int64_t last_us = TIME_PAST;
-    for (const struct suspicion *s = self->suspicion; s < self->suspicion + NODES_MAX; s++) {
-        if (s->count == 0) continue;
-        last_us = time_max(last_us, s->last_us);
-        /* one suspicion is enough if the leader would have noticed but has written nothing since */
-        const int64_t since_us = s->line[0]->at.to_us;
-        const int64_t next_us = member_next_us(&analysis->member[self->leader], since_us);
-        if (within_us == TIME_NEVER || next_us == TIME_NEVER ||
-            next_us <= time_max(now_us - US_PER_S, since_us + US_PER_S))
-            continue;
-        /* unless it only misses that member in turn, shortly before it ends */
-        const struct entry *own = look_ahead(analysis, self->leader, since_us, NULL).own;
-        if (own == NULL || !entry_means(own, MEANS(GONE)) || own->who != s - self->suspicion ||
-            own->at.from_us - since_us > within_us)
-            return true;
-    }
-    return contact_suspicions(self) >= quorum_loss(analysis) &&
-           last_us > now_us - suspicion_lasts_us(analysis);
-}
 
 /* ---- when it failed -------------------------------------------------------------------------- */
 
@@ -235,7 +80,7 @@ static bool has_just_started(const struct analysis *analysis, const struct entry
 
 static struct clue clue_of(const struct clues *self, const struct entry *entry) {
     struct clue clue = { .entry = entry, .delay = delay_of(self->analysis->system, entry) };
-    const struct span delay = delay_span(self->analysis, &clue.delay);
+    const struct span delay = timing_delay(self->analysis, &clue.delay);
     const struct span at = { entry->at.from_us - delay.to_us, entry->at.to_us - delay.from_us };
     clue.at =
         clocks_convert(self->analyzer, at, entry->member, self->contact->clock, &clue.assumed);
@@ -288,14 +133,14 @@ static int deciding_member(struct clues *self, bool elected, int64_t until_us) {
         order[at] = i;
     }
     self->count = 0;
-    const int needed = quorum_loss(self->analysis);
+    const int needed = timing_quorum_loss(self->analysis);
     if (count == 0) return NODE_NONE;
     if (count >= needed) return order[needed - 1];
     if (!elected && !contact->replaced && count < contact_witnesses(contact, self->analysis))
         return NODE_NONE;
     if (contact->suspicion[contact->clock].count > 0) return contact->clock;
     const int64_t age_us = until_us - contact->suspicion[order[count - 1]].last_us;
-    return age_us < suspicion_lasts_us(self->analysis) ? order[count - 1] : NODE_NONE;
+    return age_us < timing_suspicion_lasts_us(self->analysis) ? order[count - 1] : NODE_NONE;
 }
 
 /* Adds the other lines that may be about the same failure. */
@@ -319,9 +164,9 @@ static void add_fitting(struct clues *self, int deciding, int64_t until_us) {
 
 /* A leader that logs `leads` at a steady rate failed before the next one was due. */
 static void add_missing_beat(struct clues *self, const struct entry *beat, int64_t until_us) {
-    const int64_t interval_us = beat_interval_us(self->analysis, beat);
+    const int64_t interval_us = timing_beat_interval_us(self->analysis, beat);
     const struct span at = { beat->last_us, beat->last_us + interval_us + interval_us / 20 };
-    if (member_next_us(&self->analysis->member[beat->member], at.to_us) < until_us) return;
+    if (activity_next_us(&self->analysis->member[beat->member], at.to_us) < until_us) return;
     struct clue clue = { .entry = beat, .delay.given = true };
     clue.at = clocks_convert(self->analyzer, at, beat->member, self->contact->clock, &clue.assumed);
     /* it may have stepped down without logging it; then no one waited for a timeout */
@@ -371,7 +216,8 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     for (const struct clue *c = self.clue; c < self.clue + self.count; c++) {
         const bool binding = c->at.from_us == onset.at.from_us || c->at.to_us == onset.at.to_us;
         if (c->entry->member == contact->clock && c->entry->member != contact->leader)
-            onset.noticed_us = time_max(onset.noticed_us, delay_span(analysis, &c->delay).from_us);
+            onset.noticed_us =
+                time_max(onset.noticed_us, timing_delay(analysis, &c->delay).from_us);
         if (c->at.to_us == onset.at.to_us) onset.evidence = c->entry;
         onset.closed |= c->at.from_us <= onset.at.to_us && entry_means(c->entry, MEANS(GONE));
         onset.assumed |= binding && c->assumed;
@@ -425,7 +271,8 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
         return (struct diagnosis){ ENDING_DIED, own->at, own };
     if (contact->suspicion[contact->leader].count > 0) /* its own watcher misses it */
         return after->next_us != TIME_NEVER ? until_running(ENDING_FROZEN, after) : vanished;
-    const int64_t enough = time_min(quorum_loss(analysis), time_max(1, analysis->members - 1));
+    const int64_t enough =
+        time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
     if (analysis->system->leading == LEADS_WATCHED && set_count(contact->missed) >= enough)
         return cut_off; /* its watcher misses the others */
     if (heard != NULL && entry_means(heard, MEANS(RIVAL)) && own == NULL) return cut_off;
@@ -434,9 +281,10 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
     /* its log continues, and is all there is to go by */
     const uint32_t errors =
         MEANS(DOWN) | MEANS(MISSED) | MEANS(GONE) | MEANS(LOST) | MEANS(TROUBLE) | MEANS_CAMPAIGN;
-    const int64_t within_us = notices_within_us(analysis);
+    const int64_t within_us = timing_notices_within_us(analysis);
     if (within_us == TIME_NEVER) {
-        const bool ran = after->next_us < won_us || system_has_rule(analysis->system, MEANS(WOKE));
+        const bool ran =
+            after->next_us < won_us || rules_have_meaning(analysis->system, MEANS(WOKE));
         return ran ? cut_off : until_running(ENDING_SILENT, after);
     }
     if (own == NULL) return until_heard(ENDING_SILENT, heard); /* other programs write there */
@@ -452,19 +300,19 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
     const struct member *member = &analysis->member[contact->leader];
     const int64_t since_us =
         time_min(onset->at.to_us + LAST_LINES_US, start != NULL ? start->at.from_us : TIME_NEVER);
-    const struct aftermath after = look_ahead(analysis, contact->leader, since_us, won);
+    const struct aftermath after = contact_aftermath(analysis, contact->leader, since_us, won);
     struct diagnosis result = classify(analysis, contact, onset->closed, &after,
                                        won != NULL ? won->at.to_us : TIME_NEVER);
     int64_t by_us = onset->at.to_us;
     if (result.ending == ENDING_DIED && result.line != NULL &&
         entry_means(result.line, MEANS(START))) {
         /* lines after that pause may be from the restart, or it was only quiet then */
-        by_us = time_min(by_us, member_downtime(member, result.line).to_us);
+        by_us = time_min(by_us, activity_downtime(member, result.line).to_us);
         onset->at.to_us =
             time_max(onset->at.from_us, time_min(onset->at.to_us, result.line->at.to_us));
     }
     if (result.ending == ENDING_DIED || result.ending == ENDING_FROZEN) {
-        const int64_t last_us = member_last_us(member, by_us); /* it ran until its last line */
+        const int64_t last_us = activity_last_us(member, by_us); /* it ran until its last line */
         if (last_us < by_us)
             onset->at.from_us = time_max(onset->at.from_us, time_minus(last_us, LAST_LINES_US));
     }
@@ -479,7 +327,7 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
         return until_heard(ENDING_REPLACED, NULL);
     }
     const int64_t soon_us =
-        won->at.to_us + 10 * delay_span(analysis, &analysis->system->silence).to_us;
+        won->at.to_us + 10 * timing_delay(analysis, &analysis->system->silence).to_us;
     const bool back_late = result.back.to_us > soon_us;
     if ((result.ending == ENDING_SILENT && (back_late || result.line != NULL)) ||
         (result.ending == ENDING_FROZEN && back_late)) {

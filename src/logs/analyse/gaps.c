@@ -1,11 +1,20 @@
 /* What follows from the tenures: periods with no leader or with two, and failures of followers. */
+#include "logs/analyse/gaps.h"
+
 #include <stdlib.h>
 
 #include "base/node.h"
 #include "base/time.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
-#include "logs/read/string_pool.h"
+#include "logs/analyse/activity.h"
+#include "logs/analyse/analyzer.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/analyse/timing.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/rules.h"
 #include "trace/logged.h"
 
 enum { NOTICEABLE_US = 100000, MARGIN_US = 2000000 };
@@ -57,13 +66,15 @@ static int count_leaderless(const struct analysis *analysis, const struct gap *g
  * rule that out, and so do the logs of all members.  But members that only wait for a lock do not
  * log who holds it, and their number is unknown. */
 static bool may_hide_a_leader(const struct analysis *analysis, const struct gap *gap) {
-    const int64_t failover_us = delay_span(analysis, &analysis->system->silence).to_us + MARGIN_US;
+    const int64_t failover_us =
+        timing_delay(analysis, &analysis->system->silence).to_us + MARGIN_US;
     const struct tenure *before = gap->before, *after = gap->after;
     if (after != NULL && after->led_before) return true;
     if (after != NULL && gap->length.least_us <= failover_us) return false;
     if (after != NULL && before->term != FACT_NO_TERM && after->term == before->term + 1)
         return false;
-    const bool too_few = count_leaderless(analysis, gap, failover_us) < quorum_loss(analysis);
+    const bool too_few =
+        count_leaderless(analysis, gap, failover_us) < timing_quorum_loss(analysis);
     if (leads_alone(analysis)) return too_few;
     int witnesses = 0; /* members whose logs reach into the gap */
     for (uint8_t i = 0; i < analysis->members; i++) {
@@ -96,7 +107,7 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
     if (analysis->system->leading == LEADS_UNATTENDED && before->quit != before->ended)
         gap.length.least_us = 0;
     const bool may_run = (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
-                         (before->hearsay || notices_within_us(analysis) == TIME_NEVER);
+                         (before->hearsay || timing_notices_within_us(analysis) == TIME_NEVER);
     gap.one_side = leads_alone(analysis) && after != NULL &&
                    (may_run || before->claimed.to_us > gap.until.to_us);
     gap.unsure = may_hide_a_leader(analysis, &gap);
@@ -157,9 +168,9 @@ static int64_t surely_claimed_us(const struct analysis *analysis, const struct t
     const struct member *member = &analysis->member[tenure->member];
     const int64_t claimed_us = tenure->claimed.from_us;
     if (tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START))) return claimed_us;
-    if (member_next_us(member, claimed_us) != TIME_NEVER) return claimed_us;
+    if (activity_next_us(member, claimed_us) != TIME_NEVER) return claimed_us;
     if (tenure->isolated.to_us == 0 && !tenure->led_before) return claimed_us;
-    return time_max(tenure->from.from_us, member_last_us(member, claimed_us));
+    return time_max(tenure->from.from_us, activity_last_us(member, claimed_us));
 }
 
 static void add_overlap(struct analyzer *self, const struct tenure *older,
@@ -203,7 +214,7 @@ static void on_start(struct analyzer *self, const struct follower *f, const stru
     if (f->tenure != NULL && f->tenure->ending == ENDING_DIED &&
         f->tenure->until.to_us + US_PER_S >= f->last->at.from_us)
         return;
-    struct span from = member_downtime(&self->analysis->member[start->member], start);
+    struct span from = activity_downtime(&self->analysis->member[start->member], start);
     const struct entry *line = start;
     if (f->missed != NULL && f->missed->at.to_us >= from.from_us) {
         line = f->missed;
@@ -224,9 +235,9 @@ static void end_campaign(struct analyzer *self, struct follower *f, int64_t unti
     f->tries = 0;
     if (first == NULL) return;
     if (f->tenure != NULL && f->tenure->ending == ENDING_CUT_OFF &&
-        first->at.from_us - f->tenure->claimed.to_us < suspicion_lasts_us(analysis))
+        first->at.from_us - f->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
         return; /* known from its tenure */
-    const struct span delay = delay_span(analysis, &analysis->system->silence);
+    const struct span delay = timing_delay(analysis, &analysis->system->silence);
     const struct span from = { first->at.from_us - delay.to_us, first->at.to_us - delay.from_us };
     const struct absence absence = { first->member, ENDING_CUT_OFF, from, until_us, first };
     self->no_memory |= !list_add(&analysis->absences, absence);

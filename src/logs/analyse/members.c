@@ -1,4 +1,6 @@
 /* Who is who: which logs, ids, addresses and names belong to the same member. */
+#include "logs/analyse/members.h"
+
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -7,9 +9,12 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
-#include "logs/read/string_pool.h"
+#include "logs/analyse/analyzer.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/piece.h"
+#include "logs/read/rules.h"
 
 enum { ALIASES_MAX = 160, SHARED_HOSTS_MAX = 16 };
 

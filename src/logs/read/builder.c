@@ -3,14 +3,18 @@
  * Lines wait in a queue, where their neighbours can refine and order their times.  When they leave
  * it, repeated facts are folded and times merged into spans, so memory does not grow with the log.
  */
+#include "logs/read/builder.h"
+
 #include <stdlib.h>
 #include <string.h>
 #include <xxhash.h>
 
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/piece.h"
+#include "logs/read/rules.h"
 #include "logs/read/string_pool.h"
 
 /* A line in the queue. */
@@ -50,10 +54,6 @@ struct segment {
 enum { FAR_PAUSES_MAX = 2048 };
 
 /* ---- spans ----------------------------------------------------------------------------------- */
-
-static int compare(int64_t a, int64_t b) {
-    return (a > b) - (a < b);
-}
 
 static int by_value(const void *left, const void *right) {
     return compare(*(const int64_t *)left, *(const int64_t *)right);
@@ -249,7 +249,7 @@ static void insert_sorted(struct fact *facts, size_t count, struct fact fact) {
     facts[count] = fact;
 }
 
-void log_cut_overlap(const struct log *earlier, struct log *later) {
+void builder_cut_overlap(const struct log *earlier, struct log *later) {
     const int64_t end_us = earlier->spans[earlier->span_count - 1].to_us;
     if (later->spans[0].from_us >= end_us) return;
     /* Periodic lines prove no overlap: they also recur after a clock has gone back. */

@@ -14,8 +14,8 @@
 #include "base/text.h"
 #include "io/lines.h"
 #include "io/trace_or_logs.h"
-#include "logs/read/parsing.h"
-#include "logs/read/reader.h"
+#include "logs/read/input.h"
+#include "logs/read/reader_state.h"
 #include "program/launcher.h"
 #include "program/process.h"
 #include "threads/sys.h"
@@ -221,7 +221,7 @@ enum err feeds_open(struct feeds *self, struct log_reader *reader, const struct 
         err = feed->kind == FEED_PIPE ? open_pipe(feed, info) : start_command(feed, shell, info);
         /* files are named as they are without --follow */
         feed->input =
-            log_reader_input(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);
+            log_input_open(reader, feed->path, feed->kind == FEED_FILE ? NULL : feed->name);
         if (feed->input == NULL && err == ERR_NONE) err = ERR_NO_MEMORY;
     }
     return err;
@@ -278,7 +278,7 @@ enum err feeds_read(struct feeds *self, struct err_info *info) {
     return err;
 }
 
-void feed_say_end(const struct feed *self, struct text *out) {
+void feeds_say_end(const struct feed *self, struct text *out) {
     /* What ssh and sudo print when they cannot prompt, and what to do about it. */
     static const char *const remedies[][2] = {
         { "Host key verification failed", "connect once by hand" },

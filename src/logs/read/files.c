@@ -1,4 +1,6 @@
 /* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs. */
+#include "logs/read/files.h"
+
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -18,9 +20,10 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/read/parsing.h"
-#include "logs/read/reader.h"
-#include "logs/read/string_pool.h"
+#include "logs/read/input.h"
+#include "logs/read/no_memory.h"
+#include "logs/read/piece.h"
+#include "logs/read/reader_state.h"
 
 enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 
@@ -201,15 +204,15 @@ static bool has_other_extension(const char *path) {
                                           "py sh ring logs ");
 }
 
-enum err log_reader_descriptor(struct log_reader *self, const char *path, int fd, const char *head,
-                               size_t head_bytes, struct err_info *info) {
+enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
+                                   const char *head, size_t head_bytes, struct err_info *info) {
     struct stat file;
     const bool is_file = fstat(fd, &file) == 0 && S_ISREG(file.st_mode);
     for (size_t i = 0; is_file && i < self->inputs.count; i++) { /* read each file only once */
         const struct log_input *known = self->inputs.at[i];
         if (known->inode == file.st_ino && known->device == file.st_dev) return ERR_NONE;
     }
-    struct log_input *input = log_reader_input(self, path, NULL);
+    struct log_input *input = log_input_open(self, path, NULL);
     struct source *source = input != NULL ? calloc(1, sizeof *source) : NULL;
     if (source == NULL) return logs_no_memory(info);
     if (is_file) {
@@ -245,7 +248,7 @@ static enum err cannot_open(const char *path, struct err_info *info) {
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return cannot_open(path, info);
-    const enum err err = log_reader_descriptor(self, path, fd, NULL, 0, info);
+    const enum err err = log_files_read_descriptor(self, path, fd, NULL, 0, info);
     (void)close(fd);
     return err;
 }
@@ -254,7 +257,7 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 
 static enum err skip(struct log_reader *self, const char *path, const char *why,
                      struct err_info *info) {
-    struct log_input *input = log_reader_input(self, path, NULL);
+    struct log_input *input = log_input_open(self, path, NULL);
     if (input == NULL) return logs_no_memory(info);
     input->refusal = why;
     input->ended = true;
@@ -298,9 +301,9 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
     return err;
 }
 
-enum err log_reader_path(struct log_reader *self, const char *path, struct err_info *info) {
+enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info) {
     if (text_equal(path, "-"))
-        return log_reader_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);
+        return log_files_read_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);
     struct stat file;
     if (stat(path, &file) != 0 || !S_ISDIR(file.st_mode)) return read_file(self, path, info);
     const size_t before = self->inputs.count;

@@ -1,4 +1,6 @@
 /* Cuts an input's bytes into lines, and finds the origin, time and facts of each. */
+#include "logs/read/input.h"
+
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -7,10 +9,17 @@
 #include "base/error.h"
 #include "base/require.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
-#include "logs/read/reader.h"
+#include "logs/read/builder.h"
+#include "logs/read/explanation.h"
+#include "logs/read/fact.h"
+#include "logs/read/line.h"
+#include "logs/read/list.h"
+#include "logs/read/matcher.h"
+#include "logs/read/no_memory.h"
+#include "logs/read/piece.h"
+#include "logs/read/reader_state.h"
 #include "logs/read/string_pool.h"
+#include "logs/read/timestamp.h"
 
 enum { FIRST_SAMPLES = 16 };    /* later, only lines whose number is a power of two */
 enum { ORIGINS_MAX = 256 };     /* per input; any more share one unnamed origin */
@@ -73,8 +82,9 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (origin == NULL) return false;
     struct span at;
     int64_t moved_us = 0;
-    const bool stamped = line->stamp_count > 0 && stamps_resolve(&origin->dates, line->stamps,
-                                                                 line->stamp_count, &at, &moved_us);
+    const bool stamped =
+        line->stamp_count > 0 &&
+        timestamp_resolve(&origin->dates, line->stamps, line->stamp_count, &at, &moved_us);
     if (moved_us != 0) builder_shift(&origin->builder, moved_us, &self->direction);
     self->lines++;
     self->unstamped += !stamped;
@@ -256,7 +266,7 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
 
 /* ---- the input ------------------------------------------------------------------------------- */
 
-struct log_input *log_reader_input(struct log_reader *self, const char *path, const char *stem) {
+struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem) {
     struct log_input *input = calloc(1, sizeof *input);
     if (input == NULL) return NULL;
     input->reader = self;
@@ -272,8 +282,8 @@ struct log_input *log_reader_input(struct log_reader *self, const char *path, co
 
 /* ---- one line, explained --------------------------------------------------------------------- */
 
-enum err log_reader_explain(struct log_reader *self, const char *line, struct log_explanation *out,
-                            struct err_info *info) {
+enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
+                           struct err_info *info) {
     *out = (struct log_explanation){ .source = "", .text = "" };
     if (!prepare(self)) return logs_no_memory(info);
     const size_t length = strcspn(line, "\n");
@@ -285,7 +295,7 @@ enum err log_reader_explain(struct log_reader *self, const char *line, struct lo
     struct date_state dates = { .written_us = now_us() };
     int64_t moved_us;
     out->stamped = read.stamp_count > 0 &&
-                   stamps_resolve(&dates, read.stamps, read.stamp_count, &out->at, &moved_us);
+                   timestamp_resolve(&dates, read.stamps, read.stamp_count, &out->at, &moved_us);
     out->zoned = dates.zoned;
     out->dated = dates.dated;
     out->has_day = dates.has_days;

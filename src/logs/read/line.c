@@ -1,13 +1,15 @@
 /* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
  * and may be wrapped by syslog, journald, a container runtime, grep or tail. */
+#include "logs/read/line.h"
+
 #include <string.h>
 
 #include "base/json.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
-#include "logs/read/string_pool.h"
+#include "logs/read/fact.h"
+#include "logs/read/piece.h"
+#include "logs/read/timestamp.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
 
@@ -188,8 +190,8 @@ static bool read_top_value(struct json_parser *self, struct piece key) {
      */
     *self->to = '\0';
     const char *equals = strchr(pair, '=');
-    out->stamped = equals != NULL && (stamp_read(equals + 1, &out->stamp) != NULL ||
-                                      stamp_read_count(equals + 1, &out->stamp) != NULL);
+    out->stamped = equals != NULL && (timestamp_read(equals + 1, &out->stamp) != NULL ||
+                                      timestamp_read_epoch(equals + 1, &out->stamp) != NULL);
     if (out->stamped) self->to = pair;
     return true;
 }
@@ -357,7 +359,7 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
             ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(piece_between(word, at))))
             continue;
         out->start = at;
-        out->end = stamp_read(at, stamp);
+        out->end = timestamp_read(at, stamp);
         if (out->end != NULL && (stamp->form != STAMP_CLOCK || (first && at - word <= 1)))
             return true;
     }
@@ -370,7 +372,7 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
     out->name = (struct piece){ 0 };
     out->start = at;
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
-        out->end = stamp_read_count(at, stamp);
+        out->end = timestamp_read_epoch(at, stamp);
         if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S) return true;
     }
     for (int labels = 0;; labels++) {
@@ -610,12 +612,12 @@ const char *line_splice(const struct log_line *self) {
     if (self->plain.length == 0) return NULL;
     const char *start = skip_blanks(self->plain.at);
     struct stamp own, other;
-    const char *at = stamp_read(start, &own), *end = self->plain.at + self->plain.length;
+    const char *at = timestamp_read(start, &own), *end = self->plain.at + self->plain.length;
     if (at == NULL || own.form == STAMP_CLOCK) return NULL;
     const struct piece prefix = { start, is_digit(*start) ? YEAR_BYTES : MONTH_BYTES };
     for (; (at = piece_find(piece_between(at, end), prefix)) != NULL; at++) {
         if (is_word_char(at[-1]) && !text_starts(at - 4, "raft") &&
-            stamp_read(at, &other) != NULL && other.grain_us == own.grain_us)
+            timestamp_read(at, &other) != NULL && other.grain_us == own.grain_us)
             return at;
     }
     return NULL;

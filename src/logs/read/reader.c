@@ -3,199 +3,20 @@
 #include "logs/read/reader.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/calendar.h"
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/read/builder.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/matcher.h"
+#include "logs/read/piece.h"
+#include "logs/read/reader_state.h"
+#include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
-
-/* ---- the parts of a path --------------------------------------------------------------------- */
-
-static const char *base_of(const char *path) {
-    const char *slash = strrchr(path, '/');
-    return slash != NULL && slash[1] != '\0' ? slash + 1 : path;
-}
-
-/* Includes the final slash. */
-static struct piece folder_of(const char *path) {
-    const char *base = base_of(path);
-    while (text_starts(path, "./") && path < base) path += 2;
-    return piece_between(path, base);
-}
-
-/* The text before the first separator, or all of it. */
-static struct piece first_of(struct piece text, char separator) {
-    const char *end = text.length > 1 ? memchr(text.at + 1, separator, text.length - 1) : NULL;
-    return end != NULL ? piece_between(text.at, end) : text;
-}
-
-/* The last component, ignoring a trailing separator. */
-static struct piece last_of(struct piece text, char separator) {
-    if (text.length > 0 && text.at[text.length - 1] == separator) text.length--;
-    const char *before = memrchr(text.at, separator, text.length);
-    return before != NULL ? piece_between(before + 1, text.at + text.length) : text;
-}
-
-static bool is_date(const char *at) {
-    return at[0] == '2' && at[1] == '0' &&
-           (skip_digits(at) - at >= 8 ||
-            (skip_digits(at) == at + 4 && at[4] == '-' && skip_digits(at + 5) == at + 7));
-}
-
-/* The IPv4 address that the name starts with, if any. */
-static struct piece address_in(const char *name) {
-    const char *at = name;
-    for (int i = 0; i < 4; i++) {
-        if ((i > 0 && *at++ != '.') || !is_digit(*at)) return (struct piece){ 0 };
-        at = skip_digits(at);
-    }
-    return piece_between(name, at);
-}
-
-/* The file name without `.log` and the suffixes of rotation and compression. */
-static struct piece name_of(const char *path) {
-    const char *base = base_of(path), *at = base + address_in(base).length;
-    for (; *at != '\0'; at++) {
-        if (at == base || (*at != '.' && *at != '-' && *at != '_')) continue;
-        const struct piece word = { at + 1, strcspn(at + 1, ".-_") };
-        if (is_date(word.at) ||
-            (*at == '.' && piece_among(word, "log txt json jsonl out err gz zst xz bz2 ")))
-            break;
-        const char *end = skip_digits(word.at);
-        if (*at == '.' && end > word.at &&
-            (*end == '\0' || piece_among(piece_of(end), ".gz .zst .xz .bz2 ")))
-            break;
-    }
-    return piece_between(base, at);
-}
-
-static struct piece plain_stem(const char *path) {
-    const struct piece address = address_in(base_of(path));
-    return address.length > 0 ? address : first_of(name_of(path), '.');
-}
-
-/* The pod in the kubelet's NAMESPACE_POD_UID/CONTAINER/0.log, if the path has that form. */
-static struct piece pod_of(const char *path) {
-    const struct piece name = name_of(path), folder = folder_of(path);
-    const struct piece pod = last_of(piece_between(folder.at, last_of(folder, '/').at), '/');
-    const char *first = memchr(pod.at, '_', pod.length), *last = memrchr(pod.at, '_', pod.length);
-    if (skip_digits(name.at) != name.at + name.length || first == NULL || last - first < 2)
-        return (struct piece){ 0 };
-    return piece_between(first + 1, last);
-}
-
-/* ---- stems: the part of a path that names the member ----------------------------------------- */
-
-/* Do they differ only in a final letter or number, like A and B or db1 and db2? */
-static bool of_a_series(struct piece a, struct piece b) {
-    if (piece_equal(a, b) || a.length == 0 || b.length == 0) return false;
-    do a.length--;
-    while (a.length > 0 && is_digit(a.at[a.length]) && is_digit(a.at[a.length - 1]));
-    do b.length--;
-    while (b.length > 0 && is_digit(b.at[b.length]) && is_digit(b.at[b.length - 1]));
-    return piece_equal(a, b);
-}
-
-/* Do the folders name the members?  Yes for a/etcd.log b/etcd.log and a/0.log b/1.log; no for
- * redis/A.log sentinel/A.log redis/B.log. */
-static bool named_by_folder(const char *const *paths, size_t count, const struct piece *stems) {
-    enum { COMPARED_MAX = 64 };
-    bool twice = false, numbers = true, folders = false, names_count = false, folders_count = false;
-    for (size_t i = 0; i < count; i++) {
-        numbers &= skip_digits(stems[i].at) == stems[i].at + stems[i].length;
-        for (size_t j = 0; j < i && j < COMPARED_MAX; j++) {
-            const struct piece a = folder_of(paths[i]), b = folder_of(paths[j]);
-            names_count |= of_a_series(stems[i], stems[j]);
-            if (piece_equal(a, b)) continue;
-            folders = true;
-            twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
-            folders_count |= of_a_series(last_of(a, '/'), last_of(b, '/'));
-        }
-    }
-    bool one_name = true;
-    for (size_t i = 1; i < count; i++)
-        one_name &= piece_equal(name_of(paths[i]), name_of(paths[0]));
-    if (folders && (numbers || (one_name && folders_count))) return true;
-    return twice && (folders_count || !names_count);
-}
-
-/* Removes the leading components that all texts share. */
-static void strip_common_start(struct piece *texts, size_t count, char separator) {
-    size_t length = texts[0].length;
-    for (size_t i = 1; i < count; i++) {
-        size_t same = 0;
-        while (same < length && same < texts[i].length && texts[i].at[same] == texts[0].at[same])
-            same++;
-        length = same;
-    }
-    while (length > 0 && texts[0].at[length - 1] != separator) length--;
-    for (size_t i = 0; i < count; i++)
-        texts[i] = (struct piece){ texts[i].at + length, texts[i].length - length };
-}
-
-void stems_find(const char *const *paths, size_t count, struct piece *out) {
-    bool one = true;
-    for (size_t i = 0; i < count; i++) {
-        out[i] = plain_stem(paths[i]);
-        one &= piece_equal(out[i], out[0]);
-    }
-    if (named_by_folder(paths, count, out)) {
-        /* Use the folders, without the components that all start or end with. */
-        for (size_t i = 0; i < count; i++) out[i] = folder_of(paths[i]);
-        strip_common_start(out, count, '/');
-        for (bool same = true; same;) {
-            const struct piece last = last_of(out[0], '/');
-            for (size_t i = 0; i < count; i++)
-                same &= out[i].length > last.length + 1 && piece_equal(last_of(out[i], '/'), last);
-            for (size_t i = 0; same && i < count; i++) out[i].length -= last.length + 1;
-        }
-        for (size_t i = 0; i < count; i++) {
-            if (out[i].length > 1) out[i].length--;
-            else out[i] = plain_stem(paths[i]);
-        }
-    } else if (one && count > 1) {
-        /* etcd.a.log and etcd.b.log are a and b, but etcd.log and etcd.a.log belong together. */
-        for (size_t i = 0; i < count; i++) out[i] = name_of(paths[i]);
-        strip_common_start(out, count, '.');
-        for (size_t i = 0; i < count; i++) {
-            out[i] = first_of(out[i], '.');
-            one &= piece_equal(out[i], out[0]);
-        }
-        for (size_t i = 0; i < count; i++) {
-            if (one || out[i].length == 0) out[i] = plain_stem(paths[i]);
-        }
-    }
-    for (size_t i = 0; i < count; i++) {
-        if (pod_of(paths[i]).length > 0) out[i] = pod_of(paths[i]);
-    }
-}
-
-/* Do the names belong to parts of one rotated log? */
-static bool same_rotation(const char *a, const char *b) {
-    return !text_equal(a, b) && piece_equal(folder_of(a), folder_of(b)) &&
-           piece_equal(name_of(a), name_of(b));
-}
-
-/* The number or date that rotation has added, or "". */
-static const char *rotation_of(const char *path) {
-    const struct piece name = name_of(path);
-    const char *at = name.at + name.length;
-    while (*at != '\0' && !(is_digit(*at) && !is_letter(at[-1]))) at++;
-    return at;
-}
-
-/* By name: `.3` is older than `.2`, which is older than no suffix.  Dates sort as usual. */
-static bool older_by_name(const char *a, const char *b) {
-    a = rotation_of(a);
-    b = rotation_of(b);
-    if (*a == '\0' || *b == '\0') return *a != '\0';
-    if (is_date(a) && is_date(b)) return strcmp(a, b) < 0;
-    return strtoull(a, NULL, 10) > strtoull(b, NULL, 10);
-}
+#include "logs/read/timestamp.h"
 
 /* ---- the reader ------------------------------------------------------------------------------ */
 
@@ -205,6 +26,11 @@ struct log_reader *log_reader_open(void) {
     if (self != NULL && self->matcher != NULL) return self;
     free(self);
     return NULL;
+}
+
+enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
+                          size_t length, struct err_info *info) {
+    return matcher_add_rules(self->matcher, path, text, length, info);
 }
 
 static void free_result(struct log_reader *self) {
@@ -304,7 +130,7 @@ static bool is_older(const struct log_input *a, const struct log_input *b) {
     const int64_t b_us = b->origins.count > 0 ? b->origins.at[b->last].dates.last_us : TIME_PAST;
     if (a_us / US_PER_S != b_us / US_PER_S) return a_us < b_us;
     if (a->first_us / US_PER_S != b->first_us / US_PER_S) return a->first_us < b->first_us;
-    return older_by_name(a->path, b->path);
+    return stems_older_by_name(a->path, b->path);
 }
 
 /* Groups the parts of a rotated log, oldest first.  This order decides between equal times. */
@@ -313,9 +139,9 @@ static void order_parts(struct log_reader *self) {
     for (size_t i = 1; i < self->inputs.count; i++) {
         struct log_input *input = inputs[i];
         size_t to = i;
-        while (to > 0 && !same_rotation(input->path, inputs[to - 1]->path)) to--;
+        while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path)) to--;
         if (to == 0 || input->stem != NULL) continue;
-        while (to > 0 && same_rotation(input->path, inputs[to - 1]->path) &&
+        while (to > 0 && stems_same_rotation(input->path, inputs[to - 1]->path) &&
                is_older(input, inputs[to - 1]))
             to--;
         for (size_t k = i; k > to; k--) inputs[k] = inputs[k - 1];
@@ -340,8 +166,8 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
             same++;
         if (same < count) continue;
         /* A rotated part may hold nothing but lines that the program repeated within one stamp. */
-        const bool rotated =
-            older_by_name(input->path, other->path) || older_by_name(other->path, input->path);
+        const bool rotated = stems_older_by_name(input->path, other->path) ||
+                             stems_older_by_name(other->path, input->path);
         if (!rotated || samples[0].stamp_us != samples[count - 1].stamp_us) return true;
     }
     return false;
@@ -355,8 +181,8 @@ static void cut_overlaps(struct log_reader *self) {
         for (size_t j = 0; j < i && logs[i].span_count > 0; j++) {
             struct log *a = &logs[j], *b = &logs[i];
             if (a->stem != b->stem || a->source != b->source || a->span_count == 0) continue;
-            if (a->spans[0].from_us <= b->spans[0].from_us) log_cut_overlap(a, b);
-            else log_cut_overlap(b, a);
+            if (a->spans[0].from_us <= b->spans[0].from_us) builder_cut_overlap(a, b);
+            else builder_cut_overlap(b, a);
         }
     }
     for (size_t i = 0; i < self->logs.count; i++) {
@@ -374,7 +200,7 @@ static void cut_overlaps(struct log_reader *self) {
 /* If a log was rotated within one second, the facts on both sides narrow each other's times. */
 static void join_parts(struct log *older, struct log *newer) {
     if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
-        !same_rotation(older->path, newer->path))
+        !stems_same_rotation(older->path, newer->path))
         return;
     const struct span last = older->facts[older->fact_count - 1].at, first = newer->facts[0].at;
     if (last.from_us > first.to_us) return;
@@ -398,7 +224,7 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
         for (size_t a = 0; why_no_log(input) == NULL && a < input->origins.count; a++) {
             const struct date_state *known = &input->origins.at[a].dates;
             if (!known->dated) continue;
-            const int64_t years_us = year_shift_us(guessed->last_us, known->last_us);
+            const int64_t years_us = timestamp_year_shift_us(guessed->last_us, known->last_us);
             if (llabs(guessed->last_us + years_us - known->last_us) < 31 * US_PER_DAY)
                 return years_us;
         }
@@ -420,7 +246,7 @@ static bool add_logs(struct log_reader *self, const struct origin *origin,
         for (size_t a = 0; sibling == NULL && a < input->origins.count; a++) {
             const struct origin *other = &input->origins.at[a];
             if (other->dates.knows_local && other->source == origin->source &&
-                same_rotation(input->path, log.path))
+                stems_same_rotation(input->path, log.path))
                 sibling = &other->dates;
         }
     }

@@ -1,50 +1,19 @@
-/* Searching in pieces of text, the string pool and growable lists. */
+/* A pool of strings that are freed together, and a hash table of those that are interned. */
 #include "logs/read/string_pool.h"
 
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64, FIRST_ROWS = 16 };
+#include "logs/read/piece.h"
+
+enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64 };
 
 struct pool_block {
     struct pool_block *older;
     size_t used, capacity;
     char bytes[];
 };
-
-/* Faster than memmem() on lines this short. */
-const char *piece_find(struct piece piece, struct piece part) {
-    static const bool common[256] = {
-        [' '] = true, ['e'] = true, ['t'] = true, ['a'] = true, ['o'] = true,
-        ['i'] = true, ['n'] = true, ['s'] = true, ['r'] = true
-    };
-    if (piece.length < part.length) return NULL;
-    const char *end = piece.at + (piece.length - part.length) + 1;
-    size_t rare = 0; /* search for the first byte that is not a common one */
-    while (rare + 1 < part.length && common[(unsigned char)part.at[rare]]) rare++;
-    for (const char *at = piece.at; at < end; at++) {
-        at = memchr(at + rare, part.at[rare], (size_t)(end - at));
-        if (at == NULL) break;
-        at -= rare;
-        if (at[part.length - 1] == part.at[part.length - 1] &&
-            memcmp(at, part.at, part.length) == 0)
-            return at;
-    }
-    return NULL;
-}
-
-bool piece_among(struct piece piece, const char *words) {
-    while (*words != '\0') {
-        const char *end = words;
-        while (*end != ' ') end++;
-        if (piece.length > 0 && *piece.at == *words &&
-            piece_equal(piece, piece_between(words, end)))
-            return true;
-        words = end + 1;
-    }
-    return false;
-}
 
 char *pool_copy(struct pool *self, struct piece text) {
     struct pool_block *block = self->block;
@@ -102,26 +71,4 @@ void pool_free(struct pool *self) {
     }
     free(self->names);
     *self = (struct pool){ 0 };
-}
-
-bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
-    const size_t wider = *capacity < FIRST_ROWS ? FIRST_ROWS : 2 * *capacity;
-    void *rows;
-    memcpy(&rows, pointer, sizeof rows);
-    rows = realloc(rows, wider * row_bytes);
-    if (rows == NULL) return false;
-    memcpy(pointer, &rows, sizeof rows);
-    *capacity = wider;
-    return true;
-}
-
-bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes) {
-    void *theirs, *ours = *count > 0 ? malloc(*count * row_bytes) : NULL;
-    const bool good = ours != NULL || *count == 0;
-    memcpy(&theirs, pointer, sizeof theirs);
-    if (ours != NULL) memcpy(ours, theirs, *count * row_bytes);
-    else *count = 0;
-    memcpy(pointer, &ours, sizeof ours);
-    *capacity = *count;
-    return good;
 }

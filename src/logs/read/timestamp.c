@@ -1,14 +1,15 @@
 /* Parses time stamps and turns them into times.  A missing year, date or zone is taken from the
  * line's other stamps or from earlier lines, or else guessed. */
+#include "logs/read/timestamp.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/calendar.h"
 #include "base/macros.h"
 #include "base/time.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
-#include "logs/read/string_pool.h"
+#include "logs/read/fact.h"
+#include "logs/read/piece.h"
 
 #define MONTHS "JanFebMarAprMayJunJulAugSepOctNovDec"
 enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };
@@ -165,7 +166,7 @@ static const char *read_month_first(const char *at, struct stamp *out) {
     return year;
 }
 
-const char *stamp_read(const char *at, struct stamp *out) {
+const char *timestamp_read(const char *at, struct stamp *out) {
     if (!is_digit(*at) && !is_upper(*at)) return NULL;
     *out = (struct stamp){ 0 };
     const bool weekday = take_name(&at, "MonTueWedThuFriSatSun") != 0;
@@ -195,7 +196,7 @@ const char *stamp_read(const char *at, struct stamp *out) {
     return at != NULL && *at != ':' ? at : NULL;
 }
 
-const char *stamp_read_count(const char *at, struct stamp *out) {
+const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     enum { SECOND_DIGITS = 10, US_DIGITS = 16, NS_DIGITS = 19 };
     const char *point = skip_digits(at);
     const char *end = *point == '.' && is_digit(point[1]) ? skip_digits(point + 1) : point;
@@ -222,7 +223,7 @@ const char *stamp_read_count(const char *at, struct stamp *out) {
 }
 
 #define QUARTER_US (900 * US_PER_S) /* zones differ by quarters of an hour */
-#define HOUR_US (3600 * US_PER_S)
+
 #define HALF_YEAR_US (183 * US_PER_DAY)
 #define ZONE_MAX_US (14 * HOUR_US)
 #define NEIGHBOURS_US (5 * US_PER_S) /* lines this close are taken to be simultaneous */
@@ -241,7 +242,7 @@ static int64_t rounded(int64_t value, int64_t unit) {
     return (value + (value < 0 ? -unit : unit) / 2) / unit * unit;
 }
 
-int64_t year_shift_us(int64_t time_us, int64_t near_us) {
+int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
     const int year = year_of(time_us);
     const int64_t year_us = 365 * US_PER_DAY + US_PER_DAY / 4;
     const int other = year + (int)(rounded(near_us - time_us, year_us) / year_us);
@@ -284,8 +285,9 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
     if (stamp->month != 2 || stamp->day != 29) return wall_us;
     int year = year_of(wall_us);
     while (midnight_us(year, 2, 29) == midnight_us(year, 3, 1)) year--; /* back to a leap year */
-    const int64_t years_us = year_shift_us(wall_us, wall_in(stamp, year));
-    if (self->begun) move(self, year_shift_us(self->last_us, self->last_us + years_us), moved_us);
+    const int64_t years_us = timestamp_year_shift_us(wall_us, wall_in(stamp, year));
+    if (self->begun)
+        move(self, timestamp_year_shift_us(self->last_us, self->last_us + years_us), moved_us);
     self->written_us += years_us;
     return wall_in(stamp, year);
 }
@@ -333,8 +335,8 @@ static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t 
     self->local_zone_s = (int32_t)(zone_us / US_PER_S);
 }
 
-bool stamps_resolve(struct date_state *self, const struct stamp *stamps, int count,
-                    struct span *out, int64_t *moved_us) {
+bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
+                       struct span *out, int64_t *moved_us) {
     *moved_us = 0;
     if (count == 1 && stamps->month == 0 && self->has_days) return false;
     /* The stamp with the most complete date supplies what the others lack. */
@@ -349,7 +351,7 @@ bool stamps_resolve(struct date_state *self, const struct stamp *stamps, int cou
         if (self->begun && !self->has_days)
             move(self, rounded(near_us - self->last_us, US_PER_DAY), moved_us);
         else if (self->begun && !self->dated)
-            move(self, year_shift_us(self->last_us, near_us), moved_us);
+            move(self, timestamp_year_shift_us(self->last_us, near_us), moved_us);
         self->dated = true;
     }
     struct moment moment = { 0 }, outermost = { 0 };

@@ -10,8 +10,12 @@
 #include "base/time.h"
 #include "io/version.h"
 #include "logs/analyse/analysis.h"
-#include "logs/facts.h"
-#include "logs/read/parsing.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/input.h"
+#include "logs/read/reader.h"
+#include "logs/read/reader_state.h"
+#include "logs/read/rules.h"
 #include "logs/report/to_events.h"
 #include "threads/sys.h"
 #include "trace/event.h"
@@ -141,7 +145,7 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     const bool waited = self->waits;
     self->has_event = self->over = false;
     self->added = self->seq = 0;
-    log_recording_close(&self->recording);
+    to_events_close(&self->recording);
     analysis_close(&self->analysis);
     memset(&self->analysis, 0, sizeof self->analysis);
     const struct facts *facts = log_reader_facts(self->reader);
@@ -165,7 +169,7 @@ enum err growing_rebuild(struct growing *self, const struct log_source *sources,
     self->newest_us = newest_us;
 
     find_ends(self, sources, count);
-    if (log_recording_open(&self->recording, &self->shown, true) != ERR_NONE) return ERR_NO_MEMORY;
+    if (to_events_open(&self->recording, &self->shown, true) != ERR_NONE) return ERR_NO_MEMORY;
     *header = self->recording.header;
     text_copy(header->program, sizeof header->program, program_version);
     return ERR_NONE;
@@ -191,7 +195,7 @@ static void soften_ending(struct growing *self, struct event *event) {
 
 bool growing_next(struct growing *self, struct event *out) {
     if (!self->has_event && !self->over) {
-        self->has_event = log_recording_next(&self->recording, &self->event);
+        self->has_event = to_events_next(&self->recording, &self->event);
         self->over = !self->has_event;
     }
     const int64_t began_us = self->recording.header.logs.began_us;
@@ -260,7 +264,7 @@ struct growing *growing_open(struct log_reader *reader, const struct analysis_op
 
 void growing_close(struct growing *self) {
     if (self == NULL) return;
-    log_recording_close(&self->recording);
+    to_events_close(&self->recording);
     analysis_close(&self->analysis);
     free(self);
 }

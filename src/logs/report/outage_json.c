@@ -5,7 +5,12 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "io/writer.h"
-#include "logs/facts.h"
+#include "logs/analyse/analysis.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/report/outage_text.h"
 #include "trace/logged.h"
 
 static void put_time(struct writer *out, const char *key, int64_t t_us) {
@@ -120,13 +125,13 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "clocks", '[');
     for (const struct member *member = analysis->member;
          member < analysis->member + analysis->members; member++) {
-        if (!member->has_log || member_within_us(member) == TIME_NEVER) continue;
+        if (!member->has_log || clocks_error_us(member) == TIME_NEVER) continue;
         writer_begin(out, NULL, '{');
         writer_put(out, "node", member->name);
         put_seconds(out, "ahead_s", member->ahead_us);
         put_seconds(out, "within_s",
-                    member_within_us(member) +
-                        (member_within_us(member) > 0 ? 2 * US_PER_MS - 1 : 0));
+                    clocks_error_us(member) +
+                        (clocks_error_us(member) > 0 ? 2 * US_PER_MS - 1 : 0));
         if (member->jump_us != 0) put_seconds(out, "jumped_s", member->jump_us);
         if (member->jump_us != 0) put_time(out, "jumped_near", member->jumped_us);
         writer_end(out);
@@ -135,7 +140,7 @@ static void put_clocks(struct writer *out, const struct analysis *analysis) {
     writer_begin(out, "clocks_unknown", '[');
     for (const struct member *member = analysis->member;
          member < analysis->member + analysis->members; member++) {
-        if (member->has_log && member_within_us(member) == TIME_NEVER)
+        if (member->has_log && clocks_error_us(member) == TIME_NEVER)
             writer_put(out, NULL, member->name);
     }
     writer_end(out);
@@ -152,7 +157,7 @@ static void put_story_line(struct line_sink *sink, const char *line) {
     writer_show(((struct line_writer *)sink)->writer, NULL, line, "%s\n");
 }
 
-void analysis_write(const struct analysis *analysis, bool all, struct writer *out) {
+void outage_json_write(const struct analysis *analysis, bool all, struct writer *out) {
     struct line_writer lines = { { put_story_line }, out };
     writer_begin(out, NULL, '{');
     writer_put(out, "system", analysis->system->name);
@@ -172,11 +177,11 @@ void analysis_write(const struct analysis *analysis, bool all, struct writer *ou
     writer_put(out, "damaged", analysis->facts->damaged);
     writer_end(out);
     writer_begin(out, "story", '[');
-    analysis_report(analysis, all, &lines.sink);
+    outage_text_story(analysis, all, &lines.sink);
     writer_end(out);
     writer_text(out, "\n");
     writer_begin(out, "limits", '[');
-    analysis_report_limits(analysis, &lines.sink);
+    outage_text_limits(analysis, &lines.sink);
     writer_end(out);
     writer_end(out);
 }

@@ -3,6 +3,8 @@
  * Times are on the reference member's clock.  What is inferred has "probably" or "about" before it,
  * and a duration that is not known exactly is a range.
  */
+#include "logs/report/outage_text.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,8 +12,14 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
+#include "logs/analyse/analysis.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/rules.h"
 #include "trace/logged.h"
 
 enum { TENTH_US = 100000, MINUTE_US = 60000000, LINE_BYTES = 480 };
@@ -143,8 +151,8 @@ static void say_ending(struct report *self, const struct tenure *tenure) {
 /* The gap that begins when the tenure ends, or a one-sided gap `during` it; or NULL. */
 static const struct gap *gap_of(const struct analysis *analysis, const struct tenure *tenure,
                                 bool during) {
-    size_t i = count_before(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap),
-                            offsetof(struct gap, from.to_us), tenure->from.from_us);
+    size_t i = list_count_before(analysis->gaps.at, analysis->gaps.count, sizeof(struct gap),
+                                 offsetof(struct gap, from.to_us), tenure->from.from_us);
     for (; i < analysis->gaps.count && analysis->gaps.at[i].from.to_us <= tenure->until.to_us;
          i++) {
         const struct gap *gap = &analysis->gaps.at[i];
@@ -412,7 +420,7 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
             separator = "; ";
         }
         if (!set_has(off, i)) continue;
-        const int64_t off_us = llabs(member->ahead_us), within_us = member_within_us(member);
+        const int64_t off_us = llabs(member->ahead_us), within_us = clocks_error_us(member);
         SAY(self, "%s%s is ", separator, member->name);
         separator = "; ";
         say_duration(self, within_us == TIME_NEVER ? "at least " : "", off_us);
@@ -427,7 +435,7 @@ static void report_clocks(struct report *self, struct node_set jumped, struct no
     end_line(self);
 }
 
-void analysis_report(const struct analysis *analysis, bool all, struct line_sink *to) {
+void outage_text_story(const struct analysis *analysis, bool all, struct line_sink *to) {
     struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct entry *attempt = last_attempt(analysis);
     struct node_set jumped = SET_EMPTY, off = SET_EMPTY;
@@ -521,12 +529,12 @@ static struct node_set maybe_in_other_zone(const struct analysis *analysis) {
             near += other.from_us - own.to_us < zone_us && own.from_us - other.to_us < zone_us;
         }
         if (near > 1) some_agree = true;
-        else if (member_within_us(&analysis->member[i]) == TIME_NEVER) apart = set_with(apart, i);
+        else if (clocks_error_us(&analysis->member[i]) == TIME_NEVER) apart = set_with(apart, i);
     }
     return some_agree && !analysis->zoned ? apart : SET_EMPTY;
 }
 
-void analysis_report_limits(const struct analysis *analysis, struct line_sink *to) {
+void outage_text_limits(const struct analysis *analysis, struct line_sink *to) {
     struct report self = { analysis, to, text_local(LINE_BYTES), analysis->logs.from_us };
     const struct facts *facts = analysis->facts;
     const char *timeout = analysis->system->timeout_name; /* "": it cannot be configured */

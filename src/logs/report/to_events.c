@@ -16,8 +16,13 @@
 #include "base/time.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
-#include "logs/analyse/steps.h"
-#include "logs/facts.h"
+#include "logs/analyse/analysis.h"
+#include "logs/analyse/clocks.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/entries.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/rules.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/logged.h"
@@ -641,7 +646,7 @@ static void queue_event(struct event_sink *sink, const struct event *event) {
     self->ready[self->ready_count++] = *event;
 }
 
-bool log_recording_next(struct log_recording *self, struct event *out) {
+bool to_events_next(struct log_recording *self, struct event *out) {
     struct log_player *player = self->player;
     while (player->taken == player->ready_count) {
         if (player->next == player->count) return false;
@@ -664,7 +669,7 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     text_copy(logs->term, sizeof logs->term, analysis->system->term);
     for (uint8_t i = 0; i < analysis->members; i++) {
         const struct member *member = &analysis->member[i];
-        const int64_t within_us = member_within_us(member);
+        const int64_t within_us = clocks_error_us(member);
         text_format(logs->name[i], sizeof logs->name[i], "%s", member->name);
         logs->ahead_us[i] = member->ahead_us;
         logs->within_us[i] = within_us < TIME_NEVER / 4 ? within_us : TIME_NEVER;
@@ -690,8 +695,7 @@ static void make_header(const struct log_player *self, struct trace_header *out)
     logs->incident_us = t_us == TIME_NEVER ? TIME_NEVER : time_max(t_us - self->began_us, 0);
 }
 
-enum err log_recording_open(struct log_recording *self, const struct analysis *analysis,
-                            bool live) {
+enum err to_events_open(struct log_recording *self, const struct analysis *analysis, bool live) {
     size_t most = 2 + 2 * NODES_MAX + analysis->entries.count + 5 * analysis->tenures.count +
                   2 * (analysis->absences.count + analysis->gaps.count) + analysis->overlaps.count;
     for (uint8_t i = 0; i < analysis->members; i++) most += analysis->member[i].activity.count;
@@ -708,7 +712,7 @@ enum err log_recording_open(struct log_recording *self, const struct analysis *a
     free(player->moments);
     free(player->lines);
     if (!ok) {
-        log_recording_close(self);
+        to_events_close(self);
         return ERR_NO_MEMORY;
     }
     for (uint8_t i = 0; i < analysis->members; i++) {
@@ -721,7 +725,7 @@ enum err log_recording_open(struct log_recording *self, const struct analysis *a
     return ERR_NONE;
 }
 
-void log_recording_close(struct log_recording *self) {
+void to_events_close(struct log_recording *self) {
     if (self->player != NULL) free(self->player->items);
     free(self->player);
     self->player = NULL;

@@ -1,0 +1,18 @@
+/* Reads logs from files, folders and standard input. */
+#pragma once
+
+#include <stddef.h>
+
+#include "base/error.h"
+
+struct log_reader;
+
+/* Reads a file (compressed or not), all files below a folder, or standard input ("-").  Files
+ * without any time stamp are skipped, as is anything in a folder that is not a log.
+ * ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text.  ERR_READ. */
+enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info);
+
+/* Reads a log (compressed or not) from a descriptor, which stays open.  `path` is its name in
+ * messages.  `head` holds the bytes that the caller has already read from it, if any. */
+enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
+                                   const char *head, size_t head_bytes, struct err_info *info);

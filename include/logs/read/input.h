@@ -1,0 +1,28 @@
+/* An input of a reader: a file or a command whose bytes are fed as they come. */
+#pragma once
+
+#include <stddef.h>
+
+#include "base/error.h"
+#include "base/node.h"
+
+struct log_explanation;
+struct log_input;
+struct log_reader;
+
+enum { LOG_SOURCES_MAX = 3 * NODES_MAX }; /* files and commands that are followed at once */
+
+/* Adds a log that is still growing; the reader owns it.  `path` and `stem` are copied.  If `stem`
+ * is NULL, it is derived from the path.  NULL: no memory. */
+struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem);
+
+/* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete. */
+enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
+                        struct err_info *info);
+
+/* Ends the input.  An unfinished last line counts too. */
+enum err log_input_end(struct log_input *self, struct err_info *info);
+
+/* Tells how one line would be understood, without adding it to the facts.  ERR_NO_MEMORY. */
+enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
+                           struct err_info *info);

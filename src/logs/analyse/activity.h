@@ -1,0 +1,15 @@
+/* When a member wrote lines of any kind.  That shows that it ran. */
+#pragma once
+
+#include <stdint.h>
+
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+
+/* When a member next writes after t_us (or TIME_NEVER), and last wrote before (or TIME_PAST). */
+int64_t activity_next_us(const struct member *self, int64_t t_us);
+
+int64_t activity_last_us(const struct member *self, int64_t t_us);
+
+/* The longest pause in its log shortly before a start: when it was down. */
+struct span activity_downtime(const struct member *self, const struct entry *start);

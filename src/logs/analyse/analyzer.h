@@ -1,0 +1,36 @@
+/* What the steps from facts to findings share.  They run in this order:
+ *
+ * analysis.c  chooses the system and the election, and makes an entry of each fact
+ * members.c   resolves logs and names to members
+ * clocks.c    moves all entries to one clock
+ * claims.c    finds when each member believed that it led
+ * tenures.c   finds until when it could really act; for that contact.c tracks who has lost contact
+ *             with the leader, and failure.c tells when and how the leader failed
+ * gaps.c      finds the periods with no leader or with two, and the failures of followers */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+
+/* What is known about one `struct log`. */
+struct log_info {
+    uint8_t member; /* NODE_NONE: none, or several */
+    bool watcher;
+    int64_t back_us;       /* subtracted from its times, because its clock was set back later */
+    struct entry *entries; /* valid until the entries are sorted by time */
+    size_t count;
+};
+
+/* The state that the steps share. */
+struct analyzer {
+    struct analysis *analysis;
+    struct log_info *logs; /* one for each log of the facts */
+    LIST(struct clock_period) periods;
+    struct span measured; /* the timeout T, narrowed by failures whose time is known */
+    bool no_memory;
+};

@@ -1,0 +1,53 @@
+/* Which members have lost contact with a leader. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "logs/analyse/findings.h"
+
+enum { SUSPICION_LINES_MAX = 4 };
+
+/* Lines that show that the leader and one member have lost contact, and none since that it is back.
+ */
+struct suspicion {
+    const struct entry *line[SUSPICION_LINES_MAX]; /* the first of each kind */
+    int count;
+    int64_t last_us;
+};
+
+/* The contact between a leader and the other members, up to some entry. */
+struct contact {
+    uint8_t leader;
+    uint8_t clock;                         /* the member on whose clock results are given */
+    int64_t since_us;                      /* the leader could act at least until then */
+    struct suspicion suspicion[NODES_MAX]; /* the leader's own slot is for its watcher */
+    struct node_set missed;                /* those that it or its watcher does not hear */
+    bool unlogged;                         /* it has no log that would show it stepping down */
+    bool won_before;          /* its successor won some time before the line that shows it */
+    bool replaced;            /* the watchers have agreed on a failover */
+    const struct entry *beat; /* its last `leads` */
+};
+
+void contact_update(struct contact *self, const struct analysis *analysis,
+                    const struct entry *entry);
+
+int contact_suspicions(const struct contact *self);
+
+/* The number of other members that have a log. */
+int contact_witnesses(const struct contact *self, const struct analysis *analysis);
+
+/* Has the leader been without a majority for some time? */
+bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us);
+
+/* What is logged about the leader after since_us. */
+struct aftermath {
+    int64_t since_us;
+    int64_t next_us;           /* its next line of any kind, or TIME_NEVER */
+    const struct entry *own;   /* its next line that means something, or NULL */
+    const struct entry *heard; /* the next line in which another member hears it, or NULL */
+};
+
+struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t member,
+                                   int64_t since_us, const struct entry *won);

@@ -1,0 +1,19 @@
+/* The names of the ways in which a leadership can end. */
+#include "logs/analyse/ending.h"
+
+#include "trace/logged.h"
+
+const struct ending_row ending_table[] = {
+    [ENDING_NONE] = { "open", false, LOGGED_VANISHES, "" },
+    [ENDING_UNKNOWN] = { "unknown", true, LOGGED_VANISHES, "" },
+    [ENDING_GAVE_WAY] = { "gave way", false, LOGGED_GIVES_WAY, "" },
+    [ENDING_RESIGNED] = { "resigned", false, LOGGED_STEPS_DOWN, "" },
+    [ENDING_STOPPED] = { "stopped", false, LOGGED_STOPS, "was shut down" },
+    [ENDING_PAUSED] = { "paused", false, LOGGED_PAUSES, "was paused" },
+    [ENDING_DIED] = { "died", true, LOGGED_DIES, "probably died" },
+    [ENDING_FROZEN] = { "frozen", true, LOGGED_FREEZES, "probably froze" },
+    [ENDING_CUT_OFF] = { "cut off", true, LOGGED_CUT_OFF, "was probably cut off" },
+    [ENDING_SILENT] = { "silent", true, LOGGED_SILENT, "probably fell silent" },
+    [ENDING_REPLACED] = { "replaced", true, LOGGED_REPLACED,
+                          "probably fell silent or handed over" },
+};

@@ -1,0 +1,45 @@
+/* Questions about entries: the lines of the logs that match a rule. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "logs/analyse/findings.h"
+#include "logs/read/rules.h"
+
+/* Lines that state the role of their writer. */
+#define MEANS_ROLE                                                                                 \
+    (MEANS(LEADER) | MEANS(LEADS) | MEANS(DOWN) | MEANS(RESIGNS) | MEANS(FOLLOWER) |               \
+     MEANS(FOLLOWS) | MEANS(PROBES) | MEANS(CANDIDATE))
+
+/* Lines whose {who} leads or has led. */
+#define MEANS_WHO_LEADS                                                                            \
+    (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(LOST) | MEANS(DEMOTES) | MEANS(RIVAL))
+
+/* Lines that only give names and settings. */
+#define MEANS_NOTHING (MEANS(NOTE) | MEANS(SAME) | MEANS(TIMEOUT) | MEANS(TIMES))
+
+#define MEANS_CAMPAIGN (MEANS(PROBES) | MEANS(CANDIDATE))
+
+static inline bool entry_means(const struct entry *entry, uint32_t meanings) {
+    return (entry->means & meanings) != 0;
+}
+
+/* Was it written by the member itself, and not by its watcher? */
+static inline bool entry_is_of(const struct entry *entry, uint8_t member) {
+    return entry->member == member && !entry->watcher;
+}
+
+static inline const struct entry *entries_end(const struct analysis *self) {
+    return self->entries.at + self->entries.count;
+}
+
+/* The first entry that does not begin before t_us. */
+const struct entry *entries_from(const struct analysis *self, int64_t t_us);
+
+/* Does this line of another writer show that the member runs? */
+static inline bool entry_hears(const struct entry *entry, uint8_t member) {
+    const bool hears = entry_means(entry, MEANS(HEARS) | MEANS(COPIES) | MEANS(RIVAL));
+    return entry->who == member && !entry_is_of(entry, member) &&
+           (hears || (entry->fact->rule->receives[0] != '\0' && !entry->watcher));
+}

@@ -1,0 +1,41 @@
+/* When and how a leader failed. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "logs/analyse/analyzer.h"
+#include "logs/analyse/contact.h"
+#include "logs/analyse/ending.h"
+#include "logs/analyse/findings.h"
+#include "logs/read/fact.h"
+
+/* When a leader failed. */
+struct onset {
+    struct span at;
+    const struct entry *evidence; /* the most telling line */
+    int64_t noticed_us;           /* the member `clock` noticed it at least this much later */
+    bool closed;                  /* a connection was closed at that time */
+    bool assumed;                 /* some clocks are assumed to agree */
+};
+
+/* How it failed. */
+struct diagnosis {
+    enum ending ending;
+    struct span back;         /* it runs or is heard again; TIME_NEVER: not in these logs */
+    const struct entry *line; /* the evidence for `back`, or NULL */
+};
+
+/* Needs a suspicion, `own` or `won`.  Also narrows analyzer->measured.
+ *   own       the leader's `woke` or `down`, or NULL
+ *   won       the line that shows that another member leads, or NULL
+ *   until_us  the failure has begun by then */
+struct onset failure_onset(struct analyzer *analyzer, const struct contact *contact,
+                           const struct entry *own, const struct entry *won, int64_t until_us);
+
+/* DIED, FROZEN, CUT_OFF, SILENT or REPLACED, judged by later lines; these may narrow the onset.
+ *   won    the line that shows that another member leads or that the failure is over, or NULL
+ *   start  the leader's restart if it has not stepped down before, or NULL */
+struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
+                                  struct onset *onset, const struct entry *won,
+                                  const struct entry *start);

@@ -1,0 +1,126 @@
+/* What the analysis of a cluster's logs finds: who led when, how long there was no leader, whether
+ * two led at once, and how the clocks differ.
+ *
+ * Times are microseconds since 1970 (UTC if the logs have a zone) on the clock of the member
+ * `reference`.  A time that is not known exactly is a span that contains it.  A watcher is a
+ * process beside a member that watches the leader and chooses the next one, as Redis Sentinel does.
+ * T is the system's election timeout. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "logs/analyse/ending.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/rules.h"
+#include "trace/logged.h"
+
+enum { MEMBER_NAME_BYTES = 64 };
+
+/* A fact with its names resolved to members and its times on the common clock. */
+struct entry {
+    struct span at;
+    int64_t last_us; /* of its last repetition */
+    const struct fact *fact;
+    const struct log *log;
+    uint32_t means; /* as its rule says, except that a member that names itself `leads` */
+    uint32_t term;  /* its own, or for `leader` that of the last candidacy; or FACT_NO_TERM */
+    uint8_t member; /* who wrote it */
+    uint8_t who;    /* whom it is about, or NODE_NONE */
+    bool watcher;   /* written by the member's watcher, so no proof that the member runs */
+    const struct entry *cause; /* for a received message the line that sent it, or NULL */
+};
+
+struct member {
+    char name[MEMBER_NAME_BYTES];
+    bool has_log;       /* otherwise it is only mentioned by others */
+    bool only_watches;  /* a watcher without a known member: it never leads */
+    struct span logs;   /* from its first line to its last, including its watcher's */
+    span_list activity; /* when the member itself wrote lines, oldest first */
+    /* How far its clock is ahead of the reference at the end of the logs: the best guess, and the
+     * bounds (TIME_PAST, TIME_NEVER: unbounded). */
+    int64_t ahead_us;
+    struct span ahead;
+    int64_t jump_us, jumped_us; /* the largest jump of its clock (0: none), and about when */
+};
+
+/* An unbroken period in which one member could act as the leader. */
+struct tenure {
+    uint8_t member;
+    uint32_t term;       /* or FACT_NO_TERM */
+    struct span from;    /* it became the leader, or resumed */
+    struct span ready;   /* it could act from here … */
+    struct span until;   /* … to here */
+    struct span claimed; /* it ran and believed that it led until here; not before `until` */
+    enum ending ending;
+    bool led_before; /* its election is not in the logs; `from` is the earliest that they show */
+    bool hearsay;    /* only other members say that it led */
+    bool resumed;    /* it continues after an interruption, without an election */
+    struct span isolated; /* when a leader that acts alone lost the others yet led on; or all 0 */
+    uint8_t other;        /* GAVE_WAY, RESIGNED, REPLACED: its successor, or NODE_NONE */
+    uint8_t clock;        /* the member on whose clock `until` was measured */
+    bool assumed;         /* `until` assumes that other clocks agree with that one */
+    int64_t noticed_us;   /* that member noticed the end at least this much later */
+    /* The evidence; each may be NULL, `began` only if it resumed. */
+    const struct entry *began, *ended; /* for `from` and `until` */
+    const struct entry *reason;        /* why it gave way, resigned or stopped */
+    const struct entry *quit;          /* its own line that shows that it no longer leads */
+};
+
+/* A period in which no leader could act. */
+struct gap {
+    struct span from, until;
+    struct duration_range length;
+    const struct tenure *before, *after; /* NULL: the logs begin or end within the gap */
+    bool one_side;                       /* only for those who could not reach `before` */
+    bool unsure;                         /* a member whose log is missing may have led */
+};
+
+/* A period in which two members claimed to lead. */
+struct overlap {
+    const struct tenure *older, *newer;
+    struct span from, until;
+    struct duration_range length;
+    bool can_have_acted; /* both; otherwise the older one had no majority */
+    bool proven;         /* both can have acted, by their own lines and whatever the clocks */
+};
+
+/* An inferred failure of a member, leader or not. */
+struct absence {
+    uint8_t member;
+    enum ending kind; /* PAUSED, DIED, FROZEN, CUT_OFF or SILENT */
+    struct span from;
+    int64_t until_us; /* it is heard again or restarts; TIME_NEVER: not in these logs */
+    const struct entry *evidence;
+};
+
+/* All lists are oldest first. */
+struct analysis {
+    const struct facts *facts; /* borrowed */
+    const struct log_system *system;
+    const struct log_system *also; /* another system with leaders in these logs, or NULL */
+    const char *group;             /* the election that was analysed; "" if there is only one */
+    const char *other_group;       /* the first of the others … */
+    int other_groups;              /* … and their number */
+    struct member member[NODES_MAX];
+    uint8_t members;   /* 1 or more; those with logs come first */
+    uint8_t reference; /* whose clock is the common one */
+    bool zoned, dated; /* as in its `struct log` */
+    int32_t zone_s;
+    struct span logs;    /* from the first line to the last */
+    struct span timeout; /* T, in microseconds */
+    enum { TIMEOUT_ASSUMED, TIMEOUT_MEASURED, TIMEOUT_LOGGED, TIMEOUT_GIVEN } timeout_from;
+    bool timeout_matters;       /* some duration depends on it */
+    LIST(struct entry) entries; /* of this system and group */
+    LIST(struct tenure) tenures;
+    LIST(struct gap) gaps;
+    LIST(struct overlap) overlaps;
+    LIST(struct absence) absences;
+};
+
+/* Can a leader of this system act without a majority? */
+static inline bool leads_alone(const struct analysis *self) {
+    return self->system->leading != LEADS_BY_MAJORITY;
+}

@@ -1,0 +1,60 @@
+/* Builds `struct log` from the lines that one process wrote into one file. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/piece.h"
+#include "logs/read/string_pool.h"
+
+/* A fact in the queue, with its text. */
+struct queued_fact {
+    struct fact fact;
+    char text[FACT_TEXT_BYTES];
+};
+
+/* Whether a file runs forward or backward in time, by counting steps between its lines. */
+struct direction {
+    uint64_t forward, back;
+    bool decided, newest_first;
+};
+
+/* Zeroed, it is empty.  If the file is newest first, all times are negated until builder_take().
+ * Its functions return false when memory runs out. */
+struct builder {
+    LIST(struct queued_line) lines;
+    LIST(struct queued_fact) queued;
+    size_t negated; /* how many queued lines are negated already */
+    LIST(struct segment) segments;
+    bool stamped;       /* a line with a time was added … */
+    struct span newest; /* … and the last such time, never negated */
+    bool settled;       /* such a line has left the queue … */
+    struct span last;   /* … and the last such time */
+    int64_t high_us;    /* the latest time in the current segment */
+};
+
+/* Adds a line whose facts the caller has appended to `queued`.  `at` is NULL if it has no time.
+ * The texts of facts that are kept go into `texts`. */
+bool builder_add(struct builder *self, struct piece text, const struct span *at, size_t facts,
+                 struct direction *direction, struct pool *texts);
+
+/* Empties the queue at the end of the file. */
+bool builder_flush(struct builder *self, struct direction *direction, struct pool *texts);
+
+/* Shifts the times of all lines so far. */
+void builder_shift(struct builder *self, int64_t by_us, const struct direction *direction);
+
+/* A deep copy.  It needs builder_free() even after a failure. */
+bool builder_copy(struct builder *out, const struct builder *self);
+
+/* After a flush: moves the facts and spans of a segment to `out`.  Segment 0 is the oldest. */
+void builder_take(struct builder *self, size_t index, const struct direction *direction,
+                  struct log *out);
+
+void builder_free(struct builder *self);
+
+/* If `later` starts within `earlier` and repeats its lines, removes those.  It may end up empty. */
+void builder_cut_overlap(const struct log *earlier, struct log *later);

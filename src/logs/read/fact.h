@@ -1,0 +1,89 @@
+/* What reading leaves of the logs.  A fact is one of the few lines that match a rule.  Of all other
+ * lines only their number is kept, and when they were written.
+ *
+ * Times are microseconds since 1970 on the writer's clock: UTC if the stamp has a zone, else the
+ * wall time counted as UTC. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/time.h"
+#include "logs/read/rules.h"
+
+/* Both ends are inclusive. */
+struct span {
+    int64_t from_us, to_us;
+};
+
+/* A growable array, for the macros of list.h. */
+typedef struct {
+    struct span *at;
+    size_t count, capacity;
+} span_list;
+
+static inline int64_t span_middle(struct span span) {
+    return span.from_us + (span.to_us - span.from_us) / 2;
+}
+
+static inline struct span span_at(int64_t t_us) {
+    return (struct span){ t_us, t_us };
+}
+
+static inline int compare(int64_t a, int64_t b) {
+    return a < b ? -1 : a > b;
+}
+
+#define HOUR_US (3600 * US_PER_S)
+
+#define FACT_NO_TERM UINT32_MAX
+
+enum { FACT_TEXT_BYTES = 200 };
+
+/* A line that matches a rule.  Strings are never NULL, but "" if the pattern has no such field.
+ * Equal names are the same pointer.  They live as long as the facts. */
+struct fact {
+    struct span at; /* when it was written: within the precision of its stamp, narrowed by the
+                       lines around it */
+    const struct log_rule *rule;
+    const char *me, *who, *as; /* {ip} {port} is `who`, "ip:port"; beside {who} it is `as` */
+    const char *group, *key;
+    uint32_t term;   /* {term}, {hex}; FACT_NO_TERM */
+    uint32_t count;  /* {count}; 0 */
+    int64_t long_us; /* {long}, {ms}, {s}; -1 */
+    /* Equal lines repeated at a steady pace are folded into one fact. */
+    uint32_t times;  /* 1 or more */
+    int64_t last_us; /* of the last of them; at.from_us if there is one */
+    uint64_t line_no;
+    const char *text; /* a readable excerpt that includes the match */
+};
+
+/* What one process wrote into one file, between backward jumps of its clock. */
+struct log {
+    const char *path;   /* as it was given or found; "stdin"; of --follow the command */
+    const char *stem;   /* the part of the path that distinguishes it from the others */
+    const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
+    bool resumes;       /* it continues the previous log in the list, after the stamps went back:
+                           the clock jumped, or files were concatenated */
+    bool echoes;        /* … and it repeats that log's last line, so they were concatenated */
+    bool zoned, dated;  /* its stamps have a zone; a year (else guessed from the file) */
+    int32_t zone_s;     /* east of UTC, if zoned */
+    bool newest_first;  /* in the file; here everything is oldest first */
+    struct fact *facts; /* of all systems, in the order in which they happened */
+    size_t fact_count;
+    /* When it has lines, oldest first; at least one span.  The gaps are half a second or longer.
+     * In a long log, short gaps far from any fact are dropped. */
+    struct span *spans;
+    size_t span_count;
+};
+
+struct facts {
+    struct log *logs; /* in the order of the operands; rotated parts oldest first */
+    size_t log_count;
+    uint64_t lines;             /* all that are not empty */
+    uint64_t unstamped;         /* of these, without a time */
+    uint64_t damaged;           /* of these, truncated, too long or not text */
+    const char *const *skipped; /* files of a folder that are no logs */
+    size_t skipped_count;
+};

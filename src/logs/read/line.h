@@ -1,0 +1,59 @@
+/* One line of a log, split into its source, its time stamps and its message. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "logs/read/piece.h"
+#include "logs/read/timestamp.h"
+
+enum {
+    LOG_LINE_BYTES = 65536, /* longer lines are truncated */
+    LOG_SLACK_BYTES = 32,   /* after a line's NUL, so it can be read eight bytes at a time */
+};
+
+struct record_buffers {
+    char message[LOG_LINE_BYTES + LOG_SLACK_BYTES];
+    char pairs[2 * LOG_LINE_BYTES + LOG_SLACK_BYTES];
+};
+
+/* Large, but only touched as far as lines are long. */
+struct line_buffers {
+    char line[LOG_LINE_BYTES + LOG_SLACK_BYTES];
+    char wrapped[LOG_LINE_BYTES + LOG_SLACK_BYTES]; /* the line inside a record or RFC 5424 */
+    char text[4 * LOG_LINE_BYTES];
+    struct record_buffers record;
+};
+
+enum line_kind {
+    LINE_MESSAGE,
+    LINE_TAIL_HEADER, /* tail's `==> a.log <==`: the following lines belong to this `part` */
+    LINE_REMARK,      /* journalctl's `-- Boot … --`, grep's `--` */
+};
+
+/* Points into the buffers; valid until the next line is read.  Absent pieces are empty. */
+struct log_line {
+    enum line_kind kind;
+    struct piece part;               /* the file or container named by grep, tail or kubectl */
+    struct piece source;             /* as in `struct log` */
+    struct stamp stamps[STAMPS_MAX]; /* the outermost first */
+    int stamp_count;
+    struct piece text;  /* what patterns are matched against */
+    size_t bar;         /* offset of the `|` that replaces the stamp; SIZE_MAX: none */
+    struct piece plain; /* the original text, unless it is JSON */
+    bool damaged;
+    struct piece rest; /* another line that follows without a line break */
+};
+
+/* Copies a line (no NULs, at most LOG_LINE_BYTES) into the buffers, dropping colours, a byte order
+ * mark and trailing blanks. */
+struct piece line_load(struct line_buffers *buffers, struct piece bytes);
+
+/* Parses a loaded line or a `rest` of it, which must not be empty. */
+void line_read(struct line_buffers *buffers, struct piece line, struct log_line *out);
+
+/* Where in `plain` another line starts in mid-word, or NULL.  Too slow to call for every line. */
+const char *line_splice(const struct log_line *self);
+
+/* A readable excerpt that includes `match`, of at most FACT_TEXT_BYTES with the NUL. */
+void line_excerpt(const struct log_line *self, struct piece match, char *out);

@@ -1,0 +1,38 @@
+/* Growable arrays of any type. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* A growable array; zeroed, it is empty.  Its owner frees `at`. */
+#define LIST(type)                                                                                 \
+    struct {                                                                                       \
+        type *at;                                                                                  \
+        size_t count, capacity;                                                                    \
+    }
+
+/* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
+/* Makes space for one more.  False: no memory; the list is unchanged. */
+#define list_grow(list)                                                                            \
+    ((list)->count < (list)->capacity ||                                                           \
+     list_reserve(&(list)->at, &(list)->capacity, sizeof *(list)->at))
+
+/* Appends a row.  False: no memory. */
+#define list_add(list, ...)                                                                        \
+    (list_grow(list) ? ((list)->at[(list)->count++] = __VA_ARGS__, true) : false)
+
+/* Turns a shallow copy of a list into a deep one.  False: no memory; the copy is empty. */
+#define list_detach(list)                                                                          \
+    list_clone(&(list)->at, &(list)->count, &(list)->capacity, sizeof *(list)->at)
+/* NOLINTEND(bugprone-sizeof-expression) */
+
+/* Behind list_grow().  `pointer` is the address of the list's `at`. */
+bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
+
+/* Behind list_detach().  `pointer` is the address of the list's `at`. */
+bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes);
+
+/* Binary search: the number of rows whose time, an int64_t at `offset`, is before t_us. */
+size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,
+                         int64_t t_us);

@@ -1,0 +1,146 @@
+/* Matches a line against the rules of all systems, and makes facts of the matches. */
+#include "logs/read/matcher.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "logs/read/fact.h"
+#include "logs/read/list.h"
+#include "logs/read/no_memory.h"
+#include "logs/read/pattern.h"
+#include "logs/read/piece.h"
+#include "logs/read/prefilter.h"
+#include "logs/read/rules.h"
+#include "logs/read/string_pool.h"
+
+enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
+
+struct compiled_rule {
+    const struct log_rule *rule;
+    const struct pattern *pattern;
+};
+
+struct matcher {
+    LIST(struct rule_file *) files;
+    LIST(struct compiled_rule) rules; /* of all files, in order */
+    struct prefilter prefilter;
+    /* ---- of the current line */
+    struct piece line;
+    const struct log_system *decided; /* one of its rules has matched */
+    const struct compiled_rule *matched;
+    struct match match;
+    int repeats_left; /* how often `matched` may match again */
+};
+
+struct matcher *matcher_open(void) {
+    return calloc(1, sizeof(struct matcher));
+}
+
+void matcher_close(struct matcher *self) {
+    if (self == NULL) return;
+    for (size_t i = 0; i < self->files.count; i++) rules_free(self->files.at[i]);
+    free(self->files.at);
+    free(self->rules.at);
+    prefilter_free(&self->prefilter);
+    free(self);
+}
+
+enum err matcher_add_rules(struct matcher *matcher, const char *path, const char *text,
+                           size_t length, struct err_info *info) {
+    REQUIRE(matcher->prefilter.candidates == NULL);
+    struct rule_file *file = list_grow(&matcher->files) ? calloc(1, sizeof *file) : NULL;
+    if (file == NULL) return logs_no_memory(info);
+    const enum err err = rules_read(file, piece_of(path), (struct piece){ text, length }, info);
+    if (err != ERR_NONE) {
+        rules_free(file);
+        return err;
+    }
+    size_t i = 0;
+    while (i < matcher->files.count &&
+           !text_equal(matcher->files.at[i]->system.name, file->system.name))
+        i++;
+    if (i < matcher->files.count) rules_free(matcher->files.at[i]);
+    else matcher->files.count++;
+    matcher->files.at[i] = file;
+    return ERR_NONE;
+}
+
+bool matcher_compile(struct matcher *self) {
+    if (self->prefilter.candidates != NULL) return true;
+    for (size_t f = 0; f < self->files.count; f++) {
+        const struct rule_file *file = self->files.at[f];
+        for (size_t i = 0; i < file->rules.count; i++) {
+            const struct compiled_rule rule = { &file->rules.at[i], &file->patterns.at[i] };
+            struct piece literals[CHOICES_MAX];
+            for (int count = pattern_required_literals(rule.pattern, literals); count-- > 0;) {
+                if (!prefilter_add(&self->prefilter, literals[count], (uint32_t)self->rules.count))
+                    return false;
+            }
+            if (!list_add(&self->rules, rule)) return false;
+        }
+    }
+    return prefilter_finish(&self->prefilter, self->rules.count);
+}
+
+void matcher_begin(struct matcher *self, struct piece line) {
+    self->line = line;
+    self->decided = NULL;
+    self->repeats_left = 0;
+    prefilter_scan(&self->prefilter, line);
+}
+
+const struct piece *matcher_next(struct matcher *self) {
+    struct piece *whole = &self->match.whole;
+    if (self->repeats_left > 0) {
+        const struct piece rest =
+            piece_between(whole->at + whole->length, self->line.at + self->line.length);
+        self->repeats_left--;
+        if (pattern_find(self->matched->pattern, rest, &self->match)) return whole;
+    }
+    for (size_t number; prefilter_next(&self->prefilter, &number);) {
+        self->matched = &self->rules.at[number];
+        const struct log_rule *rule = self->matched->rule;
+        const bool declares = rule_only_declares(rule);
+        if (!declares && rule->system == self->decided) continue;
+        if (!pattern_find(self->matched->pattern, self->line, &self->match)) continue;
+        if (!declares) self->decided = rule->system;
+        self->repeats_left = declares && (rule->means & MEANS(SAME)) != 0 ? SAME_MAX - 1 : 0;
+        return whole;
+    }
+    return NULL;
+}
+
+bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
+    const struct match *match = &self->match;
+    const struct piece *field = match->field;
+    *out = (struct fact){
+        .rule = self->matched->rule,
+        .me = pool_name(pool, field[PATTERN_ME]),
+        .who = pool_name(pool, field[PATTERN_WHO]),
+        .as = pool_name(pool, field[PATTERN_AS]),
+        .group = pool_name(pool, field[PATTERN_GROUP]),
+        .key = pool_name(pool, field[PATTERN_KEY]),
+        .term =
+            pattern_number(match, PATTERN_TERM, pattern_number(match, PATTERN_HEX, FACT_NO_TERM)),
+        .count = pattern_number(match, PATTERN_COUNT, 0),
+        .long_us = pattern_duration_us(match),
+        .times = 1,
+    };
+
+    /* {ip} and {port} make one name, which stands in for {who} or else {as}. */
+    const struct piece ip = field[PATTERN_IP], port = field[PATTERN_PORT];
+    const char **name = field[PATTERN_WHO].length == 0 ? &out->who : &out->as;
+    if (ip.length > 0 && (field[PATTERN_WHO].length == 0 || field[PATTERN_AS].length == 0)) {
+        char both[2 * PATTERN_FIELD_BYTES_MAX + 1];
+        memcpy(both, ip.at, ip.length);
+        both[ip.length] = ':';
+        if (port.length > 0) memcpy(both + ip.length + 1, port.at, port.length);
+        *name =
+            pool_name(pool, (struct piece){ both, ip.length + (port.length > 0) + port.length });
+    }
+    return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
+           out->key != NULL;
+}

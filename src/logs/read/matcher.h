@@ -1,0 +1,35 @@
+/* Matches a line against the rules of all systems at once. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "base/error.h"
+#include "logs/read/fact.h"
+#include "logs/read/piece.h"
+#include "logs/read/string_pool.h"
+
+struct matcher;
+
+/* A matcher without rules.  NULL: no memory. */
+struct matcher *matcher_open(void);
+
+/* NULL is allowed. */
+void matcher_close(struct matcher *self);
+
+/* Call before matching; afterwards no rules can be added.  False: no memory. */
+bool matcher_compile(struct matcher *self);
+
+/* Starts on the `text` of a parsed line. */
+void matcher_begin(struct matcher *self, struct piece line);
+
+/* The part of the line that the next rule matches, or NULL.  Per system only the first matching
+ * rule counts, plus all that only declare something.  `same` counts as often as it matches. */
+const struct piece *matcher_next(struct matcher *self);
+
+/* The fact for that match, without time, line number and text.  False: no memory. */
+bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out);
+
+/* Adds the rules of one system, replacing any with the same name.  Errors as of rules_read(). */
+enum err matcher_add_rules(struct matcher *matcher, const char *path, const char *text,
+                           size_t length, struct err_info *info);

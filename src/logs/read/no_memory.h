@@ -1,0 +1,8 @@
+/* The error that reading logs gives when memory runs out. */
+#pragma once
+
+#include "base/error.h"
+
+static inline enum err logs_no_memory(struct err_info *info) {
+    return err_say(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+}

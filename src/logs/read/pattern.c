@@ -1,0 +1,397 @@
+/* Parses patterns, and matches lines against them by backtracking. */
+#include "logs/read/pattern.h"
+
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "logs/read/piece.h"
+
+enum shape {
+    CAPTURE_TEXT,
+    CAPTURE_CHOICE,
+    CAPTURE_GAP,
+    CAPTURE_END,
+    CAPTURE_WORD, /* this and all later shapes are fields */
+    CAPTURE_KEY,
+    CAPTURE_DIGITS,
+    CAPTURE_HEX,
+    CAPTURE_NUMBER,
+    CAPTURE_DURATION,
+    CAPTURE_PHRASE
+};
+
+enum { STEPS_AT_LEAST = 4000, STEPS_PER_BYTE = 16 };
+
+#define LONG_MAX_US 1e15 /* thirty years */
+
+static const char *const field_names[] = {
+#define X(symbol, name, shape) name,
+    PATTERN_FIELDS(X)
+#undef X
+};
+
+static const uint8_t field_shapes[] = {
+#define X(symbol, name, shape) CAPTURE_##shape,
+    PATTERN_FIELDS(X)
+#undef X
+};
+
+static struct piece text_of(const struct pattern *self, const struct pattern_token *token) {
+    return (struct piece){ self->text + token->at, token->length };
+}
+
+/* Removes the first alternative from a token's text; after the last, rest->at is NULL.  Plain text
+ * is a choice of one. */
+static struct piece next_choice(const struct pattern_token *token, struct piece *rest) {
+    const struct piece all = *rest;
+    const char *bar = token->shape == CAPTURE_CHOICE ? memchr(all.at, '|', all.length) : NULL;
+    *rest = bar != NULL ? piece_between(bar + 1, all.at + all.length) : (struct piece){ 0 };
+    return bar != NULL ? piece_between(all.at, bar) : all;
+}
+
+static bool is_captured(unsigned field) {
+    return field != PATTERN_W && field != PATTERN_N;
+}
+
+/* ---- parsing a pattern ----------------------------------------------------------------------- */
+
+/* The text in the braces that open at `at`, if they are properly closed. */
+static struct piece in_braces(struct piece text, size_t at) {
+    if (text.at[at] != '{') return (struct piece){ 0 };
+    size_t end = at + 1;
+    while (end < text.length && text.at[end] != '{' && text.at[end] != '}') end++;
+    if (end == text.length || text.at[end] != '}') return (struct piece){ 0 };
+    return (struct piece){ text.at + at + 1, end - at - 1 };
+}
+
+/* Parses the token at `at` and returns its length; 0 if it is plain text. */
+static size_t special_at(struct piece text, size_t at, struct pattern_token *out) {
+    *out = (struct pattern_token){ .shape = CAPTURE_END };
+    if (text.at[at] == '$') return at + 1 == text.length ? 1 : 0;
+    out->shape = CAPTURE_GAP;
+    if (text.at[at] == '.')
+        return text.length - at >= 3 && text_starts(text.at + at, "...") ? 3 : 0;
+    const struct piece inner = in_braces(text, at);
+    if (inner.length == 0) return 0;
+    *out = (struct pattern_token){ CAPTURE_CHOICE, 0, (uint16_t)(at + 1), (uint16_t)inner.length };
+    if (memchr(inner.at, '|', inner.length) != NULL) return inner.length + 2;
+    for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
+        if (!piece_is(inner, field_names[field])) continue;
+        out->shape = field_shapes[field];
+        out->field = (uint8_t)field;
+        return inner.length + 2;
+    }
+    return 0;
+}
+
+static bool add_token(struct pattern *self, struct pattern_token token) {
+    struct pattern_token *last = self->count > 0 ? &self->tokens[self->count - 1] : NULL;
+    if (token.shape == CAPTURE_GAP && (last == NULL || last->shape == CAPTURE_GAP)) return true;
+    if (token.shape == CAPTURE_TEXT && last != NULL && last->shape == CAPTURE_TEXT) {
+        last->length++;
+        return true;
+    }
+    if (self->count == PATTERN_TOKENS_MAX) return false;
+    if (token.shape >= CAPTURE_WORD) {
+        self->repeats |= is_captured(token.field) && (self->fields >> token.field & 1u) != 0;
+        self->fields |= 1u << token.field;
+    }
+    self->tokens[self->count++] = token;
+    return true;
+}
+
+/* Finds the token whose shortest alternative is longest: a matching line must contain one of its
+ * literals.  Returns how many those are; 0 if the pattern has no plain text. */
+int pattern_required_literals(const struct pattern *self, struct piece out[CHOICES_MAX]) {
+    size_t longest = 0;
+    int best_count = 0;
+    for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
+         token++) {
+        if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE) continue;
+        struct piece rest = text_of(self, token), literals[CHOICES_MAX];
+        size_t shortest = rest.length;
+        int count = 0;
+        for (; rest.at != NULL && count < CHOICES_MAX; count++) {
+            literals[count] = next_choice(token, &rest);
+            if (literals[count].length < shortest) shortest = literals[count].length;
+        }
+        if (rest.at != NULL || shortest <= longest) continue;
+        longest = shortest;
+        best_count = count;
+        memcpy(out, literals, (size_t)count * sizeof *out);
+    }
+    return best_count;
+}
+
+/* On failure, *wrong is the offset in `text` that `message` refers to. */
+bool pattern_read(struct pattern *self, struct piece text, size_t *wrong, struct text *message) {
+    *self = (struct pattern){ .text = text.at };
+    *wrong = 0;
+    if (text.length > PATTERN_BYTES_MAX) {
+        text_addf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
+        return false;
+    }
+    for (size_t at = 0; at < text.length;) {
+        struct pattern_token token;
+        const size_t bytes = special_at(text, at, &token);
+        *wrong = at;
+        const struct piece inner = in_braces(text, at);
+        if (bytes == 0 && inner.length >= 3) {
+            /* A misspelled field would count as plain text, and never match. */
+            struct text word = text_local(16);
+            text_add_n(&word, inner.at, inner.length);
+            const char *meant = text_nearest(word.at, field_names, PATTERN_FIELD_COUNT);
+            if (meant != NULL && strlen(meant) >= 3 && meant[0] == word.at[0]) {
+                text_addf(message, "there is no field {%s}; did you mean {%s}?", word.at, meant);
+                return false;
+            }
+        }
+        if (bytes == 0) token = (struct pattern_token){ CAPTURE_TEXT, 0, (uint16_t)at, 1 };
+        if (!add_token(self, token)) {
+            text_addf(message, "a pattern has at most %d parts", PATTERN_TOKENS_MAX);
+            return false;
+        }
+        at += bytes > 0 ? bytes : 1;
+    }
+    struct piece literals[CHOICES_MAX];
+    *wrong = 0;
+    if (pattern_required_literals(self, literals) == 0) {
+        text_add(message, "a pattern needs some plain text besides its fields");
+        return false;
+    }
+    struct pattern_token *last = &self->tokens[self->count - 1];
+    if (last->shape == CAPTURE_PHRASE) last->shape = CAPTURE_WORD;
+    return true;
+}
+
+/* ---- what fields match ----------------------------------------------------------------------- */
+
+static bool is_hex(char c) {
+    return is_digit(c) || ((c | 0x20) >= 'a' && (c | 0x20) <= 'f');
+}
+
+static bool in_shape(unsigned shape, char c) {
+    switch (shape) {
+    case CAPTURE_WORD:
+        return is_word_char(c) || c == '.' || c == ':' || c == '@' || c == '/' || c == '-';
+    case CAPTURE_KEY: return is_word_char(c) || c == '.';
+    case CAPTURE_HEX: return is_hex(c);
+    case CAPTURE_PHRASE: return c != '\0' && c != '|' && c != '(';
+    default: return is_digit(c);
+    }
+}
+
+/* Reads "12" or "12.5"; returns its end. */
+static const char *read_number(const char *at, double *out) {
+    double unit = 1;
+    const char *first = at;
+    for (*out = 0; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++)
+        *out = *out * 10 + (*at - '0');
+    if (at == first || *at != '.' || !is_digit(at[1])) return at;
+    for (at++; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++) {
+        unit /= 10;
+        *out += unit * (*at - '0');
+    }
+    return at;
+}
+
+/* Reads "1m2.5s" as Go writes it. */
+static const char *read_duration(const char *at, double *out_us) {
+    static const struct {
+        const char *name;
+        double us;
+    } units[] = { { "ms", 1e3 },  { "us", 1 },  { "µs", 1 },  { "μs", 1 },
+                  { "ns", 1e-3 }, { "s", 1e6 }, { "m", 6e7 }, { "h", 3.6e9 } };
+    enum { UNITS = COUNT_OF(units) };
+    *out_us = 0;
+    for (int parts = 0; parts < UNITS; parts++) {
+        double amount;
+        const char *unit = read_number(at, &amount);
+        int i = 0;
+        while (i < UNITS && !text_starts(unit, units[i].name)) i++;
+        if (unit == at || i == UNITS) break;
+        *out_us += amount * units[i].us;
+        at = unit + strlen(units[i].name);
+    }
+    return at;
+}
+
+/* The most bytes that a field can match here. */
+static size_t field_length(unsigned shape, const char *at) {
+    double value;
+    if (shape == CAPTURE_NUMBER) return (size_t)(read_number(at, &value) - at);
+    if (shape == CAPTURE_DURATION) return (size_t)(read_duration(at, &value) - at);
+    if (shape == CAPTURE_WORD && *at == '[') { /* "[::1]:2380" or "[::1]" */
+        int colons = 0;
+        const char *end = at + 1;
+        for (; end - at < 64 && (is_word_char(*end) || *end == ':' || *end == '.' || *end == '%');
+             end++)
+            colons += *end == ':';
+        if (*end++ != ']' || colons < 2) return 0;
+        if (*end == ':' && is_digit(end[1])) {
+            for (end++; is_digit(*end) && end - at < 72;) end++;
+        }
+        return (size_t)(end - at);
+    }
+    if (shape == CAPTURE_PHRASE && is_blank(*at)) return 0;
+    size_t length = shape == CAPTURE_HEX && at[0] == '0' && at[1] == 'x' && is_hex(at[2]) ? 2 : 0;
+    while (length < PATTERN_FIELD_BYTES_MAX && in_shape(shape, at[length])) length++;
+    return length;
+}
+
+/* ---- matching a pattern ---------------------------------------------------------------------- */
+
+struct backtracker {
+    const struct pattern *pattern;
+    const char *end;
+    struct match *match;
+    long steps; /* remaining */
+    /* For each `...`: the rest is known not to match from here on; or NULL. */
+    const char *fails_from[PATTERN_TOKENS_MAX];
+};
+
+static bool matches(struct backtracker *self, int index, const char *at);
+
+static bool matches_text(struct backtracker *self, int index, const char *at, struct piece text) {
+    return (size_t)(self->end - at) >= text.length && memcmp(at, text.at, text.length) == 0 &&
+           matches(self, index + 1, at + text.length);
+}
+
+/* The earliest start of any alternative of a token, or NULL.  *end is the earliest end. */
+static const char *find_texts(const struct pattern *pattern, int index, struct piece line,
+                              const char **end) {
+    const struct pattern_token *token = &pattern->tokens[index];
+    const char *first = NULL;
+    for (struct piece rest = text_of(pattern, token); rest.at != NULL;) {
+        const struct piece text = next_choice(token, &rest);
+        const char *at = text.length > 0 ? piece_find(line, text) : line.at;
+        if (at == NULL) continue;
+        if (first == NULL || at + text.length < *end) *end = at + text.length;
+        if (first == NULL || at < first) first = at;
+    }
+    return first;
+}
+
+/* The first position at or after `from` where the tokens from `index` on match, or NULL. */
+static const char *find_match(struct backtracker *self, int index, const char *from) {
+    const unsigned shape = self->pattern->tokens[index].shape;
+    for (const char *at = from; at <= self->end && self->steps > 0; at++) {
+        if (shape == CAPTURE_TEXT || shape == CAPTURE_CHOICE) {
+            const char *end,
+                *next = find_texts(self->pattern, index, piece_between(at, self->end), &end);
+            self->steps -=
+                ((shape == CAPTURE_TEXT && next != NULL ? next : self->end) - at) / STEPS_PER_BYTE;
+            if (next == NULL) return NULL;
+            at = next;
+        } else if (shape >= CAPTURE_WORD && at > from && in_shape(shape, at[-1]) &&
+                   in_shape(shape, *at) && (shape != CAPTURE_PHRASE || at[-1] != ' ')) {
+            self->steps--;
+            continue; /* a field never starts in the middle of a word */
+        }
+        if (matches(self, index, at)) return at;
+    }
+    return NULL;
+}
+
+static bool matches_field(struct backtracker *self, int index, const char *at) {
+    const struct pattern_token *token = &self->pattern->tokens[index];
+    struct piece *field = &self->match->field[token->field];
+    const struct piece before = *field;
+    const size_t most = field_length(token->shape, at);
+    self->steps -= (long)most / 4;
+    for (size_t i = 0; i < most && self->steps > 0; i++) {
+        const struct piece taken = { at, token->shape == CAPTURE_PHRASE ? i + 1 : most - i };
+        /* A shorter word must end at a word character or a `]`.  Numbers are never shortened. */
+        const char last = at[taken.length - 1];
+        const bool is_all = taken.length == most;
+        if (token->shape == CAPTURE_WORD &&
+            !(*at == '[' ? last == ']' || is_all : is_word_char(last)))
+            continue;
+        if ((token->shape == CAPTURE_NUMBER || token->shape == CAPTURE_DURATION) && !is_all)
+            continue;
+        if (before.at != NULL && is_captured(token->field) && !piece_equal(before, taken)) continue;
+        *field = taken;
+        if (matches(self, index + 1, at + taken.length)) return true;
+    }
+    *field = before;
+    return false;
+}
+
+static bool matches(struct backtracker *self, int index, const char *at) {
+    if (index == self->pattern->count) {
+        self->match->whole.at = at;
+        return true;
+    }
+    if (--self->steps < 0) return false;
+    const struct pattern_token *token = &self->pattern->tokens[index];
+    struct piece text = text_of(self->pattern, token);
+    switch (token->shape) {
+    case CAPTURE_TEXT: return *at == *text.at && matches_text(self, index, at, text);
+    case CAPTURE_GAP:
+        if (index + 1 == self->pattern->count) return matches(self, index + 1, at);
+        if (self->fails_from[index] != NULL && at >= self->fails_from[index]) return false;
+        if (find_match(self, index + 1, at) != NULL) return true;
+        if (!self->pattern->repeats) self->fails_from[index] = at;
+        return false;
+    case CAPTURE_END: return at == self->end && matches(self, index + 1, at);
+    case CAPTURE_CHOICE:
+        while (text.at != NULL) {
+            if (matches_text(self, index, at, next_choice(token, &text))) return true;
+        }
+        return false;
+    default: return matches_field(self, index, at);
+    }
+}
+
+/* Finds the first match in a NUL-terminated line.  Backtracking is limited to a multiple of the
+ * line's length; beyond that, the line does not match. */
+bool pattern_find(const struct pattern *self, struct piece line, struct match *out) {
+    /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
+    const char *from = line.at, *end = line.at + line.length;
+    for (int i = 0; i < self->count; i++) {
+        const unsigned shape = self->tokens[i].shape;
+        if ((shape == CAPTURE_TEXT || shape == CAPTURE_CHOICE) &&
+            find_texts(self, i, piece_between(from, end), &from) == NULL)
+            return false;
+    }
+    struct backtracker backtracker = { .pattern = self,
+                                       .end = end,
+                                       .match = out,
+                                       .steps =
+                                           STEPS_AT_LEAST + STEPS_PER_BYTE * (long)line.length };
+    *out = (struct match){ 0 };
+    const char *start = find_match(&backtracker, 0, line.at);
+    if (start != NULL) out->whole = piece_between(start, out->whole.at);
+    return start != NULL;
+}
+
+/* `none` if the field is absent or too large. */
+uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none) {
+    const struct piece digits = match->field[field];
+    const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
+    uint64_t value = 0;
+    for (size_t i = 0; i < digits.length; i++) {
+        const char c = digits.at[i];
+        if (c != 'x')
+            value = value * base + (unsigned)(is_digit(c) ? c - '0' : (c | 0x20) - 'a' + 10);
+        if (value > UINT32_MAX) return none;
+    }
+    return digits.length > 0 ? (uint32_t)value : none;
+}
+
+int64_t pattern_duration_us(const struct match *match) {
+    const struct piece *field = match->field;
+    static const struct {
+        enum pattern_field field;
+        double us;
+    } units[] = { { PATTERN_NS, 1e-3 }, { PATTERN_MS, 1e3 }, { PATTERN_S, 1e6 } };
+    double us = -1;
+    if (field[PATTERN_LONG].at != NULL) (void)read_duration(field[PATTERN_LONG].at, &us);
+    for (size_t i = 0; i < COUNT_OF(units) && us < 0; i++) {
+        if (field[units[i].field].at == NULL) continue;
+        (void)read_number(field[units[i].field].at, &us);
+        us *= units[i].us;
+    }
+    return us >= 0 && us <= LONG_MAX_US ? (int64_t)(us + 0.5) : -1;
+}

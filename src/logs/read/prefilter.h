@@ -1,0 +1,35 @@
+/* Finds the few rules that a line may match.  Rules are known by their number, from 0. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "logs/read/list.h"
+#include "logs/read/piece.h"
+
+enum { HASH_BITS = 14 };
+
+/* Zeroed, it is empty. */
+struct prefilter {
+    LIST(struct literal) literals, short_literals;
+    uint16_t first[1 << HASH_BITS]; /* for each hash its first literal, counted from 1; 0: none */
+    uint64_t *candidates; /* a bit for each rule still to be tried; NULL until it is finished */
+    size_t word_count;    /* of `candidates` */
+    size_t word;          /* the candidates before this word are all 0 */
+};
+
+/* A line that contains `text`, which is borrowed, may match this rule.  False: no memory. */
+bool prefilter_add(struct prefilter *self, struct piece text, uint32_t rule);
+
+/* Call once, after the last literal and before the first line.  False: no memory. */
+bool prefilter_finish(struct prefilter *self, size_t rule_count);
+
+/* Finds the candidates for a line, after which LOG_SLACK_BYTES must be readable. */
+void prefilter_scan(struct prefilter *self, struct piece line);
+
+/* Takes the next candidate, in ascending order.  False: none is left. */
+bool prefilter_next(struct prefilter *self, size_t *rule);
+
+/* Frees what it owns, but not `self`. */
+void prefilter_free(struct prefilter *self);

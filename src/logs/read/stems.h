@@ -1,0 +1,17 @@
+/* What the path of a log tells.  Its stem is the part that names the member: `a` in a/etcd.log. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "logs/read/piece.h"
+
+/* out[i] is the part of paths[i] that distinguishes it from the others; empty only if the path is.
+ */
+void stems_find(const char *const *paths, size_t count, struct piece *out);
+
+/* Are these different parts of one rotated log, such as a.log and a.log.1.gz? */
+bool stems_same_rotation(const char *a, const char *b);
+
+/* Is `a` the older part of a rotated log, going by the names alone? */
+bool stems_older_by_name(const char *a, const char *b);

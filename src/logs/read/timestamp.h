@@ -1,0 +1,51 @@
+/* Time stamps: parsing them, and finding the year, date and zone that they leave out. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "logs/read/fact.h"
+
+enum stamp_form {
+    STAMP_PLAIN,
+    STAMP_SYSLOG, /* as written by syslog or journalctl: a host name may follow */
+    STAMP_CLOCK,  /* a time of day alone */
+};
+
+struct stamp {
+    enum stamp_form form;
+    int year;         /* 0: not given */
+    int month, day;   /* from 1; 0 with STAMP_CLOCK */
+    int64_t day_us;   /* since midnight; an epoch time is all in here */
+    int32_t grain_us; /* the value of its last digit, 1 to a million */
+    bool zoned;
+    int32_t zone_s; /* east of UTC */
+};
+
+/* Parses the stamp that starts exactly at `at`.  Returns its end, or NULL if there is none. */
+const char *timestamp_read(const char *at, struct stamp *out);
+
+/* The same for an epoch time in s, ms, µs or ns, from 2001 on: "1709622489.25", "1.7096e+09". */
+const char *timestamp_read_epoch(const char *at, struct stamp *out);
+
+/* What earlier lines have shown about year, date and zone.  Starts zeroed, except `written_us`. */
+struct date_state {
+    int64_t written_us; /* when the file was last written to, or now */
+    bool begun, has_days, dated, zoned;
+    int32_t zone_s;
+    int64_t last_us; /* of the previous line */
+    bool last_zoned;
+    bool knows_local; /* in a log with both kinds, the zone of unzoned stamps is known */
+    int32_t local_zone_s;
+    int64_t unzoned_lead; /* lines without a zone minus lines with one */
+};
+
+enum { STAMPS_MAX = 4 };
+
+/* The time of a line with 1 to STAMPS_MAX stamps, outermost first.  False: they do not give one.
+ * *moved_us must be added to all earlier results: a year or zone has become known. */
+bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
+                       struct span *out, int64_t *moved_us);
+
+/* The shift by whole years that brings a time closest to another. */
+int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us);
