@@ -15,11 +15,11 @@
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "scenario/exercise.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/event.h"
+#include "trace/header.h"
 
 enum {
     SCENARIO_LINES_MAX = 2048,
@@ -66,10 +66,11 @@ struct scenario {
 
 /* These store up to `max` (>= 1) errors and return how many.  scenario_parse() uses `name` if the
  * file gives none, and accepts all of A to J, because the size of the ring may be overridden.
- * scenario_suits() checks the lines against the number and the kind of these nodes. */
+ * scenario_suits() checks the lines against the subject, the clients and the number of nodes
+ * of a run, and reads nothing else of its header. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors, int max);
-int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
+int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors, int max);
 
 /* condition_expected() and condition_may_end() of all lines, except for nodes that it kills. */

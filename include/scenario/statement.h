@@ -11,6 +11,7 @@
 #include "election/config.h"
 #include "scenario/condition.h"
 #include "trace/command.h"
+#include "trace/header.h"
 
 enum statement_kind {
     STATEMENT_COMMAND,
@@ -49,8 +50,8 @@ bool statement_read(struct reader *in, struct statement *out);
 bool statement_is_misnamed_command(const char *text);
 /* Does a ring of this size have the nodes that it names? */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
-/* Does it apply to this kind of node: the built-in election, programs, or a real system? */
-bool statement_suits(const struct statement *self, const struct elect_config *nodes,
+/* Does it apply to the subject and the clients of this run?  If not, `error` says why. */
+bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error);
 /* The canonical text, which parses to the same statement. */
 void statement_print(const struct statement *self, struct text *out);

@@ -9,6 +9,7 @@
 #include "election/config.h"
 #include "election/message.h"
 #include "trace/event.h"
+#include "trace/subject.h"
 
 enum { NAME_BYTES = 64, PROGRAM_BYTES = 512, TYPES_MAX = 24, TRACE_LINE_BYTES = 4096 };
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
@@ -54,6 +55,8 @@ struct trace_header {
     enum engine_kind engine;
     uint64_t seed;
     uint8_t ring[NODES_MAX]; /* the nodes in ring order */
+    enum subject subject;
+    bool has_clients; /* each member of a real system has a client that writes */
     struct elect_config elect;
     struct programs programs;
     int64_t max_outage_us;          /* O1; 0: not judged */

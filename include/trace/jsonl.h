@@ -6,7 +6,6 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "election/config.h"
 #include "trace/event.h"
 #include "trace/header.h"
 
@@ -24,10 +23,10 @@ struct trace_line {
     struct trace_verdict verdict;
 };
 
-/* Reads a line without its newline; `elect` is that of the trace's header.  Unknown fields are
- * ignored.  On ERR_TRACE, `info` names the field and what was expected, and *column is where the
- * JSON is broken, or 1. */
-enum err read_trace_line(const char *line, size_t length, const struct elect_config *elect,
+/* Reads a line without its newline; `header` is that of the trace, once it is read.  Unknown fields
+ * are ignored.  On ERR_TRACE, `info` names the field and what was expected, and *column is where
+ * the JSON is broken, or 1. */
+enum err read_trace_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info);
 
 /* The JSON name of field i of a kind of event, after t_us, seq and event; NULL after the last. */

@@ -6,17 +6,19 @@
 
 #include <stdbool.h>
 
-#include "election/config.h"
+#include "election/quorum.h"
+#include "trace/subject.h"
 
-/* The runs in which a property is judged. */
+/* The runs in which a property is judged: a bit for each subject, then further conditions. */
 enum {
-    FOR_QUORUM = 1,   /* the built-in election with a quorum */
-    FOR_BUILTIN = 3,  /* the built-in election, also with `quorum none` */
-    FOR_PROGRAMS = 4, /* other people's programs */
-    FOR_SYSTEMS = 8,  /* real systems, which are polled too seldom for most properties */
-    FOR_LOGS = 16,    /* traces made from log files */
-    FOR_CHECK = 32,   /* `check` of the built-in election, which runs only judge_safety.c */
-    NEEDS_TERMS = 64, /* of programs that report no term it is "not judged" */
+    FOR_BUILTIN = 1 << SUBJECT_BUILTIN,
+    FOR_PROGRAMS = 1 << SUBJECT_PROGRAM,
+    FOR_SYSTEMS = 1 << SUBJECT_SYSTEM, /* they are polled too seldom for most properties */
+    FOR_LOGS = 1 << SUBJECT_LOGS,
+    FOR_CHECK = 1 << SUBJECT_COUNT, /* `check` of the built-in election runs only judge_safety.c */
+    NEEDS_TERMS = FOR_CHECK << 1,   /* of programs that report no term it is "not judged" */
+    NEEDS_QUORUM = FOR_CHECK << 2,  /* it does not apply with `quorum none` */
+    FOR_QUORUM = FOR_BUILTIN | NEEDS_QUORUM,
 };
 
 /* symbol, name (S: safety, L: liveness), title, what a violation is called (at most 18 columns),
@@ -77,5 +79,6 @@ static inline bool property_is_liveness(enum property property) {
     return property_info[property].name[0] == 'L';
 }
 enum property property_by_name(const char *name); /* PROPERTY_COUNT: unknown */
-/* Never true for O1, which is judged only on request. */
-bool property_applies(enum property property, const struct elect_config *elect);
+/* Is it judged in this subject?  `policy` counts only if the subject has a known quorum.  Never
+ * true for O1, which is judged only on request. */
+bool property_applies(enum property property, enum subject subject, enum quorum_policy policy);

@@ -43,6 +43,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "why/why.h"
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
@@ -793,10 +794,10 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
     const struct explore_liveness *liveness = &self->election.liveness;
     fputs("safety: ", out);
     for (enum property p = 0; p < PROPERTY_COUNT; p++) {
-        const bool judged = self->programs
-                                ? p == PROPERTY_S1 || p == PROPERTY_S3 || p == PROPERTY_S6
-                                : (property_info[p].runs & FOR_CHECK) != 0 &&
-                                      property_applies(p, &self->config.elect);
+        const bool judged =
+            self->programs ? p == PROPERTY_S1 || p == PROPERTY_S3 || p == PROPERTY_S6
+                           : (property_info[p].runs & FOR_CHECK) != 0 &&
+                                 property_applies(p, SUBJECT_BUILTIN, self->config.elect.policy);
         if (!judged || property_is_liveness(p) || !is_asked(self, p)) continue;
         if (self->unjudged.why[p] == UNJUDGED_NOT) print(out, "%s ", property_name(p));
     }

@@ -141,7 +141,7 @@ static int play(const struct options *line, const struct scenario *scenario,
     figure[NO_WRITES] = state_write_outage(state, 0, session.now_us).length_us;
     figure[GONE] = (int64_t)state->writes.gone;
 
-    const bool unread = state->elect.clients && !writes_read_back(&state->writes);
+    const bool unread = state->has_clients && !writes_read_back(&state->writes);
     if (unread && run->wrong[0] == '\0') text_copy(run->wrong, sizeof run->wrong, "reading back");
     run->holds = verdict->exit == EXIT_HOLDS && !unread;
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
@@ -315,7 +315,7 @@ static int compare_main(const struct options *line) {
     if (scenario == NULL) return code;
     for (int i = 0; i < self.world_count; i++) {
         code = exit_code_worse(code, make_header(line, scenario, &self.world[i]));
-        self.clients |= self.world[i].header.elect.clients;
+        self.clients |= self.world[i].header.has_clients;
     }
 
     const int total = self.world_count * self.run_count;

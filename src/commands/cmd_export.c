@@ -30,6 +30,7 @@
 #include "trace/logged.h"
 #include "trace/names.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "view/story.h"
 #include "view/view.h"
@@ -59,19 +60,19 @@ static void refuse_late_window(void) {
     struct text end = text_local(64);
     recording_add_time(header, last_us, &end);
     input->err = err_say(&input->info, ERR_USAGE, "export: --from: the %s at %s",
-                         header->elect.logs ? "logs end" : "trace ends",
-                         header->elect.logs ? end.at : short_time(last_us).at);
+                         header->subject == SUBJECT_LOGS ? "logs end" : "trace ends",
+                         header->subject == SUBJECT_LOGS ? end.at : short_time(last_us).at);
 }
 
 /* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
 static void add_node(uint8_t node, struct text *out) {
-    text_add(out, header->elect.logs ? names.of[node] : node_name(node));
+    text_add(out, header->subject == SUBJECT_LOGS ? names.of[node] : node_name(node));
     if (header->programs.names[0] != '\0') text_addf(out, " %s", header_name(header, node).at);
 }
 
 /* A program's message by its type, or "heartbeat of A". */
 static void add_message(const struct event *event, struct text *out) {
-    if (header->elect.programs) text_addf(out, "%s", event->message_type);
+    if (subject_info[header->subject].names_messages) text_addf(out, "%s", event->message_type);
     else text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
 }
 
@@ -162,7 +163,8 @@ static void add_label(struct text *out, const char *words) {
 
 /* A node's name in the diagram's source.  In logs a letter could be the name of another member. */
 static struct short_text id_of(uint8_t node) {
-    return header->elect.logs ? short_format("m%d", node + 1) : short_format("%s", node_name(node));
+    return header->subject == SUBJECT_LOGS ? short_format("m%d", node + 1)
+                                           : short_format("%s", node_name(node));
 }
 
 static void draw_line(struct chart *self, const struct text *line) {
@@ -199,7 +201,7 @@ static void draw_note(struct chart *self, struct node_set who, int64_t t_us, con
     text_addf(&line, "    Note over %s", id_of(header->ring[first]).at);
     if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).at);
     text_add(&line, ": ");
-    if (header->elect.logs) logs_add_note_time(&header->logs, t_us, &line);
+    if (header->subject == SUBJECT_LOGS) logs_add_note_time(&header->logs, t_us, &line);
     else text_add(&line, why_clock(t_us));
     text_add(&line, "<br/>");
     add_label(&line, words);
@@ -223,7 +225,7 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
 static bool is_news(struct chart *self, const struct view *view, const struct event *event) {
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP;
-    if (state->elect.programs) {
+    if (subject_info[state->subject].names_messages) {
         if (!event->routine &&
             !view_is_routine(view, event->from, event->message_type, event->t_us))
             return true;
@@ -256,7 +258,7 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
     if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return;
     struct text words = text_local(200);
-    const bool programs = state->elect.programs;
+    const bool programs = subject_info[state->subject].names_messages;
     if (!programs && event->message == MESSAGE_LEADER &&
         !state_leads(state, event->origin, event->t_us)) {
         const struct state_flight *flight = state_flight(state, event->id);
@@ -276,10 +278,10 @@ static void draw_message(struct chart *self, size_t number, const struct event *
 static void draw_event(struct chart *self, size_t number, const struct event *event) {
     struct text label = text_local(200), note = text_local(EVENT_TEXT_BYTES + 40);
     draw_notes(self, number, event->t_us, event->kind == EVENT_DROP);
-    if (header->elect.logs) logs_chart_words(header, &names, event, &label, &note);
+    if (header->subject == SUBJECT_LOGS) logs_chart_words(header, &names, event, &label, &note);
     else if (is_failure(event)) event_say(event, &note);
     else draw_message(self, number, event);
-    const bool of_member = header->elect.logs && event->node < header->elect.nodes;
+    const bool of_member = header->subject == SUBJECT_LOGS && event->node < header->elect.nodes;
     if (label.length > 0) draw_arrow(self, event->from, "->>", event->node, label.at, NULL);
     if (note.length > 0)
         draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.at);
@@ -287,7 +289,7 @@ static void draw_event(struct chart *self, size_t number, const struct event *ev
 
 static void draw_participants(struct text *out) {
     struct text title = text_local(200);
-    if (header->elect.logs) logs_add_title(&header->logs, &title);
+    if (header->subject == SUBJECT_LOGS) logs_add_title(&header->logs, &title);
     else
         text_addf(&title, "%s%s%s, seed %" PRIu64, header->scenario,
                   header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
@@ -297,7 +299,7 @@ static void draw_participants(struct text *out) {
         struct text name = text_local(200);
         add_node(*node, &name);
         text_addf(out, "\n    participant %s", id_of(*node).at);
-        if (!header->elect.logs && header->programs.names[0] == '\0') continue;
+        if (header->subject != SUBJECT_LOGS && header->programs.names[0] == '\0') continue;
         text_add(out, " as ");
         add_label(out, name.at);
     }
@@ -306,7 +308,7 @@ static void draw_participants(struct text *out) {
 
 static void end_full_chart(struct chart *self, int64_t rest_us) {
     struct text rest = text_local(32);
-    if (header->elect.logs) logs_add_exact_time(&header->logs, rest_us, &rest);
+    if (header->subject == SUBJECT_LOGS) logs_add_exact_time(&header->logs, rest_us, &rest);
     else text_add(&rest, short_duration(rest_us).at);
     self->full = false;
     self->reserve_bytes = 2;
@@ -341,7 +343,7 @@ static void export_mermaid(void) {
     self.reserve_bytes = ENDING_BYTES;
     self.out = text_in(self.buffer, CHART_BYTES_MAX);
     while (trace_input_keep_next(input)) {
-        if (!header->elect.logs) track_incidents(&self, &input->event);
+        if (header->subject != SUBJECT_LOGS) track_incidents(&self, &input->event);
     }
     if (!self.current.over) end_incident(&self);
     if (trace_input_failed(input)) return;
@@ -409,7 +411,7 @@ static void begin_timeline(struct writer *out) {
     writer_put(out, "displayTimeUnit", "ms");
     writer_begin(out, "otherData", '{');
     writer_put(out, "program", header->program);
-    if (header->elect.logs) {
+    if (header->subject == SUBJECT_LOGS) {
         logs_put_origin(out, &header->logs);
     } else {
         writer_put(out, "scenario", header->scenario);
@@ -423,7 +425,7 @@ static void begin_timeline(struct writer *out) {
     for (int track = 0; track <= header->elect.nodes; track++) {
         struct text name = text_local(NAME_BYTES);
         if (track > 0) add_node(header->ring[track - 1], &name);
-        else text_add(&name, header->elect.logs ? "all members" : "ring");
+        else text_add(&name, header->subject == SUBJECT_LOGS ? "all members" : "ring");
         put_metadata(out, "thread_name", track, name.at);
         put_metadata(out, "thread_sort_index", track, NULL);
     }
@@ -444,13 +446,13 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
     if (node->role != ROLE_FOLLOWER) return;
     if (t_us < node->promise_us && node->voted != NODE_NONE)
         text_addf(&out[1], "vote promised to %s", node_name(node->voted));
-    else if (state->elect.programs && node->follows != NODE_NONE)
+    else if (subject_info[state->subject].names_messages && node->follows != NODE_NONE)
         text_addf(&out[1], "follows %s", node_name(node->follows));
 }
 
 /* What the track shows now. */
 static void name_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
-    if (header->elect.logs) {
+    if (header->subject == SUBJECT_LOGS) {
         logs_name_slices(&self->view, &names, track, self->now_us, out);
     } else if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
@@ -539,11 +541,12 @@ static void put_instant(struct timeline *self, const struct event *event) {
     } else {
         if (history_kind(event) == HISTORY_ROUTINE) return;
         if (event->kind == EVENT_LIST && elect->policy != QUORUM_ACTIVE) return;
-        if (elect->logs) logged_say(header, &names, event, false, &name);
+        if (header->subject == SUBJECT_LOGS) logged_say(header, &names, event, false, &name);
         else event_say_broken(event, elect->broken, &name);
         begin_instant(self, event, event->node, name.at, NULL);
     }
-    if (elect->logs && event->kind == EVENT_LOG) logs_put_source(out, &header->logs, event);
+    if (header->subject == SUBJECT_LOGS && event->kind == EVENT_LOG)
+        logs_put_source(out, &header->logs, event);
     writer_end(out);
     writer_end(out);
 }
@@ -552,7 +555,7 @@ static void export_perfetto(void) {
     static struct timeline self; /* large */
     const struct event *event = &input->event;
     self = (struct timeline){ .out = { .out = stdout, .json = true }, .now_us = -1 };
-    state_init(&self.state, &header->elect);
+    state_init(&self.state, header);
     view_init(&self.view, header, &self.state);
     begin_timeline(&self.out);
     while (trace_input_next(input) && event->t_us <= window.to_us) {
@@ -589,7 +592,7 @@ static int export_main(const struct options *line) {
     header = &input->recording.header;
     if (!trace_input_failed(input)) input->err = read_window(line, &input->info);
     if (trace_input_failed(input)) return trace_input_close(input);
-    if (header->elect.logs) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
+    if (header->subject == SUBJECT_LOGS) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
     if (is_mermaid) export_mermaid();
     else export_perfetto();
     return trace_input_close(input);

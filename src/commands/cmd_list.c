@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "commands/reference.h"
 #include "commands/subcommands.h"
-#include "election/config.h"
 #include "election/protocol.h"
 #include "election/quorum.h"
 #include "election/reasons.h"
@@ -22,14 +21,16 @@
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/event.h"
+#include "trace/header.h"
 #include "trace/jsonl.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "tui/themes.h"
 #include "tui/tui_main.h"
 
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */
-    const struct elect_config programs = { .nodes = NODES_MAX, .programs = true };
+    const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
     struct statement_error error;
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&

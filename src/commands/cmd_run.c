@@ -32,6 +32,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "view/story.h"
 
 static const struct option_row options[] = {
@@ -133,9 +134,9 @@ static void narrate_to_end(struct session *session, const struct job *job,
                            struct narrator *narrator) {
     static struct event event; /* large */
     /* The text of a built-in lesson explains the built-in election, which programs do not run. */
-    const bool is_misleading = job->header.elect.programs && builtin_find(job->source) != NULL &&
-                               access(job->source, F_OK) != 0 &&
-                               !settings_run_program(&job->scenario->header);
+    const bool is_misleading =
+        !subject_info[job->header.subject].has_known_rules && builtin_find(job->source) != NULL &&
+        access(job->source, F_OK) != 0 && !settings_run_program(&job->scenario->header);
     while (!session->ended) {
         if (ferror(narrator->out)) session_end(session, 0);
         const enum engine_answer answer = session_next(session, true, &event);
@@ -180,8 +181,8 @@ static void play(const struct options *line, const struct job *job, struct narra
     (void)session_close(&session);
 
     outcome_end(outcome, &session.monitor, session.now_us, line);
-    if (outcome->verdict.exit == EXIT_VIOLATED && job->header.elect.programs &&
-        !job->header.elect.system && job->scenario->suits[0] != '\0')
+    if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&
+        job->scenario->suits[0] != '\0')
         outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits), NULL);
     struct text look = text_in(outcome->look, sizeof outcome->look);
     if (collector.failed_us > 0) write_look(line, job, collector.failed_us, &look);

@@ -121,7 +121,7 @@ static void take(struct row *row, const struct session *session, const struct ev
 
 static void measure(struct row *row, const struct session *session) {
     const struct writes *writes = &session->monitor.state.writes;
-    const bool clients = session->header.elect.clients;
+    const bool clients = session->header.has_clients;
     struct text remark = text_local(sizeof row->remark);
     const struct write_cost *all = &row->mark[OVER].cost;
     bool named = false;
@@ -192,7 +192,7 @@ static int play(const struct options *options, struct trace_header *header,
     measure(row, &session);
     if (options_has(options, "strict") && session.monitor.verdict.exit != EXIT_HOLDS)
         return EXIT_VIOLATED;
-    return header->elect.clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+    return header->has_clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 
 /* ---- the table -------------------------------------------------------------------------- */
@@ -236,7 +236,7 @@ static void put_row(struct writer *out, const char *name, const struct row *row,
 }
 
 static void begin_table(struct writer *out, const struct trace_header *header, int64_t lasts_us) {
-    const char *none = header->elect.clients ? "writes" : "leader";
+    const char *none = header->has_clients ? "writes" : "leader";
     struct text system = text_local(100), date = text_local(16);
     header_add_system(header, &system);
     calendar_add_date(&date, sys_day_us(), true);
@@ -304,7 +304,7 @@ static int survey_main(const struct options *options) {
         if ((chosen >> i & 1) == 0) continue;
         code = exit_code_worse(code, play(options, &header, &faults[i], lasts_us, &row));
         if (row.phase != OVER) break;
-        put_row(&out, faults[i].name, &row, header.elect.clients);
+        put_row(&out, faults[i].name, &row, header.has_clients);
     }
     output_note(stdout);
     writer_end(&out);

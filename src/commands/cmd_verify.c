@@ -23,6 +23,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 struct verifier {
     struct event_sink sink; /* first, so that on_event() finds the rest */
@@ -42,7 +43,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (event->kind == EVENT_LOG) self->cause = *event;
     if (!violated && (event->kind != EVENT_EXPECT || event->met)) return;
     struct text text = text_local(OUTCOME_LINE_BYTES);
-    if (self->recording.header.elect.logs) {
+    if (subject_info[self->recording.header.subject].has_log_events) {
         logs_add_violated(&self->recording.header.logs, &self->cause, &text);
     } else {
         text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);

@@ -20,6 +20,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "view/view.h"
 #include "why/why.h"
 #include "why/why_node.h"
@@ -37,7 +38,8 @@ static const struct trace_header *header;
 static const struct history *history;
 
 static const char *name_of(uint8_t node) {
-    return header->elect.logs ? header->logs.name[node] : node_name(node);
+    return subject_info[header->subject].has_member_names ? header->logs.name[node]
+                                                          : node_name(node);
 }
 
 static void put_answer(struct writer *out, const struct why *why, int64_t t_us) {
@@ -136,7 +138,8 @@ static enum err answer(const struct options *line, struct err_info *info) {
     const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
     int64_t at_us = TIME_NEVER;
     if (word != NULL && node == NODE_NONE) {
-        if (header->elect.logs) return logs_refuse_member(header, word, info);
+        if (subject_info[header->subject].has_member_names)
+            return logs_refuse_member(header, word, info);
         return err_say(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
                        node_name((uint8_t)(header->elect.nodes - 1)));
     }

@@ -17,6 +17,7 @@
 #include "run/history.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "why/words.h"
 
 void narrator_broken(FILE *out, struct rule_set broken) {
@@ -35,9 +36,9 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
     *self = (struct narrator){ .out = out, .level = level, .header = header };
     memset(self->follows, NODE_NONE, sizeof self->follows);
     if (level <= NARRATE_QUIET) return;
-    if (elect->logs) {
+    if (header->subject == SUBJECT_LOGS) {
         narrate_logs_header(out, header);
-    } else if (elect->programs) {
+    } else if (subject_info[header->subject].runs_command) {
         print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n", name,
               elect->nodes, header->programs.command, engine_name(header->engine), header->seed,
               short_duration(elect->timers.hop_us).at);
@@ -61,7 +62,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     const bool led = self->leads[event->node];
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
     if (event->role == ROLE_LEADER) return;
-    if (!self->header->elect.programs) {
+    if (!subject_info[self->header->subject].reports_roles) {
         if (event->role == ROLE_ELECTED)
             text_addf(out, "I ask for your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
@@ -91,8 +92,8 @@ static bool is_routine(const struct event *event) {
 static void put_into_words(struct narrator *self, const struct event *event, struct text *quote,
                            struct text *line) {
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
-    const bool programs = self->header->elect.programs;
-    const bool system = programs && self->header->elect.system;
+    const bool reports_roles = subject_info[self->header->subject].reports_roles;
+    const bool is_polled = subject_info[self->header->subject].is_polled;
     switch (event->kind) {
     case EVENT_START:
     case EVENT_STOP:
@@ -105,13 +106,13 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->is_candidate[node] = true;
         return;
     case EVENT_ROLE:
-        if (system && text_equal(event->role_name, "unknown"))
+        if (is_polled && text_equal(event->role_name, "unknown"))
             text_addf(line, "%s does not answer", node_name(node));
-        else if (!system || !text_equal(event->role_name, "starting"))
+        else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
         self->leads[node] &= event->role == ROLE_LEADER;
         if (event->role == ROLE_ELECTED) self->follows[node] = NODE_NONE;
-        if (programs) self->is_candidate[node] = event->role == ROLE_ELECTED;
+        if (reports_roles) self->is_candidate[node] = event->role == ROLE_ELECTED;
         return;
     case EVENT_LEASE:
         if (!self->leads[node]) text_add(quote, "I am the leader!");
@@ -140,7 +141,7 @@ void narrator_event(struct narrator *self, const struct event *event) {
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
     if (self->level == NARRATE_SILENT) return;
-    if (self->header->elect.logs) {
+    if (subject_info[self->header->subject].has_log_events) {
         narrate_logged(self, event);
     } else {
         if (self->level == NARRATE_QUIET && !failed) return;

@@ -17,7 +17,7 @@
 #include "commands/option_row.h"
 #include "commands/reference.h"
 #include "commands/subcommands.h"
-#include "election/config.h"
+#include "election/quorum.h"
 #include "io/print.h"
 #include "run/options.h"
 #include "run/programs.h"
@@ -26,6 +26,7 @@
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 /* ---- the tables ------------------------------------------------------------------------------ */
 
@@ -286,18 +287,20 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
 /* Real systems have no virtual time, and --judge must name what can be judged in these nodes. */
 static enum err check_program(const struct options *self, const struct subcommand *command,
                               struct err_info *info) {
-    const struct elect_config nodes = { .programs = true,
-                                        .system = systems_meant(&self->settings.programs) };
+    const bool is_system = systems_meant(&self->settings.programs);
+    const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
     const uint64_t judged = options_number(self, "judge", 0);
-    if ((judged >> PROPERTY_W1 & 1) != 0 && !nodes.system)
+    if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
         return err_say(info, ERR_USAGE, "--judge W1 is about real systems");
-    if (nodes.system && (command->needs_virtual_time || options_has(self, "speed")))
+    if (!subject_info[subject].can_be_simulated &&
+        (command->needs_virtual_time || options_has(self, "speed")))
         return programs_refuse_system(info);
     for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
-        if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, &nodes)) continue;
+        if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
+            continue;
         return err_say(info, ERR_USAGE,
-                       nodes.system ? "--judge %s: that is not judged in real systems"
-                                    : "--judge %s is about the built-in election, not programs",
+                       is_system ? "--judge %s: that is not judged in real systems"
+                                 : "--judge %s is about the built-in election, not programs",
                        property_name(i));
     }
     return ERR_NONE;

@@ -22,6 +22,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/writes.h"
 #include "view/story.h"
 #include "why/words.h"
@@ -61,7 +62,7 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     (void)monitor_hint(monitor, &hint);
 
     uint64_t required = options_number(line, "judge", 0);
-    if (self->header.elect.clients || !writes_ready(&self->writes))
+    if (self->header.has_clients || !writes_ready(&self->writes))
         required |= 1u << PROPERTY_W1; /* the verdict depends on it */
     if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)
         self->verdict.exit = EXIT_INCONCLUSIVE;
@@ -119,11 +120,11 @@ static void put_failures(const struct report *self, const struct outcome *o) {
 
 /* "longest outage 155 ms, two leaders 0; not judged: L1 (give --recover)" */
 static void put_outages(struct writer *out, const struct outcome *o, bool on_terminal) {
-    if (o->header.elect.logs) {
+    if (subject_info[o->header.subject].has_log_events) {
         report_logged_outage(out, &o->logs);
     } else {
         const int64_t split_us = o->availability.split_us;
-        writer_text(out, "%s %s", o->header.elect.clients ? "no leader for" : "longest outage",
+        writer_text(out, "%s %s", o->header.has_clients ? "no leader for" : "longest outage",
                     short_time(o->availability.longest.length_us).at);
         writer_put(out, "outage_us", o->availability.longest.length_us);
         writer_put(out, "outage_from_us", o->availability.longest.from_us);
@@ -149,7 +150,7 @@ static const char *verdict_word(const struct outcome *o) {
 static void put_text_or_json(struct report *self, const struct outcome *o) {
     const struct trace_header *header = &o->header;
     const struct trace_verdict *verdict = &o->verdict;
-    const bool logs = header->elect.logs;
+    const bool logs = header->subject == SUBJECT_LOGS;
     struct writer *out = &self->out;
     if (verdict_word(o) == NULL && !out->json) {
         writer_text(out, "ERROR %s: %s\n", o->name, main_reason(o));
@@ -167,8 +168,9 @@ static void put_text_or_json(struct report *self, const struct outcome *o) {
     writer_put(out, "nodes", header->elect.nodes);
     if (logs) writer_show(out, "system", header->logs.system, "logs of %s");
     else writer_put(out, "quorum", quorum_table[header->elect.policy].name);
-    if (!logs && header->elect.programs) writer_put(out, "program", header->programs.command);
-    if (header->elect.system) {
+    if (subject_info[header->subject].runs_command)
+        writer_put(out, "program", header->programs.command);
+    if (header->subject == SUBJECT_SYSTEM) {
         writer_put(out, "system", header->programs.system);
         writer_put(out, "timeouts", header->programs.timeouts);
     }
@@ -214,7 +216,8 @@ static void put_tap(struct report *self, const struct outcome *o) {
     if (!holds) {
         fputs("  ---\n", out);
         put_yaml(out, "file:", o->source);
-        if (!o->header.elect.logs) print(out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
+        if (subject_info[o->header.subject].takes_faults)
+            print(out, "  seed: \"%" PRIu64 "\"\n", o->header.seed);
         put_yaml(out, "message:", main_reason(o));
         if (o->failure_count > 0) fputs("  failures:\n", out);
         for (int i = 0; i < outcome_failures_kept(o); i++) put_yaml(out, "  -", o->failure[i].text);

@@ -20,7 +20,7 @@ void report_writes(struct writer *out, const struct outcome *outcome, bool on_te
             writer_text(out, "longest outage %s (no durable write)",
                         short_seconds(cost.pause_us).at);
     }
-    if (!outcome->header.elect.clients) return;
+    if (!outcome->header.has_clients) return;
     writer_begin(out, "writes", '{');
     writer_put(out, "confirmed", outcome->writes.confirmed);
     writer_put(out, "gone", outcome->writes.gone);

@@ -17,6 +17,7 @@
 #include "judge/violations.h"
 #include "ring/node_clock.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 /* A dead node is a follower, and so holds none. */
 static bool holds_lease(const struct explore_state *state, uint8_t node) {
@@ -133,7 +134,8 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
     remember(judge, state);
     for (int i = 0; i < found.count; i++) {
         if ((state->config->properties >> found.v[i].property & 1) == 0) continue;
-        if (!property_applies(found.v[i].property, &state->config->elect)) continue;
+        if (!property_applies(found.v[i].property, SUBJECT_BUILTIN, state->config->elect.policy))
+            continue;
         *out = found.v[i];
         return true;
     }

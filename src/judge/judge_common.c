@@ -121,7 +121,7 @@ __attribute__((noinline)) static void judge_outage(struct monitor *m, int64_t no
     const int64_t limit_us = m->header.max_outage_us;
     const struct availability now = state_availability(&m->state, now_us);
     struct outage outage = now.last;
-    if (m->state.elect.clients) { /* they know better than a node that says it leads */
+    if (m->state.has_clients) { /* they know better than a node that says it leads */
         outage = state_write_outage(&m->state, 0, now_us);
         if (outage.length_us <= limit_us || outage.from_us <= m->reported_outage_us) return;
     } else if (now_us <= outage_deadline_us(m, &now)) {

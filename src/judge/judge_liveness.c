@@ -35,13 +35,15 @@
 #include "trace/event.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
 void judge_liveness_init(struct monitor *m) {
     const struct elect_config *elect = &m->header.elect;
     const struct timers *t = &elect->timers;
-    const bool judged = !elect->programs && property_applies(PROPERTY_L1, elect) &&
+    const bool judged = subject_info[m->header.subject].has_known_rules &&
+                        property_applies(PROPERTY_L1, m->header.subject, elect->policy) &&
                         timers_broken(t) == INEQUALITY_COUNT;
     m->liveness = (struct judge_liveness){
         .judged = judged,

@@ -31,6 +31,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
@@ -49,7 +50,7 @@ void judge_programs_init(struct monitor *m) {
     struct judge_programs *self = &m->programs;
     *self = (struct judge_programs){ .late_us = TIME_NEVER };
     if (m->header.programs.overlap_us > 0) self->overlap_us = m->header.programs.overlap_us;
-    else if (elect->system) self->overlap_us = TIME_NEVER;
+    else if (subject_info[m->header.subject].is_polled) self->overlap_us = TIME_NEVER;
     else self->overlap_us = time_max(OVERLAP_HOPS * elect->timers.hop_us, OVERLAP_MIN_US);
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
@@ -69,7 +70,7 @@ static bool is_calm(const struct state *state) {
 
 static void judge_leader(struct monitor *m, const struct event *event) {
     m->programs.node[event->node].ever_led = true;
-    if (m->state.elect.system || event->term == TERM_NONE) return;
+    if (subject_info[m->state.subject].is_polled || event->term == TERM_NONE) return;
     const struct node_set rivals = judge_safety_lead(&m->safety, event->node, event->term);
     for (uint8_t i = 0; i < m->state.elect.nodes; i++) {
         if (!set_has(rivals, i)) continue;
@@ -90,7 +91,7 @@ static bool may_mean_leader(const char *role) {
 
 static void judge_role(struct monitor *m, const struct event *event) {
     struct judged_program *node = &m->programs.node[event->node];
-    if (event->term != TERM_NONE && !m->state.elect.system) {
+    if (event->term != TERM_NONE && !subject_info[m->state.subject].is_polled) {
         if (term_is_newer(node->term, event->term)) {
             const char *why = node->stored ? ", and made too little of what it had stored"
                                            : " and had stored nothing";
@@ -385,7 +386,8 @@ void judge_programs_event(struct monitor *m, const struct event *event) {
         break;
     case EVENT_FOLLOW:
         self->reports = self->reports_leader = true;
-        if (!state->elect.system && event->leader != at && event->leader < state->elect.nodes)
+        if (!subject_info[state->subject].is_polled && event->leader != at &&
+            event->leader < state->elect.nodes)
             add_claim(self, event);
         break;
     case EVENT_ERROR: violations_add(&m->found, PROPERTY_N1, "%s", event->detail); break;
@@ -422,10 +424,10 @@ struct unjudged judge_programs_unjudged(const struct monitor *m, int64_t now_us)
     struct unjudged out = { { UNJUDGED_NOT } };
     if (!writes_ready(&state->writes)) {
         out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
-    } else if (state->elect.clients) {
+    } else if (state->has_clients) {
         if (!writes_read_back(&state->writes)) out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
         if (self->overlap_us == TIME_NEVER) out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
-    } else if (state->elect.system) {
+    } else if (subject_info[state->subject].has_start_up) {
         out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {

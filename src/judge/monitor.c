@@ -10,7 +10,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/quorum.h"
 #include "judge/judge_common.h"
 #include "judge/judge_liveness.h"
@@ -24,6 +23,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 
 struct text violations_add(struct violations *self, enum property property, const char *format,
                            ...) {
@@ -60,7 +60,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     self->reported_outage_us = TIME_PAST;
     self->may_lose = (uint64_t)header->programs.max_lost;
     self->logs = (struct judge_logs){ 0 };
-    state_init(&self->state, &header->elect);
+    state_init(&self->state, header);
     judge_safety_init(&self->safety, header);
     judge_liveness_init(self);
     judge_programs_init(self);
@@ -69,7 +69,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
 bool monitor_fails(const struct monitor *self, const struct event *violation) {
     const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
                                  self->header.engine == ENGINE_THREADS &&
-                                 !self->state.elect.programs;
+                                 subject_info[self->state.subject].has_known_rules;
     return !violation->expected && (!depends_on_load || self->strict_liveness);
 }
 
@@ -140,7 +140,8 @@ static void pass_found(struct monitor *self, bool may_end) {
     for (int i = 0; i < self->found.count; i++) {
         const struct violation *found = &self->found.v[i];
         const bool applies =
-            found->property == PROPERTY_O1 || property_applies(found->property, &self->state.elect);
+            found->property == PROPERTY_O1 ||
+            property_applies(found->property, self->state.subject, self->state.elect.policy);
         if (!applies || (self->judged >> found->property & 1u) == 0) continue;
         pass_violation(self, found, cause, may_end && found->property == PROPERTY_N1);
     }
@@ -149,23 +150,23 @@ static void pass_found(struct monitor *self, bool may_end) {
 static void judge_deadlines(struct monitor *self, int64_t now_us) {
     if (self->liveness.judged && now_us >= self->liveness.idle_until_us)
         judge_liveness_time(self, now_us);
-    if (self->state.elect.programs) judge_programs_time(self, now_us);
+    if (!subject_info[self->state.subject].has_known_rules) judge_programs_time(self, now_us);
     judge_common_time(self, now_us);
 }
 
 /* Folds the event into the state, and leaves what it breaks in self->found. */
 static void judge(struct monitor *self, const struct event *event) {
-    const struct elect_config *elect = &self->state.elect;
     self->found.count = 0;
     self->found.t_us = event->t_us;
-    if (elect->logs) {
+    if (subject_info[self->state.subject].has_log_events) {
         state_event(&self->state, event);
         judge_logs_event(self, event);
     } else if (event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION) {
         judge_deadlines(self, event->t_us); /* these only comment on the run */
         state_event(&self->state, event);
     } else {
-        if (!elect->programs) judge_safety_event(&self->safety, event, &self->found);
+        if (subject_info[self->state.subject].has_known_rules)
+            judge_safety_event(&self->safety, event, &self->found);
         judge_common_before(self, event);
         judge_deadlines(self, event->t_us);
         state_event(&self->state, event);
@@ -173,7 +174,7 @@ static void judge(struct monitor *self, const struct event *event) {
             event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
         const bool idle = message && event->t_us < self->liveness.idle_until_us;
         if (self->liveness.judged && !idle) judge_liveness_event(self, event);
-        if (elect->programs) judge_programs_event(self, event);
+        if (!subject_info[self->state.subject].has_known_rules) judge_programs_event(self, event);
         judge_common_event(self, event);
     }
     self->verdict.elections = self->state.elections;
@@ -188,7 +189,7 @@ HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
 }
 
 void monitor_time(struct monitor *self, int64_t now_us) {
-    if (self->state.elect.logs) return;
+    if (subject_info[self->state.subject].has_log_events) return;
     self->found.count = 0;
     self->found.t_us = now_us;
     judge_deadlines(self, now_us);
@@ -210,7 +211,8 @@ void monitor_replay(struct monitor *self, const struct event *event) {
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     const struct judge_liveness *liveness = &self->liveness;
     int64_t open_us = TIME_PAST;
-    if (self->state.elect.programs) open_us = judge_programs_open_us(self, asked_us);
+    if (!subject_info[self->state.subject].has_known_rules)
+        open_us = judge_programs_open_us(self, asked_us);
     if (liveness->deadline_us != TIME_NEVER &&
         liveness->deadline_us - liveness->bound_us <= asked_us)
         open_us = liveness->deadline_us;
@@ -221,13 +223,13 @@ bool monitor_hint(const struct monitor *self, struct text *out) {
     enum { TYPES_SHOWN = 4 };
     const struct trace_verdict *verdict = &self->verdict;
     const char *type = self->header.programs.leader_sends;
-    if (!self->state.elect.programs || self->state.elect.logs) return false;
+    if (!subject_info[self->state.subject].runs_command) return false;
     if (self->state.elections == 0 && self->programs.misnamed[0] != '\0') {
         text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
                   self->programs.misnamed);
         return true;
     }
-    if (self->state.elect.system) {
+    if (self->state.subject == SUBJECT_SYSTEM) {
         text_addf(out, "%s", self->warning);
         return self->warning[0] != '\0';
     }
@@ -248,8 +250,8 @@ bool monitor_hint(const struct monitor *self, struct text *out) {
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
     const struct state *state = &self->state;
     const struct judge_liveness *liveness = &self->liveness;
-    if (state->elect.logs) return judge_logs_unjudged(self);
-    if (state->elect.programs) return judge_programs_unjudged(self, now_us);
+    if (subject_info[state->subject].has_log_events) return judge_logs_unjudged(self);
+    if (!subject_info[state->subject].has_known_rules) return judge_programs_unjudged(self, now_us);
 
     struct unjudged out = { { UNJUDGED_NOT } };
     const bool had_deadline = liveness->deadline_us != TIME_NEVER ||

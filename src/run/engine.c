@@ -27,6 +27,7 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 #define WAIT_MAX_NS INT64_C(100000000)
 
@@ -114,7 +115,7 @@ void engine_jump(struct engine *self, int64_t t_us) {
 /* command: that starts a node's program, if they have one. */
 static enum err open_sim(struct engine *self, const struct trace_header *header,
                          enum engine_clock clock, const char *command) {
-    if (header->elect.programs) {
+    if (subject_info[header->subject].runs_command) {
         enum lockstep_kind kind = LOCKSTEP_PAST;
         if (clock != CLOCK_RETRACED)
             kind = programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
@@ -135,6 +136,20 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
     return ERR_NONE;
 }
 
+/* Starts the nodes in real time.  command: what starts a node's program, if they have one. */
+static enum err open_cluster(struct engine *self, const struct trace_header *header,
+                             const char *command) {
+    switch (header->subject) {
+    case SUBJECT_BUILTIN: return threads_open(header, &self->cluster, &self->info);
+    case SUBJECT_PROGRAM:
+        return live_open(header, command, &programs_launcher, &self->cluster, &self->info);
+    case SUBJECT_SYSTEM: return systems_open(header, &self->cluster, &self->info);
+    case SUBJECT_LOGS: /* they are only read */
+    case SUBJECT_COUNT: break;
+    }
+    UNREACHABLE();
+}
+
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
     const bool simulated = header->engine == ENGINE_SIM;
@@ -143,14 +158,13 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     *self = (struct engine){ .sink.put = enqueue };
     if (IN_BROWSER && !simulated)
         return err_say(&self->info, ERR_USAGE, "the browser version has no threads; " PAGE_ADVICE);
-    if (header->elect.programs && (simulated || !header->elect.system))
+    if (subject_info[header->subject].runs_command &&
+        (simulated || subject_info[header->subject].speaks_node_protocol))
         err = programs_prepare(header, command, &self->info);
     if (err != ERR_NONE) return err;
     if (IN_BROWSER || simulated) return open_sim(self, header, clock, command);
 
-    if (header->elect.system) err = systems_open(header, &self->cluster, &self->info);
-    else if (!header->elect.programs) err = threads_open(header, &self->cluster, &self->info);
-    else err = live_open(header, command, &programs_launcher, &self->cluster, &self->info);
+    err = open_cluster(self, header, command);
     if (self->cluster != NULL) self->ring = self->cluster->ring;
     return err;
 }

@@ -23,6 +23,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 
 enum { PROGRAM_EVENT_WORK = 50, PROGRAM_START_WORK = 40000, HEAD_START_WORK = 800000 };
 enum { WAY_WORK_MAX = 1000000 }; /* only odd timers make a way so long */
@@ -61,7 +62,7 @@ static void list_steps(struct ways *self, const struct state *state) {
 static bool rewind_ring(struct ways *self) {
     struct session *session = &self->session;
     struct event event;
-    if (self->step_count > 0 && !session->header.elect.programs) {
+    if (self->step_count > 0 && !subject_info[session->header.subject].runs_command) {
         *session->engine.sim = self->sim;
         session->monitor = self->monitor;
         return true;
@@ -76,7 +77,7 @@ static bool rewind_ring(struct ways *self) {
     self->sim = *session->engine.sim;
     self->monitor = session->monitor;
     list_steps(self, &self->monitor.state);
-    if (session->header.elect.programs)
+    if (subject_info[session->header.subject].runs_command)
         self->work += (uint64_t)session->header.elect.nodes * PROGRAM_START_WORK +
                       self->count * PROGRAM_EVENT_WORK;
     return !session->ended;
@@ -86,7 +87,8 @@ static bool rewind_ring(struct ways *self) {
 static bool run_to(struct ways *self, int64_t until_us) {
     struct monitor *monitor = &self->session.monitor;
     struct sim *sim = self->session.engine.sim;
-    const uint64_t weight = monitor->state.elect.programs ? PROGRAM_EVENT_WORK : 1;
+    const uint64_t weight =
+        subject_info[monitor->state.subject].runs_command ? PROGRAM_EVENT_WORK : 1;
     while (monitor->verdict.violations == 0 && sim->ring.err == ERR_NONE &&
            (monitor->seq - self->monitor.seq) * weight < WAY_WORK_MAX) {
         const uint64_t seq = monitor->seq;
@@ -163,7 +165,7 @@ static void try_at_random(struct ways *self, const struct trace_header *header) 
         .policy = elect->policy == QUORUM_NONE ? QUORUM_ACTIVE : elect->policy, /* all faults */
         .timers = elect->timers,
         .faults_us = timers_recovery_us(&elect->timers) << seed % 4,
-        .programs = elect->programs ? &header->programs : NULL,
+        .programs = subject_info[header->subject].runs_command ? &header->programs : NULL,
     };
     plan_draw(&self->way, &options, seed);
     self->way.end_us = self->way.calm_us + elect->timers.lease_us;

@@ -144,7 +144,7 @@ bool history_open(struct history *self, const struct trace_header *header) {
     struct history_store *store = calloc(1, sizeof *store);
     *self = (struct history){ .run = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
     if (store == NULL) return false;
-    state_init(&store->state, &header->elect);
+    state_init(&store->state, header);
     view_init(&store->newest, header, &store->state);
     return true;
 }

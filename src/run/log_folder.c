@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "io/output.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 static void name_logs(struct log_folder logs, const char *run, struct text *out) {
     text_add(out, logs.path);
@@ -37,7 +38,7 @@ enum err log_folder_check(struct log_folder logs, const char *run,
     struct text path = text_local(PATH_MAX);
     enum err err = ERR_NONE;
     if (logs.path == NULL) return ERR_NONE;
-    if (!header->elect.system)
+    if (!subject_info[header->subject].has_sandbox)
         return err_say(info, ERR_USAGE, "--logs is about real systems (ringleader list systems)");
     name_logs(logs, run, &path);
     DIR *folder = opendir(path.at);

@@ -14,6 +14,7 @@
 #include "run/sweep.h"
 #include "trace/header.h"
 #include "trace/logged.h"
+#include "trace/subject.h"
 
 /* value_count if it was not given. */
 static int find(const struct options *self, const char *name) {
@@ -55,7 +56,7 @@ enum err options_moment(const struct options *self, const char *name,
     *us = options_us(self, name, *us);
     if (text == NULL || !logs_parse_time(&header->logs, text, us)) return ERR_NONE;
     if (*us < 0) *us = 0;
-    if (header->elect.logs) return ERR_NONE;
+    if (subject_info[header->subject].has_wall_clock) return ERR_NONE;
     return err_say(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
                    name, text, DURATION_SYNTAX);
 }

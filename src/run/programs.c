@@ -18,6 +18,7 @@
 #include "io/print.h"
 #include "program/launcher.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 struct launcher programs_launcher;
 
@@ -185,7 +186,7 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
-    if (header->elect.system) return programs_refuse_system(info);
+    if (subject_info[header->subject].runs_in_real_time) return programs_refuse_system(info);
     if (wanted[0] == '\0') return programs_refuse_untrusted(named, info);
     enum err err = programs_find(wanted, info);
     if (err == ERR_NONE) err = programs_open(info);

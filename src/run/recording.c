@@ -25,6 +25,7 @@
 #include "trace/header.h"
 #include "trace/jsonl.h"
 #include "trace/logged.h"
+#include "trace/subject.h"
 
 /* ---- a trace ---- */
 
@@ -49,7 +50,7 @@ static enum engine_answer next_record(struct recording *self, struct trace_line 
         if (bytes == 0) continue;
 
         int column;
-        *err = read_trace_line(line, bytes, &self->header.elect, out, &column, info);
+        *err = read_trace_line(line, bytes, &self->header, out, &column, info);
         if (*err == ERR_NONE) return ENGINE_EVENT;
         (void)lines_refuse(&self->lines, column, info->text, info);
         return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
@@ -253,7 +254,7 @@ void recording_close(struct recording *self) {
 }
 
 void recording_add_time(const struct trace_header *header, int64_t t_us, struct text *out) {
-    if (header->elect.logs) logs_add_moment(&header->logs, t_us, out);
+    if (subject_info[header->subject].has_wall_clock) logs_add_moment(&header->logs, t_us, out);
     else text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
 }
 
@@ -263,6 +264,6 @@ int64_t recording_until(const struct trace_header *header, int64_t last_us, int6
     struct text time = text_local(64);
     recording_add_time(header, last_us, &time);
     print(out, "ringleader: %s: the %s at %s: as of then\n", command,
-          header->elect.logs ? "logs end" : "trace ends", time.at);
+          header->subject == SUBJECT_LOGS ? "logs end" : "trace ends", time.at);
     return last_us;
 }

@@ -25,6 +25,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/writes.h"
 #include "view/view.h"
 
@@ -80,14 +81,15 @@ bool second_header(const struct trace_header *first, struct settings *over,
                    struct trace_header *out, struct err_info *why) {
     const struct elect_config *elect = &first->elect;
     /* `quorum none` next to a program can only mean the built-in election. */
-    if (elect->programs && !elect->system && (over->given & SETTINGS_OF_ELECTION) != 0)
+    if (first->subject == SUBJECT_PROGRAM && (over->given & SETTINGS_OF_ELECTION) != 0)
         over->given |= 1u << SETTING_PROGRAM;
     if (first->engine == ENGINE_CHECK)
         return err_say(why, false, "a trace from `check` cannot be simulated");
     if (settings_have(over, SETTING_ENGINE) && over->engine != ENGINE_SIM)
         return err_say(why, false, "%s",
-                       elect->system ? "a real system has only one engine"
-                                     : "the second world is always simulated");
+                       subject_info[first->subject].runs_in_real_time
+                           ? "a real system has only one engine"
+                           : "the second world is always simulated");
     if (settings_have(over, SETTING_NODES) && over->nodes < elect->nodes)
         return err_say(why, false,
                        "it needs the nodes A to %s, too: what happens to them happens in both",
@@ -107,12 +109,12 @@ bool second_header(const struct trace_header *first, struct settings *over,
         settings_override(&all, over);
         all.given &= ~(not_inherited(first, &all) & ~over->given);
 
-        if (systems_meant(&all.programs) != elect->system)
+        if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
             return err_say(why, false,
                            "a real system runs only beside a real one; see ringleader compare");
         if (!setup_header(&all, NULL, NULL, out, &wrong)) continue;
         text_copy(out->scenario, sizeof out->scenario, first->scenario);
-        if (!elect->system) out->engine = ENGINE_SIM;
+        if (!subject_info[first->subject].runs_in_real_time) out->engine = ENGINE_SIM;
         return true;
     }
     *why = wrong.first;
@@ -266,8 +268,9 @@ static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
 
 /* Returns as run_until().  A real system gets each command late: as soon as it has started. */
 static bool catch_up(struct second_run *self, const struct history *first, int64_t to_us) {
-    const bool real = self->header.elect.system;
-    int budget = self->header.elect.programs && !real ? PROGRAM_EVENTS_PER_TURN : EVENTS_PER_TURN;
+    const bool real = subject_info[self->header.subject].runs_in_real_time;
+    int budget = subject_info[self->header.subject].speaks_node_protocol ? PROGRAM_EVENTS_PER_TURN
+                                                                         : EVENTS_PER_TURN;
     if (real) self->behind_us = to_us - engine_now_us(&self->session.engine);
     for (; !real || writes_ready(&self->session.monitor.state.writes); self->followed++) {
         struct event event;

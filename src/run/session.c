@@ -31,6 +31,7 @@
 #include "trace/jsonl.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/writes.h"
 
 /* ---- events ----------------------------------------------------------------------------- */
@@ -136,7 +137,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
 /* The scenario is over: settles what is still open, then stops the engine.  Returns as play(). */
 static int64_t wind_down(struct session *self) {
     const struct state *state = &self->monitor.state;
-    const bool reads_back = self->header.elect.clients && !self->recorded;
+    const bool reads_back = self->header.has_clients && !self->recorded;
     if (self->over_us == TIME_NEVER) {
         self->over_us = self->now_us;
         if (reads_back) engine_submit(&self->engine, &(struct command){ .kind = COMMAND_READ }, 1);
@@ -186,7 +187,7 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     struct statement_error error;
     if (scenario != NULL && self->recorded)
         return err_say(why, false, "cannot play a scenario on a recording");
-    if (scenario != NULL && scenario_suits(scenario, &self->header.elect, &error, 1) > 0)
+    if (scenario != NULL && scenario_suits(scenario, &self->header, &error, 1) > 0)
         return err_say(why, false, "%s:%u:%u: %s", scenario->header.name, error.line, error.column,
                        error.message);
     self->replaced_us = time_min(self->replaced_us, self->now_us);
@@ -355,7 +356,7 @@ bool session_fork(struct session *self, const struct session *parent, const stru
         const char *field = NULL;
         if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && kind != EVENT_CLOCK)
             field = engine_retrace(&self->engine, &was, &is)
-                        ? event_difference(&is, &was, header.elect.programs)
+                        ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
                         : "event";
         if (field != NULL) {
             const bool ours = text_equal(header.program, program_version);

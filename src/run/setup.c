@@ -15,7 +15,6 @@
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/elect.h"
 #include "election/quorum.h"
 #include "election/timers.h"
@@ -31,6 +30,7 @@
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 enum { SCENARIO_BYTES_MAX = 1 << 20, ERRORS_SHOWN_MAX = 20 };
 
@@ -226,18 +226,20 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
 }
 
 /* Refuses an option that does not apply to these nodes.  In a scenario's header it is ignored. */
-static bool options_suit(const struct settings *over, const struct elect_config *nodes,
-                         const char *program, struct err_info *why) {
-    const uint32_t by_system = nodes->system ? SETTINGS_OF_PROGRAMS : SETTINGS_OF_SYSTEMS;
-    const uint32_t by_program = nodes->programs ? SETTINGS_OF_ELECTION : SETTINGS_OF_PROGRAMS;
+static bool options_suit(const struct settings *over, enum subject subject, const char *program,
+                         struct err_info *why) {
+    const bool is_system = subject == SUBJECT_SYSTEM;
+    const bool runs_command = subject_info[subject].runs_command;
+    const uint32_t by_system = is_system ? SETTINGS_OF_PROGRAMS : SETTINGS_OF_SYSTEMS;
+    const uint32_t by_program = runs_command ? SETTINGS_OF_ELECTION : SETTINGS_OF_PROGRAMS;
     for (enum setting i = 0; i < SETTING_COUNT; i++) {
         if (((over->given & (by_system | by_program)) >> i & 1) == 0) continue;
         if ((by_system >> i & 1) != 0)
             return err_say(why, false,
                            "--%s is %s for real systems: -- NAME, or --state COMMAND -- START "
                            "(ringleader help systems)",
-                           setting_word(i), nodes->system ? "not" : "only");
-        if (nodes->programs)
+                           setting_word(i), is_system ? "not" : "only");
+        if (runs_command)
             return err_say(why, false,
                            "--%s is a setting of the built-in election; the nodes run `%.300s`",
                            setting_word(i), program);
@@ -247,16 +249,24 @@ static bool options_suit(const struct settings *over, const struct elect_config 
     return true;
 }
 
-/* Decides what the nodes are, and checks that settings and scenario fit them. */
-static bool choose_nodes(const struct settings *over, struct settings *all,
-                         const struct scenario *scenario, struct elect_config *nodes,
-                         struct complaints *wrong) {
+static enum subject subject_of(const struct settings *all) {
+    if (!settings_run_program(all)) return SUBJECT_BUILTIN;
+
+    /* A file can only name a program of the gallery. */
+    const bool is_from_file = all->line[SETTING_PROGRAM] != 0;
+    return !is_from_file && systems_meant(&all->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
+}
+
+/* Decides what is under test, and checks that settings and scenario fit it.  Sets the subject, the
+ * clients and the number of nodes in `run`. */
+static bool choose_subject(const struct settings *over, struct settings *all,
+                           const struct scenario *scenario, struct trace_header *run,
+                           struct complaints *wrong) {
     struct statement_error error;
     struct err_info info;
-    nodes->programs = settings_run_program(all);
-    /* A file can only name a program of the gallery. */
-    nodes->system = all->line[SETTING_PROGRAM] == 0 && systems_meant(&all->programs);
-    const enum err err = nodes->system ? systems_complete(all, &nodes->clients, &info) : ERR_NONE;
+    run->subject = subject_of(all);
+    const enum err err =
+        run->subject == SUBJECT_SYSTEM ? systems_complete(all, &run->has_clients, &info) : ERR_NONE;
     if (err != ERR_NONE) {
         setup_complain(wrong, err_exit_code(err), 0, 0, info.text);
         return false;
@@ -264,14 +274,15 @@ static bool choose_nodes(const struct settings *over, struct settings *all,
 
     if (!settings_check(all, &error))
         setup_complain(wrong, EXIT_USAGE, all->line[SETTING_RING], error.column, error.message);
-    if (wrong->exit == EXIT_HOLDS && !options_suit(over, nodes, all->programs.command, &info))
+    if (wrong->exit == EXIT_HOLDS &&
+        !options_suit(over, run->subject, all->programs.command, &info))
         setup_complain(wrong, EXIT_USAGE, 0, 0, info.text);
     if (wrong->exit != EXIT_HOLDS) return false;
 
-    nodes->nodes = all->nodes;
+    run->elect.nodes = all->nodes;
     if (scenario != NULL)
-        complain_of_errors(wrong, scenario_suits(scenario, nodes, errors, ERRORS_SHOWN_MAX));
-    if (nodes->programs && !nodes->system &&
+        complain_of_errors(wrong, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
+    if (subject_info[run->subject].speaks_node_protocol &&
         programs_find(all->programs.command, &info) != ERR_NONE)
         setup_complain(wrong, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
     return wrong->exit == EXIT_HOLDS;
@@ -280,27 +291,28 @@ static bool choose_nodes(const struct settings *over, struct settings *all,
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
                   struct trace_header *out, struct complaints *wrong) {
     struct settings all;
-    struct elect_config nodes = { 0 };
+    struct trace_header run = { 0 };
     clear(wrong, source != NULL ? source : "");
     settings_init(&all);
     if (scenario != NULL) all = scenario->header;
     settings_override(&all, over);
-    if (!choose_nodes(over, &all, scenario, &nodes, wrong)) return false;
+    if (!choose_subject(over, &all, scenario, &run, wrong)) return false;
 
     if (!settings_have(&all, SETTING_SEED)) {
         if (getentropy(&all.seed, sizeof all.seed) != 0) all.seed = (uint64_t)time(NULL);
         all.seed %= 1000000; /* short enough to type */
     }
-    *out = (struct trace_header){
-        .engine = all.engine, .elect = nodes, .seed = all.seed, .max_outage_us = all.max_outage_us
-    };
+    *out = run;
+    out->engine = all.engine;
+    out->seed = all.seed;
+    out->max_outage_us = all.max_outage_us;
     text_copy(out->program, sizeof out->program, program_version);
     text_copy(out->scenario, sizeof out->scenario, scenario != NULL ? scenario->header.name : "");
     for (uint8_t i = 0; i < all.nodes; i++)
         out->ring[i] = all.ring.count > 0 ? all.ring.node[i] : i;
     elect_ring(&out->elect, out->ring, all.nodes);
 
-    if (!nodes.programs) {
+    if (subject_info[run.subject].has_known_rules) {
         out->elect.policy = all.quorum;
         out->elect.broken = all.broken;
         out->elect.timers = timers_derive(all.nodes, all.quorum, &all.timers);
@@ -312,7 +324,7 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
     /* Programs need timers only as units for scenarios.  A real system's P is a failover. */
     struct timers timers = { .hop_us = all.timers.hop_us, .drift_ppm = all.timers.drift_ppm };
     out->programs = all.programs;
-    if (nodes.system) {
+    if (run.subject == SUBJECT_SYSTEM) {
         timers.promise_us = timers.lease_us = all.programs.failover_us;
         timers.heartbeat_us = timers.promise_us / 3;
     } else {

@@ -236,7 +236,7 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     text_copy(config.ports, sizeof config.ports, value_of(&file, "ports").at);
     enum err err = programs_refuse_untrusted(programs->command, info);
     if (err == ERR_NONE) err = programs_open(info);
-    for (int i = 0; err == ERR_NONE && i < (header->elect.clients ? JOB_COUNT : JOB_WRITE); i++) {
+    for (int i = 0; err == ERR_NONE && i < (header->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
         if (given[i][0] == '\0')
             err = write_call(&file, programs->command, verbs[i], config.command[i], info);
         else

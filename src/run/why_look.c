@@ -9,6 +9,7 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/logged.h"
+#include "trace/subject.h"
 #include "why/why.h"
 #include "why/why_event.h"
 #include "why/why_logs.h"
@@ -153,12 +154,13 @@ void why_look(const struct history *history, size_t number, struct why *out) {
     static struct event event, cause, sent, answer;
     static struct moment before;
     struct why_case about = { .event = history_get(history, number, &event) };
-    if (history_newest(history)->header.elect.logs) {
+    if (subject_info[history_newest(history)->header.subject].has_log_events) {
         why_logged(&history_newest(history)->header, &event, out);
         return;
     }
-    const bool system = history_newest(history)->header.elect.system; /* has no steps that we see */
-    const size_t at = system ? number : find_cause(history, number, &event, &cause);
+    const bool is_polled = subject_info[history_newest(history)->header.subject]
+                               .is_polled; /* has no steps that we see */
+    const size_t at = is_polled ? number : find_cause(history, number, &event, &cause);
     if (at != number) about.cause = &cause;
     const struct event *message =
         event.kind == EVENT_DELIVER || event.kind == EVENT_DROP ? &event : about.cause;

@@ -9,13 +9,14 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/timers.h"
 #include "scenario/language.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
+#include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
@@ -76,20 +77,20 @@ struct node_set condition_may_end(const struct condition *self) {
 }
 
 bool condition_needs_read(const struct condition *self, const struct state *state) {
-    return state->elect.clients && (self->kind == CONDITION_KEPT || self->kind == CONDITION_OUTAGE);
+    return state->has_clients && (self->kind == CONDITION_KEPT || self->kind == CONDITION_OUTAGE);
 }
 
-const char *condition_unsuitable(const struct condition *self, const struct elect_config *nodes) {
-    if (!nodes->programs) return NULL;
+const char *condition_unsuitable(const struct condition *self, const struct trace_header *run) {
+    if (subject_info[run->subject].has_known_rules) return NULL;
     if (self->kind == CONDITION_WRITE_REFUSED)
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
     if (asks_for(self, STATUS_STANDING))
         return "a program that stands for election is a `candidate`";
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
-        property_applies(self->property, nodes))
+        property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
-    if (nodes->system) return "this property is not judged in real systems";
+    if (run->subject == SUBJECT_SYSTEM) return "this property is not judged in real systems";
     return "this property is judged only in the built-in election; the nodes run programs";
 }
 
@@ -259,7 +260,7 @@ static bool is_read_back(const struct condition_watch *watch, const struct state
 /* The longest of the outages that count, including one that still goes on. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
-    if (state->elect.clients) return state_write_outage(state, watch->outages_from_us, now_us);
+    if (state->has_clients) return state_write_outage(state, watch->outages_from_us, now_us);
     const struct availability availability = state_availability(state, now_us);
     if (!set_is_empty(availability.leaders)) return watch->outage;
     struct outage open = availability.last;
@@ -321,7 +322,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_WRITE_REFUSED: return state->refused > watch->refused;
     case CONDITION_KEPT: return is_read_back(watch, state) && state->writes.gone == 0;
     case CONDITION_OUTAGE: {
-        if (state->elect.clients) {
+        if (state->has_clients) {
             watch->again_us = now_us + WRITES_GAP_US;
             return is_read_back(watch, state) &&
                    longest_outage(watch, state, now_us).length_us < limit_us;

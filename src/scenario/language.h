@@ -6,11 +6,11 @@
 
 #include "base/reader.h"
 #include "base/text.h"
-#include "election/config.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "trace/command.h"
+#include "trace/header.h"
 #include "trace/state.h"
 
 #define NO_SUCH_NODE "there is no node `%s`: the nodes are A to %s"
@@ -26,7 +26,7 @@ bool condition_read(struct reader *in, bool within, struct condition *out);
 bool statement_needs_no_time(const struct reader *in);
 
 /* Why these nodes cannot be asked for it, or NULL. */
-const char *condition_unsuitable(const struct condition *self, const struct elect_config *nodes);
+const char *condition_unsuitable(const struct condition *self, const struct trace_header *run);
 /* Do the clients of a real system have to read back before it can be judged? */
 bool condition_needs_read(const struct condition *self, const struct state *state);
 

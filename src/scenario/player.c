@@ -18,6 +18,7 @@
 #include "trace/cuts.h"
 #include "trace/event.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/writes.h"
 
 enum { PATIENCE_PROMISES = 20 }; /* without a reader, a `wait` gives up after this many times P */
@@ -93,7 +94,7 @@ static int64_t deadline_us(const struct player *self) {
     const struct condition *condition = &current(self)->condition;
     const int64_t end_us = self->start_us + length_us(self, condition->span);
     const int64_t patience_us = PATIENCE_PROMISES * self->state->elect.timers.promise_us;
-    if (condition->kind == CONDITION_OUTAGE && self->state->elect.clients)
+    if (condition->kind == CONDITION_OUTAGE && self->state->has_clients)
         return end_us + length_us(self, condition->limit) + patience_us;
     if (condition->kind == CONDITION_OUTAGE || condition_is_endless(condition))
         return TIME_NEVER - 1;
@@ -150,7 +151,7 @@ void player_event(struct player *self, const struct event *event) {
     if (event->kind == EVENT_COMMAND && event->command.kind == self->submitted) {
         self->pending--;
         /* only now is it known who will resign; a program need not */
-        if (self->submitted == COMMAND_RESIGN && !state->elect.programs) {
+        if (self->submitted == COMMAND_RESIGN && subject_info[state->subject].has_known_rules) {
             const struct node_set leaders = set_and(state_claimants(state), state_awake(state));
             self->awaited = set_or(self->awaited, set_and(event->command.who, leaders));
         }
@@ -209,7 +210,8 @@ void player_end(struct player *self, int64_t now_us, struct player_action *out) 
 /* All programs have ended and nobody will start them: waiting can only lengthen an outage. */
 static bool is_hopeless(const struct player *self) {
     const struct state *state = self->state;
-    if (!state->elect.programs || self->reader || current(self)->condition.kind == CONDITION_OUTAGE)
+    if (!subject_info[state->subject].runs_command || self->reader ||
+        current(self)->condition.kind == CONDITION_OUTAGE)
         return false;
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
@@ -274,8 +276,9 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
         /* It needs a leader.  The bound of the built-in election does not hold for programs. */
         const struct timers *t = &state->elect.timers;
         const int64_t bound_us = t->lease_us + t->promise_us + t->stand_us + 4 * t->ring_us;
-        const int64_t end_us =
-            self->start_us + (state->elect.programs ? PATIENCE_PROMISES * t->promise_us : bound_us);
+        const int64_t end_us = self->start_us + (!subject_info[state->subject].has_known_rules
+                                                     ? PATIENCE_PROMISES * t->promise_us
+                                                     : bound_us);
         self->stage = STAGE_LEADER;
         if (now_us <= end_us && !is_hopeless(self)) return wait_until(end_us + 1, out);
         return report(self, false, now_us, time_min(now_us, end_us), out);
@@ -385,9 +388,10 @@ static bool await_line(struct player *self, int64_t now_us, struct player_action
         out->kind = PLAYER_DONE;
         return true;
     }
-    if (self->line[self->index].built_in && elect->programs) {
+    if (self->line[self->index].built_in && !subject_info[self->state->subject].has_known_rules) {
         /* Its delay gives a fault time to act, and a real system takes a failover to notice one. */
-        if (elect->system && !is_immediate(&self->line[self->index])) {
+        if (subject_info[self->state->subject].runs_in_real_time &&
+            !is_immediate(&self->line[self->index])) {
             const int64_t over_us = due_us(self) + elect->timers.promise_us;
             if (now_us < over_us) return wait_until(over_us, out);
             self->done_us = now_us;

@@ -7,7 +7,6 @@
 #include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
-#include "election/config.h"
 #include "scenario/condition.h"
 #include "scenario/exercise.h"
 #include "scenario/language.h"
@@ -16,6 +15,7 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 const char *const criterion_words[] = {
 #define X(symbol, word, title) word,
@@ -229,23 +229,23 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
-int scenario_suits(const struct scenario *self, const struct elect_config *nodes,
+int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors_out, int max) {
     struct errors errors = { .at = errors_out, .max = max };
     struct statement_error error;
-    if (nodes->programs && self->needs_line > 0) {
+    if (!subject_info[run->subject].has_known_rules && self->needs_line > 0) {
         add_error(&errors, self->needs_line, 1,
                   text_temp("needs %s; the nodes run programs", self->needs));
         return errors.count;
     }
-    if (nodes->programs && settings_have(&self->header, SETTING_BREAK))
+    if (!subject_info[run->subject].has_known_rules && settings_have(&self->header, SETTING_BREAK))
         add_error(&errors, self->header.line[SETTING_BREAK], 1,
                   "only the built-in election has rules to break; the nodes run programs");
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
-        const bool skipped = nodes->programs && line->built_in;
-        if (!statement_check(&line->statement, nodes->nodes, &error) ||
-            (!skipped && !statement_suits(&line->statement, nodes, &error)))
+        const bool skipped = !subject_info[run->subject].has_known_rules && line->built_in;
+        if (!statement_check(&line->statement, run->elect.nodes, &error) ||
+            (!skipped && !statement_suits(&line->statement, run, &error)))
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
     }

@@ -15,6 +15,7 @@
 #include "scenario/language.h"
 #include "trace/command.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 enum type {
     TYPE_TIMER,   /* int64_t microseconds, more than 0 */
@@ -290,7 +291,7 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
         if (memcmp((char *)out + rows[i].offset, &zero, is_text ? 1 : rows[i].bytes) != 0)
             out->given |= 1u << i;
     }
-    if (elect->programs) out->given &= ~SETTINGS_OF_ELECTION;
+    if (!subject_info[header->subject].has_known_rules) out->given &= ~SETTINGS_OF_ELECTION;
 }
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {

@@ -18,7 +18,9 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "trace/command.h"
+#include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
@@ -318,19 +320,19 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
 }
 
 /* A command that is not named here applies to every kind of node. */
-static const char *unsuitable(const struct statement *self, const struct elect_config *nodes) {
+static const char *unsuitable(const struct statement *self, const struct trace_header *run) {
     const enum command_kind kind = self->command.kind;
     const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
-    if (nodes->system) {
-        if (writes && !nodes->clients) return "nobody writes: give --client COMMAND";
+    if (run->subject == SUBJECT_SYSTEM) {
+        if (writes && !run->has_clients) return "nobody writes: give --client COMMAND";
         if (kind == COMMAND_DRIFT) return "a real system uses this machine's clock";
         if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || self->command.midway)
             return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
                    "exec`";
     } else if (writes || kind == COMMAND_SHUTDOWN) {
         return "this is for real systems (ringleader help systems)";
-    } else if (nodes->programs) {
+    } else if (run->subject == SUBJECT_PROGRAM) {
         if (kind == COMMAND_STALL && self->command.midway)
             return "mid-duty works only with the built-in election; the nodes run programs";
     } else if (kind == COMMAND_TELL) {
@@ -338,12 +340,12 @@ static const char *unsuitable(const struct statement *self, const struct elect_c
     } else if (kind == COMMAND_DISK) {
         return "the disks of the built-in election always work; those of programs can fail";
     }
-    return condition_unsuitable(&self->condition, nodes);
+    return condition_unsuitable(&self->condition, run);
 }
 
-bool statement_suits(const struct statement *self, const struct elect_config *nodes,
+bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error) {
-    const char *problem = unsuitable(self, nodes);
+    const char *problem = unsuitable(self, run);
     return problem == NULL || statement_fail(error, 1, "%s", problem);
 }
 

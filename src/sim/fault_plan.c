@@ -18,6 +18,7 @@
 #include "election/timers.h"
 #include "trace/command.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 enum { CURE_MAX = 10, LASTING_CUTS_MAX = 3 * NODES_MAX, PHASES = 3 };
 
@@ -302,7 +303,6 @@ static void adapt_to_programs(struct generator *self) {
         fault->command.midway = fault->command.kind == COMMAND_KILL && one_in(self, 2);
         fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
     }
-    plan->config.programs = true;
     plan->config.policy = QUORUM_NONE;
     plan->config.broken = (struct rule_set){ 0 };
 
@@ -461,7 +461,10 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
     header.engine = ENGINE_SIM;
     header.seed = self->seed;
     header.elect = self->config;
-    if (self->programs != NULL) header.programs = *self->programs;
+    if (self->programs != NULL) {
+        header.subject = SUBJECT_PROGRAM;
+        header.programs = *self->programs;
+    }
     header.max_outage_us = self->max_outage_us;
     memcpy(header.ring, self->ring, sizeof header.ring);
     return header;

@@ -268,8 +268,8 @@ static void check_ready(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
     const int64_t newest_us = self->clients.newest_us;
-    const bool writes =
-        !ring->config.clients || (newest_us > 0 && ring->now_us - newest_us < 3 * US_PER_S);
+    const bool writes = !self->host.header.has_clients ||
+                        (newest_us > 0 && ring->now_us - newest_us < 3 * US_PER_S);
     self->ready = writes && set_count(with_role(self, "leader")) == 1 &&
                   set_is_empty(set_or(with_role(self, starting), with_role(self, unknown)));
     if (self->ready) ring_emit_node(ring, EVENT_READY, NODE_NONE);
@@ -331,7 +331,7 @@ static void tick(struct system *self) {
         clients_next_reads(clients, readers(self), with_role(self, "leader"));
     /* While a cluster forms, nothing is promised. */
     const bool writes =
-        ring->config.clients && (self->ready || set_is_empty(with_role(self, starting)));
+        self->host.header.has_clients && (self->ready || set_is_empty(with_role(self, starting)));
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (!ring_runs(ring, id)) continue;
         const size_t number = writes ? clients_next_write(clients, id) : 0;
@@ -553,6 +553,7 @@ static void close_system(struct ring *ring) {
 static enum err open_all(struct system *self, struct err_info *info) {
     struct launcher *launcher = self->host.launcher;
     if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE) return ERR_NO_FD;
+    self->base.has_fixed_speed = true;
     if (!traffic_init(&self->traffic, self->config.ports))
         return err_say(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...", self->config.ports);
     snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,

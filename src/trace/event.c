@@ -5,7 +5,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/elect.h"
 #include "election/message.h"
 #include "election/quorum.h"
@@ -14,6 +13,7 @@
 #include "trace/command.h"
 #include "trace/parts.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
@@ -28,12 +28,11 @@ enum property property_by_name(const char *name) {
     return property;
 }
 
-bool property_applies(enum property property, const struct elect_config *elect) {
-    unsigned run = elect->policy == QUORUM_NONE ? FOR_BUILTIN & ~FOR_QUORUM : FOR_QUORUM;
-    if (elect->programs) run = FOR_PROGRAMS;
-    if (elect->system) run = FOR_SYSTEMS;
-    if (elect->logs) run = FOR_LOGS;
-    return (property_info[property].runs & run) != 0;
+bool property_applies(enum property property, enum subject subject, enum quorum_policy policy) {
+    const unsigned runs = property_info[property].runs;
+    const bool lacks_quorum = subject_info[subject].has_known_quorum && policy == QUORUM_NONE;
+    if ((runs & NEEDS_QUORUM) != 0 && lacks_quorum) return false;
+    return (runs >> subject & 1) != 0;
 }
 
 enum role role_by_name(const char *word) {

@@ -27,6 +27,7 @@
 #include "trace/logged.h"
 #include "trace/parts.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 
 enum { SCHEMA = 1 };
@@ -153,7 +154,7 @@ static const struct field header_fields[] = {
     TIME("max_outage_us", max_outage_us, SET),
     FIELD("system", TEXT, programs.system, SET),
     FIELD("timeouts", TEXT, programs.timeouts, SET),
-    FIELD("clients", BOOL, elect.clients, SET),
+    FIELD("clients", BOOL, has_clients, SET),
     NUMBER("max_lost", programs.max_lost, SET),
     { .name = NULL },
 };
@@ -169,7 +170,7 @@ static const struct field header_fields[] = {
 #define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
 
 static const struct field *const verdict_fields[] = {
-    /* [programs] */
+    /* [names_messages] */
     FIELDS(VERDICT, OBJECT("messages", SENT(ELECTION, ALWAYS), SENT(LEADER, ALWAYS),
                            SENT(HOPACK, ALWAYS), SENT(RELEASE, SET))),
     FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
@@ -344,19 +345,22 @@ static void write_object(const struct field *fields, const void *record,
 
 void write_header_line(const struct trace_header *header, struct text *out) {
     text_add(out, "{\"type\":\"header\"");
-    write_object(header->elect.logs ? log_header_fields : header_fields, header, header, out);
+    write_object(header->subject == SUBJECT_LOGS ? log_header_fields : header_fields, header,
+                 header, out);
 }
 
 void write_event_line(const struct event *event, const struct trace_header *header,
                       struct text *out) {
     text_add(out, "{\"type\":\"event\"");
-    write_object(event_fields(event->kind, header->elect.programs), event, header, out);
+    write_object(event_fields(event->kind, subject_info[header->subject].reports_roles), event,
+                 header, out);
 }
 
 void write_verdict_line(const struct trace_verdict *verdict, const struct trace_header *header,
                         struct text *out) {
     text_add(out, "{\"type\":\"verdict\"");
-    write_object(verdict_fields[header->elect.programs], verdict, header, out);
+    write_object(verdict_fields[subject_info[header->subject].names_messages], verdict, header,
+                 out);
 }
 
 /* ---- reading ---- */
@@ -619,10 +623,13 @@ static void read_header(struct parser *p, const char *object, struct trace_heade
     struct elect_config *elect = &out->elect;
     const struct timers given = elect->timers;
     elect_ring(elect, out->ring, elect->nodes);
-    elect->programs = out->programs.command[0] != '\0';
-    elect->system = elect->programs && out->programs.timeouts[0] != '\0';
-    elect->clients &= elect->system;
     elect->timers = timers_derive(elect->nodes, elect->policy, &given);
+
+    /* A trace does not name its subject: the fields that it has tell. */
+    if (out->programs.command[0] == '\0') out->subject = SUBJECT_BUILTIN;
+    else if (out->programs.timeouts[0] == '\0') out->subject = SUBJECT_PROGRAM;
+    else out->subject = SUBJECT_SYSTEM;
+    out->has_clients &= subject_info[out->subject].has_start_up;
 }
 
 static void read_event(struct parser *p, const char *object, bool programs, struct event *out) {
@@ -644,11 +651,13 @@ static void read_event(struct parser *p, const char *object, bool programs, stru
     if (programs && kind == EVENT_ROLE) out->role = role_by_name(out->role_name);
 }
 
-enum err read_trace_line(const char *line, size_t length, const struct elect_config *elect,
+enum err read_trace_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info) {
-    struct parser p = {
-        .record = "line", .nodes = elect->nodes, .logs = elect->logs, .info = info
-    };
+    const struct subject_info *subject = &subject_info[header->subject];
+    struct parser p = { .record = "line",
+                        .nodes = header->elect.nodes,
+                        .logs = subject->has_log_events,
+                        .info = info };
     size_t wrong;
     *column = 1;
     if (!json_check(line, length, &wrong)) {
@@ -661,7 +670,7 @@ enum err read_trace_line(const char *line, size_t length, const struct elect_con
     if (text_equal(type, "event")) {
         out->kind = LINE_EVENT;
         p.record = "event";
-        read_event(&p, line, elect->programs, &out->event);
+        read_event(&p, line, subject->reports_roles, &out->event);
     } else if (text_equal(type, "header")) {
         out->kind = LINE_HEADER;
         p.record = "header";
@@ -670,7 +679,7 @@ enum err read_trace_line(const char *line, size_t length, const struct elect_con
         out->kind = LINE_VERDICT;
         p.record = "verdict";
         out->verdict = (struct trace_verdict){ 0 };
-        read_object(&p, line, verdict_fields[elect->programs], &out->verdict);
+        read_object(&p, line, verdict_fields[subject->names_messages], &out->verdict);
     } else {
         p.record = NULL;
         fail(&p, "`type` is `%.80s`; expected header, event or verdict", type);

@@ -17,6 +17,7 @@
 #include "trace/names.h"
 #include "trace/parts.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 
 #define X(symbol, name, sign, weight, ...) { name, sign, WEIGHT_##weight, __VA_ARGS__ },
@@ -37,12 +38,12 @@ const char *logged_sign(const struct event *event) {
 
 void header_of_logs(struct trace_header *self, uint8_t members) {
     REQUIRE(members >= 1 && members <= NODES_MAX);
+    self->subject = SUBJECT_LOGS;
+    self->has_clients = false;
     self->elect = (struct elect_config){
         .nodes = members,
         .policy = QUORUM_NONE,
         .timers = timers_derive(NODES_MAX, QUORUM_NONE, &(struct timers){ 0 }),
-        .programs = true,
-        .logs = true,
     };
     for (uint8_t i = 0; i < members; i++) {
         self->ring[i] = i;

@@ -15,6 +15,7 @@
 #include "trace/command.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -53,7 +54,7 @@ static void revive(struct dashboard *d) {
 static void end_leader(struct dashboard *d) {
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const bool kills = d->key == 'K';
-    if (!kills && d->view->header.elect.system)
+    if (!kills && subject_info[d->view->header.subject].has_sandbox)
         answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
     else if (leader == NODE_NONE)
         answer_refuse(d, "nobody leads at the moment, so there is %s",
@@ -69,7 +70,7 @@ static void toggle_disk(struct dashboard *d) {
     struct statement_error error;
     disk.command.who = set_of(d->selected);
     disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
-    if (statement_suits(&disk, &d->view->state->elect, &error)) act_on_ring(d, &disk.command, 1);
+    if (statement_suits(&disk, &d->view->header, &error)) act_on_ring(d, &disk.command, 1);
     else answer_refuse(d, "%s", error.message);
 }
 
@@ -115,7 +116,7 @@ void key_undo(struct dashboard *d) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
-    if (undone.kind == COMMAND_KILL && !state->elect.system)
+    if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", why_names(repairs->who),
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
@@ -310,7 +311,7 @@ static bool has_code(const struct key *key, int code) {
 /* The keys of a page in the order of precedence.  shared: with the tables of this file. */
 static int collect(const struct dashboard *d, const struct page *page, bool shared,
                    const struct key *out[KEYS_MAX]) {
-    const bool logs = d != NULL && d->view->header.elect.logs;
+    const bool logs = d != NULL && d->view->header.subject == SUBJECT_LOGS;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
     const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
     const struct key *const of_full_pages = logs ? logs_keys : full_keys;
@@ -397,23 +398,27 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_PAST_HELD: return past && !d->playhead->playing;
     case IF_PAST_OF_LIVE: return past && d->live;
     case IF_RECORDING: return past && !d->live;
-    case IF_BUILTIN: return !state->elect.programs;
-    case IF_PROGRAMS: return state->elect.programs && !state->elect.system;
-    case IF_SYSTEM: return state->elect.system;
+    case IF_BUILTIN: return state->subject == SUBJECT_BUILTIN;
+    case IF_PROGRAMS: return state->subject == SUBJECT_PROGRAM;
+    case IF_SYSTEM: return state->subject == SUBJECT_SYSTEM;
     case IF_CAN_PAUSE: return has_clock && !d->branch->paused;
     case IF_CAN_RESUME: return has_clock && d->branch->paused && !d->lesson.holds;
     case IF_CAN_STEP:
-        return has_clock && !state->elect.system &&
+        return has_clock && !subject_info[state->subject].runs_in_real_time &&
                (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
                                 : d->branch->paused);
     case IF_CAN_BRANCH: return why_no_branch(d) == NULL;
-    case IF_CAN_RESIGN: return state_leader(state, d->now_us) != NODE_NONE && !state->elect.system;
+    case IF_CAN_RESIGN:
+        return state_leader(state, d->now_us) != NODE_NONE &&
+               !subject_info[state->subject].has_sandbox;
     case IF_LEADER: return state_leader(state, d->now_us) != NODE_NONE;
     case IF_CUT: return cuts_any(&state->cuts);
     case IF_NODE_RUNS: return node->live && !node->frozen;
     case IF_NODE_DOWN: return !node->live;
     case IF_NODE_STALLED: return node->live && node->frozen;
-    case IF_DISK_WORKS: return state->elect.programs && !set_has(state->hung_disks, d->selected);
+    case IF_DISK_WORKS:
+        return subject_info[state->subject].runs_command &&
+               !set_has(state->hung_disks, d->selected);
     case IF_DISK_HANGS: return set_has(state->hung_disks, d->selected);
     }
     UNREACHABLE();
@@ -545,7 +550,8 @@ void key_press(struct dashboard *d, const struct term_key *pressed) {
     } else if (!input_type(d, code) && is_text(code)) {
         if (find(d, d->page, true, code) != NULL)
             answer_refuse(d, "Esc first, then %s", code_name(code));
-        else if (d->view->header.elect.logs) answer_refuse(d, "%s", why_no_branch(d));
+        else if (!subject_info[d->view->header.subject].takes_faults)
+            answer_refuse(d, "%s", why_no_branch(d));
         else answer_refuse(d, "no such key: ? lists them");
     }
 }

@@ -14,6 +14,7 @@
 #include "threads/cluster.h"
 #include "threads/sys.h"
 #include "trace/event.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -280,7 +281,7 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
 int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };
-    if (!d->live && d->session->header.elect.logs) open_logs(d, at_us);
+    if (!d->live && d->session->header.subject == SUBJECT_LOGS) open_logs(d, at_us);
     else if (!d->live) open_trace(d, at_us);
     if (d->session->err != ERR_NONE) return EXIT_HOLDS;
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();

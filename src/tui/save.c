@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "io/output.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -47,7 +48,8 @@ bool save_scenario(struct dashboard *d, const char *path) {
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_word(&words, file);
-    if (header->elect.programs) text_addf(&words, " -- %s", header->programs.command);
+    if (subject_info[header->subject].runs_command)
+        text_addf(&words, " -- %s", header->programs.command);
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "threads/sys.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
@@ -28,7 +29,7 @@ const char *view_name(int i) {
 }
 
 const struct page *const *pages_of(const struct dashboard *d) {
-    return d != NULL && d->session->header.elect.logs ? logs_pages : pages;
+    return d != NULL && d->session->header.subject == SUBJECT_LOGS ? logs_pages : pages;
 }
 
 enum { NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */
@@ -211,7 +212,7 @@ void screen_draw(struct dashboard *d) {
         draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
                    refused ? STYLE_ERROR : STYLE_PLAIN, refused ? d->answer : needs);
     } else {
-        if (d->view->header.elect.logs) {
+        if (d->view->header.subject == SUBJECT_LOGS) {
             logs_status_draw(d, &layout, cells);
         } else {
             title_draw(d, &layout, cells);

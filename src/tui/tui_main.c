@@ -21,6 +21,7 @@
 #include "scenario/scenario.h"
 #include "threads/sys.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -76,8 +77,8 @@ static int refuse_without_terminal(const struct options *options, const char *st
 static int check_beside(const struct trace_header *first) {
     struct err_info why;
     if (next.number > 1 || !options_has(next.given, "beside")) return EXIT_HOLDS;
-    if (first->elect.logs) return setup_refuse("--beside: logs cannot be simulated");
-    if (first->elect.system && is_replay(next.given))
+    if (first->subject == SUBJECT_LOGS) return setup_refuse("--beside: logs cannot be simulated");
+    if (!subject_info[first->subject].can_be_simulated && is_replay(next.given))
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
     struct second_run *trial = second_open(first, &next.second, &why);
     if (trial == NULL) return setup_refuse("--beside: %s", why.text);

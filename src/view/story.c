@@ -16,6 +16,7 @@
 #include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
@@ -70,8 +71,9 @@ static struct story_step new_step(const struct state *state, enum story_kind kin
         .node = node,
         .who = node < NODES_MAX ? set_of(node) : SET_EMPTY,
         .nodes = state->elect.nodes,
-        .voters = state->elect.programs ? 0 : set_count(state_voters(state)),
-        .need = state->elect.programs ? 0 : state_quorum_size(state),
+        .voters =
+            !subject_info[state->subject].has_known_quorum ? 0 : set_count(state_voters(state)),
+        .need = !subject_info[state->subject].has_known_quorum ? 0 : state_quorum_size(state),
         .x = NODE_NONE,
         .y = NODE_NONE,
     };
@@ -365,7 +367,8 @@ static bool is_steady_program(const struct story *self, const struct state *stat
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (set_has(side, i) && state->node[i].role == ROLE_ELECTED) return false;
     }
-    if (state->elect.system) { /* it may take a failover's time (P) to notice a fault */
+    if (subject_info[state->subject]
+            .runs_in_real_time) { /* it may take a failover's time (P) to notice a fault */
         return writes_ready(&state->writes) && !cuts_any(&state->cuts) &&
                (caused_us < state->writes.ready_us ||
                 now_us >= time_plus(since_us, state->elect.timers.promise_us));
@@ -378,7 +381,8 @@ static bool is_steady_program(const struct story *self, const struct state *stat
  * one-way cuts that may never happen; then it is enough that it keeps leading. */
 static bool is_steady(struct story *self, const struct state *state, uint8_t leader,
                       int64_t now_us) {
-    if (state->elect.programs) return is_steady_program(self, state, leader, now_us);
+    if (!subject_info[state->subject].has_known_rules)
+        return is_steady_program(self, state, leader, now_us);
     /* When the heartbeat left that granted the lease, which runs on the leader's own clock. */
     const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
                   own_us = state->elect.timers.lease_us;
@@ -403,7 +407,8 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     const uint8_t count = set_count(leaders), leader = set_first(leaders);
     const bool lasts = set_count(state->availability.leaders) > 1 &&
                        now_us - state->availability.since_us > POLL_US;
-    if (count > 1 && (lasts || !state->elect.system)) add_two_leaders(self, state, leaders, now_us);
+    if (count > 1 && (lasts || !subject_info[state->subject].is_polled))
+        add_two_leaders(self, state, leaders, now_us);
     if (self->over) return;
     if (count == 0) add_stuck(self, state, now_us);
     if (count != 1 || !is_steady(self, state, leader, now_us)) return;
@@ -423,7 +428,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
 }
 
 void story_time(struct story *self, const struct state *state, int64_t now_us) {
-    if (state->elect.logs) return;
+    if (subject_info[state->subject].has_log_events) return;
     int64_t t_us = state->now_us;
     settle(self, state, t_us);
     while ((t_us = state_next_change(state, t_us)) <= now_us && t_us != TIME_NEVER) {
@@ -440,8 +445,8 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
 }
 
 void story_event(struct story *self, const struct state *before, const struct event *event) {
-    const bool programs = before->elect.programs;
-    if (before->elect.logs) {
+    const bool reports_roles = subject_info[before->subject].reports_roles;
+    if (subject_info[before->subject].has_log_events) {
         story_logged(self, before, event);
         return;
     }
@@ -467,13 +472,13 @@ void story_event(struct story *self, const struct state *before, const struct ev
     case EVENT_WAKE: add_cause(self, before, event, STORY_WAKE); break;
     case EVENT_STAND: on_stand(self, before, event); break;
     case EVENT_ROLE:
-        if (programs) on_program_role(self, before, event);
+        if (reports_roles) on_program_role(self, before, event);
         else on_role(self, before, event);
         break;
     case EVENT_LEASE: on_lease(self, before, event); break;
     case EVENT_SIGN: on_follow(self, before, event); break;
     case EVENT_FOLLOW:
-        if (programs) on_follow(self, before, event);
+        if (reports_roles) on_follow(self, before, event);
         break;
     case EVENT_LOST:
         add_damage(self, before, event, STORY_LOST)->amount += event->write_count;

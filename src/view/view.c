@@ -7,7 +7,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/elect.h"
 #include "election/message.h"
 #include "election/quorum.h"
@@ -18,6 +17,7 @@
 #include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "view/story.h"
 
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
@@ -123,7 +123,8 @@ static bool repeats(const struct view_line *line, const struct event *b, bool pr
 /* A candidate without a quorum stands again and again.  One line counts such repetitions, so that
  * nothing worth reading scrolls away.  What is sent to several nodes at once is one line, too. */
 static void log_event(struct view *self, const struct event *event) {
-    const bool logs = self->header.elect.logs, programs = self->header.elect.programs && !logs;
+    const bool logs = subject_info[self->header.subject].has_log_events,
+               programs = subject_info[self->header.subject].runs_command;
     if (logs && logged_weight(event) == WEIGHT_NONE) return;
     if (!logs && !(programs ? is_news(self, event) : is_notable(self, event))) return;
 
@@ -245,8 +246,8 @@ static void note_arrival(struct view *self, const struct event *event) {
 static uint8_t find_committer(const struct state *before, const struct event *event,
                               struct node_set side) {
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
-        const bool enough =
-            before->elect.programs || state_is_quorum(before, set_and(event->signatures, side));
+        const bool enough = !subject_info[before->subject].has_known_quorum ||
+                            state_is_quorum(before, set_and(event->signatures, side));
         return enough && set_has(side, event->node) ? event->node : NODE_NONE;
     }
     const uint8_t able = set_first(set_and(before->availability.able, side));
@@ -288,17 +289,17 @@ static void update_clients(struct side_clients *self, const struct state *before
 }
 
 void view_event(struct view *self, const struct event *event) {
-    const struct elect_config *elect = &self->header.elect;
+    const struct subject_info *subject = &subject_info[self->header.subject];
     log_event(self, event);
     story_event(&self->story, self->state, event);
-    if (!elect->system && !elect->logs) update_clients(&self->clients, self->state, event);
-    if (elect->programs && event->node < self->nodes) note_report(self, event);
+    if (subject->can_be_simulated) update_clients(&self->clients, self->state, event);
+    if (subject->reports_roles && event->node < self->nodes) note_report(self, event);
 
-    if (event->kind == EVENT_SEND && elect->programs && !elect->system) {
+    if (event->kind == EVENT_SEND && subject->speaks_node_protocol) {
         weigh_type(self, event->message_type);
     } else if (event->kind == EVENT_DELIVER || event->kind == EVENT_DROP) {
         note_arrival(self, event);
-    } else if (event->kind == EVENT_ERROR && elect->programs) {
+    } else if (event->kind == EVENT_ERROR && subject->runs_command) {
         text_copy(self->error, sizeof self->error, event->detail);
         self->error_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {

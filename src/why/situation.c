@@ -12,6 +12,7 @@
 #include "election/timers.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "why/why.h"
@@ -42,7 +43,7 @@ static const char *with_lease_terms(const struct state *state, struct node_set s
 /* Running nodes that do not acknowledge the leader; none if no program says whom it follows. */
 static struct node_set unaware(const struct state *state, uint8_t leader, int64_t now_us) {
     struct node_set set = state_awake(state);
-    bool reported = !state->elect.programs;
+    bool reported = !subject_info[state->subject].reports_roles;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (state_acknowledged(state, node, now_us) == leader) set = set_without(set, node);
         reported |= state->node[node].follows != NODE_NONE;
@@ -66,7 +67,8 @@ static struct node_set with_status(const struct state *state, enum node_status s
     struct node_set set = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         /* a node of the built-in election that reaches no quorum will never lead */
-        if (!state->elect.programs && !state_reaches_quorum(state, node)) continue;
+        if (subject_info[state->subject].has_known_quorum && !state_reaches_quorum(state, node))
+            continue;
         if (state_status(state, node, now_us) == status) set = set_with(set, node);
     }
     return set;
@@ -75,7 +77,7 @@ static struct node_set with_status(const struct state *state, enum node_status s
 struct node_set beliefs_leaders(const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set awake = set_and(leaders, state_awake(state));
-    return set_is_empty(awake) || !state->elect.programs ? leaders : awake;
+    return set_is_empty(awake) || !subject_info[state->subject].reports_roles ? leaders : awake;
 }
 
 bool beliefs_old_leaders_linger(const struct state *state, struct node_set leaders) {
@@ -137,18 +139,19 @@ static const char *rival_programs(const struct state *state, struct node_set lea
     }
     const struct state_node *n = &state->node[newest];
     const struct node_set old = set_without(leaders, newest), able = state->availability.able;
-    const bool lingers = beliefs_old_leaders_linger(state, leaders), system = state->elect.system;
+    const bool lingers = beliefs_old_leaders_linger(state, leaders);
+    const bool is_polled = subject_info[state->subject].is_polled;
     const char *all = set_count(leaders) > 2 ? "all" : "both";
-    out->tone = lingers && (system || set_count(able) < 2) ? TONE_WARN : TONE_BAD;
+    out->tone = lingers && (is_polled || set_count(able) < 2) ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
     const bool apart = !set_has(state_component(state, newest), set_first(old));
     const char *terms =
         n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
-    if (system && lingers)
+    if (is_polled && lingers)
         return why_words("%s %s not heard yet that %s leads%s", why_names(old),
                          verb(old, "has", "have"), node_name(newest), of_term(n->term));
-    if (system)
+    if (is_polled)
         return why_words("%s %s lead%s", why_names(leaders), all,
                          apart ? ", and cannot hear each other" : "");
     if (!lingers)
@@ -169,7 +172,7 @@ static const char *trouble(const struct state *state, uint8_t leader, int64_t no
                            struct summary *out) {
     const struct state_node *n = &state->node[leader];
     const struct node_set group = state_component(state, leader);
-    const bool programs = state->elect.programs;
+    const bool reports_roles = subject_info[state->subject].reports_roles;
     const bool split = !set_is_empty(set_minus(state_awake(state), group));
     const char *name = node_name(leader);
     if (set_has(state->hung_disks, leader)) {
@@ -178,19 +181,19 @@ static const char *trouble(const struct state *state, uint8_t leader, int64_t no
     }
     if (n->stalled) {
         out->remedy = REMEDY_WAKE;
-        if (programs) return why_words("%s is stalled, and led when it froze", name);
+        if (reports_roles) return why_words("%s is stalled, and led when it froze", name);
         return why_words("%s is stalled, yet its lease holds the others off for %s", name,
                          words_duration(time_minus(n->lease_us, now_us)).at);
     }
-    if (programs && split && !state_can_commit(state, leader)) {
+    if (reports_roles && split && !state_can_commit(state, leader)) {
         out->remedy = REMEDY_HEAL;
         return why_words("%s leads, but reaches too few to commit", name);
     }
-    if (programs && !split && writes_stopped_us(&state->writes, now_us) > 0) {
+    if (reports_roles && !split && writes_stopped_us(&state->writes, now_us) > 0) {
         if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
         return why_words("%s says that it leads, but no client's write is confirmed", name);
     }
-    if (programs || state_reaches_quorum(state, leader)) return NULL;
+    if (reports_roles || state_reaches_quorum(state, leader)) return NULL;
     if (votes_outlast_leases(state))
         return why_words("others can be elected only after %s's lease, so two never lead", name);
     out->remedy = remedy_for_quorum(state);
@@ -203,9 +206,10 @@ static const char *one_leader(const struct state *state, uint8_t leader, int64_t
     const struct node_set awake = state_awake(state), others = unaware(state, leader, now_us);
     const struct node_set far = set_minus(awake, state_component(state, leader));
     const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
-    const bool programs = state->elect.programs, counts = state->elect.policy != QUORUM_NONE;
+    const bool reports_roles = subject_info[state->subject].reports_roles,
+               counts = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
-    if (!programs && old != NODE_NONE) {
+    if (!reports_roles && old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same) out->tone = TONE_BAD;
         return why_words("%s still calls itself leader of%s, but its lease is over: %s",
@@ -220,24 +224,24 @@ static const char *one_leader(const struct state *state, uint8_t leader, int64_t
     if (!set_is_empty(far)) {
         const char *cut = why_words("%s %s cut off", why_names(far), verb(far, "is", "are"));
         out->remedy = REMEDY_HEAL;
-        if (programs) return why_words("%s from %s", cut, name);
+        if (reports_roles) return why_words("%s from %s", cut, name);
         if (counts) return why_words("%s, and %s votes elect nobody", cut, why_votes(state, far));
         return why_words("%s, and will choose %s", cut, verb(far, "itself", "their own leader"));
     }
     if (!set_is_empty(others)) {
         if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-        return why_words(programs ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
+        return why_words(reports_roles ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
                          why_names(others), verb(others, "does", "do"), name);
     }
-    if (!programs && set_count(state_voters(state)) < state->elect.nodes) return SHRUNKEN_LIST;
+    if (!reports_roles && set_count(state_voters(state)) < state->elect.nodes) return SHRUNKEN_LIST;
     if (set_count(awake) == 1) return why_words("%s leads alone", name);
-    if (programs && state_agreed(state, awake, now_us) != leader)
+    if (reports_roles && state_agreed(state, awake, now_us) != leader)
         return why_words("%s says that it leads", name);
 
     const bool all = set_count(awake) == state->elect.nodes;
     const char *who = why_words(all ? "all %u nodes" : "the %u nodes that run", set_count(awake));
     if (state->elect.nodes == 2) who = "both nodes";
-    if (programs) return why_words("%s agree that %s leads", who, name);
+    if (reports_roles) return why_words("%s agree that %s leads", who, name);
     if (!counts) return why_words("%s agree, and each ♥ says that %s leads", who, name);
     return why_words("%s agree, and each ♥ brings votes that renew %s's lease", who, name);
 }
@@ -338,7 +342,7 @@ static const char *election(const struct state *state, int64_t now_us, struct su
 }
 
 static const char *summarize(const struct state *state, int64_t now_us, struct summary *out) {
-    const bool programs = state->elect.programs;
+    const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
@@ -353,8 +357,8 @@ static const char *summarize(const struct state *state, int64_t now_us, struct s
         return "starting: ready when every member answers and just one leads";
     if (set_count(leaders) == 1) return one_leader(state, set_first(leaders), now_us, out);
     if (set_is_empty(leaders))
-        return programs ? no_program_leads(state, now_us, out) : election(state, now_us, out);
-    return programs ? rival_programs(state, leaders, out) : split_brain(state, leaders, out);
+        return reports_roles ? no_program_leads(state, now_us, out) : election(state, now_us, out);
+    return reports_roles ? rival_programs(state, leaders, out) : split_brain(state, leaders, out);
 }
 
 void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
@@ -403,7 +407,8 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
                                                  struct text *says, struct text *means) {
     const bool lingers = beliefs_old_leaders_linger(state, leaders);
     text_addf(says, "%s lead at once", why_names(leaders));
-    if (lingers && !state->elect.system && set_count(state->availability.able) < 2)
+    if (lingers && subject_info[state->subject].commits_by_majority &&
+        set_count(state->availability.able) < 2)
         text_add(means, "legal: an old leader goes on until it hears of the new term");
     return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
 }
@@ -437,15 +442,16 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     const struct node_set others = unaware(state, leader, now_us);
     const char *left = why_time(time_minus(state->node[leader].lease_us, now_us));
     const enum beliefs_case is = set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
-    const char *agreed =
-        state->elect.programs ? ", and nobody says otherwise" : ", and all who run acknowledge it";
+    const char *agreed = subject_info[state->subject].reports_roles
+                             ? ", and nobody says otherwise"
+                             : ", and all who run acknowledge it";
     text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term));
     if (is == BELIEFS_AGREED)
         text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
     else
         text_addf(says, "; %s %s not acknowledge it", why_names(others),
                   verb(others, "does", "do"));
-    if (state->elect.programs) return is;
+    if (!subject_info[state->subject].has_promises) return is;
 
     if (!state_reaches_quorum(state, leader))
         text_addf(means, "yet it cannot renew, it reaches no quorum: its lease runs out in %s",
@@ -460,15 +466,15 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
 
 static enum beliefs_case describe(const struct state *state, int64_t now_us, struct text *says,
                                   struct text *means) {
-    const bool programs = state->elect.programs;
+    const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
     const struct node_set pair = pair_in_one_term(state, state_claimants(state));
     const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
-    if (programs && set_count(leaders) > 1)
+    if (reports_roles && set_count(leaders) > 1)
         return describe_rival_programs(state, leaders, says, means);
-    if (!programs && (set_count(leaders) > 1 || !set_is_empty(pair)))
+    if (!reports_roles && (set_count(leaders) > 1 || !set_is_empty(pair)))
         return describe_violation(state, leaders, pair, says, means);
-    if (!programs && old != NODE_NONE) {
+    if (!reports_roles && old != NODE_NONE) {
         text_addf(says,
                   "%s still calls itself leader of term %s, but its lease is over: it cannot act",
                   node_name(old), words_term(state->node[old].term).at);

@@ -19,6 +19,7 @@
 #include "trace/event.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "why/why.h"
 #include "why/why_lines.h"
 #include "why/words.h"
@@ -397,7 +398,7 @@ static void explain_election(const struct state *state, const struct why_case *a
 static void explain_program(const struct state *state, const struct why_case *about,
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
-    const char *meaning = state->elect.system ? why_in_system(event) : NULL;
+    const char *meaning = subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL) why_so(out, "%s", meaning);
 
@@ -423,7 +424,7 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     *out = (struct why){ .rule = -1 };
     event_say_broken(event, before->elect.broken, &says);
     why_answer(out, "%s", says.at);
-    if (before->elect.programs) explain_program(before, about, out);
+    if (!subject_info[before->subject].has_known_rules) explain_program(before, about, out);
     else explain_election(before, about, out);
     if (violation && event->cause_seq > 0)
         why_so(out, "broken by event %u of the trace: ask why of that", event->cause_seq);

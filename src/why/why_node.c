@@ -11,6 +11,7 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "view/view.h"
@@ -223,19 +224,21 @@ static void why_program_node(const struct state *state, const struct view_report
         why_fact(out, "follows", "%s since %s", n->follows == node ? "itself" : node_name(leader),
                  why_clock(report->follows_us));
     if (set_has(state->hung_disks, node)) why_fact(out, "disk", "hangs");
-    if (state->elect.clients)
+    if (state->has_clients)
         why_fact(out, "writes", "%s confirmed, %s found gone",
                  short_count(state->writes.node[node].confirmed).at,
                  short_count(state->writes.node[node].gone).at);
 
     const struct node_set rivals = set_without(beliefs_leaders(state, now_us), node);
-    if (state->elect.system && state_leads(state, node, now_us) && !set_is_empty(rivals))
+    if (subject_info[state->subject].is_polled && state_leads(state, node, now_us) &&
+        !set_is_empty(rivals))
         why_so(out,
                "it leads along with %s: an old leader goes on until it learns of a new "
                "one, or gives up. What it confirms until then may be lost",
                why_names(rivals));
     /* in a real system only a few heartbeats have events */
-    if (!state->elect.system && leader != NODE_NONE && (n->live || n->beat_us != TIME_PAST))
+    if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
+        (n->live || n->beat_us != TIME_PAST))
         why_fact(out, "heard it", "%s",
                  n->beat_us == TIME_PAST ? "never; another node told it"
                                          : why_ago(time_minus(now_us, n->beat_us)));
@@ -256,9 +259,9 @@ void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why 
     const struct elect_config *elect = &view->header.elect;
     REQUIRE(node < elect->nodes);
     *out = (struct why){ .rule = -1 };
-    if (elect->logs) why_member(view, node, now_us, out);
-    else if (elect->programs)
+    if (subject_info[view->header.subject].has_log_events) why_member(view, node, now_us, out);
+    else if (subject_info[view->header.subject].reports_roles)
         why_program_node(view->state, &view->reported[node], node, now_us, out);
     else explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);
-    if (!elect->logs && !elect->programs) why_sort(out);
+    if (subject_info[view->header.subject].has_known_rules) why_sort(out);
 }

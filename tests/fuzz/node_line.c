@@ -14,6 +14,7 @@
 #include "program/process.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 #include "fuzz/fuzz.h"
 
@@ -61,7 +62,7 @@ static void try_line(const struct trace_header *header, const char *line, size_t
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    struct trace_header header = { .elect = { .programs = true } };
+    struct trace_header header = { .subject = SUBJECT_PROGRAM };
     char *line = malloc(size + 1); /* nothing behind the line may be looked at */
     if (line == NULL || size > PROGRAM_LINE_BYTES) {
         free(line);

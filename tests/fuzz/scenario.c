@@ -16,6 +16,7 @@
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
+#include "trace/header.h"
 
 #include "fuzz/fuzz.h"
 #include "unit/scenario_print.h"
@@ -93,7 +94,7 @@ static void try_scenario(const char *text, size_t size) {
     }
     if (count > 0) return;
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
-        (void)scenario_suits(&scenario, &(struct elect_config){ .nodes = nodes }, errors,
+        (void)scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = nodes }, errors,
                              ERRORS_MAX);
     }
     out = text_in(first, sizeof first);

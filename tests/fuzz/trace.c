@@ -35,7 +35,7 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     struct err_info info;
     int column;
     print(record, header, first);
-    must(read_trace_line(first, strlen(first), &header->elect, &again, &column, &info) == ERR_NONE,
+    must(read_trace_line(first, strlen(first), header, &again, &column, &info) == ERR_NONE,
          "the written line is no good");
     print(&again, header, second);
     must(strcmp(first, second) == 0, "writing twice differs");
@@ -50,8 +50,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         int column;
         for (end = at; end < size && data[end] != '\n';) end++;
         const bool begun = header.elect.nodes != 0;
-        const enum err err = read_trace_line((const char *)data + at, end - at, &header.elect,
-                                             &record, &column, &info);
+        const enum err err =
+            read_trace_line((const char *)data + at, end - at, &header, &record, &column, &info);
         must(err == ERR_NONE || info.text[0] != '\0', "an error without a message");
         must(column >= 1 && (size_t)column <= end - at + 1, "the column is outside the line");
         if (err != ERR_NONE || begun == (record.kind == LINE_HEADER)) return 0;

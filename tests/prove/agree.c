@@ -33,6 +33,7 @@
 #include "explore/search_election.h"
 #include "ring/node_clock.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 #include "lib_plain.h"
 #include "lib_rings.h"
@@ -209,7 +210,8 @@ static struct plain_question plain_question(void) {
     to_units(&question.config.timers.ring_us);
     for (int k = 0; k < BOUND_COUNT; k++) question.faults[fault_of[k]] = asked.bound[k];
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
-        if (asked.properties >> safety[k] & 1 && property_applies(safety[k], &asked.elect))
+        if (asked.properties >> safety[k] & 1 &&
+            property_applies(safety[k], SUBJECT_BUILTIN, asked.elect.policy))
             question.judged |= 1u << atoi(property_name(safety[k]) + 1);
     }
     return question;

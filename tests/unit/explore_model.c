@@ -18,6 +18,7 @@
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 
 #include "explore_rig.h"
 
@@ -226,7 +227,8 @@ static bool whole_judge_finds_one(void) {
         judge_safety_event(&whole, &kept_log.event[i], &found);
     }
     for (int i = 0; i < found.count; i++) {
-        if (property_applies(found.v[i].property, &kept.config->elect)) return true;
+        if (property_applies(found.v[i].property, SUBJECT_BUILTIN, kept.config->elect.policy))
+            return true;
     }
     return false;
 }

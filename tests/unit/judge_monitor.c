@@ -109,7 +109,7 @@ TEST(a_failed_expectation_fails_the_run) {
 /* ---- programs: two without terms may lead for 25, and a follower may be 1000 early ---- */
 
 static void programs(int recover_ms) {
-    trace_begin(THREE_PROGRAMS, put_to_monitor);
+    trace_begin_programs(put_to_monitor);
     trace.header.programs.recover_us = MS(recover_ms);
     judge_from_start(UINT32_MAX);
     JUDGE("0 ABC start");

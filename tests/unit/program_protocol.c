@@ -6,11 +6,12 @@
 #include "program/process.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 
 #include "unit/test.h"
 
-static struct trace_header header = { .elect = { .nodes = 3, .programs = true } };
+static struct trace_header header = { .subject = SUBJECT_PROGRAM, .elect = { .nodes = 3 } };
 static struct parsed_line parsed;
 
 static void swap_quotes(char *at) {

@@ -9,6 +9,7 @@
 #include "election/timers.h"
 #include "program/launcher.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 #include "unit/test.h"
 
@@ -37,7 +38,7 @@ static inline struct trace_header header_of_programs(uint8_t nodes, int64_t hop_
     const struct timers wanted = { .hop_us = hop_us, .drift_ppm = DRIFT_PPM_DEFAULT };
     struct trace_header header = { .seed = seed, .ring = { 0, 1, 2, 3 } };
     elect_ring(&header.elect, header.ring, nodes);
-    header.elect.programs = true;
+    header.subject = SUBJECT_PROGRAM;
     header.elect.timers = timers_derive(nodes, QUORUM_NONE, &wanted);
     return header;
 }

@@ -94,9 +94,8 @@ static void write_and_read(struct run *self) {
     for (size_t i = 0; i < kept.count; i++) {
         struct text text = text_in(buffer, sizeof buffer);
         write_event_line(history_get(&kept, i, &event), &self->header, &text);
-        assert_int_equal(
-            read_trace_line(buffer, text.length, &self->header.elect, &line, &column, &info),
-            ERR_NONE);
+        assert_int_equal(read_trace_line(buffer, text.length, &self->header, &line, &column, &info),
+                         ERR_NONE);
         history_add(&self->history, &line.event);
     }
     history_close(&kept);

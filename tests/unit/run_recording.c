@@ -183,7 +183,7 @@ TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {
         const uint64_t before = unpacked;
         const struct view *view = history_view(&history, &moment, number);
         assert_in_range(unpacked - before, 0, 2);
-        state_init(&ring, &header.elect);
+        state_init(&ring, &header);
         view_init(&expected, &header, &ring);
         for (size_t i = 0; i < number; i++) {
             view_event(&expected, nth(i));

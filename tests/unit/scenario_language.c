@@ -12,6 +12,7 @@
 #include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 #include "unit/scenario_print.h"
 #include "unit/test.h"
@@ -266,7 +267,8 @@ TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
 
 static void applies_to(const char *line, struct text *out) {
     const struct statement statement = parsed(line);
-    const struct elect_config election = { 0 }, programs = { .programs = true };
+    const struct trace_header election = { .subject = SUBJECT_BUILTIN };
+    const struct trace_header programs = { .subject = SUBJECT_PROGRAM };
     struct statement_error error;
     if (statement_suits(&statement, &election, &error)) text_add(out, "built-in");
     if (statement_suits(&statement, &programs, &error))
@@ -595,12 +597,14 @@ TEST(several_errors_are_reported_at_once_up_to_a_limit) {
 TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     struct text out = text_local(400);
     STORY(file, "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
-    add_errors(scenario_suits(&scenario, &(struct elect_config){ .nodes = 4 }, errors, ERRORS_MAX),
-               &out);
+    add_errors(
+        scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = 4 }, errors, ERRORS_MAX),
+        &out);
     EXPECT_TEXT(out.at, "3:13: there is no node `E`: the nodes are A to D / "
                         "4:24: there is no node `F`: the nodes are A to D");
     assert_int_equal(
-        scenario_suits(&scenario, &(struct elect_config){ .nodes = 6 }, errors, ERRORS_MAX), 0);
+        scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = 6 }, errors, ERRORS_MAX),
+        0);
 }
 
 TEST(too_many_lines_are_refused_with_the_limit) {

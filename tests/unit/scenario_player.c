@@ -14,6 +14,7 @@
 #include "scenario/scenario.h"
 #include "trace/command.h"
 #include "trace/event.h"
+#include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
 
@@ -42,7 +43,7 @@ static void load(const char *text) {
     struct statement_error error;
     if (scenario_parse(text, strlen(text), "", &scenario, &error, 1)) fail_msg("%s", error.message);
     now_us = 0;
-    state_init(&ring, &elect);
+    state_init(&ring, &(struct trace_header){ .elect = elect });
     player_begin(&player, scenario.line, scenario.count, &ring, 0);
     for (uint8_t node = 0; node < 3; node++)
         emit((struct event){ .kind = EVENT_START, .node = node, .voted_for = NODE_NONE });

@@ -23,6 +23,7 @@
 #include "sim/sim.h"
 #include "trace/command.h"
 #include "trace/event.h"
+#include "trace/header.h"
 #include "trace/state.h"
 
 #include "notation.h"
@@ -124,7 +125,7 @@ static inline void show(const char *kinds) {
 static inline void prepare(struct elect_config config, uint64_t seed, bool shuffle) {
     memset(&sim, 0x5a, sizeof sim); /* nothing of before may show */
     sim_init(&sim, &config, seed, shuffle);
-    state_init(&seen, &config);
+    state_init(&seen, &(struct trace_header){ .elect = config });
     played = NULL;
     on_event = NULL;
     show("");

@@ -8,6 +8,7 @@
 #include "sim/sim.h"
 #include "sim/trial.h"
 #include "trace/event.h"
+#include "trace/header.h"
 #include "trace/state.h"
 #include "view/story.h"
 
@@ -167,7 +168,7 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
                                               .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
                                               .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
         plan_draw(&plan, &options, seed);
-        state_init(&seen, &plan.config);
+        state_init(&seen, &(struct trace_header){ .elect = plan.config });
         story_init(&incident);
         on_event = check_each_story;
         assert_true(trial_run(&trial, &plan, &sink));

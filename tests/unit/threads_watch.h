@@ -35,7 +35,7 @@ static unsigned drops[DROP_COUNT];
 #define TOTAL(kind) counts[kind][NODES_MAX]
 
 static inline void watch(const struct trace_header *header) {
-    state_init(&ring, &header->elect);
+    state_init(&ring, header);
     event = (struct event){ 0 };
     memset(counts, 0, sizeof counts);
     memset(drops, 0, sizeof drops);

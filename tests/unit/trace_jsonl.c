@@ -12,6 +12,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
+#include "trace/subject.h"
 
 #include "notation.h"
 
@@ -31,7 +32,7 @@ static int column;
 
 static bool read_bytes(const char *line, size_t length) {
     info.text[0] = '\0';
-    const enum err err = read_trace_line(line, length, &header.elect, &record, &column, &info);
+    const enum err err = read_trace_line(line, length, &header, &record, &column, &info);
     assert_true(err == ERR_NONE || (err == ERR_TRACE && info.text[0] != '\0'));
     return err == ERR_NONE;
 }
@@ -127,7 +128,7 @@ TEST(events_of_the_election_are_read_written_and_said) {
 
 TEST(so_are_the_events_of_programs_and_systems) {
     begin();
-    header.elect.programs = true;
+    header.subject = SUBJECT_PROGRAM;
     check("'send','node':'A','id':7,'from':'A','to':'C','message':'ask','term':null,'body':'{}'",
           "A > C ask");
     check("'role','node':'B','role':'looking','term':[3,'B'],'why':'no beat'",
@@ -190,7 +191,7 @@ TEST(a_verdict_is_read_and_written) {
     "{'type':'verdict','exit':1,'events':900,'violations':2,"                                      \
     "'expectations':{'met':4,'failed':3},'elections':5,'messages':"
     round_trip(VERDICT "{'ELECTION':10,'LEADER':20,'HOPACK':30}}");
-    header.elect.programs = true;
+    header.subject = SUBJECT_PROGRAM;
     round_trip(VERDICT "{'ask':3,'beat':1}}");
 }
 
@@ -226,6 +227,7 @@ TEST(the_longest_lines_can_be_read_back) {
 /* Shows the error, if there is one. */
 static void parse(const char *quoted, struct text *out) {
     const char *line = json(quoted);
+    header.subject = SUBJECT_BUILTIN;
     header.elect = (struct elect_config){ .nodes = 3 };
     if (!read_bytes(line, strlen(line))) text_add(out, info.text);
 }

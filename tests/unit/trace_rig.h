@@ -27,6 +27,7 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 
 #include "notation.h"
@@ -48,9 +49,15 @@ static inline void trace_begin(struct elect_config config, void (*put)(const str
 }
 
 /* Three nodes that are other people's programs. */
-#define THREE_PROGRAMS                                                                             \
-    ((struct elect_config){                                                                        \
-        .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers.hop_us = MS(5) })
+static inline void trace_begin_programs(void (*put)(const struct event *)) {
+    trace_begin((struct elect_config){ .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = MS(5) },
+                put);
+    trace.header.subject = SUBJECT_PROGRAM;
+}
+
+static inline bool trace_reports_roles(void) {
+    return subject_info[trace.header.subject].reports_roles;
+}
 
 static inline struct event blank_event(enum event_kind kind, uint8_t node) {
     struct event event;
@@ -59,7 +66,7 @@ static inline struct event blank_event(enum event_kind kind, uint8_t node) {
     event.kind = kind;
     event.node = node;
     event.leader = event.from = event.to = event.origin = NODE_NONE;
-    event.term = trace.header.elect.programs ? TERM_NONE : 0;
+    event.term = trace_reports_roles() ? TERM_NONE : 0;
     return event;
 }
 
@@ -103,7 +110,7 @@ static inline void put_role(struct event event, const char *role) {
     static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_TOKEN_HOME, WHY_QUORUM_SIGNED };
     event.kind = EVENT_ROLE;
     event.role = text_equal(role, "elected") ? ROLE_ELECTED : role_by_name(role);
-    if (trace.header.elect.programs) text_copy(event.role_name, sizeof event.role_name, role);
+    if (trace_reports_roles()) text_copy(event.role_name, sizeof event.role_name, role);
     else if (event.why != WHY_RESIGNED) event.why = usual[event.role];
     trace.put(&event);
 }
@@ -167,11 +174,11 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     if (is_message) {
         event.id = trace.last_id + sends;
         event.message = MESSAGE_LEADER;
-        if (!config->programs) event.term = 1;
+        if (!trace_reports_roles()) event.term = 1;
     } else if (event.kind == EVENT_LEASE) {
         event.lease_until_us =
-            config->programs ? TIME_NEVER : trace.now_us + config->timers.lease_us;
-        if (!config->programs) event.signatures = set_of(node);
+            trace_reports_roles() ? TIME_NEVER : trace.now_us + config->timers.lease_us;
+        if (!trace_reports_roles()) event.signatures = set_of(node);
     } else if (event.kind == EVENT_SIGN || event.kind == EVENT_START) {
         event.promise_until_us =
             trace.now_us + (event.kind == EVENT_SIGN ? config->timers.promise_us : 0);
@@ -194,7 +201,7 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         event.leader = NODE_NONE;
         if (event.origin == NODE_NONE) event.origin = event.from;
         if (sends && event.id > trace.last_id) trace.last_id = event.id;
-    } else if (config->programs) {
+    } else if (trace_reports_roles()) {
         event.from = event.to = event.origin = 0; /* as the ring leaves them */
     }
     return event;

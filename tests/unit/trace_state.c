@@ -54,7 +54,7 @@ static void step(const char *line, struct text *out) {
 
 static void five(enum quorum_policy policy) {
     trace_begin(config_of(5, policy, (struct timers){ .stand_us = MS(110) }), fold);
-    state_init(&ring, &trace.header.elect);
+    state_init(&ring, &trace.header);
     put_line("ABCDE start");
 }
 

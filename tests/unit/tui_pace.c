@@ -14,7 +14,9 @@
 #include "threads/sys.h"
 #include "trace/command.h"
 #include "trace/event.h"
+#include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 
 #include "unit/tui_driver.h"
@@ -42,7 +44,7 @@ static void start(uint8_t nodes, enum quorum_policy policy) {
     count = 0;
     sim_init(&sim, &config, 42, false);
     sim_start(&sim, &sink);
-    state_init(&ring, &config);
+    state_init(&ring, &(struct trace_header){ .elect = config });
 }
 
 static void run_to(int64_t until_us) {
@@ -223,9 +225,9 @@ static void happens(int ms, uint8_t node, enum event_kind kind, enum role role) 
 
 /* Only the program knows when it will start an election. */
 TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
-    state_init(&ring,
-               &(struct elect_config){
-                   .nodes = 3, .policy = QUORUM_NONE, .programs = true, .timers.hop_us = 5000 });
+    state_init(&ring, &(struct trace_header){
+                          .subject = SUBJECT_PROGRAM,
+                          .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
     for (uint8_t node = 0; node < 3; node++) happens(0, node, EVENT_START, ROLE_FOLLOWER);
     assert_int_equal(pace_at(0).permille, 8 * slow());
     happens(200, 0, EVENT_ROLE, ROLE_ELECTED);

@@ -103,7 +103,7 @@ static void add_event(size_t number, struct text *out) {
 static void assert_looks_as_it_did(void) {
     static struct state ring;
     static struct view fresh;
-    state_init(&ring, &header.elect);
+    state_init(&ring, &header);
     view_init(&fresh, &header, &ring);
     for (size_t i = 0; i < playhead.folded; i++) {
         view_event(&fresh, &added[i]);

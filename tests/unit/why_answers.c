@@ -28,7 +28,7 @@ static void fold(const struct event *event) {
 
 static void unstarted(uint8_t nodes, enum quorum_policy policy) {
     trace_begin(config_of(nodes, policy, (struct timers){ 0 }), fold);
-    state_init(&ring, &trace.header.elect);
+    state_init(&ring, &trace.header);
 }
 
 static void five(enum quorum_policy policy) {

@@ -27,10 +27,14 @@ static void fold(const struct event *event) {
     state_event(&ring, &numbered);
 }
 
+static void begin_view(void) {
+    state_init(&ring, &trace.header);
+    view_init(&view, &trace.header, &ring);
+}
+
 static void unstarted(struct elect_config config) {
     trace_begin(config, fold);
-    state_init(&ring, &config);
-    view_init(&view, &trace.header, &ring);
+    begin_view();
 }
 
 /* A hop takes 40.  With quorum majority and five nodes L is 2000, with three 1100. */
@@ -219,7 +223,8 @@ static void send_to_both(uint8_t from, const char *type) {
 
 /* It is 1210, and A has led term 1 for a second. */
 static void programs(void) {
-    unstarted(THREE_PROGRAMS);
+    trace_begin_programs(fold);
+    begin_view();
     STORY(step, "0 ABC start\n0 ABC is follower in term 0\n200");
     send_to_both(A, "ask");
     STORY(step, "200 A is candidate in term 1\n210 A leads term 1\n210 BC follow A");

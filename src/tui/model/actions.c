@@ -10,6 +10,7 @@
 #include "scenario/setting.h"
 #include "threads/sys.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
 #include "tui/pages/pages.h" /* the page that is shown */
@@ -141,7 +142,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     const char *source = next_source(d->next), *written = options_text(d->next->given, "scenario");
     if (d->branches.branch[0].session->recorded)
         return "no link: this is a recording; ringleader replay --at shows a moment of it";
-    if (d->session->header.elect.system) return "no link: a real system never does the same twice";
+    if (subject_info[d->session->header.subject].runs_in_real_time)
+        return "no link: a real system never does the same twice";
     if (source != NULL && text_equal(source, "-")) return "no link: the scenario came from stdin";
 
     struct settings settings = d->next->options.settings;

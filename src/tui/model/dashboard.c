@@ -7,6 +7,7 @@
 #include "threads/sys.h"
 #include "trace/command.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/playhead.h"
 
@@ -45,9 +46,11 @@ struct command command_of(enum command_kind kind) {
 }
 
 const char *why_no_branch(const struct dashboard *d) {
-    if (d->session->header.elect.logs) return "logs can only be looked at: ? lists their keys";
+    if (!subject_info[d->session->header.subject].takes_faults)
+        return "logs can only be looked at: ? lists their keys";
     if (!d->live && !d->playhead->past) return "this is a picture";
-    if (d->session->header.elect.system) return "the past of a real system cannot be changed";
+    if (!subject_info[d->session->header.subject].can_be_simulated)
+        return "the past of a real system cannot be changed";
     if (d->session->header.engine == ENGINE_CHECK)
         return "cannot branch: the simulator cannot continue a trace from `check`";
     if (d->playhead->history.first > 0)

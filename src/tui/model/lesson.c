@@ -11,6 +11,7 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
 #include "tui/pages/pages.h"
@@ -71,7 +72,7 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
 /* Never of real systems: a second cluster could not be opened again. */
 static bool has_other_worlds(const struct dashboard *d) {
     struct text label = text_local(EVENT_TEXT_BYTES);
-    if (d->session->header.elect.system) return false;
+    if (subject_info[d->session->header.subject].runs_in_real_time) return false;
     if (d->second != NULL) second_label(d->second, true, &label);
     return (d->second != NULL) != d->lesson.look.two_worlds ||
            !text_equal(label.at, d->lesson.look.label);

@@ -8,7 +8,6 @@
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/quorum.h"
 #include "election/timers.h"
 #include "io/builtin.h"
@@ -22,6 +21,7 @@
 #include "scenario/setting.h"
 #include "threads/sys.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 
 /* The settings that say what the nodes run. */
@@ -59,16 +59,17 @@ static struct settings with_visible_hops(const struct settings *given,
 static void fit_to_library(struct settings *settings, const struct scenario *scenario,
                            const struct builtin *builtin) {
     const struct settings *own = &scenario->header;
-    const struct elect_config nodes = { .nodes = NODES_MAX,
-                                        .programs = true,
-                                        .system = systems_meant(&settings->programs),
-                                        .clients = true };
+    const struct trace_header run = {
+        .subject = systems_meant(&settings->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM,
+        .has_clients = true,
+        .elect.nodes = NODES_MAX,
+    };
     const bool has_own_nodes =
         builtin != NULL && (builtin - builtins < course_count ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
     struct statement_error error;
     settings->given &= ~(own->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
-    if (has_own_nodes || scenario_suits(scenario, &nodes, &error, 1) > 0) {
+    if (has_own_nodes || scenario_suits(scenario, &run, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
     }
@@ -107,7 +108,7 @@ static bool prepare(struct next_run *self) {
     /* Only the simulator comes to the same moment again. */
     if (self->number == 1 && options_name_moment(self->given)) {
         self->header.engine = ENGINE_SIM;
-        if (self->header.elect.system ||
+        if (!subject_info[self->header.subject].can_be_simulated ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
             setup_complain(wrong, EXIT_USAGE, 0, 0,
                            "--do and --at need the simulator: not --engine threads, and no real "
@@ -224,7 +225,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 
     bool good = prepare(next);
     why = next->wrong.first;
-    if (good && next->header.elect.system)
+    if (good && subject_info[next->header.subject].has_sandbox)
         good = log_folder_open(options_log_folder(&next->options), NULL, &next->header, &why) ==
                ERR_NONE;
     if (good && options_has(&next->options, "trace")) {

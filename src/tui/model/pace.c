@@ -5,6 +5,7 @@
 #include "election/message.h"
 #include "election/timers.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 
 enum { NORMAL = 1000, HURRIED = 2000 };
@@ -92,10 +93,13 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     const int64_t hop_us = state->elect.timers.hop_us;
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
-    if (state->elect.programs) slow = speed_of_programs(state, now_us, slow);
+    if (!subject_info[state->subject].has_known_rules)
+        slow = speed_of_programs(state, now_us, slow);
     struct pace pace = { slow, TIME_NEVER, slow };
     /* Before the first event, all nodes are about to start an election. */
-    if (state->elect.programs || state->events == 0 || is_election(state, now_us)) return pace;
+    if (!subject_info[state->subject].has_known_rules || state->events == 0 ||
+        is_election(state, now_us))
+        return pace;
 
     const int64_t next_us = next_candidacy_us(state, now_us);
     if (next_us != TIME_NEVER) pace.change_us = next_us - hop_us;

@@ -14,6 +14,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "tui/model/folds.h"
 #include "view/view.h"
 
@@ -77,7 +78,8 @@ void playhead_add(struct playhead *self, const struct event *event) {
     history_add(&self->history, event);
     self->last_us = event->t_us;
     if (self->past && self->folded < self->history.first) playhead_to(self, 0);
-    if (self->header->elect.logs) folds_reach(&self->folds, event->t_us, kind != MARK_COUNT);
+    if (subject_info[self->header->subject].has_wall_clock)
+        folds_reach(&self->folds, event->t_us, kind != MARK_COUNT);
     if (kind == MARK_COUNT) return;
 
     struct marks *marks = &self->marks;
@@ -137,7 +139,7 @@ static bool belongs_to(const struct event *next, const struct event *event) {
 
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
-    const bool logs = self->header->elect.logs;
+    const bool logs = subject_info[self->header->subject].has_log_events;
     /* In logs the marks of one instant count as one: a death, and the outage that it begins. */
     const bool by_instant = to == JUMP_MARK && logs;
     const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;

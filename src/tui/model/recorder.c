@@ -19,6 +19,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 #include "view/story.h"
 #include "view/view.h"
@@ -38,16 +39,18 @@ static void add_row(struct recorder *self, int64_t t_us, enum recorded_kind kind
 
 /* How long an expectation waits: L1's bound, plus the time that the active list needs to take in
  * all nodes one by one, or took_us if that is longer; rounded up to seconds. */
-static struct short_text deadline(const struct elect_config *elect, int64_t took_us) {
+static struct short_text deadline(const struct state *state, int64_t took_us) {
+    const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
-    int64_t us = elect->system ? 20 * timers->promise_us : timers_recovery_us(timers);
+    int64_t us = subject_info[state->subject].runs_in_real_time ? 20 * timers->promise_us
+                                                                : timers_recovery_us(timers);
     if (elect->policy == QUORUM_ACTIVE)
         us += timers_join_us(timers) + elect->nodes * timers_hold_off_us(timers);
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
 
 static void add_outcome(struct recorder *self, const struct state *state, const char *condition) {
-    const struct short_text span = deadline(&state->elect, state->now_us - self->commanded_us);
+    const struct short_text span = deadline(state, state->now_us - self->commanded_us);
     add_row(self, state->now_us, RECORDED_OUTCOME,
             text_temp("expect %s within %s", condition, span.at));
 }
@@ -77,7 +80,8 @@ uint32_t digest_add(uint32_t digest, int64_t value) {
 
 void recorder_event(struct recorder *self, const struct event *event, const struct view *after) {
     const struct state *state = after->state;
-    if (!state->elect.system) add_story(self, &after->story, state); /* a system does not repeat */
+    if (!subject_info[state->subject].runs_in_real_time)
+        add_story(self, &after->story, state); /* a system does not repeat */
     self->events = state->events;
     if (event->kind != EVENT_CLOCK) /* that depends on real time */
         self->digest = digest_add(digest_add(self->digest, event->t_us),
@@ -252,7 +256,7 @@ static void write_end(const struct recorder *self, const struct state *state,
         policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
           open ? NOT_PROMISED : doubt(self, header, self->count, &state->cuts),
-          quorum ? "agreement" : "no leader", among, deadline(&header->elect, 0).at);
+          quorum ? "agreement" : "no leader", among, deadline(state, 0).at);
 }
 
 void recorder_write(const struct recorder *self, const struct state *state,
@@ -267,7 +271,7 @@ void recorder_write(const struct recorder *self, const struct state *state,
     print(out, "# Recorded in the dashboard of %s", header->program);
     if (header->scenario[0] != '\0') print(out, ", which played %s", header->scenario);
     print(out, ".\n# Play it again: ringleader run FILE%s%s\n",
-          header->elect.programs ? " -- " : "", header->programs.command);
+          subject_info[header->subject].runs_command ? " -- " : "", header->programs.command);
     print_lines(out, lines.at);
     fputs("\n", out);
 

@@ -120,7 +120,7 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
     struct statement_error error;
     if (!statement_read(in, &statement)) return false;
     if (!statement_check(&statement, d->view->nodes, &error) ||
-        !statement_suits(&statement, &d->view->header.elect, &error))
+        !statement_suits(&statement, &d->view->header, &error))
         return reader_fail_with(in, error.message);
     if (statement.kind == STATEMENT_EXPECT)
         return submit_batch(d, in) &&

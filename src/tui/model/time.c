@@ -12,6 +12,7 @@
 #include "scenario/player.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/folds.h"
 #include "tui/model/playhead.h"
@@ -26,7 +27,7 @@ enum {
 /* ---- speed ------------------------------------------------------------------------------ */
 
 static bool runs_in_real_time(const struct dashboard *d) {
-    return d->session->header.elect.system || d->session->header.elect.logs;
+    return !subject_info[d->session->header.subject].can_be_simulated;
 }
 
 /* The highest speed that the page of a lesson allows. */
@@ -83,7 +84,8 @@ void pace_update(struct dashboard *d) {
 
 void set_speed(struct dashboard *d, uint32_t permille) {
     if (!d->playhead->past && !may_act(d)) return; /* even --readonly may play the past */
-    if (d->session->header.elect.system && (permille == 0 || !d->playhead->past)) {
+    if (subject_info[d->session->header.subject].runs_in_real_time &&
+        (permille == 0 || !d->playhead->past)) {
         answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
         return;
     }
@@ -186,7 +188,7 @@ void key_pause(struct dashboard *d) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (session_follows(d->session) || may_act(d)) {
         set_paused(d, !d->branch->paused);
-        if (d->branch->paused && d->session->header.elect.system)
+        if (d->branch->paused && subject_info[d->session->header.subject].runs_in_real_time)
             answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");
     }
 }
@@ -200,7 +202,8 @@ static int64_t step_us(const struct dashboard *d) {
     if (pace.permille > 1000) return time_max(hop_us, time_minus(pace.change_us, d->now_us));
 
     const uint8_t leader = state_leader(state, d->now_us);
-    if (!d->lesson.holds || state->elect.programs || leader == NODE_NONE) return hop_us;
+    if (!d->lesson.holds || !subject_info[state->subject].has_known_rules || leader == NODE_NONE)
+        return hop_us;
     for (int i = 0; i < state->flight_count; i++) { /* a token that is almost home does not count */
         const struct state_flight *flight = &state->flight[i];
         if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us) continue;
@@ -213,7 +216,7 @@ static int64_t step_us(const struct dashboard *d) {
 void key_step(struct dashboard *d) {
     if (d->playhead->past) {
         key_jump(d);
-    } else if (d->session->header.elect.system) {
+    } else if (subject_info[d->session->header.subject].runs_in_real_time) {
         answer_refuse(d, "a real system has steps only in its past: , goes back");
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);

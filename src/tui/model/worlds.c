@@ -2,13 +2,13 @@
 #include "base/error.h"
 #include "base/reader.h"
 #include "base/text.h"
-#include "election/config.h"
 #include "election/quorum.h"
 #include "io/builtin.h"
 #include "run/second_run.h"
 #include "scenario/setting.h"
 #include "threads/sys.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
 
@@ -25,7 +25,7 @@ void worlds_close(struct dashboard *d) {
 
 /* A real system cannot repeat what has happened already. */
 static bool is_too_late(const struct dashboard *d) {
-    return d->session->header.elect.system &&
+    return subject_info[d->session->header.subject].runs_in_real_time &&
            (!d->live || d->branch->paused || d->branch->recorder->count > 0);
 }
 
@@ -67,17 +67,19 @@ bool worlds_follow(struct dashboard *d) {
 /* After a restart with the second world's quorum or program, both would be the same. */
 static bool equals_first(const struct dashboard *d, const struct settings *over) {
     const struct trace_header *first = &d->session->header;
-    if (d->next->number == 1 || first->elect.system) return false;
+    if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time) return false;
     if (over->given == 1u << SETTING_PROGRAM)
         return text_equal(over->programs.command, first->programs.command);
-    return over->given == 1u << SETTING_QUORUM && !first->elect.programs &&
+    return over->given == 1u << SETTING_QUORUM && subject_info[first->subject].has_known_quorum &&
            over->quorum == first->elect.policy;
 }
 
 void key_worlds(struct dashboard *d) {
-    const struct elect_config *first = &d->session->header.elect;
+    const struct trace_header *first = &d->session->header;
+    const struct subject_info *subject = &subject_info[first->subject];
     struct second_run *shown = d->second;
-    if (first->system && worlds_second(d) != NULL) { /* hide it: it could not be restarted */
+    if (subject->runs_in_real_time && worlds_second(d) != NULL) {
+        /* Hide it: it could not be restarted. */
         d->second = hidden;
         hidden = shown;
         if (shown != NULL)
@@ -86,13 +88,13 @@ void key_worlds(struct dashboard *d) {
         worlds_close(d);
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         worlds_open(d, &d->next->second);
-    } else if (first->system) {
+    } else if (first->subject == SUBJECT_SYSTEM) {
         key_worlds_choose(d);
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
         settings_init(&over);
-        over.given = 1u << (first->programs ? SETTING_PROGRAM : SETTING_QUORUM);
-        over.quorum = first->policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
+        over.given = 1u << (subject->has_known_quorum ? SETTING_QUORUM : SETTING_PROGRAM);
+        over.quorum = first->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         worlds_open(d, &over);
     }
 }
@@ -115,7 +117,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
 void key_worlds_choose(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
-    if (d->session->header.elect.system) {
+    if (d->session->header.subject == SUBJECT_SYSTEM) {
         for (int i = 0; i < system_count; i++) menu_add(menu, systems[i].name, systems[i].title);
         menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");
         return;

@@ -11,6 +11,7 @@
 #include "trace/cuts.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "tui/draw/draw.h"
@@ -94,13 +95,17 @@ static void put_term(const struct panel *panel) {
     else if (!scene->programs || node->term != TERM_NONE)
         text_addf(&label, "term %s", words_term(node->term).at);
     else if (listens)
-        text_addf(&label, elect->system ? "follows %s" : "hears %s", node_name(node->follows));
+        text_addf(&label,
+                  subject_info[scene->view->header.subject].sends_packets ? "follows %s"
+                                                                          : "hears %s",
+                  node_name(node->follows));
     else if (panel->status == STATUS_LEADER) text_add(&label, "leads");
     else if (panel->status == STATUS_ELECTED) text_add(&label, "asks");
 
     const char *word = "for";
     int64_t since_us = TIME_PAST, overdue_us = TIME_NEVER;
-    if (listens && elect->system) { /* few of its heartbeats are events */
+    if (listens && subject_info[scene->view->header.subject]
+                       .sends_packets) { /* few of its heartbeats are events */
         since_us = panel->report->follows_us;
     } else if (listens) {
         word = panel->line.cols >= HEARTBEAT_COLS ? "heartbeat" : "♥";
@@ -164,12 +169,12 @@ static void put_quote(const struct panel *panel) {
 /* The same for a program that gives no reason of its own, in one row. */
 static const char *quote_of_program(const struct panel *panel, char buffer[32]) {
     const bool brief = panel->line.cols < SHORT_QUOTE_COLS;
-    const bool system = panel->scene->view->header.elect.system;
+    const bool is_polled = subject_info[panel->scene->view->header.subject].is_polled;
     const uint8_t leader = panel->state->follows;
     if (panel->status == STATUS_LEADER) return brief ? "\"I lead!\"" : "\"I am the leader!\"";
     if (panel->status == STATUS_ELECTED) return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
-    if (system && text_equal(panel->report->role, "unknown")) return "does not answer";
-    if (system && panel->state->silent) return "\"I do not lead.\"";
+    if (is_polled && text_equal(panel->report->role, "unknown")) return "does not answer";
+    if (is_polled && panel->state->silent) return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
         return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
     return text_format(buffer, 32, brief ? "\"I follow %s.\"" : "\"%s is the leader.\"",
@@ -341,7 +346,7 @@ void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     }
     panel.line.cols = end - panel.line.col;
     if (!self->programs && panel.line.cols > VOTE) panel.line.cols = VOTE;
-    if (self->view->header.elect.clients) system_draw_row(self, node, panel.line);
+    if (self->view->header.has_clients) system_draw_row(self, node, panel.line);
     else put_line(&panel, 1);
     panel.line.col += VOTE + GAP;
     panel.line.cols = end - panel.line.col;

@@ -2,9 +2,9 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/elect.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
@@ -39,7 +39,7 @@ struct columns {
 /* What matters least gives way first: words, votes, leases, promises. */
 static struct columns fit_table(const struct view *view, struct rect rect) {
     enum { EXTRA_COLS = WORD_COLS + 4 * FIELD_COLS };
-    const struct elect_config *elect = &view->header.elect;
+    const struct subject_info *subject = &subject_info[view->header.subject];
     struct columns t = { rect, .link_cols = (rect.cols - NAME_COLS - EXTRA_COLS) / view->nodes };
     t.link_cols = clamp(t.link_cols, LINK_COLS_MIN, LINK_COLS_MAX);
     t.has_words = NAME_COLS + view->nodes * t.link_cols + 1 + EXTRA_COLS <= rect.cols;
@@ -47,8 +47,10 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     int used = t.link_col + view->nodes * t.link_cols + 1;
 
     /* programs make no promises, do not report their votes, and may have no leases */
-    bool wanted[FIELDS] = { [LEADER] = true, [HEARD] = elect->programs && !elect->system };
-    wanted[PROMISE] = wanted[LEASE] = wanted[VOTE] = !elect->programs;
+    bool wanted[FIELDS] = {
+        [LEADER] = true, [HEARD] = subject->reports_roles && !subject->sends_packets
+    };
+    wanted[PROMISE] = wanted[LEASE] = wanted[VOTE] = subject->has_promises;
     for (uint8_t i = 0; i < view->nodes; i++) {
         const int64_t lease_us = view->state->node[i].lease_us;
         wanted[LEASE] |= lease_us != TIME_NEVER && lease_us != TIME_PAST;
@@ -64,11 +66,11 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
 static enum style add_leader(const struct dashboard *d, uint8_t node, struct text *out) {
     const struct state_node *n = &d->view->state->node[node];
     const uint8_t leader = state_acknowledged(d->view->state, node, d->now_us);
-    const bool programs = d->view->header.elect.programs;
-    const bool lapsed = !programs && n->live && n->role == ROLE_LEADER && leader != node;
+    const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
+    const bool lapsed = !reports_roles && n->live && n->role == ROLE_LEADER && leader != node;
     uint32_t term = leader == NODE_NONE ? TERM_NONE : n->follows_term;
     if (leader == node) term = n->lease_term;
-    if (programs || lapsed) term = n->term;
+    if (reports_roles || lapsed) term = n->term;
     if (leader == node || lapsed) text_add(out, lapsed ? "(me)" : "me");
     else text_add(out, leader == NODE_NONE ? "–" : node_name(leader));
     if (term != TERM_NONE) text_addf(out, " t%s", short_term(term).at);
@@ -158,7 +160,8 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     };
     static struct why why;
     const struct state *state = d->view->state;
-    const bool programs = d->view->header.elect.programs, airy = rect.rows >= 8;
+    const bool reports_roles = subject_info[d->view->header.subject].reports_roles;
+    const bool airy = rect.rows >= 8;
     const uint8_t from = d->selected, nodes = d->view->nodes;
     struct beliefs beliefs;
     struct text link = text_local(ANSWER_BYTES);
@@ -179,8 +182,8 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     row = draw_lines(cells, rect, row, STYLE_TITLE, link.at);
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
-                            programs ? "★ follows  ☆ follows, though that leads no more"
-                                     : "★ acknowledges  ☆ its lease is over  v vote"));
+                            reports_roles ? "★ follows  ☆ follows, though that leads no more"
+                                          : "★ acknowledges  ☆ its lease is over  v vote"));
 
     /* why each node leads, or does not; if not all fit, from the selected one on */
     if (row + nodes < rect.rows) row++;

@@ -6,6 +6,7 @@
 #include "base/time.h"
 #include "election/message.h"
 #include "trace/event.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/logs_pages.h"
@@ -20,11 +21,11 @@ static uint64_t seen; /* the view's count of lines at the last frame */
 
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
-    if (view->header.elect.logs) {
+    if (subject_info[view->header.subject].has_log_events) {
         logs_add_line(view, event, out);
     } else if (event->kind != EVENT_SEND) {
         event_say_broken(event, view->header.elect.broken, out);
-    } else if (view->header.elect.programs) {
+    } else if (subject_info[view->header.subject].names_messages) {
         text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
         if (set_count(line->to) == view->nodes - 1) text_add(out, "all others");
         else text_add(out, short_set(line->to).at);
@@ -115,7 +116,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct event_list *list = events_matching(d->view, at->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
-    const bool logs = d->view->header.elect.logs, filtered = at->search.length > 0;
+    const bool logs = subject_info[d->view->header.subject].has_log_events,
+               filtered = at->search.length > 0;
     struct text note = text_local(TYPED_BYTES + 64);
 
     /* new lines must not move old ones that are being read */

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "run/systems.h"
 #include "threads/sys.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
@@ -46,7 +47,7 @@ bool exec_command(struct dashboard *d, const char *line) {
     command += strspn(command, " ");
     if (text_starts(command, "-- ")) command += 3;
     if (IN_BROWSER) why_not = "the browser version has no real systems; " PAGE_ADVICE;
-    else if (!d->view->header.elect.system)
+    else if (!subject_info[d->view->header.subject].has_sandbox)
         why_not = "only the nodes of a real system can be entered";
     else if (worlds_second(d) != NULL) why_not = "two clusters are running: use :beside off first";
     else if (!d->live) why_not = "this is a recording: nothing runs";

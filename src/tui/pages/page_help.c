@@ -5,7 +5,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "io/builtin.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
@@ -13,7 +12,9 @@
 #include "scenario/statement.h"
 #include "threads/sys.h"
 #include "trace/command.h"
+#include "trace/header.h"
 #include "trace/property.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
@@ -23,9 +24,7 @@ enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and lab
 enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STATEMENTS, SECTIONS };
 
 const char *help_section(const struct dashboard *d, const char *name) {
-    const struct elect_config *elect = &d->view->header.elect;
-    const char *run = elect->programs ? "programs" : "ring";
-    if (elect->system || elect->logs) run = elect->logs ? "logs" : "system";
+    const char *run = subject_info[d->view->header.subject].help_word;
     const char *at = strstr(dashboard_help, text_temp("[%s: %s]\n", name, run));
     ENSURE(at != NULL);
     return strchr(at, '\n') + 1;
@@ -108,9 +107,11 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
 
 /* Which properties apply to these programs, and whether they hold. */
 static void add_properties(const struct dashboard *d, struct help *help) {
-    const struct elect_config *elect = &d->view->header.elect;
+    const struct trace_header *header = &d->view->header;
     const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
-    const char *holds = elect->logs ? "no line shows it broken so far" : "holds so far";
+    const char *holds = subject_info[header->subject].has_log_events
+                            ? "no line shows it broken so far"
+                            : "holds so far";
     help->heading = "What is judged";
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         const char *name = property_name(i), *title = property_info[i].title;
@@ -119,7 +120,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
         else if (unjudged.why[i] != UNJUDGED_NOT)
             add(help, name, STYLE_DIM,
                 text_temp("%s: not judged, %s", title, unjudged_reason(unjudged.why[i])), "");
-        else if (property_applies(i, elect))
+        else if (property_applies(i, header->subject, header->elect.policy))
             add(help, name, STYLE_GOOD, text_temp("%s: %s", title, holds), "");
     }
 }
@@ -143,11 +144,11 @@ static void add_statements(struct help *help) {
 
 /* Logs have no statements. */
 static int section_count(const struct dashboard *d) {
-    return d->view->header.elect.logs ? STATEMENTS : SECTIONS;
+    return !subject_info[d->view->header.subject].takes_faults ? STATEMENTS : SECTIONS;
 }
 
 static void add_section(const struct dashboard *d, struct help *help, int which) {
-    const struct elect_config *elect = &d->view->header.elect;
+    const struct trace_header *header = &d->view->header;
     if (which == FIRST_SCREEN) {
         add_prose(d, help, "first screen");
         if (!IN_BROWSER) return;
@@ -159,14 +160,16 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
     } else if (which == SHARED_KEYS) {
         add_keys_of(d, help, pages_of(d)[0]);
     } else if (which == GLOSSARY) {
-        if (elect->programs) add_properties(d, help);
+        if (!subject_info[header->subject].has_known_rules) add_properties(d, help);
         else add_prose(d, help, "glossary");
     } else if (which == PAGE_KEYS) {
         for (int i = 1; pages_of(d)[i] != NULL; i++) add_keys_of(d, help, pages_of(d)[i]);
     } else if (which == PROMPT_WORDS) {
         help->heading = "After : the words of the dashboard";
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
-            if (own->help == NULL || (elect->logs && !own->for_logs)) continue;
+            if (own->help == NULL ||
+                (!subject_info[header->subject].takes_faults && !own->for_logs))
+                continue;
             if (IN_BROWSER && own->run == exec_command) continue;
             add_syntax(help, own->word, own->syntax, own->help);
         }

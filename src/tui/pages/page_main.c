@@ -11,6 +11,7 @@
 #include "trace/command.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "tui/draw/draw.h"
@@ -46,9 +47,10 @@ struct short_text figure_votes(const struct state *state, struct node_set voters
 /* ---- the headline ---- */
 
 struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
-    const bool programs = state->elect.programs;
+    const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
-    *lingers = programs && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
+    *lingers =
+        reports_roles && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
     return leaders;
 }
 
@@ -164,7 +166,8 @@ static struct story story_of(const struct dashboard *d, const struct view *view,
 
 struct story story_shown(const struct dashboard *d) {
     if (story_cursor.picked) return story_cursor.story;
-    return d->view->header.elect.logs ? logs_story(d) : story_of(d, d->view, d->now_us);
+    return subject_info[d->view->header.subject].has_log_events ? logs_story(d)
+                                                                : story_of(d, d->view, d->now_us);
 }
 
 int story_step_in_row(const struct story *story, int picked, int rows, int row) {
@@ -236,13 +239,13 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->view = view;
     out->state = view->state;
     out->now_us = second ? second_time_us(d->second, d->now_us) : d->now_us;
-    out->programs = view->header.elect.programs;
+    out->programs = subject_info[view->header.subject].reports_roles;
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
     for (uint8_t i = 0; i < view->nodes; i++)
         out->status[i] = state_status(view->state, i, out->now_us);
 
-    const int bars = view->header.elect.clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
+    const int bars = view->header.has_clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
     stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
     out->rect = rect;
     if (out->stage.fits) out->rect.rows -= bars; /* else each node's row has its bar */
@@ -283,7 +286,7 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
-    const bool system = self->view->header.elect.system;
+    const bool system = self->view->header.subject == SUBJECT_SYSTEM;
     const enum style style = (system ? system_say_headline : scene_say_leaders)(self, &headline);
     if (!stage->fits) {
         draw_list(self, headline.at, style);
@@ -333,8 +336,8 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
 /* What a world's clients were told, and for how long nobody could act or two did harm. */
 static void draw_costs(const struct scene *self, struct rect rect) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
-    if (self->view->header.elect.clients) system_draw_costs(self, rect);
-    if (self->view->header.elect.clients && rect.rows == 1) return;
+    if (self->view->header.has_clients) system_draw_costs(self, rect);
+    if (self->view->header.has_clients && rect.rows == 1) return;
     for (int i = 0; rect.rows > SIDE_CLIENTS && i < SIDE_CLIENTS; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
     const struct short_text outage = figure_time(self->availability.unable_us);
@@ -359,7 +362,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
     const int half = (cols - 5) / 4 * 2, upper = (rows - 1) / 2, nodes = d->view->nodes;
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
-    const int clients = d->view->header.elect.system ? 1 : SIDE_CLIENTS;
+    const int clients = subject_info[d->view->header.subject].runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
     for (int second = 0; second < 2; second++) {
         struct scene scene;

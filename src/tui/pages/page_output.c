@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "run/engine.h"
 #include "trace/event.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/pages.h"
@@ -26,12 +27,12 @@ static struct {
 
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = last_lines[node].read_us;
-    const bool runs = d->live && d->view->header.elect.programs;
+    const bool runs = d->live && subject_info[d->view->header.subject].runs_command;
     if (runs && (read_us == 0 || d->real_us - read_us >= REREAD_US)) {
         struct text last = text_in(last_lines[node].text, EVENT_TEXT_BYTES);
         struct text path = text_local(PATH_BYTES), line = text_local(LINE_BYTES);
         engine_stderr(&d->session->engine, node, &line, &path);
-        if (d->view->header.elect.system) system_log_message(line.at, &last);
+        if (subject_info[d->view->header.subject].has_sandbox) system_log_message(line.at, &last);
         else text_add(&last, line.at);
         last_lines[node].read_us = d->real_us;
     }
@@ -74,16 +75,16 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     static char title[16];
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
     if (d->live) engine_stderr(&d->session->engine, d->selected, &last, &path);
-    sheet->title =
-        text_format(title, sizeof title, "%s of %s",
-                    d->view->header.elect.system ? "log" : "stderr", node_name(d->selected));
+    sheet->title = text_format(title, sizeof title, "%s of %s",
+                               subject_info[d->view->header.subject].has_sandbox ? "log" : "stderr",
+                               node_name(d->selected));
     if (path.length == 0) tail_add(sheet, "", STYLE_DIM, "it is kept only while the programs run");
     else if (!tail_add(sheet, path.at, STYLE_DIM, path.at))
         sheet_line(sheet, STYLE_DIM, "it has written nothing there");
 }
 
 static bool open_output(struct dashboard *d) {
-    return d->view->header.elect.programs ||
+    return subject_info[d->view->header.subject].runs_command ||
            answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");
 }
 

@@ -12,6 +12,7 @@
 #include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -152,7 +153,7 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
 /* What could be typed at the cursor. */
 static void find_candidates(const struct dashboard *d, struct candidates *out) {
     const struct line *line = &prompt.line;
-    const bool logs = d->view->header.elect.logs;
+    const bool logs = d->view->header.subject == SUBJECT_LOGS;
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
     const struct prompt_word *own = find_word(text + begin);
@@ -260,7 +261,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
     struct text warning = text_local(ANSWER_BYTES);
-    if (!statement_suits(statement, &d->view->header.elect, &error))
+    if (!statement_suits(statement, &d->view->header, &error))
         return answer_refuse(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
         return answer_refuse(d, "only a scenario waits; `until` stops the clock when this is true");
@@ -311,7 +312,7 @@ static bool run_line(struct dashboard *d) {
     const struct prompt_word *own = statement_is_misnamed_command(text) ? NULL : find_word(text);
     prompt.error_at = 0;
     if (*text == '\0') return true;
-    if (d->view->header.elect.logs && (own == NULL || !own->for_logs))
+    if (!subject_info[d->view->header.subject].takes_faults && (own == NULL || !own->for_logs))
         return answer_refuse(d, "%s", why_no_branch(d));
 
     if (own != NULL) {

@@ -15,6 +15,7 @@
 #include "trace/event.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -69,7 +70,8 @@ static int default_scale(const struct view *view, int rows) {
         time_max(timers->hop_us * view->nodes * 3 / 2, timers->heartbeat_us * 9 / 8);
     const int64_t wanted_us = rows > 0 ? span_us / rows : timers->hop_us;
     int at = 0;
-    if (view->header.elect.system) return SCALES - 2; /* its elections take seconds, not hops */
+    if (subject_info[view->header.subject].runs_in_real_time)
+        return SCALES - 2; /* its elections take seconds, not hops */
     while (at + 1 < SCALES && scales_us[at] < wanted_us) at++;
     while (at > 0 && scales_us[at] > timers->hop_us / 2) at--;
     return at;
@@ -85,7 +87,7 @@ static int64_t last_row_us(const struct canvas *c) {
     const bool is_snapshot = !d->live && !d->playhead->past;
     int64_t us = d->now_us;
     if (state.newest || is_snapshot || story->count == 0) return us;
-    if (ring->elect.system) us = system_election_us(d, c->rect.rows, c->row_us);
+    if (subject_info[ring->subject].is_polled) us = system_election_us(d, c->rect.rows, c->row_us);
     else if (story->over && leader != NODE_NONE) us = ring->node[leader].changed_us + c->row_us;
     else if (leader == NODE_NONE && !view_any_travels(d->view, d->now_us))
         us = story->step[story->count - 1].last_us + c->rect.rows / 2 * c->row_us;
@@ -281,7 +283,7 @@ static void draw_label(const struct canvas *c, const struct stroke *s) {
     }
     const char *word = text_temp("%s", sent->word);
     const int cols = text_columns(word), col = s->from + (s->step > 0 ? 2 : -1 - cols);
-    for (int i = -1; i <= cols && c->d->view->header.elect.system; i++) {
+    for (int i = -1; i <= cols && subject_info[c->d->view->header.subject].sends_packets; i++) {
         const uint32_t rune = cells_at(c->cells, c->rect, row, col + i);
         if (rune >= '0' && rune <= 'z') return; /* another label */
     }
@@ -300,7 +302,7 @@ static void draw_arrow(const struct canvas *c, const struct arrow *arrow, bool p
     for (int row = first > 0 ? first : 0; row <= last && row < c->rect.rows; row++)
         draw_line_row(c, &s, row);
     draw_head(c, &s);
-    if (!view->header.elect.system) draw_label(c, &s);
+    if (!subject_info[view->header.subject].sends_packets) draw_label(c, &s);
 }
 
 /* What matters more is drawn later, on top.  picked: may be NULL. */
@@ -315,7 +317,7 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
     }
     if (picked != NULL) draw_arrow(c, picked, true);
     /* Many packets of a real system share a row: votes get their labels first, routine last. */
-    for (int rank = 0; rank < 3 && c->d->view->header.elect.system; rank++) {
+    for (int rank = 0; rank < 3 && subject_info[c->d->view->header.subject].sends_packets; rank++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
             const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
             if (rank != (arrow->sent.routine ? 2 : !vote)) continue;
@@ -371,7 +373,7 @@ static void draw_marks(const struct canvas *c) {
 /* ---- the detail: a legend, or words about the picked event ----------------------------------- */
 
 static void draw_legend(const struct canvas *c) {
-    const bool routine = state.acks && c->d->view->header.elect.system;
+    const bool routine = state.acks && subject_info[c->d->view->header.subject].sends_packets;
     const char *at = help_section(c->d, routine ? "space-time with routine packets" : "space-time");
     struct pen pen = { c->cells, draw_narrowed(c->detail, c->detail.cols - 2), 0, 0 };
     for (struct help_line line; help_next_line(&at, &line);)
@@ -402,7 +404,7 @@ static void draw_event(const struct canvas *c, const struct event *event,
 
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static struct moment cache;
-    const bool system = d->view->header.elect.system;
+    const bool sends_packets = subject_info[d->view->header.subject].sends_packets;
     struct canvas c = lay_out(d);
     struct text heading = text_local(TEXT_BYTES);
     c.cells = cells;
@@ -416,12 +418,12 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(c.row_us).at);
-    if (state.acks) text_add(&heading, system ? ", routine" : ", hop-acks");
+    if (state.acks) text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
     if (diagram.crowded) text_add(&heading, ", not all shown");
     if (state.held) text_add(&heading, ", held: End follows");
     else if (c.stays)
         text_addf(&heading, ", %s: End follows",
-                  d->view->story.over || system ? "the last election" : "nothing since");
+                  d->view->story.over || sends_packets ? "the last election" : "nothing since");
     else if (d->playhead->past) text_add(&heading, ", up to the playhead");
     draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.at);
     if (c.rect.rows == 0) return;
@@ -469,7 +471,7 @@ static void follow(struct dashboard *d) {
 }
 
 static void toggle_acks(struct dashboard *d) {
-    if (!d->view->header.elect.programs || d->view->header.elect.system) state.acks = !state.acks;
+    if (!subject_info[d->view->header.subject].speaks_node_protocol) state.acks = !state.acks;
     else answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
 }
 

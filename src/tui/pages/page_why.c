@@ -10,6 +10,7 @@
 #include "run/why_look.h"
 #include "trace/event.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/link.h"
@@ -43,7 +44,8 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
-    if (d->view->header.elect.programs) text_addf(&question, "what does %s say?", node_name(node));
+    if (!subject_info[d->view->header.subject].has_known_rules)
+        text_addf(&question, "what does %s say?", node_name(node));
     else text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
@@ -85,7 +87,8 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
 
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
-    if (set_count(leaders) > 1 && !d->view->header.elect.programs) ask_split(d, leaders);
+    if (set_count(leaders) > 1 && subject_info[d->view->header.subject].has_known_rules)
+        ask_split(d, leaders);
     /* why a dead node does not lead is obvious; the question is why its successor does */
     else if (set_count(leaders) == 1 && !selected_node(d)->live) ask_node(d, set_first(leaders));
     else ask_node(d, d->selected);

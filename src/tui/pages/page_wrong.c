@@ -15,6 +15,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/writes.h"
 #include "tui/draw/draw.h"
 #include "tui/model/dashboard.h"
@@ -33,7 +34,7 @@ static struct search {
 } state;
 
 static bool open_wrong(struct dashboard *d) {
-    if (d->session->header.elect.system)
+    if (subject_info[d->session->header.subject].runs_in_real_time)
         return answer_refuse(d, "a real system cannot be rewound: try `ringleader survey`");
     if (d->session->header.engine == ENGINE_CHECK)
         return answer_refuse(d, "a trace from `check` cannot branch: ask `check` again");
@@ -134,7 +135,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet_line(sheet, STYLE_DIM,
                "A step kills, stalls or isolates a node, cuts a link, splits the ring, makes the "
                "leader resign, repairs, or waits. `ringleader check` and `sweep` go further.");
-    if (d->view->header.elect.programs)
+    if (subject_info[d->view->header.subject].runs_command)
         sheet_line(sheet, STYLE_DIM, "Here each way starts the programs again, which is slow.");
 }
 

@@ -18,6 +18,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "tui/draw/draw.h"
@@ -70,7 +71,8 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     }
     if (broken > 0)
         strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.at);
-    if (!config->programs && timers_broken(&config->timers) != INEQUALITY_COUNT)
+    if (subject_info[d->view->header.subject].has_known_rules &&
+        timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
     if (!d->breakpoint.active) return;
     struct text text = strip_begin(strip, 7, style);
@@ -81,7 +83,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 void title_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
-    const bool details = !header->elect.system && !d->projector;
+    const bool details = !subject_info[header->subject].runs_in_real_time && !d->projector;
     const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
     struct strip strip = { .separator = "   " };
@@ -141,7 +143,8 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     const struct elect_config *elect = &d->view->header.elect;
     const uint8_t voters = set_count(state_voters(state));
-    if (!elect->programs) { /* the quorum of programs is unknown */
+    if (subject_info[d->view->header.subject]
+            .has_known_quorum) { /* the quorum of programs is unknown */
         struct text text = strip_begin(strip, 10, STYLE_PLAIN);
         if (elect->policy == QUORUM_NONE) text_add(&text, "no votes needed");
         else if (voters == 0) text_add(&text, "nobody may vote");
@@ -151,7 +154,7 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 9, STYLE_PLAIN, "the dead are struck off");
     strip_add(strip, 8, STYLE_PLAIN, "%u live", set_count(state_live(state)));
 
-    if (elect->clients) {
+    if (state->has_clients) {
         system_add_writes(d, strip);
     } else if (writes_ready(&state->writes)) {
         const int64_t outage_us = state_availability(state, d->now_us).longest.length_us;
@@ -196,7 +199,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
         if (!expected) text_add(&text, words_clock(view->property[first].first_us).at);
         if (count > 1) text_addf(&text, " +%d", count - 1);
         strip_add(strip, 15, style, "UNSAFE ✗");
-    } else if (view->header.elect.system) {
+    } else if (subject_info[view->header.subject].has_start_up) {
         system_add_verdict(view->state, now_us, strip);
     } else {
         add_unbroken(monitor, now_us, strip);
@@ -263,7 +266,8 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         text_addf(out, "%s", own[0] != '\0' ? own : view->error);
         return STYLE_BAD;
     }
-    if (d->live && !view->header.elect.system && monitor_hint(&d->session->monitor, out))
+    if (d->live && subject_info[view->header.subject].speaks_node_protocol &&
+        monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
     struct summary summary, other;
     beliefs_summary(view->state, d->now_us, &summary);

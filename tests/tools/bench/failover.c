@@ -42,7 +42,7 @@ static void set_up(void) {
         exit(4);
     }
     engine_speed(engine, SPEED_PERMILLE, TIME_NEVER, 0);
-    state_init(&state, &header.elect);
+    state_init(&state, &header);
 }
 
 /* The next event's time.  Up to until_us of the cluster's time: later is too late. */
