@@ -1,6 +1,6 @@
 /* `check -- PROGRAM`: every order of messages, wakes and crashes (see explore.h).
  *
- * The programs must hand over their `memory`.  check/explorer.h says how it works. */
+ * The programs must hand over their `memory`.  check/cache.h and check/model.h say how it works. */
 #pragma once
 
 #include <stdbool.h>

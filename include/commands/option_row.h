@@ -5,7 +5,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/text.h"
 #include "run/sweep.h"
+#include "scenario/setting.h"
 
 /* What an option takes, and what options_number() then returns. */
 enum option_type {
@@ -71,3 +73,12 @@ extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
 /* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
 #define SETTING_BIT(symbol) (UINT32_C(1) << SETTING_##symbol)
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
+
+enum { OPTION_WORDS_MAX = SETTING_WORDS_MAX };
+
+/* The i-th of the row's own `words`; NULL after the last, and if it has none. */
+const char *option_row_word(const struct option_row *row, int i);
+/* The fixed words that an option takes, also if it is a setting.  Returns their number. */
+int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]);
+/* The row's own words as "text, json or tap". */
+void option_row_join_words(const struct option_row *row, struct text *out);

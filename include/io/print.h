@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <stdio.h>
 
+#include "election/rules.h"
+
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void print_arguments(FILE *out, const char *format, va_list arguments)
     __attribute__((format(printf, 2, 0)));
@@ -22,3 +24,6 @@ const char *did_you_mean(const char *word, const char *const *words, int count);
 size_t print_character(FILE *out, const char *string);
 /* A text of any length; its line breaks are kept. */
 void print_lines(FILE *out, const char *string);
+
+/* Prints a line for each rule of the election that is broken on purpose. */
+void print_broken_rules(FILE *out, struct rule_set broken);

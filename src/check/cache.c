@@ -1,4 +1,6 @@
-/* The cache of answers for `check -- PROGRAM`: see check/explorer.h. */
+/* The cache of answers for `check -- PROGRAM`: see check/cache.h. */
+#include "check/cache.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,7 +11,7 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "check/explorer.h"
+#include "check/index.h"
 #include "check/program_check.h"
 #include "explore/config.h"
 #include "explore/search.h"

@@ -6,6 +6,8 @@
  * none twice in a row; further ones are lost.
  *
  * S1, S3, S6 and N1 are judged as they are in a trace of programs. */
+#include "check/model.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +16,7 @@
 #include "base/require.h"
 #include "base/rng.h"
 #include "base/text.h"
-#include "check/explorer.h"
+#include "check/cache.h"
 #include "explore/config.h"
 #include "explore/search.h"
 #include "program/node_protocol.h"
@@ -233,7 +235,7 @@ static void end_move(struct expander *self, const struct action *action) {
     if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_way) return;
 
     uint16_t *chosen = (uint16_t *)(out->states + out->used);
-    if (self->scope.symmetric) (void)symmetry_choose(explorer, self->next, chosen);
+    if (self->scope.symmetric) (void)model_symmetry_choose(explorer, self->next, chosen);
     else memcpy(chosen, self->next, bytes);
     if (out->next != NULL) {
         successors_add(out, (struct successor){ .bytes = bytes });
@@ -388,7 +390,8 @@ void model_start_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
     uint16_t *start = self->path->state;
     self->check->sets = self->tried_sets = true;
-    if (self->symmetry != NULL) (void)symmetry_holds(self); /* asks for the images of all steps */
+    if (self->symmetry != NULL)
+        (void)model_symmetry_holds(self); /* asks for the images of all steps */
     memset(start + self->links, 0, (size_t)(self->length - self->links) * sizeof *start);
     for (const struct step *step = cache->step + 1; step <= cache->step + cache->steps; step++) {
         const uint8_t from = cache->local[step->local].node;
@@ -547,7 +550,7 @@ struct symmetry {
     uint16_t image[];                        /* [number][table][permutation] */
 };
 
-void symmetry_open(struct explorer *self) {
+void model_symmetry_open(struct explorer *self) {
     const int nodes = self->nodes;
     REQUIRE(nodes >= NODES_MIN && nodes <= EXPLORE_NODES_MAX);
     size_t count = 1, tuples = 1;
@@ -656,7 +659,7 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     return true;
 }
 
-bool symmetry_holds(struct explorer *self) {
+bool model_symmetry_holds(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
     while (symmetry->checked < self->cache.steps && !symmetry->broken) {
         if (self->cache.step[++symmetry->checked].wrong) continue;
@@ -666,7 +669,7 @@ bool symmetry_holds(struct explorer *self) {
     return !symmetry->broken;
 }
 
-void symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
+void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
     const struct permutation *permutation = &self->symmetry->permutation[p];
     const uint8_t *set = permutation->set;
     const int nodes = self->nodes, channel = self->channel, links = self->links;
@@ -690,7 +693,7 @@ void symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_
 
 /* Sorts the nodes by a hash that does not depend on names.  Where hashes are equal, several
  * permutations do that: the one that gives the lowest state wins. */
-int symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
+int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
     const int nodes = self->nodes, channel = self->channel;
     const uint16_t *link = state + self->links;
     const enum table table = self->check->sets ? SETS : VALUES;
@@ -713,7 +716,7 @@ int symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out)
         int sorted = 1, at = 0;
         while (sorted < nodes && hash[from[sorted - 1]] <= hash[from[sorted]]) sorted++;
         if (sorted < nodes) continue;
-        symmetry_apply(self, p, state, chosen < 0 ? out : other);
+        model_symmetry_apply(self, p, state, chosen < 0 ? out : other);
         if (chosen >= 0) {
             while (at < self->length && other[at] == out[at]) at++;
             if (at == self->length || other[at] > out[at]) continue;
@@ -745,7 +748,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     if (!alone) return self.unknown ? EXPAND_ALONE : EXPANDED;
     if (self.unknown) cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
     scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiet.end;
-    if (scope->symmetric && !symmetry_holds(scope->explorer)) return EXPAND_ABORT;
+    if (scope->symmetric && !model_symmetry_holds(scope->explorer)) return EXPAND_ABORT;
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
 }
 

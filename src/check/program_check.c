@@ -11,7 +11,9 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "check/explorer.h"
+#include "check/cache.h"
+#include "check/index.h"
+#include "check/model.h"
 #include "election/reasons.h"
 #include "explore/config.h"
 #include "explore/search.h"
@@ -72,9 +74,9 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
         uint16_t renamed[STATE_LENGTH_MAX];
         for (uint32_t i = 0; i < states.length; i++)
             (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
-        const int permutation = symmetry_choose(self, path[states.length].state, renamed);
+        const int permutation = model_symmetry_choose(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
-            symmetry_apply(self, permutation, path[i + 1].state, renamed);
+            model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
             states.fingerprint[i] =
                 search_fingerprint(renamed, (size_t)self->length * sizeof *renamed);
         }
@@ -276,13 +278,13 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     check->broken = PROPERTY_COUNT;
     check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
     check->symmetric = symmetric;
-    if (symmetric && !symmetry_holds(self)) return false;
+    if (symmetric && !model_symmetry_holds(self)) return false;
     struct search_limits now = limits;
     if (states < limits.states_max) now.states_max = states;
     struct search *search = cache_allocated(&self->cache, search_run(&model, &now, &check->stats));
     check->led = self->led;
 
-    const bool valid = self->cache.err == ERR_NONE && (!symmetric || symmetry_holds(self));
+    const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_holds(self));
     const bool cut = check->stats.limit == LIMIT_STATES && states < limits.states_max;
     const bool judges_l1 = (check->config.properties >> PROPERTY_L1 & 1) != 0 && !cut;
     if (valid && check->stats.violation != 0) {
@@ -450,7 +452,7 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         return;
     }
 
-    if (check->config.symmetry) symmetry_open(self);
+    if (check->config.symmetry) model_symmetry_open(self);
     search_in_passes(self, limits);
     free(self->symmetry);
     self->symmetry = NULL;

@@ -15,10 +15,16 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "check/check.h"
+#include "commands/check_request.h"
 #include "commands/option_row.h"
+#include "commands/outcome.h"
 #include "commands/parse.h"
-#include "commands/report.h"
+#include "commands/scenario_job.h"
 #include "commands/subcommands.h"
+#include "commands/sweep_request.h"
+#include "explore/config.h"
+#include "explore/search.h"
 #include "io/interrupt.h"
 #include "io/manual.h"
 #include "io/print.h"
@@ -38,6 +44,18 @@
 
 /* What is left of two minutes is for ending the programs. */
 #define DEFAULT_TIMEOUT_S 110
+
+/* The result of one command line. */
+struct finding {
+    bool holds;               /* nothing was found; else `seen` says what was */
+    enum property broken;     /* of a run only N1; PROPERTY_COUNT: none, or the line was refused */
+    bool unexpected;          /* of a run: the first failure is an expectation */
+    struct unjudged unjudged; /* of a check */
+    bool complete;            /* of a check: it has seen every state within its bounds */
+    int first_term;           /* of a check: the lowest in which a node has led */
+    char seen[600];
+    char command[6000]; /* for a shell */
+};
 
 static const struct option_row options[] = {
     { "timeout", "DUR",
@@ -204,7 +222,7 @@ static bool try_run(struct grading *self, const char *words, const struct scenar
     static struct outcome outcome; /* large */
     const struct options *line = begin_line(self, words, source, out);
     if (line == NULL) return false;
-    const int code = run_silently(line, scenario, source, &outcome);
+    const int code = scenario_job_run_silently(line, scenario, source, &outcome);
     out->holds = code == EXIT_HOLDS;
     if (code == EXIT_USAGE || code == EXIT_ENVIRONMENT) self->exit = code;
     /* a program that misbehaves explains whatever else has failed */
@@ -245,7 +263,7 @@ static void try_sweep(struct grading *self, struct finding *out) {
     settings_print_options(&settings, &words);
     const struct options *line = begin_line(self, words.at, NULL, out);
     if (line == NULL) return;
-    sweep_read_request(&sum.request, line);
+    sweep_request_read(&sum.request, line);
     const struct sweep_options how = options_sweep(line);
     self->exit = setup_fail(sweep_run(&sum, &how, &info), &info);
     out->holds = sum.counts.failed == 0;
@@ -257,6 +275,25 @@ static void try_sweep(struct grading *self, struct finding *out) {
     }
     free(sum.failures);
     end_line(self, out);
+}
+
+/* Searches as `check` would.  *out keeps its command, and is unchanged after an error. */
+static enum err check_silently(const struct options *line, struct finding *out,
+                               struct err_info *info) {
+    static struct check check; /* large */
+    struct check_request request;
+    enum err err = check_request_read(&request, line, info);
+    if (err == ERR_NONE) err = check_run(&check, &request, NULL, info);
+    if (err != ERR_NONE) return err;
+
+    const uint32_t first_term = check.program.first_term;
+    out->first_term = first_term >= 1 && first_term <= EXPLORE_TERMS_MAX ? (int)first_term : 1;
+    out->unjudged = check.unjudged;
+    out->complete = check.stats.limit == LIMIT_NONE;
+    out->broken = check.broken;
+    out->holds = !check.fails;
+    text_copy(out->seen, sizeof out->seen, check.detail);
+    return ERR_NONE;
 }
 
 static void try_check(struct grading *self, const char *words, struct finding *out) {

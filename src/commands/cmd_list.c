@@ -5,10 +5,9 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
-#include "commands/reference.h"
+#include "commands/help.h"
 #include "commands/subcommands.h"
 #include "election/protocol.h"
-#include "election/quorum.h"
 #include "election/reasons.h"
 #include "election/rules.h"
 #include "election/timers.h"
@@ -17,9 +16,8 @@
 #include "io/print.h"
 #include "run/options.h"
 #include "run/setup.h"
+#include "run/systems.h"
 #include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
@@ -43,6 +41,15 @@ static void list_scenarios(struct manual *out) {
 static void list_nodes(struct manual *out) {
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         print(out->out, "%-32s %s\n", gallery[i].name, gallery[i].title);
+}
+
+static void list_systems(struct manual *out) {
+    for (const struct builtin *row = systems; row->name != NULL; row++) {
+        struct text version = text_local(300), install = text_local(300);
+        systems_describe(row->name, &version, &install);
+        print(out->out, "%-15s %s\n   version: %s\n   install: %s\n", row->name, row->title,
+              version.at, install.at);
+    }
 }
 
 static void list_themes(struct manual *out) {
@@ -69,20 +76,6 @@ static void list_rules(struct manual *out) {
     for (enum rule i = 0; i < RULE_COUNT; i++)
         print(out->out, "%-22s %-50s %s\n", rule_table[i].name, rule_table[i].change,
               rule_table[i].caught);
-}
-
-void list_statements(struct manual *out) {
-#define X(symbol, member, type, word, letter, argument, help)                                      \
-    manual_row(out, word " " argument, help);
-    SETTINGS(X)
-#undef X
-    for (int i = 0; statement_help[i][0] != NULL; i++)
-        manual_row(out, statement_help[i][0], statement_help[i][1]);
-}
-
-void list_policies(struct manual *out) {
-    for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
-        manual_row(out, quorum_table[i].name, quorum_table[i].help);
 }
 
 static void list_events(struct manual *out) {
@@ -126,8 +119,8 @@ static const struct list {
     { "protocol", "the rules of the protocol by number, in words", .print = list_protocol },
     { "rules", "rules that --break NAME breaks, and who catches it", .print = list_rules },
     { "statements", "the scenario language; its settings are those of compare --with, too",
-      list_statements, .width = 40 },
-    { "policies", "quorum policies", list_policies, .width = 26 },
+      help_statements, .width = 40 },
+    { "policies", "quorum policies", help_policies, .width = 26 },
     { "events", "events of a trace, each with its fields", list_events, .width = 26 },
     { "drops", "reasons why a message had no effect", list_drops, .width = 26 },
     { "timers", "timers and their inequalities", list_timers, .width = 26 },

@@ -2,13 +2,13 @@
 #include <stdio.h>
 
 #include "base/error.h"
-#include "commands/log_text.h"
+#include "commands/narrator.h"
 #include "commands/option_row.h"
-#include "commands/report.h"
 #include "commands/subcommands.h"
 #include "commands/trace_input.h"
 #include "run/options.h"
 #include "run/programs.h"
+#include "run/setup.h"
 #include "trace/event.h"
 #include "tui/tui_main.h"
 
@@ -34,8 +34,19 @@ static int print_events(const struct options *line) {
     return code == EXIT_INCONCLUSIVE && violated ? EXIT_VIOLATED : code;
 }
 
+/* Refuses what does not go with --follow.  Returns an exit code. */
+static int check_follow(const struct options *line) {
+    if (options_has(line, "headless"))
+        return setup_refuse(
+            "--follow needs the dashboard: later lines may change what earlier ones "
+            "meant, and --headless cannot take back what it has printed");
+    if (options_has(line, "at"))
+        return setup_refuse("--follow starts in the present and cannot be used with --at");
+    return EXIT_HOLDS;
+}
+
 static int replay_main(const struct options *line) {
-    if (options_has(line, "follow") && logs_check_follow(line) != EXIT_HOLDS) return EXIT_USAGE;
+    if (options_has(line, "follow") && check_follow(line) != EXIT_HOLDS) return EXIT_USAGE;
     programs_instead(line->settings.programs.command);
     return options_has(line, "headless") ? print_events(line) : tui_main(line);
 }

@@ -1,43 +1,18 @@
 /* `tui`, the default command: the dashboard. */
+#include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/text.h"
-#include "commands/log_text.h"
 #include "commands/option_row.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
-#include "run/history.h"
 #include "run/options.h"
 #include "run/setup.h"
 #include "scenario/setting.h"
-#include "tui/themes.h"
 #include "tui/tui_main.h"
-
-const struct option_row screen_options[] = {
-    { "size", "WxH", "columns and rows, to 320x110 (default 80x24, or the terminal's)",
-      .type = TAKES_SIZE },
-    { "no-color", "", .help = "no colour (also: NO_COLOR)" },
-    { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", "colours (list themes; default: dark)", TAKES_WORD, .words = theme_names },
-    { 0 },
-};
-
-const struct option_row dashboard_options[] = {
-    SPEED_OPTION,
-    { "memory", "SIZE",
-      "memory for the past, 512M or 4G (default " TEXT_OF(HISTORY_DEFAULT_MIB) "M)",
-      .type = TAKES_BYTES },
-    { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
-    { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
-    { "record", "FILE", .help = "record the screen as an asciicast" },
-    FORCE_OPTION,
-    { "beside", "WORLD", .help = "a second world: settings, a program, a system or built-in" },
-    { "projector", "", .help = "for a lecture hall: large tokens, slow votes, no small print" },
-    { "readonly", "", .help = "keys that act on the cluster do nothing" },
-    { 0 },
-};
 
 static const struct option_row options[] = {
     TRACE_OPTION,
@@ -57,11 +32,25 @@ static const struct option_row options[] = {
     { 0 },
 };
 
+/* If the operands look like logs, says how to open them.  Returns an exit code. */
+static int refuse_logs_as_scenario(const struct options *line) {
+    const char *word = line->operands[0], *slash = strrchr(word, '/');
+    const char *name = slash != NULL ? slash + 1 : word;
+    const char *more = line->operand_count > 1 ? " ..." : "";
+    struct stat about;
+    const bool is_log = (stat(word, &about) == 0 && S_ISDIR(about.st_mode)) ||
+                        strstr(name, ".log") != NULL || line->operand_count > 1;
+    if (!is_log || strstr(name, ".ring") != NULL) return EXIT_HOLDS;
+    return setup_refuse("logs need a command: `ringleader outage %.100s%s` reports what happened, "
+                        "`ringleader replay %.100s%s` shows it",
+                        word, more, word, more);
+}
+
 /* Without a command the first operand is a scenario.  Catches logs and misspelt commands. */
 static int check_first_operand(const struct options *line) {
     const char *word = line->operands[0];
     if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD)) return EXIT_HOLDS;
-    if (access(word, F_OK) == 0) return logs_refuse_as_scenario(line);
+    if (access(word, F_OK) == 0) return refuse_logs_as_scenario(line);
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X

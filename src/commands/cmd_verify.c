@@ -2,19 +2,23 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "commands/log_text.h"
 #include "commands/option_row.h"
+#include "commands/outcome.h"
 #include "commands/report.h"
 #include "commands/subcommands.h"
 #include "election/message.h"
 #include "io/print.h"
+#include "io/trace_or_logs.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
+#include "logs/read/load.h"
+#include "logs/read/reader.h"
 #include "run/options.h"
 #include "run/recording.h"
 #include "run/recording_source.h"
@@ -22,6 +26,7 @@
 #include "threads/cluster.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 
@@ -36,6 +41,15 @@ struct verifier {
     uint64_t events;    /* in the trace, its violations included */
 };
 
+/* "FILE:LINE:1: violated at MOMENT", for the event that caused a violation. */
+static void add_logged_violation(const struct logs_header *logs, const struct event *cause,
+                                 struct text *out) {
+    if (cause->logged.file[0] != '\0')
+        text_addf(out, "%s:%u:1: ", cause->logged.file, cause->log_line);
+    text_add(out, "violated at ");
+    logs_add_moment(logs, cause->t_us, out);
+}
+
 /* Sees the violations that the monitor finds now, not those that are in the trace. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verifier *self = (struct verifier *)sink;
@@ -44,7 +58,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (!violated && (event->kind != EVENT_EXPECT || event->met)) return;
     struct text text = text_local(OUTCOME_LINE_BYTES);
     if (subject_info[self->recording.header.subject].has_log_events) {
-        logs_add_violated(&self->recording.header.logs, &self->cause, &text);
+        add_logged_violation(&self->recording.header.logs, &self->cause, &text);
     } else {
         text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->recording.lines.path, self->line_no);
         if (violated) text_addf(&text, "violated at %" PRId64 " us", event->t_us);
@@ -139,13 +153,39 @@ static enum err judge_recording(struct verifier *self, const struct options *lin
     return err;
 }
 
+/* ERR_USAGE: one operand is a trace and another is a log.  ERR_NO_MEMORY. */
+static enum err refuse_trace_with_logs(const struct options *line, struct err_info *info) {
+    const int count = line->operand_count;
+    int trace = 0;
+    if (count == 1) return ERR_NONE;
+    while (trace < count && !trace_or_logs_is_trace(line->operands[trace])) trace++;
+    for (int i = 0; trace < count && i < count; i++) {
+        const char *path = line->operands[i];
+        struct log_reader *reader;
+        struct stat about;
+        /* A pipe can be read only once.  What is not a log either gets its error as a trace. */
+        if (text_equal(path, "-") || stat(path, &about) != 0 || trace_or_logs_is_trace(path))
+            continue;
+        if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
+        const enum err err =
+            logs_load(&reader, options_text(line, "rules"), &path, 1, &(struct err_info){ "" });
+        log_reader_close(reader);
+        if (err == ERR_NO_MEMORY) return err;
+        if (err != ERR_NONE) continue;
+        return err_say(info, ERR_USAGE,
+                       "%.150s is a trace and %.150s is not: name either a trace or logs",
+                       line->operands[trace], path);
+    }
+    return ERR_NONE;
+}
+
 static int verify_main(const struct options *line) {
     static struct verifier self; /* large */
     struct report report;
     struct err_info info = { "" };
     int code = EXIT_HOLDS;
     memset(&self, 0, sizeof self);
-    enum err err = logs_refuse_mixed(line, &info);
+    enum err err = refuse_trace_with_logs(line, &info);
     const struct recording_source source = options_recording_source(line);
     if (err == ERR_NONE) err = recording_take(&self.recording, &source, &info);
     const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */

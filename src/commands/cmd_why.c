@@ -7,7 +7,6 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "commands/log_text.h"
 #include "commands/option_row.h"
 #include "commands/subcommands.h"
 #include "commands/trace_input.h"
@@ -19,6 +18,7 @@
 #include "run/why_look.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/names.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "view/view.h"
@@ -119,6 +119,16 @@ static uint8_t find_node(const char *word) {
     return set_count(found) == 1 ? set_first(found) : NODE_NONE;
 }
 
+/* ERR_USAGE: --node names no member of these logs. */
+static enum err refuse_member(const char *word, struct err_info *info) {
+    struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
+    struct names names;
+    names_fit(&names, header, NAME_BYTES);
+    names_add(&all, &names, set_all(header->elect.nodes));
+    return err_say(info, ERR_USAGE, "why: --node: `%.60s`; the members in these logs are %s", word,
+                   all.at);
+}
+
 /* ERR_USAGE. */
 static enum err answer(const struct options *line, struct err_info *info) {
     static struct event event; /* large */
@@ -138,8 +148,7 @@ static enum err answer(const struct options *line, struct err_info *info) {
     const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
     int64_t at_us = TIME_NEVER;
     if (word != NULL && node == NODE_NONE) {
-        if (subject_info[header->subject].has_member_names)
-            return logs_refuse_member(header, word, info);
+        if (subject_info[header->subject].has_member_names) return refuse_member(word, info);
         return err_say(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
                        node_name((uint8_t)(header->elect.nodes - 1)));
     }

@@ -8,7 +8,6 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "commands/option_row.h"
-#include "commands/reference.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
 #include "io/print.h"
@@ -40,7 +39,7 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     const char *words[OPTION_WORDS_MAX];
     char prefix[300];
     snprintf(prefix, sizeof prefix, "%.*s", (int)value_at, typed);
-    for (int i = 0, count = option_words(row, words); i < count; i++)
+    for (int i = 0, count = option_row_words(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
         struct candidates found = { .count = 0 };

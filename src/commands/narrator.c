@@ -1,31 +1,36 @@
+#include "commands/narrator.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/node.h"
 #include "base/text.h"
-#include "commands/log_text.h"
-#include "commands/report.h"
 #include "election/config.h"
 #include "election/elect.h"
 #include "election/quorum.h"
 #include "election/reasons.h"
-#include "election/rules.h"
 #include "election/timers.h"
 #include "io/output.h"
 #include "io/print.h"
 #include "run/history.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/names.h"
 #include "trace/subject.h"
 #include "why/words.h"
 
-void narrator_broken(FILE *out, struct rule_set broken) {
-    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(broken, rule))
-            print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
-                  rule_table[rule].change);
-    }
+/* Names the system, its members, and the clock by which times are given. */
+static void narrate_logs_header(FILE *out, const struct trace_header *header) {
+    struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
+    struct names names;
+    names_fit(&names, header, NAME_BYTES);
+    names_add(&text, &names, set_all(header->elect.nodes));
+    text_add(&text, "; from ");
+    logs_add_moment(&header->logs, 0, &text);
+    print(out, "logs of %s: %s, by the clock of %s; ~: approximate\n", header->logs.system, text.at,
+          names.of[header->logs.clock]);
 }
 
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
@@ -52,7 +57,7 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
         print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", name, elect->nodes,
               quorum_table[elect->policy].name, engine_name(header->engine), header->seed,
               text.at + strlen(", "));
-        narrator_broken(out, elect->broken);
+        print_broken_rules(out, elect->broken);
     }
     fflush(out);
 }
@@ -135,6 +140,29 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     default: break;
     }
     event_say_broken(event, self->header->elect.broken, line);
+}
+
+/* An event with the line that it comes from, and with the date where that changes. */
+static void narrate_logged(struct narrator *self, const struct event *event) {
+    const struct logs_header *logs = &self->header->logs;
+    struct text date = text_local(32), time = text_local(32), words = text_local(600);
+    struct names names;
+    if (logged_weight(event) == WEIGHT_NONE) return;
+    if (!logs_same_day(logs, self->dated_us, event->t_us)) {
+        logs_add_date(logs, event->t_us, &date);
+        print(self->out, "%s\n", date.at);
+        self->dated_us = event->t_us;
+    }
+    names_fit(&names, self->header, NAME_BYTES);
+    logged_say(self->header, &names, event, false, &words);
+    if (event->kind == EVENT_LOG) {
+        logged_add_time(logs, event, &time);
+        if (event->logged.file[0] != '\0')
+            text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",
+                      event->logged.file, event->log_line);
+        else if (event->logged.inferred) text_add(&words, "  (inferred)");
+    }
+    print(self->out, "%-13s  %s\n", time.at, words.at);
 }
 
 void narrator_event(struct narrator *self, const struct event *event) {

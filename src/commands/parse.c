@@ -10,12 +10,10 @@
 #include <unistd.h>
 
 #include "base/error.h"
-#include "base/macros.h"
 #include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "commands/option_row.h"
-#include "commands/reference.h"
 #include "commands/subcommands.h"
 #include "election/quorum.h"
 #include "io/print.h"
@@ -27,76 +25,6 @@
 #include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
-
-/* ---- the tables ------------------------------------------------------------------------------ */
-
-const char *const property_words[] = { "all",
-#define X(symbol, name, ...) name,
-                                       PROPERTIES(X)
-#undef X
-                                           NULL };
-
-static const struct option_row setting_options[] = {
-#define X(symbol, member, type, word, letter, argument, help)                                      \
-    [SETTING_##symbol] = { word, argument, help, TAKES_SETTING, letter, .min = SETTING_##symbol },
-    SETTINGS(X)
-#undef X
-};
-
-static const struct option_row help_option = { "help", "", "this help", .letter = 'h' };
-static const struct option_row version_option = { "version", "", "the version", .letter = 'V' };
-
-const struct subcommand *subcommand_find(const char *name) {
-    const struct subcommand *const *command = subcommands;
-    while (*command != NULL && !text_equal((*command)->name, name)) command++;
-    return *command;
-}
-
-int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
-    int count = 0;
-    for (int i = 0; i < SETTING_COUNT; i++) {
-        if ((self->settings >> i & 1) != 0) rows[count++] = &setting_options[i];
-    }
-    for (size_t i = 0; i < COUNT_OF(self->options); i++) {
-        for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
-             row++) {
-            REQUIRE(count + 2 < OPTIONS_MAX);
-            rows[count++] = row;
-        }
-    }
-    rows[count++] = &help_option;
-    rows[count++] = &version_option;
-    return count;
-}
-
-const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
-    const struct option_row *rows[OPTIONS_MAX];
-    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
-        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name)) return rows[i];
-        if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
-            return rows[i];
-    }
-    return NULL;
-}
-
-static const char *word_of(const struct option_row *row, int i) {
-    if (row->word != NULL) return row->word(i);
-    return row->words != NULL ? row->words[i] : NULL;
-}
-
-int option_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
-    int count = 0;
-    if (row->type == TAKES_SETTING) return setting_words((enum setting)row->min, words);
-    for (; word_of(row, count) != NULL; count++) words[count] = word_of(row, count);
-    return count;
-}
-
-void option_join_words(const struct option_row *row, struct text *out) {
-    for (int i = 0; word_of(row, i) != NULL; i++) {
-        if (i > 0) text_add(out, word_of(row, i + 1) == NULL ? " or " : ", ");
-        text_add(out, word_of(row, i));
-    }
-}
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
@@ -129,8 +57,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     int64_t us = 0;
     int word = 0;
     char *end;
-    while (word_of(row, word) != NULL && !text_equal(word_of(row, word), text)) {
-        if (word_of(row, ++word) == NULL) return false;
+    while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
+        if (option_row_word(row, ++word) == NULL) return false;
     }
     switch (row->type) {
     case TAKES_TEXT:
@@ -169,10 +97,10 @@ static bool read_value(const struct option_row *row, struct option_value *value)
 static enum err refuse_value(const struct option_row *row, const char *text,
                              struct err_info *info) {
     const char *words[OPTION_WORDS_MAX];
-    const int count = option_words(row, words);
+    const int count = option_row_words(row, words);
     struct text expected = text_local(200);
     if (count > 0) {
-        option_join_words(row, &expected);
+        option_row_join_words(row, &expected);
     } else if (row->type == TAKES_DURATION || row->type == TAKES_MOMENT) {
         text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
         if (row->type == TAKES_MOMENT && strchr(text, ':') != NULL)

@@ -8,20 +8,19 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "commands/log_text.h"
+#include "commands/junit.h"
 #include "commands/option_row.h"
+#include "commands/outcome.h"
 #include "election/quorum.h"
 #include "io/output.h"
 #include "io/print.h"
 #include "io/version.h"
 #include "io/writer.h"
-#include "judge/monitor.h"
 #include "judge/unjudged.h"
 #include "run/options.h"
-#include "run/setup.h"
 #include "trace/header.h"
+#include "trace/logged.h"
 #include "trace/property.h"
-#include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/writes.h"
 #include "view/story.h"
@@ -35,39 +34,6 @@ const struct option_row report_options[] = {
     { 0 },
 };
 
-/* ---- outcomes -------------------------------------------------------------------------------- */
-
-void outcome_fail(struct outcome *self, const char *text, const struct story *incident) {
-    const int i = self->failure_count++;
-    if (i >= OUTCOME_FAILURES_MAX) return;
-    text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
-    if (incident != NULL) self->failure[i].incident = *incident;
-}
-
-void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
-    if (err == ERR_NONE || err == ERR_PIPE_CLOSED) return;
-    self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
-    outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err), NULL);
-}
-
-void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
-                 const struct options *line) {
-    struct text hint = text_in(self->hint, sizeof self->hint);
-    self->verdict = monitor->verdict;
-    self->t_us = now_us;
-    self->availability = state_availability(&monitor->state, now_us);
-    self->unjudged = monitor_unjudged(monitor, now_us);
-    self->logs = monitor->state.logs;
-    self->writes = monitor->state.writes;
-    (void)monitor_hint(monitor, &hint);
-
-    uint64_t required = options_number(line, "judge", 0);
-    if (self->header.has_clients || !writes_ready(&self->writes))
-        required |= 1u << PROPERTY_W1; /* the verdict depends on it */
-    if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)
-        self->verdict.exit = EXIT_INCONCLUSIVE;
-}
-
 /* Why it did not pass, in one line; valid until the next call. */
 static const char *main_reason(const struct outcome *self) {
     static char text[64];
@@ -79,17 +45,6 @@ static const char *main_reason(const struct outcome *self) {
 }
 
 /* ---- parts of several formats ---------------------------------------------------------------- */
-
-void junit_print(FILE *out, const char *markup, const char *text) {
-    static const char signs[] = "<>&\"";
-    static const char *const entities[] = { "lt", "gt", "amp", "quot" };
-    print_lines(out, markup);
-    while (*text != '\0') {
-        const char *sign = strchr(signs, *text);
-        if (sign != NULL) print(out, "&%s;", entities[sign - signs]);
-        text += sign != NULL ? 1 : print_character(out, text);
-    }
-}
 
 static void put_line(const struct report *self, const char *line) {
     if (self->format == REPORT_JUNIT) junit_print(self->out.out, "", line);
@@ -118,10 +73,45 @@ static void put_failures(const struct report *self, const struct outcome *o) {
     if (o->look[0] != '\0') put_line(self, o->look);
 }
 
+/* Logs give only a range, and may not show every outage. */
+static void put_logged_outage(struct writer *out, const struct logs_state *logs) {
+    struct text range = text_local(64);
+    duration_range_say(logs->longest, &range);
+    if (logs->longest.most_us == 0) writer_text(out, "no outage is logged");
+    else
+        writer_text(out, "longest outage %s%s", range.at,
+                    logs->longest.assumed ? " if the clocks agree" : "");
+    writer_put(out, "outage_least_us", logs->longest.least_us);
+    if (logs->longest.most_us != TIME_NEVER)
+        writer_put(out, "outage_most_us", logs->longest.most_us);
+}
+
+/* What became of the writes of a real system's clients, if there were any. */
+static void put_writes(struct writer *out, const struct outcome *outcome, bool on_terminal) {
+    const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
+    if (outcome->writes.confirmed > 0) {
+        struct text writes = text_local(600);
+        writes_say(&outcome->writes, &writes);
+        writer_text(out, on_terminal ? "\n      writes: %s\n      " : "; writes: %s; ", writes.at);
+        if (cost.pause_us == 0) writer_text(out, "longest outage 0");
+        else
+            writer_text(out, "longest outage %s (no durable write)",
+                        short_seconds(cost.pause_us).at);
+    }
+    if (!outcome->header.has_clients) return;
+    writer_begin(out, "writes", '{');
+    writer_put(out, "confirmed", outcome->writes.confirmed);
+    writer_put(out, "gone", outcome->writes.gone);
+    writer_put(out, "outage_us", cost.pause_us);
+    writer_put(out, "outage_from_us", cost.pause_from_us);
+    writer_put(out, "two_writers_us", cost.two_us);
+    writer_end(out);
+}
+
 /* "longest outage 155 ms, two leaders 0; not judged: L1 (give --recover)" */
 static void put_outages(struct writer *out, const struct outcome *o, bool on_terminal) {
     if (subject_info[o->header.subject].has_log_events) {
-        report_logged_outage(out, &o->logs);
+        put_logged_outage(out, &o->logs);
     } else {
         const int64_t split_us = o->availability.split_us;
         writer_text(out, "%s %s", o->header.has_clients ? "no leader for" : "longest outage",
@@ -130,7 +120,7 @@ static void put_outages(struct writer *out, const struct outcome *o, bool on_ter
         writer_put(out, "outage_from_us", o->availability.longest.from_us);
         writer_put(out, "two_leaders_us", split_us);
         writer_text(out, ", two leaders %s", split_us > 0 ? short_time(split_us).at : "0");
-        report_writes(out, o, on_terminal);
+        put_writes(out, o, on_terminal);
     }
     writer_unjudged(out, "not_judged", &o->unjudged);
 }

@@ -1,23 +1,75 @@
-/* The list of commands.  The browser build has a shorter one. */
 #include "commands/subcommands.h"
 
 #include <stdio.h>
 #include <unistd.h>
 
 #include "base/error.h"
-#include "commands/reference.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "commands/help.h"
+#include "commands/option_row.h"
 #include "io/output.h"
 #include "io/print.h"
 #include "io/version.h"
 #include "run/options.h"
 #include "run/programs.h"
+#include "scenario/setting.h"
 
 const struct subcommand *const subcommands[] = {
+#ifdef __wasm__
+    /* The browser has only those that need neither threads nor processes. */
+    &cmd_tui, &cmd_run, &cmd_check, &cmd_replay,
+#else
 #define X(name) &cmd_##name,
     SUBCOMMANDS(X)
 #undef X
+#endif
     NULL
 };
+
+static const struct option_row setting_options[] = {
+#define X(symbol, member, type, word, letter, argument, help)                                      \
+    [SETTING_##symbol] = { word, argument, help, TAKES_SETTING, letter, .min = SETTING_##symbol },
+    SETTINGS(X)
+#undef X
+};
+
+static const struct option_row help_option = { "help", "", "this help", .letter = 'h' };
+static const struct option_row version_option = { "version", "", "the version", .letter = 'V' };
+
+const struct subcommand *subcommand_find(const char *name) {
+    const struct subcommand *const *command = subcommands;
+    while (*command != NULL && !text_equal((*command)->name, name)) command++;
+    return *command;
+}
+
+int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
+    int count = 0;
+    for (int i = 0; i < SETTING_COUNT; i++) {
+        if ((self->settings >> i & 1) != 0) rows[count++] = &setting_options[i];
+    }
+    for (size_t i = 0; i < COUNT_OF(self->options); i++) {
+        for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
+             row++) {
+            REQUIRE(count + 2 < OPTIONS_MAX);
+            rows[count++] = row;
+        }
+    }
+    rows[count++] = &help_option;
+    rows[count++] = &version_option;
+    return count;
+}
+
+const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
+    const struct option_row *rows[OPTIONS_MAX];
+    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
+        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name)) return rows[i];
+        if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
+            return rows[i];
+    }
+    return NULL;
+}
 
 static void advise_to_flush(void) {
     print(

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "election/rules.h"
 
 /* Enough for the longest path, even if all its characters are escaped. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
@@ -58,4 +59,12 @@ const char *did_you_mean(const char *word, const char *const *words, int count) 
     if (nearest == NULL) return "";
     snprintf(hint, sizeof hint, "; did you mean `%.*s%s`?", (int)dashes, word, nearest);
     return hint;
+}
+
+void print_broken_rules(FILE *out, struct rule_set broken) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(broken, rule))
+            print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
+                  rule_table[rule].change);
+    }
 }

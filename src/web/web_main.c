@@ -18,9 +18,6 @@
 #include "trace/header.h"
 #include "tui/tui_main.h"
 
-const struct subcommand *const subcommands[] = { &cmd_tui, &cmd_run, &cmd_check, &cmd_replay,
-                                                 NULL };
-
 static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
           text);

@@ -5,7 +5,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "check/explorer.h"
+#include "check/model.h"
 #include "check/program_check.h"
 #include "explore/config.h"
 #include "explore/search.h"
@@ -154,7 +154,7 @@ static bool keep(void *context, const uint8_t *bytes, uint32_t number, uint32_t 
         assert_true(kept_count < KEPT_MAX && explorer->length <= (int)COUNT_OF(kept->state));
         struct kept *one = &kept[kept_count++];
         memcpy(one->state, bytes, (size_t)explorer->length * sizeof *one->state);
-        if (p > 0) symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
+        if (p > 0) model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
         one->key = key_of(explorer, one->state);
     }
     return true;
@@ -188,8 +188,9 @@ static void visit_all(bool sets, bool symmetric) {
     struct explorer *explorer = check.explorer;
     check.sets = false;
     assert_true(model_start(explorer, explorer->path));
-    if (symmetric) symmetry_open(explorer);
-    symmetric = symmetric && symmetry_holds(explorer); /* L1 has asked about higher terms since */
+    if (symmetric) model_symmetry_open(explorer);
+    symmetric =
+        symmetric && model_symmetry_holds(explorer); /* L1 has asked about higher terms since */
     if (sets) model_start_sets(explorer);
     struct scope scope = { explorer, explorer->path->state, symmetric, .sets = sets,
                            .terms = check.config.terms };

@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "commands/option_row.h"
 #include "commands/parse.h"
-#include "commands/reference.h"
 #include "commands/subcommands.h"
 #include "election/config.h"
 #include "election/quorum.h"

@@ -1,0 +1,133 @@
+/* The cache of answers.
+ *
+ * All that a node will answer depends on its `memory` and the next line.  So one process per node
+ * is asked, with `memory` in every line, and from then on the answer is looked up.  Each `init`
+ * goes to a new process, because a crash leaves nothing but what was stored.
+ *
+ * JSON values, sets of them, local states and steps are numbered from 1.  Several threads may read
+ * the cache while none writes.  After an error, functions return 0 and `err` says why. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "check/index.h"
+#include "check/program_check.h"
+#include "explore/config.h"
+#include "program/answer.h"
+#include "program/host.h"
+#include "program/launcher.h"
+#include "program/node_protocol.h"
+#include "program/process.h"
+#include "trace/header.h"
+
+enum {
+    NUMBERS_MAX = UINT16_MAX, /* of JSON values, of local states, and of sets */
+    OUTPUTS_MAX = 63,         /* messages and stores in one answer */
+    OUTCOMES_MAX = 640,       /* of one answer */
+};
+
+/* An input is one of these, or a message: its sender << 16 | its body. */
+enum { INPUT_WAKE = 1 << 24, INPUT_HAND_OVER, INPUT_INIT = 2 << 24 /* plus the life, from 1 */ };
+
+/* The state of one node between two lines.  Compared as bytes, up to `killed`. */
+struct local {
+    uint8_t node;
+    bool alive, waits;       /* waits: for a wake */
+    uint16_t memory, stored; /* JSON values; 0: none */
+    struct reported reported;
+    uint16_t killed; /* the local state after a crash; 0: not computed yet */
+    bool on_way;     /* to a violation that was found with message sets */
+};
+
+/* A node's answer to one input in one local state. */
+struct step {
+    uint16_t local;
+    uint32_t input;
+    bool wrong; /* the program broke the protocol, or did not finish its answer */
+    bool term_falls;
+    bool leads;      /* afterwards, in `term` */
+    bool claims;     /* this answer says that it leads */
+    uint8_t follows; /* or whom it says it follows; NODE_NONE */
+    uint8_t sends;
+    uint32_t term;
+    /* The first outcome is the whole answer.  In the others the node crashes in the middle: all up
+     * to some `store` is done, and any of the messages after it may have left. */
+    uint32_t outcomes;
+    struct outcome_of_step {
+        uint64_t done; /* a bit for each message or store, in the order of the answer */
+        uint16_t local;
+        uint8_t sends;
+    } * outcome; /* owned */
+    struct send {
+        uint8_t to, bit;
+        uint16_t body;
+    } send[OUTPUTS_MAX]; /* by receiver, then in the order of the answer */
+    struct answer answer;
+    bool shares_answer; /* with an earlier step, which owns it */
+    enum answer_end end;
+    char *exit; /* owned: how the program ended, or NULL */
+};
+
+struct cache {
+    const struct trace_header *header; /* borrowed, like the next two */
+    const char *command;
+    struct launcher *launcher;
+    struct process process[EXPLORE_NODES_MAX];
+    bool used[EXPLORE_NODES_MAX]; /* the process has been sent something */
+    struct process spare;         /* started ahead, for the next `init` */
+    bool has_terms, named_terms;  /* some node has reported a term; one with a name */
+    bool wrote_files;             /* a process that has ended left files */
+    bool later;                   /* pretend that it is another time, with another seed */
+    bool (*gives_up)(void);       /* ends cache_verify() early; may be NULL */
+    enum err err;
+    struct err_info info;
+    size_t bytes;
+
+    uint32_t values, sets, locals, steps; /* the highest number of each */
+    struct index value_index, set_index, local_index, step_index;
+    struct step *step;            /* owned */
+    char *value[NUMBERS_MAX + 1]; /* owned; as first written, without blanks */
+    struct local local[NUMBERS_MAX + 1];
+    struct value_set {
+        uint16_t highest, rest; /* a value, and the set of the others; set 0 is empty */
+    } set[NUMBERS_MAX + 1];
+    char line[2 * HOST_LINE_BYTES];
+};
+
+/* Notes the first error; a NULL text says that memory ran out.  Returns 0. */
+uint16_t cache_fail(struct cache *self, enum err err, const char *text);
+/* Returns the result of an allocation, and fails if that is NULL. */
+void *cache_allocated(struct cache *self, void *memory);
+/* Returns `number`; fails if there is no memory. */
+uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number);
+/* Ends the processes, and frees all that it owns. */
+void cache_close(struct cache *self);
+
+/* Values that differ only in blanks and the order of keys get one number.  rename: a new place for
+ * each node, whose names are replaced accordingly; or NULL. */
+uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename);
+/* The set with one more value.  alone: the cache may be written; else 0 says that it must be. */
+uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone);
+/* The number of a local state; a new one is copied. */
+uint16_t cache_local(struct cache *self, const struct local *local);
+/* The local state that a crash makes of this one. */
+uint16_t cache_killed(struct cache *self, uint16_t number);
+
+/* The step for this input; 0: the program has not been asked yet. */
+static inline uint32_t cache_lookup(const struct cache *self, uint16_t local, uint32_t input) {
+    return index_find(&self->step_index, (uint64_t)local << 32 | input);
+}
+/* Looks a step up, or asks the program.  speculative: the input may be impossible, so a wrong
+ * answer is not cached. */
+uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative);
+/* The step with which a node starts its first life. */
+uint32_t cache_first_step(struct cache *self, uint8_t node);
+
+/* Would any answer differ at another time, or with another `seed`? */
+bool cache_depends_on_time(struct cache *self);
+/* Do the nodes answer the same when they go on by themselves, without being given their memory?
+ * path: the steps of a counterexample, which are tried first.  False: *gap says what differs. */
+bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap);

@@ -1,0 +1,127 @@
+#include "check/check.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "check/counterexample.h"
+#include "check/program_check.h"
+#include "check/progress.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "io/interrupt.h"
+#include "judge/unjudged.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "scenario/setting.h"
+#include "threads/sys.h"
+#include "trace/header.h"
+#include "trace/property.h"
+
+static enum err search_election(struct check *self, struct err_info *info) {
+    struct explore_config *config = &self->config;
+    struct explore_result *result = &self->election;
+    const bool no_quorum = config->elect.policy == QUORUM_NONE;
+    if (config->whole_answers)
+        return err_say(info, ERR_USAGE,
+                       "check: --whole-answers needs a program for the nodes: -- PROGRAM");
+    if (config->liveness && no_quorum) {
+        return err_say(
+            info, ERR_USAGE,
+            "check: --liveness: nothing is promised with quorum none; use active or majority");
+    }
+    if (!explore_configure(config, EXPLORE_UNIT_US)) {
+        return err_say(info, ERR_USAGE,
+                       "check: these times are too long: a hop takes at most %d ticks, "
+                       "everything else less than %d",
+                       DELAY_TICKS_MAX, config->drift ? 50 : 250);
+    }
+    const enum timer_inequality broken = timers_broken(&config->elect.timers);
+    if (broken != INEQUALITY_COUNT && !self->request.settings.unsafe) {
+        struct text text = text_local(300);
+        timers_explain(&config->elect.timers, broken, config->tick_us, &text);
+        return err_say(info, ERR_USAGE, "check: %s (--unsafe allows it)", text.at);
+    }
+    if (explore_starts(config) > self->request.limits.states_max) {
+        return err_say(info, ERR_USAGE,
+                       "check: --start any: %" PRIu64 " ways to begin with these bounds, more than "
+                       "the limit of %" PRIu64 " states; fewer nodes, or shorter times",
+                       explore_starts(config), self->request.limits.states_max);
+    }
+
+    if (!explore_run(config, &self->request.limits, result))
+        return err_say(info, ERR_NO_MEMORY, "out of memory for the search");
+    self->stats = result->stats;
+    self->broken = result->violated ? result->path.violation.property : PROPERTY_COUNT;
+    self->fails = result->violated;
+    /* without --terms, no move was meant to be left out */
+    self->complete = self->stats.limit == LIMIT_NONE && self->stats.no_room == 0 &&
+                     (self->stats.beyond_terms == 0 || self->request.bounds_terms);
+    const enum unjudged_reason why = config->liveness ? UNJUDGED_STOPPED : UNJUDGED_LIVENESS;
+    if (check_is_asked(self, PROPERTY_L1) && !result->liveness.judged)
+        self->unjudged.why[PROPERTY_L1] = no_quorum ? UNJUDGED_QUORUM : why;
+    return ERR_NONE;
+}
+
+static enum err search_programs(struct check *self, struct err_info *info) {
+    struct program_check *check = &self->program;
+    struct settings settings = self->request.settings;
+    struct complaints complaints;
+    settings.nodes = self->config.elect.nodes;
+    settings.seed = 0;
+    settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
+    if (!setup_header(&settings, NULL, NULL, &check->header, &complaints))
+        return err_say(info, ERR_USAGE, "%s", complaints.first.text);
+    check->header.engine = ENGINE_CHECK;
+    check->config = self->config;
+
+    enum err err = programs_prepare(&check->header, self->command, info);
+    if (err != ERR_NONE) return err;
+    err = program_check_run(check, self->command, &programs_launcher, &self->request.limits, info);
+    if (err != ERR_NONE) return err;
+    self->config = check->config;
+    self->stats = check->stats;
+    self->unjudged = check->unjudged;
+    self->broken = check->forgets ? PROPERTY_N1 : check->broken;
+    self->complete = self->stats.limit == LIMIT_NONE && self->broken == PROPERTY_COUNT;
+    self->fails = self->broken != PROPERTY_COUNT || (self->complete && !check->led);
+    if (check->forgets) {
+        text_format(self->detail, sizeof self->detail,
+                    "the `memory` of %s leaves out something that changes its answer to %s",
+                    node_name(check->gap.node), check->gap.input);
+    } else if (self->complete && !check->led) {
+        text_copy(self->detail, sizeof self->detail, "nobody ever leads, whatever happens");
+    }
+    return ERR_NONE;
+}
+
+enum err check_run(struct check *self, const struct check_request *request, FILE *out,
+                   struct err_info *info) {
+    *self = (struct check){ .request = *request, .config = request->config };
+
+    const int64_t began_us = clock_now_us();
+    if (progress_begin(self, out != NULL && !request->quiet))
+        self->request.limits.progress = progress_show;
+    signals_install();
+    if (request->time_limit_us > 0) signals_interrupt_after(request->time_limit_us);
+
+    enum err err = request->programs ? search_programs(self, info) : search_election(self, info);
+    self->searched = err == ERR_NONE;
+    self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
+    self->steps_found = self->election.path.length;
+    self->walked = self->election.path.walked || self->program.walked;
+
+    if (self->searched && self->election.violated && !request->as_found)
+        explore_shorten(&self->election, &self->request.limits);
+    progress_end();
+
+    if (self->searched && self->broken != PROPERTY_COUNT && !self->program.forgets)
+        err = counterexample_write(self, out, info);
+    program_check_close(&self->program);
+    return err;
+}

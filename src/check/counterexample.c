@@ -1,0 +1,286 @@
+/* Readable times: a tick is 10 ms, or 12 ms with drifting clocks, so that theirs are round too. */
+#include "check/counterexample.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "check/check.h"
+#include "check/program_check.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "explore/config.h"
+#include "explore/search_election.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "judge/monitor.h"
+#include "ring/describe.h"
+#include "run/history.h"
+#include "run/trace_file.h"
+#include "run/why_look.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "why/why.h"
+
+enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
+
+/* Events go into the monitor, which looks for the one violation, and come out into `judged`. */
+struct path_writer {
+    struct event_sink judged; /* first, so that take_judged_event() finds the rest */
+    struct check *check;
+    FILE *text; /* for the steps; NULL: they are not wanted */
+    struct trace_header header;
+    struct monitor monitor;
+    struct trace_file trace;
+    bool found; /* the violation */
+
+    struct explore_path path; /* the election: in readable times */
+    struct history history;   /* the election: to ask why things happened */
+    int step, lines;          /* programs: the current step, and its lines so far */
+    int64_t step_us;
+};
+
+/* Describes an event that is worth a line below its step's heading; else adds nothing. */
+static void describe_event(const struct event *event, bool last, struct text *out) {
+    const bool leader = event->message == MESSAGE_LEADER;
+    switch (event->kind) {
+    case EVENT_COMMAND:
+    case EVENT_VIOLATION:
+    case EVENT_DUTY: return;
+    case EVENT_DELIVER: /* if anything follows, that says the rest */
+        if (!last || !event->direct || !leader || event->origin == event->to) return;
+        text_addf(out, "%s does not answer", node_name(event->node));
+        return;
+    case EVENT_SEND: /* signing a LEADER token is an event of its own */
+        if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
+            return;
+        text_addf(out, "%s %s%s%s", node_name(event->from),
+                  event->message == MESSAGE_ELECTION ? "has no objection and " : "",
+                  event->direct ? "sends it back" : "passes it on",
+                  leader ? " without a vote" : "");
+        if (leader && event->need != 0) text_addf(out, ", asking for term %u", event->need);
+        return;
+    case EVENT_ROLE:
+        if (event->role == ROLE_FOLLOWER) break;
+        text_addf(out, "%s %s, term %u", node_name(event->node),
+                  event->role == ROLE_LEADER ? "leads" : "asks for votes", event->term);
+        return;
+    case EVENT_WRITE:
+        if (event->accepted) return;
+        break;
+    case EVENT_DROP:
+        if (event->message == MESSAGE_HOPACK || event->reason == DROP_LOSS) return;
+        break;
+    default: break;
+    }
+    event_say(event, out);
+}
+
+/* Other events give their own reason or need none, unless a broken rule made a difference. */
+static bool needs_reason(const struct event *event, const struct why *why) {
+    for (int i = 0; i < why->count; i++) {
+        if (why->line[i].kind == WHY_IS_BROKEN) return true;
+    }
+    const enum event_kind kind = event->kind;
+    return kind == EVENT_STAND || kind == EVENT_SIGN || kind == EVENT_LEASE || kind == EVENT_SEND ||
+           kind == EVENT_DELIVER || kind == EVENT_SKIP ||
+           (kind == EVENT_ROLE && event->role == ROLE_ELECTED);
+}
+
+/*     13     30 ms  A > C heartbeat of B, term 1 arrives
+ *           C votes for B in term 1 (promised for 50 ms)
+ *             because rule 3: free to vote: C has promised nobody its vote */
+static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
+    static struct why why; /* large */
+    const struct history *history = &self->history;
+    print(self->text, "%4d  %8s  %s\n", step->number, short_time(step->now_us).at, step->heading);
+    for (size_t i = first; i < history->count; i++) {
+        struct event event;
+        struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
+        describe_event(history_get(history, i, &event), i + 1 == history->count, &line);
+        if (line.length == 0) continue;
+        print(self->text, "          %s\n", line.at);
+        if (step->number == 0) continue;
+        why_look(history, i, &why);
+        if (!needs_reason(&event, &why)) continue;
+        why_add_short(&why, &reason);
+        print(self->text, "            because %s\n", reason.at);
+    }
+    if (step->number == self->path.loop)
+        fputs("----- what follows can repeat for ever -----\n", self->text);
+}
+
+static void take_step(void *context, const struct explore_step *step) {
+    struct path_writer *self = context;
+    struct explore_path *path = &self->path;
+    const size_t first = self->history.count;
+    for (int i = 0; i < step->events; i++) monitor_event(&self->monitor, &step->event[i]);
+    if (self->text != NULL && step->number <= path->length) print_step(self, step, first);
+    path->violation.t_us = step->now_us;
+    if (!step->calm || !property_is_liveness(path->violation.property)) return;
+
+    /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
+    struct command note = { .kind = COMMAND_NOTE, .x = NODE_NONE, .y = NODE_NONE };
+    struct event event;
+    if (path->loop >= 0) {
+        text_format(note.note, sizeof note.note,
+                    "from here on the next %d steps can repeat for ever",
+                    path->length - path->loop);
+    } else {
+        text_format(note.note, sizeof note.note, "from here on no further fault%s",
+                    path->race ? ", and yet terms keep rising" : "");
+    }
+    describe_command(&event, step->now_us, &note);
+    monitor_event(&self->monitor, &event);
+}
+
+/* "shortened from 50 steps to 12: 2 nodes instead of 5" */
+static void print_shortened(const struct check *check, FILE *out) {
+    const struct explore_path *path = &check->election.path;
+    const struct explore_config *was = &check->config, *is = &path->config;
+    struct text changes = text_local(LINE_BYTES);
+    if (path->length == check->steps_found) return;
+    if (is->elect.nodes != was->elect.nodes)
+        text_addf(&changes, ", %d nodes instead of %d", is->elect.nodes, was->elect.nodes);
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        if (is->bound[i] == was->bound[i]) continue;
+        text_addf(&changes, ", %s %d instead of %d", bound_names[i], is->bound[i], was->bound[i]);
+    }
+    if (path->race) text_add(&changes, ", the first rounds of the race of terms");
+    if (changes.length > 0) changes.at[0] = ':';
+    print(out, "shortened from %d steps to %d%s (--no-shorten shows it as found)\n",
+          check->steps_found, path->length, changes.at);
+}
+
+static void print_walked(const struct check *check, FILE *out) {
+    if (out == NULL || !check->walked) return;
+    fputs("found by a random walk; within the bounds asked for, ", out);
+    print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
+}
+
+static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
+                               struct err_info *info) {
+    struct explore_path *path = &self->path;
+    struct trace_header *header = &self->header;
+    *path = self->check->election.path;
+    (void)explore_configure(&path->config,
+                            path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
+    text_copy(header->program, sizeof header->program, program_version);
+    header->engine = ENGINE_CHECK;
+    header->elect = path->config.elect;
+    for (uint8_t i = 0; i < header->elect.nodes; i++) header->ring[i] = i;
+    /* a hop within its tick takes some time, though none that the model sees */
+    if (header->elect.timers.hop_us == 0) header->elect.timers.hop_us = 1;
+    if (!history_open(&self->history, header)) return err_say(info, ERR_NO_MEMORY, "out of memory");
+
+    if (out != NULL) {
+        print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
+              path->config.tick_us / US_PER_MS);
+        print_shortened(self->check, out);
+        print_walked(self->check, out);
+    }
+    /* That something never ends shows only in the graph of all states; the rest the judges of the
+     * trace must confirm. */
+    const bool liveness = property_is_liveness(path->violation.property);
+    monitor_init(&self->monitor, header, &self->judged);
+    self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
+    trace_file_begin(&self->trace, header, trace);
+    explore_replay(path, take_step, self);
+    const bool confirmed = self->found || liveness;
+    if (!self->found) monitor_violation(&self->monitor, &path->violation);
+    trace_file_end(&self->trace, &self->monitor.verdict);
+    history_close(&self->history);
+    if (self->text != NULL && path->race)
+        fputs("----- and so on: the search followed it until terms were too far apart -----\n",
+              out);
+    if (confirmed) return ERR_NONE;
+    return err_say(info, ERR_TRACE,
+                   "the trace's judge does not find this violation: a bug of the explorer");
+}
+
+/* The first line of a step says what happened, the others what came of it. */
+static void print_program_event(struct path_writer *self, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    if (kind == EVENT_VIOLATION) return;
+    if (event->t_us > self->step_us) { /* each step has a time of its own */
+        self->step_us = event->t_us;
+        self->step++;
+        self->lines = 0;
+    }
+    if (kind == EVENT_LEASE || kind == EVENT_START) return;
+    if (kind == EVENT_STOP && self->lines <= 1) return; /* the line before has said it */
+    if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER) return;
+    struct text line = text_local(LINE_BYTES);
+    if (kind == EVENT_COMMAND) text_add(&line, "--- ");
+    event_say(event, &line);
+    if (self->lines++ > 0) print(self->text, "          %s\n", line.at);
+    else print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).at, line.at);
+}
+
+static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
+                               struct err_info *info) {
+    struct program_check *check = &self->check->program;
+    if (out != NULL)
+        print(out, "\ncounterexample, %u step%s\n", check->steps, plural(check->steps));
+    print_walked(self->check, out);
+    if (self->text != NULL) print(out, "   0  %8s  all start at once\n", short_time(0).at);
+    self->lines = 1;
+    monitor_init(&self->monitor, &check->header, &self->judged);
+    self->monitor.judged = UINT32_C(1) << check->broken;
+    trace_file_begin(&self->trace, &check->header, trace);
+    const bool replayed = program_check_replay(check, &self->monitor.sink);
+    /* let the time pass for which the judges still wait */
+    const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
+    if (open_us != TIME_PAST) monitor_time(&self->monitor, open_us + 1);
+    trace_file_end(&self->trace, &self->monitor.verdict);
+    return replayed ? ERR_NONE : err_say(info, ERR_NO_MEMORY, "out of memory");
+}
+
+static void take_judged_event(struct event_sink *sink, const struct event *event) {
+    struct path_writer *self = (struct path_writer *)sink;
+    trace_file_event(&self->trace, event);
+    if (!self->check->request.programs) history_add(&self->history, event);
+    else if (self->text != NULL) print_program_event(self, event);
+    if (event->kind != EVENT_VIOLATION) return;
+    text_copy(self->check->detail, sizeof self->check->detail, event->detail);
+    self->found = true;
+    self->monitor.judged = 0; /* once is enough */
+}
+
+enum err counterexample_write(struct check *check, FILE *out, struct err_info *info) {
+    static struct path_writer self; /* large */
+    memset(&self, 0, sizeof self);
+    self.judged.put = take_judged_event;
+    self.check = check;
+    self.text = check->request.quiet ? NULL : out;
+
+    const char *path = check->request.trace;
+    FILE *trace =
+        path != NULL ? output_open(check->request.overwrite, path, OUTPUT_TRACE, info) : NULL;
+    enum err err = check->request.programs ? write_programs(&self, out, trace, info)
+                                           : write_election(&self, out, trace, info);
+    if (path != NULL && trace == NULL) err = ERR_WRITE; /* *info has the reason */
+    if (trace != NULL && err == ERR_NONE) err = output_close(trace, path, info);
+    if (out == NULL || err == ERR_NO_MEMORY) return err;
+
+    print(out, "VIOLATED: %s\n", check->detail);
+    if (check->request.programs && check->broken == PROPERTY_L1)
+        fputs("stuck for ever: no order of messages and wakes leads to a leader\n", out);
+    if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
+        struct text file = text_local(1 << 15);
+        text_add_shell_word(&file, path != NULL ? path : "FILE");
+        print(out, "%s ringleader replay %s" VERSION_COMMENT "\n",
+              path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
+              file.at, program_version);
+    }
+    fputs("\n", out);
+    return err;
+}

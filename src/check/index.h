@@ -1,0 +1,25 @@
+/* A hash table from fingerprints to numbers; both are above 0.  Zeroed: empty. */
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct index {
+    struct index_entry {
+        uint64_t key;
+        uint32_t number;
+    } * entry; /* owned; mask + 1 of them, a power of two */
+    uint32_t mask, count;
+};
+
+/* The entry with this key, or the free one where it belongs.  Requires that there are entries. */
+static inline struct index_entry *index_entry(const struct index *self, uint64_t key) {
+    uint32_t at = (uint32_t)(key * UINT64_C(0x9e3779b97f4a7c15) >> 32) & self->mask;
+    while (self->entry[at].key != key && self->entry[at].key != 0) at = (at + 1) & self->mask;
+    return &self->entry[at];
+}
+
+/* 0: not found. */
+static inline uint32_t index_find(const struct index *self, uint64_t key) {
+    return self->entry == NULL ? 0 : index_entry(self, key)->number;
+}

@@ -1,0 +1,114 @@
+#include "check/progress.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "check/check.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "io/print.h"
+#include "threads/sys.h"
+#include "trace/property.h"
+
+enum { LOG_EVERY_S = 30 };
+
+static struct progress {
+    const struct check *check;
+    bool terminal; /* else there is a line now and then, for a log */
+    bool told;     /* what a walk has found */
+    int64_t began_us, shown_us;
+    struct sample {
+        struct search_stats stats;
+        int64_t us;
+    } older, newer; /* two moments of this search, for its recent pace */
+} progress;
+
+static struct short_text roughly(double seconds) {
+    if (seconds < 100) return short_format("%.0f s", seconds < 1 ? 1 : seconds);
+    return short_format("%.0f min", seconds / 60);
+}
+
+/* While the queue grows, nothing tells when the search will end.  Once it shrinks, it is taken to
+ * go on shrinking as it has of late, but to last no more levels than there have been.  On twelve
+ * searches, nine in ten of these estimates were within a factor of four. */
+static void add_outlook(const struct search_stats *now, int64_t now_us, bool wide,
+                        struct text *out) {
+    const struct search_stats *then = &progress.older.stats;
+    const double seconds = (double)(now_us - progress.older.us) / US_PER_S;
+    const double queue = (double)now->states - (double)now->expanded;
+    const double shrunk = (double)then->states - (double)then->expanded - queue;
+    if (progress.check->searched) {
+        text_add(out, "; shortening");
+    } else if (now->judged > 0) {
+        text_addf(out, "; L1 %" PRIu64 "%%", 100 * now->judged / (now->states + 1));
+    } else if (shrunk > 0) {
+        const double by_levels = (double)now->depth / (double)(now->expanded - then->expanded);
+        const double left = seconds * queue * (by_levels < 1 / shrunk ? by_levels : 1 / shrunk);
+        text_addf(out, "; %s to %s left", roughly(left / 4).at, roughly(left * 4 + 1).at);
+    } else {
+        text_add(out, wide ? "; still growing" : "; growing");
+        if (!wide || now->bytes <= then->bytes || progress.check->request.time_limit_us > 0) return;
+        const double free_bytes =
+            (double)progress.check->request.limits.memory_max - (double)now->bytes;
+        text_addf(out, ", memory lasts %s",
+                  roughly(seconds * free_bytes / (double)(now->bytes - then->bytes)).at);
+    }
+}
+
+void progress_show(const struct search_stats *stats) {
+    const struct explore_result *result = &progress.check->election;
+    const int64_t now_us = clock_now_us();
+    if (result->violated && result->path.walked && !progress.told) {
+        const enum property broken = result->path.violation.property;
+        print(stderr, "%sa random walk violates %s (%s); looking for a shorter path\n",
+              progress.terminal ? "\r\033[K" : "", property_name(broken),
+              property_info[broken].title);
+        progress.told = true;
+    }
+    const struct sample now = { *stats, now_us };
+    if (stats->expanded < progress.newer.stats.expanded) progress.newer = progress.older = now;
+    if (stats->expanded > progress.newer.stats.expanded / 8 * 9) {
+        progress.older = progress.newer;
+        progress.newer = now;
+    }
+    if (now_us - progress.shown_us < (progress.terminal ? US_PER_S / 5 : LOG_EVERY_S * US_PER_S))
+        return;
+    progress.shown_us = now_us;
+
+    int columns = INT16_MAX;
+#ifdef TIOCGWINSZ
+    struct winsize size;
+    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0) columns = size.ws_col;
+#endif
+    struct text line = text_local(200);
+    text_addf(&line, "%" PRIu64 " states", stats->states);
+    if (columns >= 100)
+        text_addf(&line, " in %s", roughly((double)(now_us - progress.began_us) / US_PER_S).at);
+    if (columns >= 80) text_addf(&line, ", all paths of %" PRIu32 " steps", stats->depth);
+    else if (columns >= 50) text_addf(&line, ", depth %" PRIu32, stats->depth);
+    add_outlook(stats, now_us, columns >= 80, &line);
+    if (progress.terminal) print(stderr, "\r%.*s\033[K", columns - 1, line.at);
+    else print(stderr, "%s\n", line.at);
+    fflush(stderr);
+}
+
+bool progress_begin(const struct check *check, bool into_log) {
+    const int64_t now_us = clock_now_us();
+    progress = (struct progress){
+        .check = check,
+        .terminal = isatty(STDERR_FILENO) != 0,
+        .began_us = now_us,
+        .shown_us = now_us,
+        .older.us = now_us,
+        .newer.us = now_us,
+    };
+    return progress.terminal || into_log;
+}
+
+void progress_end(void) {
+    if (progress.terminal && progress.shown_us > progress.began_us) fputs("\r\033[K", stderr);
+}

@@ -1,0 +1,326 @@
+#include "check/report.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/text.h"
+#include "check/check.h"
+#include "check/program_check.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "explore/config.h"
+#include "explore/search.h"
+#include "explore/search_election.h"
+#include "io/interrupt.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "io/writer.h"
+#include "judge/unjudged.h"
+#include "trace/property.h"
+#include "trace/subject.h"
+
+enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
+
+static const char *limit_name(const struct check *self) {
+    static const char *const names[] = { "none", "states", "memory", "interrupted" };
+    const bool timed = self->stats.limit == LIMIT_INTERRUPT && signals_pending() == 0;
+    return timed ? "time" : names[self->stats.limit];
+}
+
+static bool is_program_bound(int bound) {
+    return bound == BOUND_KILLS || bound == BOUND_LOSSES || bound == BOUND_DUPLICATES ||
+           bound == BOUND_RESIGNS;
+}
+
+static void json_of_election(const struct check *self, struct writer *out) {
+    const struct explore_config *config = &self->config;
+    const struct explore_path *path = &self->election.path;
+    writer_put(out, "unsure", self->election.liveness.unsure);
+    writer_put(out, "bytes", self->stats.bytes);
+    writer_begin(out, "units", '{');
+    writer_put(out, "tick", config->tick_us / config->unit_us);
+#define X(symbol, field, name, help)                                                               \
+    writer_put(out, name, config->elect.timers.field / config->unit_us);
+    TIMERS(X)
+#undef X
+    writer_end(out);
+    writer_rules(out, "broken", config->elect.broken);
+    writer_unjudged(out, "not_judged", &self->unjudged);
+    if (self->fails) writer_put(out, "steps", path->length);
+    if (path->length == self->steps_found) return;
+    writer_begin(out, "shortened", '{');
+    writer_put(out, "from_steps", self->steps_found);
+    writer_put(out, "nodes", path->config.elect.nodes);
+    for (int i = 0; i < BOUND_COUNT; i++) writer_put(out, bound_names[i], path->config.bound[i]);
+    writer_end(out);
+}
+
+static void json_of_programs(const struct check *self, struct writer *out) {
+    const struct program_check *check = &self->program;
+    const struct memory_gap *gap = &check->gap;
+    writer_put(out, "bytes", self->stats.bytes);
+    writer_put(out, "answers", check->answers);
+    writer_put(out, "beyond_terms", self->stats.beyond_terms);
+    writer_put(out, "full", self->stats.no_room);
+    writer_put(out, "led", check->led);
+    if (check->forgets) {
+        writer_put(out, "detail", "`memory` leaves out something that changes an answer");
+        writer_put(out, "node", node_name(gap->node));
+        writer_put(out, "memory", gap->memory);
+        writer_put(out, "told", gap->input);
+        writer_begin(out, "answers", '[');
+        for (int i = 0; i < 2; i++) writer_put(out, NULL, gap->answer[i]);
+        writer_end(out);
+        if (gap->missing[0] != '\0') writer_put(out, "missing", gap->missing);
+    } else if (self->broken != PROPERTY_COUNT) {
+        writer_put(out, "detail", self->detail);
+        writer_put(out, "steps", check->steps);
+    }
+    writer_unjudged(out, "not_judged", &self->unjudged);
+}
+
+static void report_json(const struct check *self, struct writer *out) {
+    const struct explore_config *config = &self->config;
+    const struct explore_liveness *liveness = &self->election.liveness;
+    const bool programs = self->request.programs;
+    writer_begin(out, NULL, '{');
+    writer_put(out, "nodes", config->elect.nodes);
+    if (programs) writer_put(out, "program", self->program.header.programs.command);
+    else writer_put(out, "quorum", quorum_table[config->elect.policy].name);
+    writer_put(out, "states", self->stats.states);
+    writer_put(out, "transitions", self->stats.transitions);
+    writer_put(out, "depth", self->stats.depth);
+    writer_put(out, "complete", self->complete);
+    writer_put(out, "violations", self->fails ? 1 : 0);
+    writer_put(out, "property",
+               self->broken != PROPERTY_COUNT ? property_name(self->broken) : NULL);
+    if (liveness->judged) {
+        writer_put(out, "recovery_ticks_max", liveness->ticks_max);
+        writer_put(out, "recovery_ticks_bound", liveness->bound_ticks);
+    } else if (!programs) {
+        writer_literal(out, "recovery_ticks_max", "null", NULL);
+    }
+    writer_put(out, "seconds", self->seconds);
+
+    writer_begin(out, "bounds", '{');
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        if (!programs || is_program_bound(i)) writer_put(out, bound_names[i], config->bound[i]);
+    }
+    if (programs || self->request.bounds_terms) writer_put(out, "terms", config->terms);
+    if (!programs) writer_put(out, "clocks", config->drift ? "drift" : "exact");
+    if (!programs) writer_put(out, "start", config->any ? "any" : "boot");
+    if (config->between_ticks) writer_put(out, "between_ticks", config->between_ticks);
+    writer_put(out, "channel", config->channel);
+    writer_end(out);
+    writer_begin(out, "reduction", '[');
+    for (int i = 0; i < REDUCTION_COUNT && !programs; i++) {
+        if ((config->reductions >> i & 1) != 0) writer_put(out, NULL, reduction_names[i]);
+    }
+    if (self->program.symmetric) writer_put(out, NULL, "names");
+    if (self->program.sets) writer_put(out, NULL, "message sets");
+    writer_end(out);
+    writer_put(out, "limit", limit_name(self));
+
+    if (programs) json_of_programs(self, out);
+    else json_of_election(self, out);
+    if (self->walked) writer_put(out, "random_walk", self->walked);
+    writer_put(out, "version", program_version);
+    writer_end(out);
+}
+
+static void print_setup(const struct check *self, FILE *out) {
+    const struct explore_config *c = &self->config;
+    print(out, "%d nodes, ", c->elect.nodes);
+    if (self->request.programs) {
+        print(out, "each `%s`", self->program.header.programs.command);
+    } else {
+        print(out, "quorum %s, from %s, clocks %s", quorum_table[c->elect.policy].name,
+              c->any ? "arbitrary local states" : "the start",
+              c->drift ? "a fifth fast or slow" : "exact");
+    }
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        const bool always = self->request.programs && is_program_bound(i) && i != BOUND_RESIGNS;
+        if (c->bound[i] > 0 || always) print(out, ", %s %d", bound_names[i], c->bound[i]);
+    }
+    if (self->request.programs) {
+        print(out,
+              ", terms to %d\na link holds %d message%s, and none twice in a row; more are lost\n",
+              c->terms, c->channel, plural(c->channel));
+        return;
+    }
+    if (self->request.bounds_terms) print(out, ", terms at most %d apart", c->terms);
+    if (c->bound[BOUND_STALLS] > 0)
+        print(out, ", of a stalled node's messages %d are kept, more are lost", c->channel);
+    const struct timers *t = &c->elect.timers;
+    const double tick = (double)c->tick_us;
+    print(out, "\nticks: d %g, TH %g, H %g, L %g, P %g, E %g, R %g\n", t->hop_us / tick,
+          t->hop_timeout_us / tick, t->heartbeat_us / tick, t->lease_us / tick,
+          t->promise_us / tick, t->stand_us / tick, t->ring_us / tick);
+    print_broken_rules(out, c->elect.broken);
+}
+
+static void print_what_holds(const struct check *self, struct writer *writer) {
+    FILE *out = writer->out;
+    const struct explore_liveness *liveness = &self->election.liveness;
+    fputs("safety: ", out);
+    for (enum property p = 0; p < PROPERTY_COUNT; p++) {
+        const bool judged =
+            self->request.programs
+                ? p == PROPERTY_S1 || p == PROPERTY_S3 || p == PROPERTY_S6
+                : (property_info[p].runs & FOR_CHECK) != 0 &&
+                      property_applies(p, SUBJECT_BUILTIN, self->config.elect.policy);
+        if (!judged || property_is_liveness(p) || !check_is_asked(self, p)) continue;
+        if (self->unjudged.why[p] == UNJUDGED_NOT) print(out, "%s ", property_name(p));
+    }
+    const bool verified = self->request.programs && self->stats.limit != LIMIT_INTERRUPT;
+    print(out, "%shold in every state%s\n", verified ? "N1 " : "", self->complete ? "" : " seen");
+
+    if (self->program.led && check_is_asked(self, PROPERTY_L1) &&
+        self->unjudged.why[PROPERTY_L1] == UNJUDGED_NOT) {
+        fputs("L1: a leader can come from every state, once the faults are over\n", out);
+    }
+    if (!liveness->judged) return;
+    print(out,
+          "liveness: without further faults, a leader emerges and stays wherever one is required; "
+          "%" PRIu64 " states have none yet\n"
+          "          at most %d ticks, L1 allows %d\n",
+          liveness->leaderless, liveness->ticks_max, liveness->bound_ticks);
+    if (liveness->one_way > 0)
+        writer_show(writer, NULL, liveness->one_way,
+                    "          in %s of all states a link is cut one way: there a node must lead,\n"
+                    "          but a node that the ring skips may stay unserved\n");
+    if (liveness->no_quorum > 0)
+        writer_show(
+            writer, NULL, liveness->no_quorum,
+            "          no leader is required in %s states: no quorum is up and connected\n");
+    if (liveness->unsure > 0)
+        writer_show(writer, NULL, liveness->unsure,
+                    "          not judged: %s states from which a path leads beyond the bounds\n");
+}
+
+/* What the bounds do not say. */
+static void print_caveats(const struct check *self, FILE *out) {
+    const struct explore_config *c = &self->config;
+    const double states = (double)self->stats.states + 1; /* the birthday bound: n^2 / 2 / 2^64 */
+    print(out, "fingerprints of 64 bits: the chance that a state was missed is below %.1g\n",
+          states * states / 0x1p65);
+    if (self->request.programs) {
+        const bool symmetric = self->program.symmetric, sets = self->program.sets;
+        const char *twice = c->bound[BOUND_DUPLICATES] == 0 ? "delivered twice or " : "";
+        if (symmetric) fputs("reductions: symmetry (the nodes are interchangeable)\n", out);
+        if (sets) fputs(symmetric ? "            " : "reductions: ", out);
+        if (sets)
+            fputs("message sets (with any loss, duplication and order, on links of any size)\n",
+                  out);
+        print(out, "not explored: %s", sets ? "" : text_temp("messages %sovertaken, ", twice));
+        print(out, "chance (`seed` is always 0)%s",
+              c->whole_answers ? ", a crash in the middle of an answer" : "");
+        if (self->program.has_terms)
+            print(out, ", terms above %d (%" PRIu64 " moves led there)", c->terms,
+                  self->stats.beyond_terms);
+        fputs("\n", out);
+        return;
+    }
+
+    fputs("reductions: ", out);
+    for (int i = 0, listed = 0; i < REDUCTION_COUNT; i++) {
+        if ((c->reductions >> i & 1) == 0) continue;
+        print(out, "%s%s", listed++ > 0 ? ", " : "", reduction_names[i]);
+    }
+    fputs("\n", out);
+    if (c->between_ticks)
+        fputs("not explored: nodes and links that fail or recover in the middle of a tick\n", out);
+    /* A step stores its vote before its token leaves.  A kill in between is like a whole step whose
+     * tokens are lost, which --losses explores.  But the acknowledgement leaves before the vote is
+     * stored: killed there, a node has answered for a token that it never took. */
+    if (c->bound[BOUND_KILLS] == 0) return;
+    print(out, "not explored: a kill inside a step, after its acknowledgement%s\n",
+          c->bound[BOUND_LOSSES] == 0 ? " or between storing a vote and passing it on" : "");
+}
+
+/* Requires that no property is violated. */
+static void print_verdict(const struct check *self, struct writer *writer) {
+    const struct search_stats *stats = &self->stats;
+    FILE *out = writer->out;
+    if (stats->limit != LIMIT_NONE) {
+        const bool advise = self->request.programs && stats->limit != LIMIT_INTERRUPT;
+        print(out,
+              "NOT complete: stopped by a limit (%s); every path of up to %" PRIu32
+              " step%s was seen",
+              limit_name(self), stats->depth, plural(stats->depth));
+        if (advise) fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
+        if (self->request.programs || self->config.liveness)
+            writer_unjudged(writer, NULL, &self->unjudged);
+        if (advise && self->program.answers > MANY_ANSWERS) {
+            fputs("\nnodes had very many different memories: only what decides belongs there, no "
+                  "clock and no counter",
+                  out);
+        }
+    } else if (!self->complete) {
+        print(out,
+              "NOT complete: %" PRIu64 " moves led to a term too far ahead, %" PRIu64
+              " found no room for a message",
+              stats->beyond_terms, stats->no_room);
+    } else if (self->fails) {
+        print(out, "FAILED: %s. When `wake` comes the time is over: act, and compare no clock",
+              self->detail);
+        if (stats->beyond_terms > 0)
+            print(out, "; or does it take a term above %d (--terms)?", self->config.terms);
+        if (stats->no_room > 0) {
+            print(out, "; or does a link have to hold more than %d messages (--channel)?",
+                  self->config.channel);
+        }
+    } else if (self->request.programs) {
+        fputs("complete: every order of messages and wakes within these bounds was seen", out);
+        writer_unjudged(writer, NULL, &self->unjudged);
+    } else {
+        print(out, "complete%s: every behaviour within these bounds was seen%s",
+              self->election.liveness.unsure > 0 ? " for safety, NOT for liveness" : "",
+              self->request.bounds_terms ? "" : ", in terms of any height");
+        if (stats->beyond_terms > 0) {
+            print(out, "; %" PRIu64 " moves would have led terms further apart",
+                  stats->beyond_terms);
+        }
+        writer_unjudged(writer, NULL, &self->unjudged);
+    }
+    fputs("\n", out);
+}
+
+static void report_text(const struct check *self, struct writer *writer) {
+    const struct search_stats *stats = &self->stats;
+    const struct memory_gap *gap = &self->program.gap;
+    FILE *out = writer->out;
+    print_setup(self, out);
+    if (self->request.programs) print(out, "%" PRIu32 " answers; ", self->program.answers);
+    print(out,
+          "%" PRIu64 " states, %" PRIu64 " transitions, depth %" PRIu32 "; %.2f s, %.2f million "
+          "transitions/s, %d job%s, %.0f bytes a state\n",
+          stats->states, stats->transitions, stats->depth, self->seconds,
+          self->seconds > 0 ? (double)stats->transitions / self->seconds / 1e6 : 0,
+          self->request.limits.jobs, plural(self->request.limits.jobs),
+          stats->states > 0 ? (double)stats->bytes / (double)stats->states : 0);
+
+    if (self->program.forgets) {
+        print(
+            out,
+            "FAILED: %s\n  with the memory   %s\n  it answers        %s\n  but going on      %s\n",
+            self->detail, gap->memory, gap->answer[0], gap->answer[1]);
+        if (gap->missing[0] != '\0')
+            print(out, "  missing, it seems: what it learned from %s\n", gap->missing);
+        else
+            fputs("  it depends on what its process did before, on its own clock, or on unseeded "
+                  "chance\n",
+                  out);
+    } else if (self->broken == PROPERTY_COUNT) {
+        print_what_holds(self, writer);
+        print_caveats(self, out);
+        print_verdict(self, writer);
+    } else if (!self->request.programs) {
+        print_caveats(self, out);
+    }
+}
+
+void check_report(const struct check *self, struct writer *out) {
+    if (out->json) report_json(self, out);
+    else report_text(self, out);
+}

@@ -1,0 +1,13 @@
+/* From the options of `check` to what is checked; `grade` needs that, too. */
+#pragma once
+
+#include "base/error.h"
+#include "check/check.h"
+#include "run/options.h"
+
+#define DEFAULT_MEMORY_GIB 4
+
+/* Fills in the defaults, which differ for programs.  *self borrows from the command line.
+ * ERR_USAGE: the nodes are programs, and an option is only about the built-in election. */
+enum err check_request_read(struct check_request *self, const struct options *line,
+                            struct err_info *info);

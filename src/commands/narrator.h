@@ -1,0 +1,29 @@
+/* Narrator: one line for each event, live or recorded: `Node A: "I am the leader!"` */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "base/node.h"
+#include "trace/event.h"
+#include "trace/header.h"
+
+/* Nothing, only failures, what matters, every event. */
+enum narration { NARRATE_SILENT, NARRATE_QUIET, NARRATE_NORMAL, NARRATE_VERBOSE };
+
+struct narrator {
+    FILE *out; /* borrowed */
+    enum narration level;
+    const struct trace_header *header; /* borrowed */
+    bool leads[NODES_MAX];             /* has said that it leads */
+    bool is_candidate[NODES_MAX];      /* has said so since it last knew a leader */
+    uint8_t follows[NODES_MAX];        /* the leader that it has named, or NODE_NONE */
+    int64_t dated_us;                  /* of logs: a time on the day that was printed last */
+};
+
+/* Prints how the run is set up: engine, nodes, policy, seed, timers. */
+void narrator_begin(struct narrator *self, FILE *out, enum narration level,
+                    const struct trace_header *header);
+/* Prints the event if the level asks for it, and flushes. */
+void narrator_event(struct narrator *self, const struct event *event);

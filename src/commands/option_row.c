@@ -1,0 +1,66 @@
+#include "commands/option_row.h"
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "run/history.h"
+#include "scenario/setting.h"
+#include "trace/property.h"
+#include "tui/themes.h"
+
+const char *const property_words[] = { "all",
+#define X(symbol, name, ...) name,
+                                       PROPERTIES(X)
+#undef X
+                                           NULL };
+
+const struct option_row log_options[] = {
+    { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
+    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
+    { "timeout", "DUR", "the system's time-out, if its logs do not state it", TAKES_DURATION,
+      .min = 1000 },
+    { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
+    { 0 },
+};
+
+const struct option_row screen_options[] = {
+    { "size", "WxH", "columns and rows, to 320x110 (default 80x24, or the terminal's)",
+      .type = TAKES_SIZE },
+    { "no-color", "", .help = "no colour (also: NO_COLOR)" },
+    { "ascii", "", .help = "draw with ASCII only" },
+    { "theme", "NAME", "colours (list themes; default: dark)", TAKES_WORD, .words = theme_names },
+    { 0 },
+};
+
+const struct option_row dashboard_options[] = {
+    SPEED_OPTION,
+    { "memory", "SIZE",
+      "memory for the past, 512M or 4G (default " TEXT_OF(HISTORY_DEFAULT_MIB) "M)",
+      .type = TAKES_BYTES },
+    { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
+    { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
+    { "record", "FILE", .help = "record the screen as an asciicast" },
+    FORCE_OPTION,
+    { "beside", "WORLD", .help = "a second world: settings, a program, a system or built-in" },
+    { "projector", "", .help = "for a lecture hall: large tokens, slow votes, no small print" },
+    { "readonly", "", .help = "keys that act on the cluster do nothing" },
+    { 0 },
+};
+
+const char *option_row_word(const struct option_row *row, int i) {
+    if (row->word != NULL) return row->word(i);
+    return row->words != NULL ? row->words[i] : NULL;
+}
+
+int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
+    int count = 0;
+    if (row->type == TAKES_SETTING) return setting_words((enum setting)row->min, words);
+    for (; option_row_word(row, count) != NULL; count++) words[count] = option_row_word(row, count);
+    return count;
+}
+
+void option_row_join_words(const struct option_row *row, struct text *out) {
+    for (int i = 0; option_row_word(row, i) != NULL; i++) {
+        if (i > 0) text_add(out, option_row_word(row, i + 1) == NULL ? " or " : ", ");
+        text_add(out, option_row_word(row, i));
+    }
+}

@@ -1,0 +1,43 @@
+#include "commands/outcome.h"
+
+#include "base/error.h"
+#include "base/text.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "view/story.h"
+
+void outcome_fail(struct outcome *self, const char *text, const struct story *incident) {
+    const int i = self->failure_count++;
+    if (i >= OUTCOME_FAILURES_MAX) return;
+    text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
+    if (incident != NULL) self->failure[i].incident = *incident;
+}
+
+void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
+    if (err == ERR_NONE || err == ERR_PIPE_CLOSED) return;
+    self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
+    outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err), NULL);
+}
+
+void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
+                 const struct options *line) {
+    struct text hint = text_in(self->hint, sizeof self->hint);
+    self->verdict = monitor->verdict;
+    self->t_us = now_us;
+    self->availability = state_availability(&monitor->state, now_us);
+    self->unjudged = monitor_unjudged(monitor, now_us);
+    self->logs = monitor->state.logs;
+    self->writes = monitor->state.writes;
+    (void)monitor_hint(monitor, &hint);
+
+    uint64_t required = options_number(line, "judge", 0);
+    if (self->header.has_clients || !writes_ready(&self->writes))
+        required |= 1u << PROPERTY_W1; /* the verdict depends on it */
+    if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)
+        self->verdict.exit = EXIT_INCONCLUSIVE;
+}

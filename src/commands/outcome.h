@@ -1,0 +1,50 @@
+/* The outcome of a scenario or a trace.  It begins as zeroes with a name and a header. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "run/options.h"
+#include "trace/header.h"
+#include "trace/logged.h"
+#include "trace/state.h"
+#include "trace/writes.h"
+#include "view/story.h"
+
+enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400 };
+
+struct outcome {
+    const char *name, *source; /* borrowed: of the scenario or trace, and of its file */
+    struct trace_header header;
+    struct trace_verdict verdict;
+    int64_t t_us;      /* cluster time at its end */
+    bool cut_short;    /* a trace that ends before its verdict */
+    int failure_count; /* all of them; only the first OUTCOME_FAILURES_MAX are kept */
+    struct {
+        char text[OUTCOME_LINE_BYTES];
+        struct story incident; /* in which it happened; may be empty */
+    } failure[OUTCOME_FAILURES_MAX];
+    bool violated_first; /* the first failure is a violation, not an expectation */
+    char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
+    char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */
+    char hint[OUTCOME_LINE_BYTES];         /* that --leader-sends is missing or wrong, or "" */
+    struct availability availability;
+    struct writes writes;   /* of a real system's clients */
+    struct logs_state logs; /* for logs, instead of `availability` */
+    struct unjudged unjudged;
+};
+
+static inline int outcome_failures_kept(const struct outcome *self) {
+    return self->failure_count < OUTCOME_FAILURES_MAX ? self->failure_count : OUTCOME_FAILURES_MAX;
+}
+/* Adds a failure.  `incident` may be NULL. */
+void outcome_fail(struct outcome *self, const char *text, const struct story *incident);
+/* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE. */
+void outcome_error(struct outcome *self, enum err err, const struct err_info *info);
+/* Takes the results of a run that has ended at now_us.  It is inconclusive if it holds, but
+ * something that --judge names could not be judged. */
+void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
+                 const struct options *line);

@@ -1,0 +1,36 @@
+/* Plays one scenario without a screen, as `run` does; `grade` needs that, too. */
+#pragma once
+
+#include <limits.h>
+
+#include "commands/narrator.h"
+#include "commands/outcome.h"
+#include "run/options.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "trace/header.h"
+
+/* One scenario, ready to be played. */
+struct scenario_job {
+    const char *source; /* as given on the command line */
+    const char *shown;  /* the source for messages: "stdin" for - */
+    struct scenario *scenario;
+    struct trace_header header;
+    char trace[PATH_MAX]; /* the file of --trace, or "" */
+};
+
+/* Completes a job whose source and scenario are set, by the options of `run`; --step removes the
+ * other steps from the scenario.  Prints errors, leaves warnings in *wrong, and returns the exit
+ * code so far. */
+int scenario_job_prepare(const struct options *line, struct scenario_job *job,
+                         struct complaints *wrong);
+
+/* Plays a prepared job to its end.  outcome->verdict.exit is its exit code, and *outcome borrows
+ * its names from the job. */
+void scenario_job_play(const struct options *line, const struct scenario_job *job,
+                       struct narrator *narrator, struct outcome *outcome);
+
+/* Prepares and plays a copy of the scenario, and prints only errors.  Returns the exit code.  The
+ * names in *out are valid until the next call. */
+int scenario_job_run_silently(const struct options *line, const struct scenario *scenario,
+                              const char *source, struct outcome *out);

@@ -1,0 +1,11 @@
+/* From the options of `sweep` to what is swept; `grade` needs that, too. */
+#pragma once
+
+#include "run/options.h"
+#include "run/sweep.h"
+
+#define DEFAULT_PROGRAM_FAULTS_S 3
+
+/* Fills in the defaults, which differ for programs.  *self borrows from the command line and points
+ * into itself, so it must not move. */
+void sweep_request_read(struct sweep_request *self, const struct options *line);
