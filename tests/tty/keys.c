@@ -17,26 +17,15 @@ static void shows(const char *keys, const char *text, const char *claim) {
     ok(pty_wait_for(&pty, from, text), "%s", claim);
 }
 
-static void slowly(const char *sequence) {
-    for (const char *at = sequence; *at != '\0'; at++) {
-        pty_send(&pty, at, 1);
-        pty_take(&pty, 8);
-    }
-}
-
 static void escape_leaves_and_arrows_are_arrows(void) {
     const char *const args[] = { "tui", "-n", "3", NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
-    ok(pty_wait_ready(&pty), "started");
+    ok(pty_wait_ready(&pty) && pty_shows(&pty, "leads"), "started, and the story has begun");
     shows(":nonsense\r", "nonsense", "a prompt opens and keeps a bad statement");
     pty_type(&pty, "\033");
     shows("", "quit", "Esc alone leaves the prompt");
     shows("~", "no such key", "an unknown key is answered");
-    slowly("\033[B"); /* Down, its bytes apart */
-    shows("", "go there", "a slow Down is still a Down: a moment of the story is picked");
-    pty_type(&pty, "\033");
-    slowly("\033OB");
-    shows("", "go there", "in its other form, too");
+    shows("\033[B", "go there", "Down picks a moment of the story");
     shows("\033OP", "kill the leader: the others", "F1 opens the help");
     shows("\033[C", "help 2/6", "Right has more of it");
     shows("\033[<65;10;10M", "undo the last fault", "the wheel scrolls it down");
@@ -56,6 +45,26 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     pty_type(&pty, "\033[21~");
     const int status = pty_end(&pty);
     ok(status == 0, "F10 ends it with 0 (%#x)", (unsigned)status);
+    pty_close(&pty);
+}
+
+/* Bytes that come more than ESCDELAY apart are separate keys, and a crowded machine may hold this
+ * test up for longer than the usual 25 ms.  So the program is told to wait for a minute.  The gaps
+ * are longer than 25 ms, so that the test also fails if ESCDELAY is ignored. */
+static void a_slow_down_is_still_a_down(const char *sequence) {
+    const char *const args[] = { "tui", "-n", "3", NULL };
+    pty_start(&pty, &(struct pty_setting){ .extra = "ESCDELAY=60000" }, args);
+    const bool has_story = pty_wait_ready(&pty) && pty_shows(&pty, "leads");
+
+    for (const char *at = sequence; *at != '\0'; at++) {
+        pty_send(&pty, at, 1);
+        pty_take(&pty, 100);
+    }
+    ok(has_story && pty_shows(&pty, "go there"),
+       "Esc %s, byte by byte, is still a Down: a moment of the story is picked", sequence + 1);
+
+    pty_type(&pty, "q");
+    ok(pty_end(&pty) == 0, "and the next key is a key of its own: q ends it with 0");
     pty_close(&pty);
 }
 
@@ -88,6 +97,8 @@ static void readonly_says_no(void) {
 
 int main(void) {
     escape_leaves_and_arrows_are_arrows();
+    a_slow_down_is_still_a_down("\033[B");
+    a_slow_down_is_still_a_down("\033OB");
     a_still_screen_writes_nothing();
     readonly_says_no();
     return tap_end();
