@@ -1,40 +1,61 @@
 #!/bin/bash
-# `outage` beside the trial in Python that it was made after (trial/), on the same files: the whole
-# process, in seconds of the processor.
+# `outage` beside grep, and beside ripgrep where that is installed, on the same files: the CPU time
+# of the whole process.
+#
+# Their task is what a person without `outage` does first: print each line that has one of the usual
+# words of an election, in any case.  Like `outage`, they must read every byte and look for several
+# texts at once.  Unlike it, they read no time stamps and put no story together, so they are a floor
+# and no rival.  They get their fastest setting for this: plain strings, the C locale, one thread.
+# All three write to a file, because GNU grep stops at the first match if it writes to /dev/null.
 set -u
 cd "$(dirname "$0")/../../.." || exit 2
 . tests/tools/bench/lib.sh
-here=tests/tools/bench
-export PYTHONDONTWRITEBYTECODE=1
+export LC_ALL=C
+words=(-e leader -e master -e primary -e elect -e vote -e term)
+runs=20
 
-seconds() { # TIMES COMMAND...: of one run; nothing if it fails
-    local times=$1 TIMEFORMAT='%U %S' spent i
-    shift
-    "$@" > /dev/null 2>&1
-    [ $? -le 1 ] || return
-    spent=$({ time for ((i = 0; i < times; i++)); do "$@" > /dev/null 2>&1; done; } 2>&1)
-    awk -v times="$times" '{ print ($1 + $2) / times }' <<< "$spent"
+cpu_ms() { # COMMAND...: the mean of $runs runs; nothing if it fails
+    local TIMEFORMAT='%U %S' spent i
+    "$@" > "$work/out" 2>&1
+    [ $? -le 1 ] || return # 1 is a finding of `outage`, or no match of grep
+    spent=$({ time for ((i = 0; i < runs; i++)); do "$@" > "$work/out" 2>&1; done; } 2>&1)
+    awk -v runs="$runs" '{ printf "%.1f", 1000 * ($1 + $2) / runs }' <<< "$spent"
 }
+
 compare() { # WHAT FILE...
-    local what=$1 ours theirs
+    local what=$1 outage_ms grep_ms rg_ms='' figure how
     shift
-    ours=$(seconds 20 "$program" outage "$@") theirs=$(seconds 1 python3 $here/trial/logs.py "$@")
-    awk -v what="$what" -v bytes="$(cat "$@" | wc -c)" -v ours="$ours" -v theirs="$theirs" 'BEGIN {
-        if (ours == "" || theirs == "") { print "`outage`, " what " | not measured | one of the two failed"; exit }
-        printf "`outage`, %s | %.0f times the trial | %.2f MB in %.1f ms, the trial in %.2f s\n",
-            what, theirs / ours, bytes / 1e6, ours * 1000, theirs }'
+    outage_ms=$(cpu_ms "$program" outage "$@")
+    grep_ms=$(cpu_ms grep -F -i "${words[@]}" "$@")
+    if command -v rg > /dev/null; then
+        rg_ms=$(cpu_ms rg --no-config --no-unicode --threads 1 -F -i "${words[@]}" "$@")
+    fi
+    if [ -z "$outage_ms" ] || [ -z "$grep_ms" ]; then
+        echo "\`outage\`, $what | not measured | it failed, or grep did"
+        return
+    fi
+
+    figure="$(ratio "$outage_ms" "$grep_ms") times the CPU time of grep"
+    how="$(ratio "$(cat "$@" | wc -c)" 1000000) MB in $outage_ms ms, grep in $grep_ms ms"
+    if [ -n "$rg_ms" ]; then
+        figure+=", $(ratio "$outage_ms" "$rg_ms") times that of rg"
+        how+=", rg in $rg_ms ms"
+    fi
+    echo "\`outage\`, $what | $figure | $how"
 }
 
+# These logs are short: much of each figure is the start of a process.
 for series in etcd etcd-json redis zookeeper consul mongodb rabbitmq nats kubernetes keepalived; do
     mkdir "$work/$series"
     cp tests/logs/series/$series/*.log.gz "$work/$series"
     gzip -d "$work/$series"/*.gz
     compare "the series $series" "$work/$series"/*.log
 done
+
 for series in etcd etcd-json zookeeper mongodb; do
     mkdir "$work/$series/long"
     for file in "$work/$series"/*.log; do
-        $here/long_log.py 4000000 < "$file" > "$work/$series/long/${file##*/}"
+        tests/tools/bench/long_log.py 4000000 < "$file" > "$work/$series/long/${file##*/}"
     done
     compare "$series behind weeks of nothing" "$work/$series/long"/*.log
 done

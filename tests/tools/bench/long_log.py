@@ -1,18 +1,25 @@
 #!/usr/bin/env python3
 """long_log.py BYTES < A.log > long/A.log: the same outage at the end of a long, uneventful log.
 
-Before it stand the lines that the trial makes nothing of, again and again, each time a day earlier.
+Before it stand the lines that no rule of `outage` fits, again and again, each time a day earlier.
 """
-import datetime, os, re, sys
+import datetime, os, re, subprocess, sys
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "trial"))
-import logs
+PROGRAM = os.environ.get("RINGLEADER", "build/ringleader")
+answers = {}
 
-lines = sys.stdin.read().splitlines(keepends=True)
-systems = logs.systems()
-quiet = "".join(line for line in lines
-                if not any(system.read(logs.open_line(line.rstrip())[1]) for system in systems))
+
+def is_quiet(line):
+    """Does no rule fit the line?  Of lines that differ only in their numbers, one is asked for."""
+    shape = re.sub(r"\d+", "0", line)
+    if shape not in answers:
+        command = [PROGRAM, "outage", "--explain=" + line.rstrip()]
+        answers[shape] = b"No rule fits" in subprocess.run(command, capture_output=True).stdout
+    return answers[shape]
+
+
+lines = sys.stdin.readlines()
+quiet = "".join(filter(is_quiet, lines))
 first = datetime.date(*map(int, re.search(r"(20\d\d)[-/](\d\d)[-/](\d\d)", quiet).groups()))
 for days in range(int(sys.argv[1]) // len(quiet), 0, -1):
     text, day = quiet, first - datetime.timedelta(days)
