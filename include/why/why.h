@@ -1,11 +1,9 @@
 /* Puts a run into words: why an event happened, why a node leads or does not, and how the
  * ring is doing.
  *
- * The protocol records the reason for each decision in its event.  This room looks the reason up
+ * The protocol records the reason for each decision in its event.  This folder looks the reason up
  * and fills in the numbers from the state before the event; it never decides anything again.  The
  * rules of other people's programs are unknown, so for them it repeats what they report.
- *
- * For one thread only: short strings are kept in a ring of static buffers.
  */
 #pragma once
 

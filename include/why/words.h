@@ -5,13 +5,17 @@
 
 #include "base/node.h"
 #include "base/text.h"
+#include "trace/state.h"
 
 /* At most six columns: "85 ms", "230 ms" (steps of 10 ms), "1.2 s", "73 s", "12 min". */
 struct short_text words_duration(int64_t us);
 struct short_text words_clock(int64_t us);   /* "12.3 s", "1:23.4", "1:02:03.4" */
 struct short_text words_hours(int64_t us);   /* "1:02:03" */
 struct short_text words_term(uint32_t term); /* at most five columns: "12345", "123k" */
+struct short_text words_moment(int64_t us);  /* a time of the run, to the millisecond: "0.390 s" */
+struct short_text words_ago(int64_t us);     /* "120 ms ago"; "just now" below 0.1 ms */
 
-/* For use as arguments of a format; each result is valid for 16 more calls. */
-const char *why_names(struct node_set set); /* "A, B and C", "nobody"; "7 nodes" for many */
-const char *why_clock(int64_t us);          /* "0.390 s" */
+/* "A, B and C" or "nobody"; more than five are only counted: "7 nodes". */
+struct short_text words_names(struct node_set set);
+/* "2 of 5": how many of the voters are in the set. */
+struct short_text words_votes(const struct state *state, struct node_set set);

@@ -202,7 +202,7 @@ static void draw_note(struct chart *self, struct node_set who, int64_t t_us, con
     if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).at);
     text_add(&line, ": ");
     if (header->subject == SUBJECT_LOGS) logs_add_note_time(&header->logs, t_us, &line);
-    else text_add(&line, why_clock(t_us));
+    else text_add(&line, words_moment(t_us).at);
     text_add(&line, "<br/>");
     add_label(&line, words);
     draw_line(self, &line);

@@ -178,7 +178,7 @@ void narrator_event(struct narrator *self, const struct event *event) {
         put_into_words(self, event, &quote, &line);
         if (quote.length > 0) text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.at);
         if (line.length == 0) return;
-        print(self->out, "%10s  %s\n", why_clock(event->t_us), line.at);
+        print(self->out, "%10s  %s\n", words_moment(event->t_us).at, line.at);
     }
     fflush(self->out);
     output_note(self->out);

@@ -63,7 +63,7 @@ static void put_failures(const struct report *self, const struct outcome *o) {
             continue;
         for (int k = 0; k < story->count; k++) {
             struct text line = text_local(100);
-            text_addf(&line, "%10s  ", why_clock(story->step[k].t_us));
+            text_addf(&line, "%10s  ", words_moment(story->step[k].t_us).at);
             story_step_say(&story->step[k], false, &line);
             put_line(self, line.at);
         }

@@ -117,7 +117,7 @@ void key_undo(struct dashboard *d) {
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
     if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
-        text_addf(&answer, "; %s %s", why_names(repairs->who),
+        text_addf(&answer, "; %s %s", words_names(repairs->who).at,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
 }

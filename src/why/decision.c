@@ -1,5 +1,7 @@
 /* Decisions of the built-in election.  A table turns the reason in an event into the rule, its
  * guards and what would have changed the outcome. */
+#include "why/decision.h"
+
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -207,7 +209,8 @@ static const struct explanation *look_up(const struct decision *d, const struct 
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
-const char *why_free(const struct state *state, uint8_t node, int64_t now_us, bool held) {
+struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
+                                  bool held) {
     const struct state_node *n = &state->node[node];
     const char *name = node_name(node), *whom = n->voted == node ? "itself" : node_name(n->voted);
     const int64_t left_us = time_minus(n->promise_us, now_us);
@@ -216,28 +219,31 @@ const char *why_free(const struct state *state, uint8_t node, int64_t now_us, bo
     if (n->beat_us == TIME_PAST) rule = RULE_ABSTAIN;
 
     if (n->promise_us == TIME_PAST || n->voted == NODE_NONE)
-        return why_words("free to vote: %s has promised nobody its vote", name);
+        return why_phrase("free to vote: %s has promised nobody its vote", name);
     if (!held)
-        return why_words("free to vote: %s has promised its vote to %s for another %s", name, whom,
-                         why_time(left_us));
+        return why_phrase("free to vote: %s has promised its vote to %s for another %s", name, whom,
+                          short_time(left_us).at);
     if (n->gave_up)
-        return why_words("free to vote: %s stepped down %s, which ended its promise to itself",
-                         name, why_ago(-left_us));
+        return why_phrase("free to vote: %s stepped down %s, which ended its promise to itself",
+                          name, words_ago(-left_us).at);
     if (n->released_us != TIME_PAST)
-        return why_words("free to vote: %s resigned, which ended %s's promise %s", whom, name,
-                         why_ago(time_minus(now_us, n->released_us)));
+        return why_phrase("free to vote: %s resigned, which ended %s's promise %s", whom, name,
+                          words_ago(time_minus(now_us, n->released_us)).at);
     if (rule_broken(state->elect.broken, rule))
-        return why_words("free to vote: %s is not bound by its vote for %s (--break %s)", name,
-                         whom, rule_table[rule].name);
-    return why_words("free to vote: %s's promise to %s ended %s", name, whom, why_ago(-left_us));
+        return why_phrase("free to vote: %s is not bound by its vote for %s (--break %s)", name,
+                          whom, rule_table[rule].name);
+    return why_phrase("free to vote: %s's promise to %s ended %s", name, whom,
+                      words_ago(-left_us).at);
 }
 
-const char *why_quorum(const struct state *state, enum message_kind kind, struct node_set votes) {
+struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
+                                    struct node_set votes) {
     const char *what = kind == MESSAGE_ELECTION ? "passed on by a quorum" : "the votes of a quorum";
     if (state->elect.policy == QUORUM_NONE)
-        return why_words("%s: with quorum none, votes are not counted", what);
-    return why_words("%s: %s (%s), %u needed", what, why_votes(state, votes),
-                     why_names(set_and(votes, state_voters(state))), state_quorum_size(state));
+        return why_phrase("%s: with quorum none, votes are not counted", what);
+    return why_phrase("%s: %s (%s), %u needed", what, words_votes(state, votes).at,
+                      words_names(set_and(votes, state_voters(state))).at,
+                      state_quorum_size(state));
 }
 
 /* Does the guard hold according to the state? */
@@ -272,8 +278,8 @@ static enum rule rule_of(const struct decision *d, enum guard guard) {
     }
 }
 
-/* A guard of rules 1 to 3 in words; NULL: there is nothing to say. */
-static const char *voting_guard(const struct decision *d, enum guard guard, bool held) {
+/* A guard of rules 1 to 3 in words; empty if there is nothing to say. */
+static struct phrase voting_guard(const struct decision *d, enum guard guard, bool held) {
     const struct state_node *n = d->n;
     const char *origin = node_name(d->token.origin);
     const char *role = n->role == ROLE_ELECTED ? "asks for votes already" : "is leader";
@@ -281,90 +287,92 @@ static const char *voting_guard(const struct decision *d, enum guard guard, bool
     const int64_t turn_us = directly ? d->timers->hop_timeout_us : d->timers->stagger_us;
     switch (guard) {
     case IS_FOLLOWER:
-        return why_words("a follower: %s %s", d->name,
-                         held ? "neither leads nor asks for votes" : role);
+        return why_phrase("a follower: %s %s", d->name,
+                          held ? "neither leads nor asks for votes" : role);
     case IS_CANDIDATE:
-        return why_words("a candidate: %s has let a better one pass, or voted, since it stood",
-                         d->name);
+        return why_phrase("a candidate: %s has let a better one pass, or voted, since it stood",
+                          d->name);
     case IS_BETTER:
-        return why_words("a better candidate: %s comes %s %s (the earlier letter wins)", origin,
-                         d->token.origin < d->node ? "before" : "after", d->name);
+        return why_phrase("a better candidate: %s comes %s %s (the earlier letter wins)", origin,
+                          d->token.origin < d->node ? "before" : "after", d->name);
     case HAS_WAITED:
-        if (n->gave_up) return "it has let others try: until its promise to itself would be over";
-        if (n->tried_us == TIME_PAST) return NULL;
-        return why_words("E has passed since it or a better node stood: that was %s, E = %s",
-                         why_ago(time_minus(d->t_us, n->tried_us)), why_time(d->timers->stand_us));
+        if (n->gave_up)
+            return why_phrase("it has let others try: until its promise to itself would be over");
+        if (n->tried_us == TIME_PAST) return NO_PHRASE;
+        return why_phrase("E has passed since it or a better node stood: that was %s, E = %s",
+                          words_ago(time_minus(d->t_us, n->tried_us)).at,
+                          short_time(d->timers->stand_us).at);
     case HAS_TURN:
-        if (d->node == 0) return NULL;
-        return why_words("its turn: as node number %u it has waited %s longer", d->node,
-                         why_time(d->node * turn_us));
+        if (d->node == 0) return NO_PHRASE;
+        return why_phrase("its turn: as node number %u it has waited %s longer", d->node,
+                          short_time(d->node * turn_us).at);
     case RING_ELECTED:
-        return why_words(
+        return why_phrase(
             "elected around the ring: a node has stood since %s last voted, and none leads",
             d->name);
     case HAS_VOTED:
         if (n->voted == NODE_NONE)
-            return why_words("voted for %s: %s has never voted", origin, d->name);
-        return why_words("voted for %s: %s's vote of term %u is for %s", origin, d->name, n->term,
-                         n->voted == d->node ? "itself" : node_name(n->voted));
+            return why_phrase("voted for %s: %s has never voted", origin, d->name);
+        return why_phrase("voted for %s: %s's vote of term %u is for %s", origin, d->name, n->term,
+                          n->voted == d->node ? "itself" : node_name(n->voted));
     default:
-        return why_words("%s: %u, %s's is %u",
-                         guard == TERM_HIGHER ? "a higher term" : "a term not lower", d->token.term,
-                         d->name, n->term);
+        return why_phrase("%s: %u, %s's is %u",
+                          guard == TERM_HIGHER ? "a higher term" : "a term not lower",
+                          d->token.term, d->name, n->term);
     }
 }
 
-/* The same of rules 4 to 9. */
-static const char *leading_guard(const struct decision *d, enum guard guard, bool held) {
+/* A guard of rules 4 to 9 in words; empty if there is nothing to say. */
+static struct phrase leading_guard(const struct decision *d, enum guard guard, bool held) {
     const struct state_node *n = d->n;
     const struct token *token = &d->token;
     const char *role = n->role == ROLE_LEADER ? "leads" : "asks for votes";
-    const char *lease = why_time(d->timers->lease_us);
+    const struct short_text lease = short_time(d->timers->lease_us);
     switch (guard) {
     case IS_LEADING:
-        return why_words("leading, or asking for votes: %s %s", d->name,
-                         held ? role : "has stepped down");
+        return why_phrase("leading, or asking for votes: %s %s", d->name,
+                          held ? role : "has stepped down");
     case IN_TERM:
-        return why_words("in its term: that is %u, %s's is %u", token->term, d->name, n->term);
+        return why_phrase("in its term: that is %u, %s's is %u", token->term, d->name, n->term);
     case TERM_UNUSED:
-        return why_words("a new term: another node was granted %u or a later one", token->term);
+        return why_phrase("a new term: another node was granted %u or a later one", token->term);
     case IN_TIME:
-        if (!token->known || token->sent_us == TIME_PAST) return NULL;
-        return why_words("less than L since it was sent: that was %s, L = %s",
-                         why_ago(time_minus(d->t_us, token->sent_us)), lease);
+        if (!token->known || token->sent_us == TIME_PAST) return NO_PHRASE;
+        return why_phrase("less than L since it was sent: that was %s, L = %s",
+                          words_ago(time_minus(d->t_us, token->sent_us)).at, lease.at);
     case IS_NEWEST:
-        return why_words("the newest heartbeat: a newer one has renewed the lease until %s",
-                         why_clock(n->lease_us));
+        return why_phrase("the newest heartbeat: a newer one has renewed the lease until %s",
+                          words_moment(n->lease_us).at);
     case TERM_NEEDED:
-        return why_words(
+        return why_phrase(
             "a higher term is needed: a node free to vote asked for term %u, this is %u",
             token->need, n->term);
     case TERM_TAKEN:
-        return why_words("a higher term is needed: another node was granted %u or a later one",
-                         n->term);
+        return why_phrase("a higher term is needed: another node was granted %u or a later one",
+                          n->term);
     case BEAT_DUE:
-        return why_words("its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
-                         why_time(d->timers->heartbeat_us));
+        return why_phrase("its heartbeat is due: %s leads or asks for votes, H = %s", d->name,
+                          short_time(d->timers->heartbeat_us).at);
     case BEAT_RETURNED:
-        return why_words("a quorum voted around the ring: not for the last heartbeat of %s",
-                         d->name);
+        return why_phrase("a quorum voted around the ring: not for the last heartbeat of %s",
+                          d->name);
     case LEASE_OVER:
-        if (n->lease_us == TIME_PAST) return "its lease is over: it had none";
-        return why_words("its lease is over: it ran out %s",
-                         why_ago(time_minus(d->t_us, n->lease_us)));
+        if (n->lease_us == TIME_PAST) return why_phrase("its lease is over: it had none");
+        return why_phrase("its lease is over: it ran out %s",
+                          words_ago(time_minus(d->t_us, n->lease_us)).at);
     case LEASE_RENEWED:
-        if (n->lease_us == TIME_PAST) return NULL;
-        return why_words("renewed in time: the last renewal was %s",
-                         why_ago(time_minus(d->t_us, n->leased_us)));
+        if (n->lease_us == TIME_PAST) return NO_PHRASE;
+        return why_phrase("renewed in time: the last renewal was %s",
+                          words_ago(time_minus(d->t_us, n->leased_us)).at);
     case TIMED_OUT:
-        return why_words("L has passed since it first asked for votes: that was %s, L = %s",
-                         why_ago(time_minus(d->t_us, n->changed_us)), lease);
+        return why_phrase("L has passed since it first asked for votes: that was %s, L = %s",
+                          words_ago(time_minus(d->t_us, n->changed_us)).at, lease.at);
     case PROMISE_COVERED:
-        return why_words("a promise for term %u or an earlier one: %s's is for term %u",
-                         token->term, d->name, n->term);
+        return why_phrase("a promise for term %u or an earlier one: %s's is for term %u",
+                          token->term, d->name, n->term);
     default:
-        return why_words("it has resigned: %s has neither stood nor followed anybody since",
-                         d->name);
+        return why_phrase("it has resigned: %s has neither stood nor followed anybody since",
+                          d->name);
     }
 }
 
@@ -373,17 +381,17 @@ static void say_clause(const struct decision *d, struct clause clause, struct wh
     const enum rule rule = rule_of(d, guard);
     const bool skipped = rule != RULE_COUNT && rule_broken(d->state->elect.broken, rule);
     const bool held = clause.outcome == LOOK || skipped ? is_true(d, guard) : clause.outcome == YES;
-    const char *words = NULL;
-    if (guard == IS_FREE) words = why_free(d->state, d->node, d->t_us, held);
+    struct phrase words = NO_PHRASE;
+    if (guard == IS_FREE) words = decision_free_guard(d->state, d->node, d->t_us, held);
     else if (guard >= IS_LEADING) words = leading_guard(d, guard, held);
     else if (guard != HAS_QUORUM) words = voting_guard(d, guard, held);
-    else if (d->token.known) words = why_quorum(d->state, d->token.kind, d->token.votes);
-    if (words == NULL) return;
+    else if (d->token.known) words = decision_quorum_guard(d->state, d->token.kind, d->token.votes);
+    if (why_phrase_is_empty(&words)) return;
 
     const bool holds = held || (guard == HAS_QUORUM && d->state->elect.policy == QUORUM_NONE);
     const bool usual =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
-    why_guard(out, holds, "%s", words);
+    why_guard(out, holds, "%s", words.at);
     out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held);
     if (clause.outcome == YES && !holds) (void)why_broken(d->state, rule, out);
 }
@@ -396,7 +404,7 @@ static void say_if_promise(const struct decision *d, unsigned what_ifs, struct w
     const bool heartbeat = d->token.kind != MESSAGE_ELECTION, own = d->token.origin == d->node;
     const bool promised = n->promise_us != TIME_PAST && n->voted != NODE_NONE;
     const int64_t free_us = time_minus(d->t_us, n->promise_us);
-    const char *promise = why_time(d->timers->promise_us);
+    const struct short_text promise = short_time(d->timers->promise_us);
 
     if (what_ifs & IF_BOUND) {
         const char *then = own ? "have ignored its own candidacy" : "have ignored the candidacy";
@@ -404,21 +412,21 @@ static void say_if_promise(const struct decision *d, unsigned what_ifs, struct w
         if (promised && free_us <= d->timers->promise_us)
             why_if(out, "had %s's promise to %s run %s longer, it would %s", d->name,
                    n->voted == d->node ? "itself" : node_name(n->voted),
-                   why_time(time_plus(free_us, 1)), then);
+                   short_time(time_plus(free_us, 1)).at, then);
         else
             why_if(out, "had %s promised another within the last P = %s, it would %s", d->name,
-                   promise, then);
+                   promise.at, then);
     }
     if (what_ifs & IF_FREE) {
-        const char *left = why_time(time_minus(n->promise_us, d->t_us));
+        const struct short_text left = short_time(time_minus(n->promise_us, d->t_us));
         const char *then = own ? "ask for votes after such a candidacy" : "pass the candidacy on";
         if (d->token.origin > d->node) then = "still stop it, being the better candidate";
         if (heartbeat && d->token.term <= n->term)
             why_if(out,
                    "it would take both: a term above %u, and %s free to vote, which it is in %s",
-                   n->term, d->name, left);
+                   n->term, d->name, left.at);
         else
-            why_if(out, "%s later %s would be free to vote, and would %s", left, d->name,
+            why_if(out, "%s later %s would be free to vote, and would %s", left.at, d->name,
                    heartbeat ? "have voted for it" : then);
     }
     /* One more heartbeat would have renewed the promise, but only for P. */
@@ -428,10 +436,10 @@ static void say_if_promise(const struct decision *d, unsigned what_ifs, struct w
             why_if(
                 out,
                 "had a heartbeat of %s come before %s, it would have promised again and not stood",
-                node_name(n->voted), why_clock(n->promise_us));
+                node_name(n->voted), words_moment(n->promise_us).at);
         else
             why_if(out, "had it promised its vote within the last P = %s, it would not have stood",
-                   promise);
+                   promise.at);
     }
 }
 
@@ -441,7 +449,7 @@ static void say_if_token(const struct decision *d, unsigned what_ifs, struct why
     const struct rule_set broken = d->state->elect.broken;
     if ((what_ifs & IF_RENEWED) && d->n->lease_us != TIME_PAST)
         why_if(out, "a heartbeat back before %s with %u of %u votes would have renewed it",
-               why_clock(d->n->lease_us), state_quorum_size(d->state),
+               words_moment(d->n->lease_us).at, state_quorum_size(d->state),
                set_count(state_voters(d->state)));
     if (what_ifs & IF_TERM)
         why_if(out, "with term %u or later it would have got the vote",
@@ -454,10 +462,10 @@ static void say_if_token(const struct decision *d, unsigned what_ifs, struct why
             time_minus(d->timers->lease_us, time_minus(d->t_us, token->sent_us));
         if (left_us > 0)
             why_if(out, "had it come back %s later, the lease would have been over on arrival",
-                   why_time(left_us));
+                   short_time(left_us).at);
         else
             why_if(out, "had it come back %s sooner, %s would have the lease",
-                   why_time(time_plus(-left_us, 1)), d->name);
+                   short_time(time_plus(-left_us, 1)).at, d->name);
     }
     if ((what_ifs & IF_QUORUM) && d->state->elect.policy != QUORUM_NONE &&
         !rule_broken(broken, rule_of(d, HAS_QUORUM))) {
@@ -465,7 +473,7 @@ static void say_if_token(const struct decision *d, unsigned what_ifs, struct why
         if (spare >= 0) why_if(out, "with %d fewer it would have been ignored", spare + 1);
         else
             why_if(out, "%d more of %s would have been enough", -spare,
-                   why_names(set_minus(state_voters(d->state), token->votes)));
+                   words_names(set_minus(state_voters(d->state), token->votes)).at);
     }
 }
 
@@ -485,7 +493,7 @@ static void follows_stand(const struct decision *d, struct why *out) {
 }
 
 static void follows_vote(const struct decision *d, const struct event *event, struct why *out) {
-    const char *left = why_time(time_minus(event->promise_until_us, event->t_us));
+    const struct short_text left = short_time(time_minus(event->promise_until_us, event->t_us));
     const bool own = event->leader == event->node;
     if (event->why == WHY_ANY_TERM) (void)why_broken(d->state, RULE_TERM_ORDER, out);
     if (event->why == WHY_SECOND_VOTE) (void)why_broken(d->state, RULE_VOTE_ONCE, out);
@@ -493,12 +501,12 @@ static void follows_vote(const struct decision *d, const struct event *event, st
         (void)why_broken(d->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
         why_so(out, "it is free to vote for another at once");
     } else if (own) {
-        why_so(out, "it promises itself its vote: it votes for nobody else for %s", left);
+        why_so(out, "it promises itself its vote: it votes for nobody else for %s", left.at);
         why_if(out, "without that promise it could vote in a higher term while it still leads "
                     "(--break self-promise)");
     } else {
         why_so(out, "vote and term %u are stored, and it votes for nobody else for %s", event->term,
-               left);
+               left.at);
     }
     (void)why_broken(d->state, RULE_LEASE_WITHIN_PROMISE, out);
 }
@@ -525,12 +533,13 @@ static void follows_role(const struct decision *d, const struct event *event, st
     case WHY_NEVER_LED:
         if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, d->node))
             why_so(out, "it could not be renewed: %s can talk to %s, %u needed", d->name,
-                   why_votes(state, state_component(state, d->node)), state_quorum_size(state));
+                   words_votes(state, state_component(state, d->node)).at,
+                   state_quorum_size(state));
         if (d->n->promise_us > d->t_us && !why_broken(state, RULE_RELEASE, out))
             why_so(out,
                    "it may vote for another at once, but stands no sooner than its promise to "
                    "itself would have ended, in %s",
-                   why_time(time_minus(d->n->promise_us, d->t_us)));
+                   short_time(time_minus(d->n->promise_us, d->t_us)).at);
         break;
     case WHY_BETTER_LEADER:
         why_so(out, "quorum none: votes are not counted, so two may lead at once");
@@ -552,8 +561,8 @@ static void follows_send(const struct decision *d, const struct event *event, st
         follows_stand(d, out);
     } else if (own) {
         why_so(out, "back by %s with %u of %u votes it is worth a lease until then",
-               why_clock(time_plus(event->sent_us, d->timers->lease_us)), state_quorum_size(state),
-               set_count(state_voters(state)));
+               words_moment(time_plus(event->sent_us, d->timers->lease_us)).at,
+               state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_ELECTION) {
         why_so(out, "it has no objection, and %s", forwards);
         if (event->origin < event->from) (void)why_broken(state, RULE_GIVE_WAY, out);
@@ -590,8 +599,8 @@ static void say_consequences(const struct decision *d, const struct event *event
         break;
     case EVENT_RELEASE: why_so(out, "it may vote for another at once, or stand itself"); break;
     case EVENT_LEASE:
-        why_so(out, "it leads until %s, for another %s", why_clock(event->lease_until_us),
-               why_time(time_minus(event->lease_until_us, event->t_us)));
+        why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).at,
+               short_time(time_minus(event->lease_until_us, event->t_us)).at);
         if (!why_broken(d->state, RULE_LEASE_FROM_SEND, out))
             why_if(out, "L counts from the sending; counted from the arrival, the lease would "
                         "outlast the promises it rests on (--break lease-from-send)");
@@ -665,7 +674,7 @@ static struct token find_token(const struct state *state, const struct why_case 
     return token;
 }
 
-void why_decision(const struct state *before, const struct why_case *about, struct why *out) {
+void decision_explain(const struct state *before, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const struct event *outcome = about->answer != NULL ? about->answer : event;
     /* not every trace gives a message's event a node */

@@ -25,19 +25,19 @@ static const char *verb(struct node_set subject, const char *one, const char *ma
 }
 
 /* " term 3", or nothing for a program that reports none. */
-static const char *of_term(uint32_t term) {
-    return term == TERM_NONE ? "" : why_words(" term %s", words_term(term).at);
+static struct phrase of_term(uint32_t term) {
+    return term == TERM_NONE ? NO_PHRASE : why_phrase(" term %s", words_term(term).at);
 }
 
 /* "A (term 1) and B (term 2)" */
-static const char *with_lease_terms(const struct state *state, struct node_set set) {
+static struct phrase with_lease_terms(const struct state *state, struct node_set set) {
     struct text list = text_local(WHY_TEXT_BYTES);
     for (uint8_t node = 0, index = 0; node < state->elect.nodes; node++) {
         if (!set_has(set, node)) continue;
         text_add_separator(&list, index++, set_count(set), " and ");
         text_addf(&list, "%s (term %u)", node_name(node), state->node[node].lease_term);
     }
-    return why_words("%s", list.at);
+    return why_phrase("%s", list.at);
 }
 
 /* Running nodes that do not acknowledge the leader; none if no program says whom it follows. */
@@ -114,24 +114,25 @@ static bool votes_outlast_leases(const struct state *state) {
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
 
-static const char *split_brain(const struct state *state, struct node_set leaders,
-                               struct summary *out) {
-    const char *who = with_lease_terms(state, leaders);
+static struct phrase split_brain(const struct state *state, struct node_set leaders,
+                                 struct summary *out) {
+    const struct phrase who = with_lease_terms(state, leaders);
     out->tone = TONE_BAD;
     out->remedy = REMEDY_ASK_WHY;
     if (state->elect.policy == QUORUM_NONE)
-        return "a leader needs no majority here, so two can lead";
+        return why_phrase("a leader needs no majority here, so two can lead");
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(leaders, node) || state->node[node].refused == 0) continue;
         if (!set_is_empty(pair_in_one_term(state, leaders))) break; /* the fence cannot help */
         out->remedy = REMEDY_NONE;
-        return why_words("%s lead; the resource has refused a write of %s", who, node_name(node));
+        return why_phrase("%s lead; the resource has refused a write of %s", who.at,
+                          node_name(node));
     }
-    return why_words("%s hold valid leases at once", who);
+    return why_phrase("%s hold valid leases at once", who.at);
 }
 
-static const char *rival_programs(const struct state *state, struct node_set leaders,
-                                  struct summary *out) {
+static struct phrase rival_programs(const struct state *state, struct node_set leaders,
+                                    struct summary *out) {
     uint8_t newest = set_first(leaders);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(leaders, node) && state->node[node].term > state->node[newest].term)
@@ -149,27 +150,28 @@ static const char *rival_programs(const struct state *state, struct node_set lea
     const char *terms =
         n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
     if (is_polled && lingers)
-        return why_words("%s %s not heard yet that %s leads%s", why_names(old),
-                         verb(old, "has", "have"), node_name(newest), of_term(n->term));
+        return why_phrase("%s %s not heard yet that %s leads%s", words_names(old).at,
+                          verb(old, "has", "have"), node_name(newest), of_term(n->term).at);
     if (is_polled)
-        return why_words("%s %s lead%s", why_names(leaders), all,
-                         apart ? ", and cannot hear each other" : "");
+        return why_phrase("%s %s lead%s", words_names(leaders).at, all,
+                          apart ? ", and cannot hear each other" : "");
     if (!lingers)
-        return why_words("%s can %s commit: %s", why_names(leaders), all,
-                         n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
+        return why_phrase("%s can %s commit: %s", words_names(leaders).at, all,
+                          n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
     if (!set_is_empty(set_and(old, able)))
-        return why_words("%s can do harm: %s", why_names(set_and(old, able)),
-                         state->minority_elects ? "here a leader needs no majority"
-                                                : "a majority still backs the old term");
+        return why_phrase("%s can do harm: %s", words_names(set_and(old, able)).at,
+                          state->minority_elects ? "here a leader needs no majority"
+                                                 : "a majority still backs the old term");
     if (set_count(old) > 1)
-        return why_words("%s do no harm: they reach too few to commit", why_names(old));
-    return why_words("%s does no harm: %u of %u nodes back it, too few to commit", why_names(old),
-                     set_count(state_backers(state, set_first(old))), state->elect.nodes);
+        return why_phrase("%s do no harm: they reach too few to commit", words_names(old).at);
+    return why_phrase("%s does no harm: %u of %u nodes back it, too few to commit",
+                      words_names(old).at, set_count(state_backers(state, set_first(old))),
+                      state->elect.nodes);
 }
 
-/* What keeps the only leader from its work.  NULL: nothing does. */
-static const char *trouble(const struct state *state, uint8_t leader, int64_t now_us,
-                           struct summary *out) {
+/* What keeps the only leader from its work.  Empty if nothing does. */
+static struct phrase trouble(const struct state *state, uint8_t leader, int64_t now_us,
+                             struct summary *out) {
     const struct state_node *n = &state->node[leader];
     const struct node_set group = state_component(state, leader);
     const bool reports_roles = subject_info[state->subject].reports_roles;
@@ -177,32 +179,32 @@ static const char *trouble(const struct state *state, uint8_t leader, int64_t no
     const char *name = node_name(leader);
     if (set_has(state->hung_disks, leader)) {
         out->remedy = REMEDY_FREE;
-        return why_words("%s stays in office, but its disk hangs", name);
+        return why_phrase("%s stays in office, but its disk hangs", name);
     }
     if (n->stalled) {
         out->remedy = REMEDY_WAKE;
-        if (reports_roles) return why_words("%s is stalled, and led when it froze", name);
-        return why_words("%s is stalled, yet its lease holds the others off for %s", name,
-                         words_duration(time_minus(n->lease_us, now_us)).at);
+        if (reports_roles) return why_phrase("%s is stalled, and led when it froze", name);
+        return why_phrase("%s is stalled, yet its lease holds the others off for %s", name,
+                          words_duration(time_minus(n->lease_us, now_us)).at);
     }
     if (reports_roles && split && !state_can_commit(state, leader)) {
         out->remedy = REMEDY_HEAL;
-        return why_words("%s leads, but reaches too few to commit", name);
+        return why_phrase("%s leads, but reaches too few to commit", name);
     }
     if (reports_roles && !split && writes_stopped_us(&state->writes, now_us) > 0) {
         if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
-        return why_words("%s says that it leads, but no client's write is confirmed", name);
+        return why_phrase("%s says that it leads, but no client's write is confirmed", name);
     }
-    if (reports_roles || state_reaches_quorum(state, leader)) return NULL;
+    if (reports_roles || state_reaches_quorum(state, leader)) return NO_PHRASE;
     if (votes_outlast_leases(state))
-        return why_words("others can be elected only after %s's lease, so two never lead", name);
+        return why_phrase("others can be elected only after %s's lease, so two never lead", name);
     out->remedy = remedy_for_quorum(state);
-    return why_words("%s cannot renew its lease: it reaches %s votes, %u needed", name,
-                     why_votes(state, group), state_quorum_size(state));
+    return why_phrase("%s cannot renew its lease: it reaches %s votes, %u needed", name,
+                      words_votes(state, group).at, state_quorum_size(state));
 }
 
-static const char *one_leader(const struct state *state, uint8_t leader, int64_t now_us,
-                              struct summary *out) {
+static struct phrase one_leader(const struct state *state, uint8_t leader, int64_t now_us,
+                                struct summary *out) {
     const struct node_set awake = state_awake(state), others = unaware(state, leader, now_us);
     const struct node_set far = set_minus(awake, state_component(state, leader));
     const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
@@ -212,64 +214,69 @@ static const char *one_leader(const struct state *state, uint8_t leader, int64_t
     if (!reports_roles && old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same) out->tone = TONE_BAD;
-        return why_words("%s still calls itself leader of%s, but its lease is over: %s",
-                         node_name(old), of_term(state->node[old].term),
-                         same ? "two leaders in one term" : "it cannot act");
+        return why_phrase("%s still calls itself leader of%s, but its lease is over: %s",
+                          node_name(old), of_term(state->node[old].term).at,
+                          same ? "two leaders in one term" : "it cannot act");
     }
-    const char *problem = trouble(state, leader, now_us, out);
-    if (problem != NULL) {
+    const struct phrase problem = trouble(state, leader, now_us, out);
+    if (!why_phrase_is_empty(&problem)) {
         out->tone = TONE_WARN;
         return problem;
     }
     if (!set_is_empty(far)) {
-        const char *cut = why_words("%s %s cut off", why_names(far), verb(far, "is", "are"));
+        const struct phrase cut =
+            why_phrase("%s %s cut off", words_names(far).at, verb(far, "is", "are"));
         out->remedy = REMEDY_HEAL;
-        if (reports_roles) return why_words("%s from %s", cut, name);
-        if (counts) return why_words("%s, and %s votes elect nobody", cut, why_votes(state, far));
-        return why_words("%s, and will choose %s", cut, verb(far, "itself", "their own leader"));
+        if (reports_roles) return why_phrase("%s from %s", cut.at, name);
+        if (counts)
+            return why_phrase("%s, and %s votes elect nobody", cut.at, words_votes(state, far).at);
+        return why_phrase("%s, and will choose %s", cut.at,
+                          verb(far, "itself", "their own leader"));
     }
     if (!set_is_empty(others)) {
         if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-        return why_words(reports_roles ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
-                         why_names(others), verb(others, "does", "do"), name);
+        return why_phrase(reports_roles ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
+                          words_names(others).at, verb(others, "does", "do"), name);
     }
-    if (!reports_roles && set_count(state_voters(state)) < state->elect.nodes) return SHRUNKEN_LIST;
-    if (set_count(awake) == 1) return why_words("%s leads alone", name);
+    if (!reports_roles && set_count(state_voters(state)) < state->elect.nodes)
+        return why_phrase(SHRUNKEN_LIST);
+    if (set_count(awake) == 1) return why_phrase("%s leads alone", name);
     if (reports_roles && state_agreed(state, awake, now_us) != leader)
-        return why_words("%s says that it leads", name);
+        return why_phrase("%s says that it leads", name);
 
     const bool all = set_count(awake) == state->elect.nodes;
-    const char *who = why_words(all ? "all %u nodes" : "the %u nodes that run", set_count(awake));
-    if (state->elect.nodes == 2) who = "both nodes";
-    if (reports_roles) return why_words("%s agree that %s leads", who, name);
-    if (!counts) return why_words("%s agree, and each ♥ says that %s leads", who, name);
-    return why_words("%s agree, and each ♥ brings votes that renew %s's lease", who, name);
+    struct phrase who =
+        why_phrase(all ? "all %u nodes" : "the %u nodes that run", set_count(awake));
+    if (state->elect.nodes == 2) who = why_phrase("both nodes");
+    if (reports_roles) return why_phrase("%s agree that %s leads", who.at, name);
+    if (!counts) return why_phrase("%s agree, and each ♥ says that %s leads", who.at, name);
+    return why_phrase("%s agree, and each ♥ brings votes that renew %s's lease", who.at, name);
 }
 
-static const char *no_program_leads(const struct state *state, int64_t now_us,
-                                    struct summary *out) {
+static struct phrase no_program_leads(const struct state *state, int64_t now_us,
+                                      struct summary *out) {
     const struct node_set candidates = with_status(state, STATUS_ELECTED, now_us);
     if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
     if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-    if (set_count(candidates) > 1) return why_words("%s want to lead", why_names(candidates));
+    if (set_count(candidates) > 1) return why_phrase("%s want to lead", words_names(candidates).at);
     if (!set_is_empty(candidates))
-        return why_words("%s wants to lead%s", why_names(candidates),
-                         of_term(state->node[set_first(candidates)].term));
+        return why_phrase("%s wants to lead%s", words_names(candidates).at,
+                          of_term(state->node[set_first(candidates)].term).at);
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
         struct node_set followers = set_without(state_awake(state), leader);
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (state->node[node].follows != leader) followers = set_without(followers, node);
         }
         if (set_is_empty(followers)) continue;
-        return why_words("%s still %s %s, which %s", why_names(followers),
-                         verb(followers, "follows", "follow"), node_name(leader),
-                         state->node[leader].live ? "no longer leads" : "is down");
+        return why_phrase("%s still %s %s, which %s", words_names(followers).at,
+                          verb(followers, "follows", "follow"), node_name(leader),
+                          state->node[leader].live ? "no longer leads" : "is down");
     }
-    return "nobody says that it leads, or wants to";
+    return why_phrase("nobody says that it leads, or wants to");
 }
 
 /* Followers wait for a promise to run out, or for their turn to stand. */
-static const char *all_wait(const struct state *state, struct node_set waiting, int64_t now_us) {
+static struct phrase all_wait(const struct state *state, struct node_set waiting, int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t whom = state->node[first].voted;
     bool bound = whom < state->elect.nodes; /* all of them, to the same node */
@@ -283,34 +290,36 @@ static const char *all_wait(const struct state *state, struct node_set waiting, 
     const bool minority_elects = 2 * state_quorum_size(state) <= state->elect.nodes;
 
     if (minority_elects && set_count(state_voters(state)) < state->elect.nodes)
-        return SHRUNKEN_LIST;
+        return why_phrase(SHRUNKEN_LIST);
     if (bound && votes_outlast_leases(state))
-        return "a vote outlasts the lease that it gives, so two never lead";
+        return why_phrase("a vote outlasts the lease that it gives, so two never lead");
     if (bound) {
         const bool revived = state_acknowledged(state, first, now_us) == NODE_NONE;
-        return why_words(
+        return why_phrase(
             "%s %s to %s%s for %s", short_letters(waiting).at,
             revived ? verb(waiting, "keeps an old promise", "keep an old promise")
                     : verb(waiting, "has promised its vote", "have promised their votes"),
             node_name(whom), state->node[whom].live ? "" : " (down)", words_duration(free_us).at);
     }
-    if (stands_us <= 0) return why_words("%s stands for election in a moment", node_name(first));
-    return why_words("%s %s in %s", node_name(first),
-                     free_us > 0 ? "may vote again" : "stands for election",
-                     words_duration(stands_us).at);
+    if (stands_us <= 0) return why_phrase("%s stands for election in a moment", node_name(first));
+    return why_phrase("%s %s in %s", node_name(first),
+                      free_us > 0 ? "may vote again" : "stands for election",
+                      words_duration(stands_us).at);
 }
 
-static const char *election(const struct state *state, int64_t now_us, struct summary *out) {
+static struct phrase election(const struct state *state, int64_t now_us, struct summary *out) {
     const struct node_set voters = state_voters(state), connected = state_connected(state);
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
         if (2 * together > set_count(set_minus(voters, state->leaving)))
-            return "the dead are struck off a list, one by one; then fewer votes will do";
+            return why_phrase(
+                "the dead are struck off a list, one by one; then fewer votes will do");
         out->remedy = remedy_for_quorum(state);
-        if (set_is_empty(voters)) return "the active list is empty until a revived node joins";
-        return why_words("%s votes in reach, %u needed, so that two never lead",
-                         why_votes(state, connected), needed);
+        if (set_is_empty(voters))
+            return why_phrase("the active list is empty until a revived node joins");
+        return why_phrase("%s votes in reach, %u needed, so that two never lead",
+                          words_votes(state, connected).at, needed);
     }
 
     const struct node_set elected = with_status(state, STATUS_ELECTED, now_us);
@@ -322,39 +331,40 @@ static const char *election(const struct state *state, int64_t now_us, struct su
             state->flight[i].message == MESSAGE_RELEASE && state->flight[i].due_us >= now_us;
 
     if (set_count(elected) > 1)
-        return why_words("%s ask for votes: each node has one", why_names(elected));
+        return why_phrase("%s ask for votes: each node has one", words_names(elected).at);
     if (!set_is_empty(elected)) {
         const uint8_t node = set_first(elected);
         const char *name = node_name(node);
         if (state_lease_pending(state, node))
-            return why_words("%s is leader, and its lease comes with this very step", name);
+            return why_phrase("%s is leader, and its lease comes with this very step", name);
         if (state->elect.policy == QUORUM_NONE)
-            return why_words("%s tells the others, and leads when ◉ is home", name);
+            return why_phrase("%s tells the others, and leads when ◉ is home", name);
         if (state_votes(state, state_signers(state, node)) >= needed)
-            return why_words("%s has enough votes, and leads when ◉ is home", name);
-        return why_words("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
+            return why_phrase("%s has enough votes, and leads when ◉ is home", name);
+        return why_phrase("◉ goes round: %s needs %u of %u votes", name, needed, set_count(voters));
     }
-    if (set_count(standing) > 1) return "each candidate stops the ◇ of worse ones";
+    if (set_count(standing) > 1) return why_phrase("each candidate stops the ◇ of worse ones");
     if (!set_is_empty(standing))
-        return why_words("◇ asks: is there a better candidate than %s?", why_names(standing));
-    if (releasing) return "○ sets the others free to vote: nobody has to wait";
-    return set_is_empty(waiting) ? "nobody is awake to stand" : all_wait(state, waiting, now_us);
+        return why_phrase("◇ asks: is there a better candidate than %s?", words_names(standing).at);
+    if (releasing) return why_phrase("○ sets the others free to vote: nobody has to wait");
+    if (set_is_empty(waiting)) return why_phrase("nobody is awake to stand");
+    return all_wait(state, waiting, now_us);
 }
 
-static const char *summarize(const struct state *state, int64_t now_us, struct summary *out) {
+static struct phrase summarize(const struct state *state, int64_t now_us, struct summary *out) {
     const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
     bool started = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
 
-    if (!started) return "the nodes wait for their common start";
+    if (!started) return why_phrase("the nodes wait for their common start");
     if (set_is_empty(state_live(state))) {
         out->tone = TONE_WARN;
         out->remedy = REMEDY_REVIVE;
-        return "every node is down";
+        return why_phrase("every node is down");
     }
     if (!writes_ready(&state->writes))
-        return "starting: ready when every member answers and just one leads";
+        return why_phrase("starting: ready when every member answers and just one leads");
     if (set_count(leaders) == 1) return one_leader(state, set_first(leaders), now_us, out);
     if (set_is_empty(leaders))
         return reports_roles ? no_program_leads(state, now_us, out) : election(state, now_us, out);
@@ -363,7 +373,7 @@ static const char *summarize(const struct state *state, int64_t now_us, struct s
 
 void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
     *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
-    text_copy(out->says, sizeof out->says, summarize(state, now_us, out));
+    text_copy(out->says, sizeof out->says, summarize(state, now_us, out).at);
 }
 
 /* ---- the page of beliefs --------------------------------------------------------------------- */
@@ -375,7 +385,7 @@ void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct te
         text_addf(out, "%s%s > %s %s", i > 0 ? ", " : "", node_name(x), node_name(y),
                   state_reaches(state, x, y) ? "open" : "cut");
         if (state_reaches(state, x, y) && state->delay_us[x][y] > 0)
-            text_addf(out, ", slower by %s", why_time(state->delay_us[x][y]));
+            text_addf(out, ", slower by %s", short_time(state->delay_us[x][y]).at);
     }
     if (state_reaches(state, from, to) != state_reaches(state, to, from))
         text_add(out, ": one way only, so no message is acknowledged");
@@ -391,7 +401,7 @@ static void describe_groups(const struct state *state, struct text *out) {
         }
         text_addf(out, "%s%s", out->length > 0 ? "; " : "", short_set(group).at);
         if (state->elect.policy != QUORUM_NONE)
-            text_addf(out, ": %s, %s quorum", why_votes(state, group),
+            text_addf(out, ": %s, %s quorum", words_votes(state, group).at,
                       state_is_quorum(state, group) ? "a" : "no");
         left = set_minus(left, group);
     }
@@ -406,7 +416,7 @@ static void describe_groups(const struct state *state, struct text *out) {
 static enum beliefs_case describe_rival_programs(const struct state *state, struct node_set leaders,
                                                  struct text *says, struct text *means) {
     const bool lingers = beliefs_old_leaders_linger(state, leaders);
-    text_addf(says, "%s lead at once", why_names(leaders));
+    text_addf(says, "%s lead at once", words_names(leaders).at);
     if (lingers && subject_info[state->subject].commits_by_majority &&
         set_count(state->availability.able) < 2)
         text_add(means, "legal: an old leader goes on until it hears of the new term");
@@ -420,13 +430,13 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
     const uint8_t one = set_first(leaders);
     if (one == NODE_NONE || set_equal(leaders, set_of(one))) {
         text_addf(says, "TWO LEADERS IN ONE TERM: %s both call themselves leader of term %s (S1)",
-                  why_names(pair), words_term(state->node[set_first(pair)].term).at);
+                  words_names(pair).at, words_term(state->node[set_first(pair)].term).at);
         text_add(means, "somebody voted for both in that term, or too few votes were enough");
     } else {
         const uint8_t other = set_first(set_without(leaders, one));
         const bool same = state->node[one].lease_term == state->node[other].lease_term;
         text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
-                  with_lease_terms(state, leaders),
+                  with_lease_terms(state, leaders).at,
                   same ? "one term (S1, S2)" : "different terms (S2)");
         text_addf(means, "each may act as the leader; %s",
                   same ? "not even the fence tells their writes apart"
@@ -440,24 +450,24 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
 static enum beliefs_case describe_leader(const struct state *state, uint8_t leader, int64_t now_us,
                                          struct text *says, struct text *means) {
     const struct node_set others = unaware(state, leader, now_us);
-    const char *left = why_time(time_minus(state->node[leader].lease_us, now_us));
+    const struct short_text left = short_time(time_minus(state->node[leader].lease_us, now_us));
     const enum beliefs_case is = set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
     const char *agreed = subject_info[state->subject].reports_roles
                              ? ", and nobody says otherwise"
                              : ", and all who run acknowledge it";
-    text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term));
+    text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).at);
     if (is == BELIEFS_AGREED)
         text_add(says, verb(state_awake(state), ", alone: nobody else runs", agreed));
     else
-        text_addf(says, "; %s %s not acknowledge it", why_names(others),
+        text_addf(says, "; %s %s not acknowledge it", words_names(others).at,
                   verb(others, "does", "do"));
     if (!subject_info[state->subject].has_promises) return is;
 
     if (!state_reaches_quorum(state, leader))
         text_addf(means, "yet it cannot renew, it reaches no quorum: its lease runs out in %s",
-                  left);
+                  left.at);
     else if (set_is_empty(others))
-        text_addf(means, "its lease runs for another %s, every promise to it for longer", left);
+        text_addf(means, "its lease runs for another %s, every promise to it for longer", left.at);
     else if (set_is_empty(set_minus(others, state_component(state, leader))))
         text_add(means, "legal: its next heartbeat tells them");
     else text_add(means, "legal: it does not reach them, and without a quorum they elect nobody");

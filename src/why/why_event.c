@@ -20,8 +20,10 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "why/decision.h"
 #include "why/why.h"
 #include "why/why_lines.h"
+#include "why/why_system.h"
 #include "why/words.h"
 
 /* The lines of an answer that need no numbers; any may be NULL. */
@@ -58,14 +60,14 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
 static void say_side(const struct state *state, struct node_set side, struct why *out) {
     if (set_is_empty(side)) return;
     if (state->elect.policy == QUORUM_NONE) {
-        why_so(out, "%s: without a quorum rule each side may have a leader", why_names(side));
+        why_so(out, "%s: without a quorum rule each side may have a leader", words_names(side).at);
         return;
     }
     const char *outlook = "no quorum, it can elect nobody";
     if (state_is_quorum(state, side)) outlook = "can elect";
     else if (!set_is_empty(set_and(side, state_leaders(state, state->now_us))))
         outlook = "no quorum, its leader's lease will run out";
-    why_so(out, "%s: %s, %u needed: %s", why_names(side), why_votes(state, side),
+    why_so(out, "%s: %s, %u needed: %s", words_names(side).at, words_votes(state, side).at,
            state_quorum_size(state), outlook);
 }
 
@@ -95,7 +97,7 @@ static void explain_command(const struct state *state, const struct command *com
         const unsigned ppm = (unsigned)abs(command->drift_ppm);
         const unsigned rho = (unsigned)state->elect.timers.drift_ppm;
         why_guard(out, ppm <= rho, "within rho: %u ppm %s at %s, rho = %u ppm", ppm,
-                  command->drift_ppm < 0 ? "slow" : "fast", why_names(command->who), rho);
+                  command->drift_ppm < 0 ? "slow" : "fast", words_names(command->who).at, rho);
         why_so(out, ppm <= rho ? "promises still outlast leases"
                                : "a lease may outlast the promises it rests on (S5), and then two "
                                  "may lead (S2)");
@@ -131,7 +133,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_so(out, "nobody waits for it: the others were asked all at once (rule 8)");
     else
         why_so(out, "without an answer %s skips %s after TH = %s (rule 7)", ack ? to : from,
-               ack ? from : to, why_time(state->elect.timers.hop_timeout_us));
+               ack ? from : to, short_time(state->elect.timers.hop_timeout_us).at);
     why_see(out, "ringleader list drops; ringleader list statements");
 }
 
@@ -143,10 +145,10 @@ static void explain_skip(const struct state *state, const struct why_case *about
         about->sent != NULL ? time_minus(about->event->t_us, about->sent->t_us) : 0;
     why_rule(PROTOCOL_HOP, out);
     why_guard(out, false, "answered: nothing came back from %s within TH = %s", to,
-              why_time(timeout_us));
+              short_time(timeout_us).at);
     if (waited_us >= 2 * timeout_us)
         why_so(out, "nor within %s: it waits longer because other answers came late",
-               why_time(waited_us));
+               short_time(waited_us).at);
     if (next >= state->elect.nodes) return;
 
     if (!state->node[next].live)
@@ -159,8 +161,9 @@ static void explain_skip(const struct state *state, const struct why_case *about
         why_so(out, "the link %s > %s is cut: its answer is lost", to, me);
     else if (state->delay_us[node][next] > 0 || state->delay_us[next][node] > 0)
         why_so(out, "the link is slow: %s there, %s back, beyond the hop's %s",
-               why_time(state->delay_us[node][next]), why_time(state->delay_us[next][node]),
-               why_time(state->elect.timers.hop_us));
+               short_time(state->delay_us[node][next]).at,
+               short_time(state->delay_us[next][node]).at,
+               short_time(state->elect.timers.hop_us).at);
     else why_so(out, "%s runs and is reachable: message or answer was lost or late", to);
     why_so(out, "the node after %s is tried; the next message tries %s again", to, to);
     why_if(out, "without skipping, one silent node would stop every message (--break hop-skip)");
@@ -176,7 +179,7 @@ static void explain_message(const struct state *state, const struct why_case *ab
     };
     const struct event *event = about->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
-    const char *timeout = why_time(state->elect.timers.hop_timeout_us);
+    const struct short_text timeout = short_time(state->elect.timers.hop_timeout_us);
     const bool sends = event->kind == EVENT_SEND, drops = event->kind == EVENT_DROP;
     const bool skipped = about->cause != NULL && about->cause->kind == EVENT_SKIP;
 
@@ -192,21 +195,21 @@ static void explain_message(const struct state *state, const struct why_case *ab
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false, "somebody answered: nobody between %s and its origin %s did",
                   node_name(event->node), node_name(event->origin));
-        why_if(out, "one answer within TH = %s would have carried it on", timeout);
+        why_if(out, "one answer within TH = %s would have carried it on", timeout.at);
     } else if (sends && event->copy_of != 0) {
         say_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_HOPACK) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
-        why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout);
+        why_if(out, "without it %s would skip %s after TH = %s", to, from, timeout.at);
     } else if (sends && (event->why == WHY_SILENCE || skipped)) {
         const char *silent = skipped ? node_name(about->cause->skipped) : "the node before";
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false, "answered: %s did not within TH = %s, so the next one is tried",
-                  silent, timeout);
+                  silent, timeout.at);
         why_if(out, "had %s answered, the message would be past it by now", silent);
     } else {
-        why_decision(state, about, out);
+        decision_explain(state, about, out);
     }
 }
 
@@ -262,7 +265,7 @@ static void explain_start(const struct state *state, const struct event *event, 
             (void)why_broken(state, RULE_STABLE_STORAGE, out);
         why_so(out, "it is free to vote at once, in term %u, and stands by rule 1", event->term);
         why_if(out, "had it ever voted, it would vote for nobody else for P = %s first",
-               why_time(state->elect.timers.promise_us));
+               short_time(state->elect.timers.promise_us).at);
         return;
     }
     why_guard(out, true, "a vote on stable storage: for %s, in term %u",
@@ -271,7 +274,7 @@ static void explain_start(const struct state *state, const struct event *event, 
         why_so(out,
                "a kill lost its promise, so it votes for nobody else for %s: whatever it had "
                "promised is over by then",
-               why_time(time_minus(event->promise_until_us, event->t_us)));
+               short_time(time_minus(event->promise_until_us, event->t_us)).at);
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
                 "vote (--break abstain shows it)");
 }
@@ -282,7 +285,7 @@ static void explain_list(const struct state *state, const struct event *event, s
     why_guard(out, changed,
               changed ? "the list changes: version %u is now %s"
                       : "the list changes: not yet, version %u stays %s",
-              event->list_version, why_names(event->members));
+              event->list_version, words_names(event->members).at);
     if (elect->policy != QUORUM_ACTIVE)
         why_so(out, "it does not matter: the quorum of this run is %s",
                quorum_table[elect->policy].name);
@@ -290,13 +293,13 @@ static void explain_list(const struct state *state, const struct event *event, s
         why_so(out, "%u of %u votes are a quorum now",
                quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
     if (!set_is_empty(event->leaving))
-        why_so(out, "%s must wait: two changes lie L/(1-rho) = %s apart", why_names(event->leaving),
-               why_time(timers_hold_off_us(&elect->timers)));
+        why_so(out, "%s must wait: two changes lie L/(1-rho) = %s apart",
+               words_names(event->leaving).at, short_time(timers_hold_off_us(&elect->timers)).at);
     if (!set_is_empty(event->joining))
         why_so(out,
                "%s joins P+H+R = %s after its revival, when it is free to vote and has voted for "
                "the leader",
-               why_names(event->joining), why_time(timers_join_us(&elect->timers)));
+               words_names(event->joining).at, short_time(timers_join_us(&elect->timers)).at);
     (void)why_broken(state, RULE_HOLD_OFF, out);
 }
 
@@ -359,7 +362,7 @@ static void explain_election(const struct state *state, const struct why_case *a
     case EVENT_STOP:
         if (state_leads(state, event->node, event->t_us))
             why_so(out, "it led: its lease had %s to run, and until then nobody else leads",
-                   why_time(lease_us));
+                   short_time(lease_us).at);
         if (why_broken(state, RULE_STABLE_STORAGE, out)) why_so(out, "all that it knew is lost");
         else
             why_so(out, "term %u and its vote (%s) stay on stable storage; all else is lost",
@@ -369,7 +372,7 @@ static void explain_election(const struct state *state, const struct why_case *a
         if (lease_us <= 0) why_guard(out, false, "its lease runs: by the events, it is over");
         else
             why_guard(out, true, "its lease runs: in term %u, for another %s", event->term,
-                      why_time(lease_us));
+                      short_time(lease_us).at);
         break;
     case EVENT_WRITE:
         why_guard(out, event->accepted,
@@ -381,7 +384,7 @@ static void explain_election(const struct state *state, const struct why_case *a
     default:
         if (by_kind[event->kind].rule != NULL) break;
         if (event->why != WHY_CLOCK) {
-            why_decision(state, about, out);
+            decision_explain(state, about, out);
             break;
         }
         why_say(out, WHY_IS_RULE, "no rule: the rate of its clock has changed");

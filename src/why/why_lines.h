@@ -3,16 +3,11 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdint.h>
 
-#include "base/node.h"
-#include "election/message.h"
 #include "election/protocol.h"
 #include "election/rules.h"
-#include "trace/event.h"
 #include "trace/state.h"
 #include "why/why.h"
-#include "why/why_event.h"
 
 /* Adds a line, formatted as by text_addf().  label: NULL for that of its kind. */
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...)
@@ -33,18 +28,16 @@ bool why_broken(const struct state *state, enum rule rule, struct why *out);
 /* Sorts the lines by kind. */
 void why_sort(struct why *out);
 
-/* Like why_names(). */
-const char *why_words(const char *format, ...) __attribute__((format(printf, 1, 2)));
-const char *why_time(int64_t us); /* "120 ms" */
-const char *why_ago(int64_t us);  /* "120 ms ago", "just now" */
-/* "2 of 5": how many of the voters are in the set. */
-const char *why_votes(const struct state *state, struct node_set set);
+/* A line or a part of one, passed by value.  In `why_phrase(...).at` the string lasts only to the
+ * end of the statement: to use it later, keep the struct. */
+struct phrase {
+    char at[WHY_TEXT_BYTES];
+};
+#define NO_PHRASE ((struct phrase){ "" })
 
-/* An event that follows from a decision of the built-in election. */
-void why_decision(const struct state *before, const struct why_case *about, struct why *out);
-/* Two of its guards in words, which also explain a node's status. */
-const char *why_free(const struct state *state, uint8_t node, int64_t now_us, bool held);
-const char *why_quorum(const struct state *state, enum message_kind kind, struct node_set votes);
+/* Formats as text_addf() does; what does not fit is cut. */
+struct phrase why_phrase(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* What an event of a real system means, or how it is known; NULL: nothing special. */
-const char *why_in_system(const struct event *event);
+static inline bool why_phrase_is_empty(const struct phrase *phrase) {
+    return phrase->at[0] == '\0';
+}

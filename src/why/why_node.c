@@ -15,6 +15,7 @@
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "view/view.h"
+#include "why/decision.h"
 #include "why/situation.h"
 #include "why/why.h"
 #include "why/why_lines.h"
@@ -27,8 +28,8 @@ static void guard_reach(const struct state *state, uint8_t node, struct why *out
     const struct node_set reach = set_and(state_component(state, node), state_voters(state));
     if (state->elect.policy == QUORUM_NONE) return;
     why_guard(out, state_reaches_quorum(state, node),
-              "a quorum in reach: it can talk to %s (%s), %u needed", why_votes(state, reach),
-              why_names(reach), state_quorum_size(state));
+              "a quorum in reach: it can talk to %s (%s), %u needed", words_votes(state, reach).at,
+              words_names(reach).at, state_quorum_size(state));
 }
 
 static void explain_down(const struct state *state, uint8_t node, int64_t now_us, struct why *out) {
@@ -41,14 +42,14 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
         return;
     }
     why_answer(out, "%s does not lead: it went down %s", name,
-               why_ago(time_minus(now_us, n->changed_us)));
+               words_ago(time_minus(now_us, n->changed_us)).at);
     why_so(out, "on its stable storage: term %u, its vote for %s", n->term, node_name(n->voted));
     if (n->voted == NODE_NONE)
         why_if(out, "`revive %s` (the key r): it has never voted and is free to vote at once",
                name);
     else
         why_if(out, "`revive %s` (the key r): it then votes for nobody else for P = %s (rule 0)",
-               name, why_time(state->elect.timers.promise_us));
+               name, short_time(state->elect.timers.promise_us).at);
 }
 
 static void explain_stalled(const struct state *state, uint8_t node, int64_t now_us,
@@ -58,16 +59,16 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     const bool leads = state_leads(state, node, now_us);
     if (leads)
         why_answer(out, "%s still leads in term %u, though stalled: its lease runs for another %s",
-                   name, n->lease_term, why_time(time_minus(n->lease_us, now_us)));
+                   name, n->lease_term, short_time(time_minus(n->lease_us, now_us)).at);
     else
         why_answer(out, "%s does not lead: it was stalled %s", name,
-                   why_ago(time_minus(now_us, n->changed_us)));
+                   words_ago(time_minus(now_us, n->changed_us)).at);
     why_guard(out, false, "running: %s is stalled", name);
     if (n->role == ROLE_LEADER)
         why_guard(out, leads, "its lease runs: %s",
                   leads ? "even while it sleeps, so nobody else can lead" : "it is over");
     why_guard(out, now_us >= n->promise_us, "%s",
-              why_free(state, node, now_us, now_us >= n->promise_us));
+              decision_free_guard(state, node, now_us, now_us >= n->promise_us).at);
     why_if(out, "`wake %s` (the key s): rule 6 comes first, then the messages that wait", name);
 }
 
@@ -79,23 +80,26 @@ static void explain_leader(const struct state *state, uint8_t node, int64_t now_
     const struct node_set rivals = set_without(state_leaders(state, now_us), node);
     if (!state_leads(state, node, now_us)) {
         why_answer(out, "%s does not lead: its lease of term %u ran out %s", node_name(node),
-                   n->term, why_ago(time_minus(now_us, n->lease_us)));
-        why_guard(out, false, "its lease runs: it ended at %s", why_clock(n->lease_us));
+                   n->term, words_ago(time_minus(now_us, n->lease_us)).at);
+        why_guard(out, false, "its lease runs: it ended at %s", words_moment(n->lease_us).at);
         guard_reach(state, node, out);
         why_so(out, "it still calls itself leader, but cannot act: each write checks the lease "
                     "first. It steps down in its next step (rule 6)");
-        why_if(out, "a heartbeat back before %s would have renewed it", why_clock(n->lease_us));
+        why_if(out, "a heartbeat back before %s would have renewed it",
+               words_moment(n->lease_us).at);
         return;
     }
     why_answer(out, "%s leads in term %u for another %s, by the votes of %s", node_name(node),
-               n->lease_term, why_time(left_us), why_names(n->signatures));
-    why_guard(out, true, "its lease runs: until %s", why_clock(n->lease_us));
+               n->lease_term, short_time(left_us).at, words_names(n->signatures).at);
+    why_guard(out, true, "its lease runs: until %s", words_moment(n->lease_us).at);
     why_guard(out, state_is_quorum(state, n->signatures), "%s",
-              why_quorum(state, MESSAGE_LEADER, n->signatures));
+              decision_quorum_guard(state, MESSAGE_LEADER, n->signatures).at);
     guard_reach(state, node, out);
     if (!set_is_empty(rivals))
-        why_guard(out, false, "the only leader: %s holds a lease, too (S2)", why_names(rivals));
-    why_if(out, "no quorum voted again within %s: it would step down (rule 6)", why_time(left_us));
+        why_guard(out, false, "the only leader: %s holds a lease, too (S2)",
+                  words_names(rivals).at);
+    why_if(out, "no quorum voted again within %s: it would step down (rule 6)",
+           short_time(left_us).at);
 }
 
 static void explain_elected(const struct state *state, uint8_t node, int64_t now_us,
@@ -109,14 +113,15 @@ static void explain_elected(const struct state *state, uint8_t node, int64_t now
         return;
     }
     why_answer(out, "%s does not lead yet: it asks for votes in term %u, has %s and needs %u",
-               node_name(node), n->term, why_votes(state, votes), state_quorum_size(state));
+               node_name(node), n->term, words_votes(state, votes).at, state_quorum_size(state));
     why_guard(out, true, "asking for votes: its candidacy came back %s",
-              why_ago(time_minus(now_us, n->changed_us)));
-    why_guard(out, state_is_quorum(state, votes), "%s", why_quorum(state, MESSAGE_LEADER, votes));
+              words_ago(time_minus(now_us, n->changed_us)).at);
+    why_guard(out, state_is_quorum(state, votes), "%s",
+              decision_quorum_guard(state, MESSAGE_LEADER, votes).at);
     why_guard(out, false, "its heartbeat is back: not with enough votes yet");
     guard_reach(state, node, out);
     why_if(out, "no heartbeat comes back with a quorum: it gives up in %s (rule 6)",
-           why_time(time_minus(until_us, now_us)));
+           short_time(time_minus(until_us, now_us)).at);
 }
 
 static void explain_candidate(const struct state *state, uint8_t node, int64_t now_us,
@@ -126,12 +131,12 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
     const bool has_chance =
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_ELECTION_QUORUM);
     why_answer(out, "%s does not lead yet: it stands for election, for %s so far", node_name(node),
-               why_time(time_minus(now_us, n->stood_us)));
+               short_time(time_minus(now_us, n->stood_us)).at);
     why_guard(out, now_us >= n->promise_us, "%s",
-              why_free(state, node, now_us, now_us >= n->promise_us));
+              decision_free_guard(state, node, now_us, now_us >= n->promise_us).at);
     guard_reach(state, node, out);
     why_guard(out, false, "its candidacy is back: not yet, a round takes at most R = %s",
-              why_time(state->elect.timers.ring_us));
+              short_time(state->elect.timers.ring_us).at);
     if (best < node)
         why_so(out,
                "%s is the better candidate: if free to vote it ends this candidacy (rule 2), and "
@@ -141,50 +146,53 @@ static void explain_candidate(const struct state *state, uint8_t node, int64_t n
            has_chance ? "it does not come back:" : "back without a quorum it is ignored;",
            node_name(node),
            state_stands_directly(state, node) ? "asks the others directly" : "stands again",
-           why_time(time_minus(state_stands_us(state, node), now_us)));
+           short_time(time_minus(state_stands_us(state, node), now_us)).at);
 }
 
 static void explain_follower(const struct state *state, uint8_t node, int64_t now_us,
                              struct why *out) {
     const struct state_node *n = &state->node[node];
     const uint8_t leader = state_acknowledged(state, node, now_us);
-    const char *name = node_name(node), *left = why_time(time_minus(n->promise_us, now_us));
+    const char *name = node_name(node);
+    const struct short_text left = short_time(time_minus(n->promise_us, now_us));
     const bool bound = now_us < n->promise_us, reach = state_reaches_quorum(state, node);
     const int64_t stands_us = time_minus(state_stands_us(state, node), now_us);
 
-    const char *reason = "stands in a moment";
+    struct phrase reason = why_phrase("stands in a moment");
     if (bound && leader != NODE_NONE)
-        reason = why_words("it has promised its vote to %s, leader of term %u, for another %s",
-                           node_name(leader), n->follows_term, left);
+        reason = why_phrase("it has promised its vote to %s, leader of term %u, for another %s",
+                            node_name(leader), n->follows_term, left.at);
     else if (!reach)
-        reason =
-            why_words("no quorum, %s reachable, %u needed",
-                      why_votes(state, state_component(state, node)), state_quorum_size(state));
+        reason = why_phrase("no quorum, %s reachable, %u needed",
+                            words_votes(state, state_component(state, node)).at,
+                            state_quorum_size(state));
     else if (bound && n->voted == node)
-        reason = why_words("it has promised its vote to itself for another %s", left);
+        reason = why_phrase("it has promised its vote to itself for another %s", left.at);
     else if (bound)
-        reason = why_words("its vote may still be promised to %s, from before it died, for "
-                           "another %s",
-                           node_name(n->voted), left);
+        reason = why_phrase("its vote may still be promised to %s, from before it died, for "
+                            "another %s",
+                            node_name(n->voted), left.at);
     else if (n->tried_us != TIME_PAST && stands_us > 0)
-        reason = why_words("lets others try before it stands, in %s", why_time(stands_us));
-    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason);
-    else why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name, reason);
+        reason = why_phrase("lets others try before it stands, in %s", short_time(stands_us).at);
+    if (bound || !reach) why_answer(out, "%s does not lead: %s", name, reason.at);
+    else
+        why_answer(out, "%s does not lead yet: it is free to vote, and %s (rule 1)", name,
+                   reason.at);
 
     why_guard(out, true, "running: %s is neither down nor stalled", name);
-    why_guard(out, !bound, "%s", why_free(state, node, now_us, !bound));
+    why_guard(out, !bound, "%s", decision_free_guard(state, node, now_us, !bound).at);
     guard_reach(state, node, out);
     why_guard(out, false, "a candidate: it does not stand for election");
     if (bound && leader != NODE_NONE && leader != node &&
         !rule_broken(state->elect.broken, RULE_PROMISE))
         why_so(out, "each heartbeat of %s renews the promise: P = %s", node_name(leader),
-               why_time(state->elect.timers.promise_us));
+               short_time(state->elect.timers.promise_us).at);
 
     if (bound)
         why_if(
             out,
             "without another heartbeat of %s it would be free to vote in %s, and stand (rule 1)%s",
-            node_name(n->voted), left, reach ? "" : ", but find no quorum");
+            node_name(n->voted), left.at, reach ? "" : ", but find no quorum");
     else if (reach) why_if(out, "it would vote for the first node that asks");
     else why_if(out, "it may stand as often as it likes: without a quorum it cannot win");
 }
@@ -218,11 +226,11 @@ static void why_program_node(const struct state *state, const struct view_report
 
     if (report->role[0] != '\0')
         why_fact(out, "role", "%s %s %s", report->role, n->live ? "since" : "until",
-                 why_clock(n->changed_us));
+                 words_moment(n->changed_us).at);
     if (report->why[0] != '\0') why_fact(out, "why", "%s", report->why);
     if (report->follows_us != TIME_PAST && n->live)
         why_fact(out, "follows", "%s since %s", n->follows == node ? "itself" : node_name(leader),
-                 why_clock(report->follows_us));
+                 words_moment(report->follows_us).at);
     if (set_has(state->hung_disks, node)) why_fact(out, "disk", "hangs");
     if (state->has_clients)
         why_fact(out, "writes", "%s confirmed, %s found gone",
@@ -235,24 +243,24 @@ static void why_program_node(const struct state *state, const struct view_report
         why_so(out,
                "it leads along with %s: an old leader goes on until it learns of a new "
                "one, or gives up. What it confirms until then may be lost",
-               why_names(rivals));
+               words_names(rivals).at);
     /* in a real system only a few heartbeats have events */
     if (!subject_info[state->subject].sends_packets && leader != NODE_NONE &&
         (n->live || n->beat_us != TIME_PAST))
         why_fact(out, "heard it", "%s",
                  n->beat_us == TIME_PAST ? "never; another node told it"
-                                         : why_ago(time_minus(now_us, n->beat_us)));
+                                         : words_ago(time_minus(now_us, n->beat_us)).at);
     if (n->live && n->role == ROLE_LEADER && n->lease_us != TIME_NEVER)
-        why_fact(out, "lease", "until %s", why_clock(n->lease_us));
+        why_fact(out, "lease", "until %s", words_moment(n->lease_us).at);
     if (report->woken_us != TIME_PAST)
         why_fact(out, "woken", "%s, as it had asked",
-                 why_ago(time_minus(now_us, report->woken_us)));
+                 words_ago(time_minus(now_us, report->woken_us)).at);
     if (report->stored_us != TIME_PAST)
         why_fact(out, "stored", "%s, %s", report->stored,
-                 why_ago(time_minus(now_us, report->stored_us)));
+                 words_ago(time_minus(now_us, report->stored_us)).at);
     if (report->error_us != TIME_PAST)
         why_fact(out, "error", "%s, %s", report->error,
-                 why_ago(time_minus(now_us, report->error_us)));
+                 words_ago(time_minus(now_us, report->error_us)).at);
 }
 
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {

@@ -1,7 +1,10 @@
 /* What only the answers about a real system say. */
+#include "why/why_system.h"
+
+#include <stddef.h>
+
 #include "trace/event.h"
 #include "trace/property.h"
-#include "why/why_lines.h"
 
 const char *why_in_system(const struct event *event) {
     switch (event->kind) {

@@ -126,11 +126,12 @@ enum style scene_say_leaders(const struct scene *self, struct text *out) {
     const uint8_t leader = set_first(leaders);
     const struct state_node *node = &state->node[leader];
     if (lingers) {
-        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", why_names(leaders), since.at);
+        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).at,
+                  since.at);
         return STYLE_WARN;
     }
     if (set_count(leaders) > 1) {
-        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", why_names(leaders),
+        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).at,
                   set_count(leaders) == 2 ? "both" : "all", since.at);
         return STYLE_BAD;
     }

@@ -56,7 +56,8 @@ static void ask_event(struct dashboard *d, size_t number) {
     why_look(&d->playhead->history, number, &state.of_event);
     sheet_state(d, &why_page)->top = 0;
     state.number = number;
-    text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq, why_clock(event.t_us));
+    text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
+              words_moment(event.t_us).at);
     if (apart_us >= US_PER_MS) text_addf(&heading, ", %s later", short_time(apart_us).at);
     if (apart_us <= -US_PER_MS) text_addf(&heading, ", %s earlier", short_time(-apart_us).at);
 }
@@ -75,7 +76,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = shown_events(d);
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
-                why_names(leaders));
+                words_names(leaders).at);
     state.split = true;
     size_t at = end;
     do {
@@ -139,7 +140,7 @@ void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *h
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = state.question;
-    sheet_add_why(d, sheet, text_temp("at %s, when you asked", why_clock(state.shown_us)),
+    sheet_add_why(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).at),
                   &state.of_node);
     sheet->row++;
     sheet_add_why(d, sheet, state.event_heading, &state.of_event);

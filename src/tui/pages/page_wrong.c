@@ -130,7 +130,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     }
     sheet_line(sheet, STYLE_PLAIN,
                text_temp("Ways tried from %s: %s, of them long and random: %s.",
-                         why_clock(ways->t_us), short_count(ways->tried).at,
+                         words_moment(ways->t_us).at, short_count(ways->tried).at,
                          short_count(ways->drawn).at));
     sheet_line(sheet, STYLE_DIM,
                "A step kills, stalls or isolates a node, cuts a link, splits the ring, makes the "

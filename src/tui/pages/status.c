@@ -121,19 +121,19 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     bool lingers;
     const struct node_set leaders = leaders_shown(state, d->now_us, &lingers);
-    const char *names = why_names(leaders);
+    const struct short_text names = words_names(leaders);
     if (!writes_ready(&state->writes)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
     } else if (lingers) {
-        strip_add(strip, 20, STYLE_WARN, "★ %s lead", names);
+        strip_add(strip, 20, STYLE_WARN, "★ %s lead", names.at);
     } else if (set_count(leaders) > 1) {
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names);
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", names.at);
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;
         strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
-                  names, words_term(term).at);
+                  names.at, words_term(term).at);
     }
 }
 
