@@ -33,10 +33,12 @@ enum statement_kind {
 /* Members that the kind does not use are 0. */
 struct statement {
     enum statement_kind kind;
-    struct command command;          /* COMMAND, ASK; its note is the text of SAY, CHOICE and KEY */
+    struct command command;          /* COMMAND, ASK */
     struct unresolved words;         /* the parts of the command that are resolved when it runs */
     struct condition condition;      /* EXPECT, WAIT, RIDDLE */
-    int number;                      /* ANSWER, SLOW */
+    char text[NOTE_BYTES];           /* SAY, CHOICE: what is shown; KEY: the name of the key */
+    int right_choice;                /* ANSWER: counted from 1 */
+    int slow_factor;                 /* SLOW */
     uint16_t name_column[NODES_MAX]; /* where each node is first named, from 1; 0: nowhere */
 };
 

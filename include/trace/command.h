@@ -87,21 +87,33 @@ extern const struct command_info {
 #define NOTE_WARNING "warning: " /* the last note that begins so is repeated with the verdict */
 enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
 
+/* The comment at each member begins with the kinds (COMMAND_...) or the shapes that have it. */
 struct command {
     enum command_kind kind;
-    struct node_set who; /* SHAPE_WHO, SHAPE_DRIFT, SHAPE_DISK, SHAPE_MESSAGE */
-    bool midway;         /* STALL: mid-duty; KILL: mid-answer */
-    uint8_t x, y;        /* the ends of a link; NODE_NONE: all links */
-    bool one_way;        /* CUT */
+    struct node_set who; /* SHAPE_WHO SHAPE_DRIFT SHAPE_DISK SHAPE_MESSAGE */
+    union {
+        bool mid_duty;   /* STALL: between the next check of the lease and the write */
+        bool mid_answer; /* KILL: between two lines of a program's next answer */
+    };
+    uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
+    bool one_way;        /* CUT: the link from `to` back to `from` is left alone */
     bool fails, hangs;   /* DISK */
     int64_t delay_us;    /* SHAPE_DURATION, and a slow DISK */
     uint32_t ppm;        /* SHAPE_PERCENT: 0..1,000,000 */
     int32_t drift_ppm;   /* DRIFT */
     uint8_t group_count; /* PARTITION: the groups as named, 1..NODES_MAX */
     struct node_set group[NODES_MAX];
-    char note[NOTE_BYTES]; /* NOTE: the text; TELL: the message's body, JSON */
+    union {
+        char note[NOTE_BYTES]; /* NOTE: the remark */
+        char body[NOTE_BYTES]; /* TELL: the body of the message, a JSON object */
+    };
 };
 
+/* Does it take effect only later, in the middle of a write or of an answer? */
+static inline bool command_is_midway(const struct command *command) {
+    return (command->kind == COMMAND_STALL && command->mid_duty) ||
+           (command->kind == COMMAND_KILL && command->mid_answer);
+}
 static inline const char *command_word(enum command_kind kind) {
     return command_info[kind].word;
 }
@@ -109,7 +121,7 @@ static inline const char *command_word(enum command_kind kind) {
 static inline bool command_disturbs(enum command_kind kind) {
     return kind != COMMAND_NOTE && kind != COMMAND_READ;
 }
-bool command_affects_links(enum command_kind kind);  /* does it use x and y? */
+bool command_affects_links(enum command_kind kind);  /* does it use `from` and `to`? */
 enum command_kind command_by_word(const char *word); /* COMMAND_COUNT: unknown */
 int64_t
 command_amount(const struct command *command); /* the us or ppm of a link fault or a drift */

@@ -128,7 +128,7 @@ static void take_step(void *context, const struct explore_step *step) {
     if (!step->calm || !property_is_liveness(path->violation.property)) return;
 
     /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
-    struct command note = { .kind = COMMAND_NOTE, .x = NODE_NONE, .y = NODE_NONE };
+    struct command note = { .kind = COMMAND_NOTE, .from = NODE_NONE, .to = NODE_NONE };
     struct event event;
     if (path->loop >= 0) {
         text_format(note.note, sizeof note.note,

@@ -607,8 +607,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
 static void replay_action(struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
-    command.midway = action.outcome > 0;
-    if (action.kind == ACTION_KILL || command.midway) ring_command(&sim->ring, &command);
+    command.mid_answer = action.outcome > 0;
+    if (action.kind == ACTION_KILL || command.mid_answer) ring_command(&sim->ring, &command);
     if (action.kind == ACTION_KILL) host_kill(host, action.node, false);
     if (action.kind == ACTION_WAKE) sim_time(sim, action.node);
     if (action.kind == ACTION_REVIVE || action.kind == ACTION_RESIGN) {

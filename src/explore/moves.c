@@ -360,7 +360,7 @@ static void apply_node_fault(const struct moving *m, uint8_t at) {
     node->holds_write = m->kind == MOVE_STALL_DUTY;
     if (m->log->complete) {
         struct command command = command_for(commands[m->kind], set_of(at));
-        command.midway = node->holds_write;
+        command.mid_duty = node->holds_write;
         describe_command(next_event(m), state->now_us, &command);
     }
 
@@ -398,8 +398,9 @@ static void apply_link_fault(const struct moving *m, struct move move) {
     if (m->log->complete) {
         struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
         if (move.kind == MOVE_CUT) {
-            command =
-                (struct command){ .kind = COMMAND_CUT, .x = move.a, .y = move.b, .one_way = true };
+            command = (struct command){
+                .kind = COMMAND_CUT, .from = move.a, .to = move.b, .one_way = true
+            };
         } else if (move.kind == MOVE_PARTITION) {
             command.kind = COMMAND_PARTITION;
             command.group_count = 2;

@@ -99,7 +99,8 @@ static void count(struct monitor *self, const struct event *event) {
     } else if (event->kind == EVENT_EXPECT) {
         verdict->expectations_failed++;
         verdict->exit = EXIT_VIOLATED;
-    } else if (event->kind == EVENT_COMMAND && text_starts(event->command.note, NOTE_WARNING)) {
+    } else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_NOTE &&
+               text_starts(event->command.note, NOTE_WARNING)) {
         memcpy(self->warning, event->command.note, sizeof self->warning);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
         verdict->violations++;

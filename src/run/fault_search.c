@@ -45,9 +45,9 @@ static void list_steps(struct ways *self, const struct state *state) {
         split.group[0] = set_with(split.group[0], x);
         split.group[1] = set_minus(set_all(nodes), split.group[0]);
         if (i > 0 && i < nodes / 2) step++->command = split;
-        struct command cut = { .kind = COMMAND_CUT, .x = x, .one_way = true };
-        for (; cut.y < nodes; cut.y++) {
-            if (cut.y != x) step++->command = cut;
+        struct command cut = { .kind = COMMAND_CUT, .from = x, .one_way = true };
+        for (; cut.to < nodes; cut.to++) {
+            if (cut.to != x) step++->command = cut;
         }
     }
     for (size_t k = 0; k < COUNT_OF(at_all); k++)

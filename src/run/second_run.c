@@ -224,8 +224,8 @@ static struct node_set partners_of(const struct partners *self, struct node_set 
 
 void partners_apply(const struct partners *self, struct command *command) {
     command->who = partners_of(self, command->who);
-    if (command->x < NODES_MAX) command->x = self->of[command->x];
-    if (command->y < NODES_MAX) command->y = self->of[command->y];
+    if (command->from < NODES_MAX) command->from = self->of[command->from];
+    if (command->to < NODES_MAX) command->to = self->of[command->to];
     for (uint8_t i = 0; i < command->group_count; i++)
         command->group[i] = partners_of(self, command->group[i]);
 }
@@ -246,8 +246,9 @@ static void repeat(struct second_run *self, const struct history *first, struct 
     struct node_set who = command->who;
     const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
                        command->ppm != 0 || command->drift_ppm != 0;
-    if (command_affects_links(command->kind) && command->x < NODES_MAX && command->y < NODES_MAX) {
-        if (fault) who = set_with(set_of(command->x), command->y);
+    if (command_affects_links(command->kind) && command->from < NODES_MAX &&
+        command->to < NODES_MAX) {
+        if (fault) who = set_with(set_of(command->from), command->to);
     } else if (command->kind != COMMAND_DISK && command->kind != COMMAND_DRIFT) {
         return;
     }

@@ -127,16 +127,18 @@ static void submit(struct injector *self, const struct command *command) {
     self->time_passed = false;
     if (self->trial->failed) return;
     self->given++;
-    if (command->kind == COMMAND_KILL && command->midway)
+    if (command->kind == COMMAND_KILL && command->mid_answer)
         self->dying = set_or(self->dying, command->who);
     if (command->kind == COMMAND_REVIVE) self->dying = set_minus(self->dying, command->who);
     engine_submit(&self->session.engine, command, 1);
 }
 
 static void submit_to(struct injector *self, enum command_kind kind, struct node_set who) {
-    const struct command command = {
-        .kind = kind, .midway = kind == COMMAND_KILL, .who = who, .x = NODE_NONE, .y = NODE_NONE
-    };
+    const struct command command = { .kind = kind,
+                                     .mid_answer = kind == COMMAND_KILL,
+                                     .who = who,
+                                     .from = NODE_NONE,
+                                     .to = NODE_NONE };
     submit(self, &command);
 }
 

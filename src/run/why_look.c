@@ -26,8 +26,8 @@ static bool concerns(const struct event *event, uint8_t node) {
         return drop_table[event->reason].arrived ? event->node == node
                                                  : event->from == node || event->to == node;
     case EVENT_COMMAND:
-        return (set_is_empty(command->who) && command->x == NODE_NONE) ||
-               set_has(command->who, node) || command->x == node || command->y == node;
+        return (set_is_empty(command->who) && command->from == NODE_NONE) ||
+               set_has(command->who, node) || command->from == node || command->to == node;
     default: return event->node == node || (event_info[event->kind].traits & OF_RING) != 0;
     }
 }

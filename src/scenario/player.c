@@ -117,9 +117,10 @@ static bool reader_has_acted(const struct player *self, const struct event *even
     struct command asked[STATEMENT_COMMANDS_MAX];
     const int count = player_asked(self, asked);
     for (int i = 0; i < count; i++) {
-        const bool given = event != NULL && event->kind == EVENT_COMMAND &&
-                           (effect_of(asked[i].kind) == EVENT_COUNT || asked[i].midway) &&
-                           is_same(&event->command, &asked[i]);
+        const bool given =
+            event != NULL && event->kind == EVENT_COMMAND &&
+            (effect_of(asked[i].kind) == EVENT_COUNT || command_is_midway(&asked[i])) &&
+            is_same(&event->command, &asked[i]);
         if (!given && !state_reflects(self->state, &asked[i])) return false;
     }
     return count > 0;
@@ -257,7 +258,7 @@ static bool begin_watch(struct player *self, int64_t now_us, struct player_actio
 /* The nodes that will obey the command with an event, and soon. */
 static struct node_set affected_by(const struct command *command, const struct state *state) {
     struct node_set affected = SET_EMPTY;
-    for (uint8_t node = 0; node < state->elect.nodes && !command->midway; node++) {
+    for (uint8_t node = 0; node < state->elect.nodes && !command_is_midway(command); node++) {
         const struct state_node *n = &state->node[node];
         const bool live = n->live || !n->started; /* all start before the clock leaves 0 */
         if ((command->kind == COMMAND_KILL && live) || (command->kind == COMMAND_REVIVE && !live) ||
@@ -344,15 +345,14 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
         if (!self->reader) self->held_us = now_us;
         return await_reader(self, now_us, out);
     case STATEMENT_ANSWER: {
-        const char *right =
-            self->line[self->question + statement->number - 1].statement.command.note;
-        if (self->guess == statement->number) remark(self, false, "✓ you were right", "");
+        const char *right = self->line[self->question + statement->right_choice - 1].statement.text;
+        if (self->guess == statement->right_choice) remark(self, false, "✓ you were right", "");
         else if (self->guess == 0) remark(self, false, "the answer: ", right);
         else remark(self, true, "✗ no; the answer: ", right);
         break;
     }
     case STATEMENT_PAUSE: self->this_page.pauses = true; break;
-    case STATEMENT_SLOW: self->this_page.slower = statement->number; break;
+    case STATEMENT_SLOW: self->this_page.slower = statement->slow_factor; break;
     case STATEMENT_END:
     case STATEMENT_KIND_COUNT: break;
     }
@@ -427,7 +427,7 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
 const char *player_next_text(struct player *self) {
     while (self->printed < self->index) {
         const struct statement *statement = &self->line[self->printed++].statement;
-        if (statement->kind == STATEMENT_SAY) return statement->command.note;
+        if (statement->kind == STATEMENT_SAY) return statement->text;
     }
     return NULL;
 }
@@ -448,14 +448,13 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         out->step = self->index + 1;
     }
     for (; out->line_count < self->page_lines; out->line_count++)
-        out->line[out->line_count] =
-            self->line[self->page + out->line_count].statement.command.note;
+        out->line[out->line_count] = self->line[self->page + out->line_count].statement.text;
 
     struct text text = text_in(out->text, sizeof out->text);
     struct command asked[STATEMENT_COMMANDS_MAX];
     if (turning || self->stage == STAGE_KEY) {
         out->wants = PAGE_KEY;
-        text_add(&text, turning ? "Enter" : current(self)->command.note);
+        text_add(&text, turning ? "Enter" : current(self)->text);
     } else if (self->stage == STAGE_NEXT) {
         out->due_us = due_us(self);
     } else if (self->stage == STAGE_ASK) {
@@ -468,7 +467,7 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         out->wants = PAGE_GUESS;
         out->choice_count = scenario_choices(self->line, self->count, self->index);
         for (int i = 0; i < out->choice_count; i++)
-            out->choice[i] = self->line[self->index + i].statement.command.note;
+            out->choice[i] = self->line[self->index + i].statement.text;
     } else if (self->stage != STAGE_EFFECT) {
         const struct condition *condition = &current(self)->condition;
         out->wants = is_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
@@ -485,8 +484,7 @@ bool player_page_has_key(const struct player *self, const char *name) {
     for (int i = self->page + self->page_lines; i < self->count; i++) {
         const struct statement *statement = &self->line[i].statement;
         if (statement->kind == STATEMENT_SAY) break;
-        if (statement->kind == STATEMENT_KEY && text_equal(statement->command.note, name))
-            return true;
+        if (statement->kind == STATEMENT_KEY && text_equal(statement->text, name)) return true;
     }
     return false;
 }
@@ -506,7 +504,7 @@ bool player_key(struct player *self, const char *name) {
         self->pressed = self->read = true;
         break;
     case STAGE_ASK: self->pressed = enter; break;
-    case STAGE_KEY: self->pressed = enter || text_equal(name, current(self)->command.note); break;
+    case STAGE_KEY: self->pressed = enter || text_equal(name, current(self)->text); break;
     case STAGE_CHOICE:
         self->pressed =
             digit >= 1 && digit <= scenario_choices(self->line, self->count, self->index);

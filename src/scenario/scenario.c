@@ -178,7 +178,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
         case STATEMENT_ANSWER:
             if (choices == 0)
                 problem = "there is no question above: `say` it, and give each `choice`";
-            else if (line->statement.number > choices)
+            else if (line->statement.right_choice > choices)
                 problem = "the last question has fewer choices";
             break;
         case STATEMENT_RIDDLE:

@@ -137,7 +137,7 @@ bool statement_is_misnamed_command(const char *text) {
 /* ---- reading and printing -------------------------------------------------------------------- */
 
 static bool read_arguments(struct reader *in, struct statement *out) {
-    char *text = out->command.note;
+    char *text = out->text;
     int64_t number = 0;
     bool read = true;
     switch (out->kind) {
@@ -154,11 +154,14 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     case STATEMENT_RIDDLE: return condition_read(in, false, &out->condition);
     case STATEMENT_ANSWER:
         read = reader_int(in, "the number of a choice, from 1 to 4", 1, CHOICES_MAX, &number);
+        out->right_choice = (int)number;
         break;
-    case STATEMENT_SLOW: read = reader_int(in, "a factor from 1 to 100", 1, 100, &number); break;
+    case STATEMENT_SLOW:
+        read = reader_int(in, "a factor from 1 to 100", 1, 100, &number);
+        out->slow_factor = (int)number;
+        break;
     default: break;
     }
-    out->number = (int)number;
     return read;
 }
 
@@ -202,9 +205,10 @@ void statement_print(const struct statement *self, struct text *out) {
         return;
     }
     text_add(out, keywords[self->kind]);
-    if (self->number > 0) text_addf(out, " %d", self->number);
-    if (self->command.note[0] != '\0' || condition->kind != CONDITION_NONE) text_add_char(out, ' ');
-    text_add(out, self->command.note);
+    if (self->kind == STATEMENT_ANSWER) text_addf(out, " %d", self->right_choice);
+    if (self->kind == STATEMENT_SLOW) text_addf(out, " %d", self->slow_factor);
+    if (self->text[0] != '\0' || condition->kind != CONDITION_NONE) text_add_char(out, ' ');
+    text_add(out, self->text);
     if (condition->kind != CONDITION_NONE) condition_print(condition, out);
     if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
         condition->kind != CONDITION_OUTAGE)
@@ -235,9 +239,9 @@ struct node_set who_nodes(const struct who_context *self, uint8_t words) {
 static int resolve_links(const struct command *command, const uint8_t words[2],
                          const struct who_context *context, struct command *out) {
     const struct node_set from =
-        command->x != NODE_NONE ? set_of(command->x) : who_nodes(context, words[0]);
+        command->from != NODE_NONE ? set_of(command->from) : who_nodes(context, words[0]);
     const struct node_set to =
-        command->y != NODE_NONE ? set_of(command->y) : who_nodes(context, words[1]);
+        command->to != NODE_NONE ? set_of(command->to) : who_nodes(context, words[1]);
     const enum command_shape shape = command_info[command->kind].shape;
     const bool both_ways = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
     int count = 0;
@@ -246,8 +250,8 @@ static int resolve_links(const struct command *command, const uint8_t words[2],
             if (x == y || !set_has(from, x) || !set_has(to, y)) continue;
             if (both_ways && y < x && set_has(from, y) && set_has(to, x)) continue;
             out[count] = *command;
-            out[count].x = x;
-            out[count++].y = y;
+            out[count].from = x;
+            out[count++].to = y;
         }
     }
     return count;
@@ -327,13 +331,13 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
     if (run->subject == SUBJECT_SYSTEM) {
         if (writes && !run->has_clients) return "nobody writes: give --client COMMAND";
         if (kind == COMMAND_DRIFT) return "a real system uses this machine's clock";
-        if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || self->command.midway)
+        if (kind == COMMAND_TELL || kind == COMMAND_RESIGN || command_is_midway(&self->command))
             return "a real system does not talk to ringleader; try `shutdown`, or `ringleader "
                    "exec`";
     } else if (writes || kind == COMMAND_SHUTDOWN) {
         return "this is for real systems (ringleader help systems)";
     } else if (run->subject == SUBJECT_PROGRAM) {
-        if (kind == COMMAND_STALL && self->command.midway)
+        if (kind == COMMAND_STALL && self->command.mid_duty)
             return "mid-duty works only with the built-in election; the nodes run programs";
     } else if (kind == COMMAND_TELL) {
         return "the built-in election takes no such messages; `resign` asks a leader to hand over";

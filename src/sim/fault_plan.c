@@ -84,7 +84,7 @@ static struct fault *add(struct fault_plan *plan, int64_t at_us, enum command_ki
     memset(fault, 0, sizeof *fault);
     fault->at_us = at_us;
     fault->command.kind = kind;
-    fault->command.x = fault->command.y = NODE_NONE;
+    fault->command.from = fault->command.to = NODE_NONE;
     return fault;
 }
 
@@ -114,8 +114,8 @@ static void draw_message_fault(struct generator *self, enum command_kind kind,
     };
     const bool off = self->active[kind] && one_in(self, 2);
     out->kind = kind;
-    if (one_in(self, 2)) draw_link(self, &out->x, &out->y);
-    self->active[kind] = !off || out->x != NODE_NONE;
+    if (one_in(self, 2)) draw_link(self, &out->from, &out->to);
+    self->active[kind] = !off || out->from != NODE_NONE;
     if (off) return;
     if (kind == COMMAND_DELAY) out->delay_us = extremes_us[pick(self, COUNT_OF(extremes_us))];
     else out->ppm = extremes_ppm[pick(self, COUNT_OF(extremes_ppm))];
@@ -157,7 +157,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         ends = !set_is_empty(self->stalled) && !one_in(self, 3);
         command->kind = ends ? COMMAND_WAKE : COMMAND_STALL;
         command->who = set_of(any_of(self, ends ? self->stalled : all));
-        command->midway = !ends && kind == FAULT_MID_DUTY;
+        command->mid_duty = !ends && kind == FAULT_MID_DUTY;
         self->stalled =
             ends ? set_minus(self->stalled, command->who) : set_or(self->stalled, command->who);
         may_aim = !ends;
@@ -177,9 +177,9 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
     case FAULT_CUT:
         ends = self->cut && one_in(self, 3);
         command->kind = ends ? COMMAND_HEAL : COMMAND_CUT;
-        if (!ends || one_in(self, 2)) draw_link(self, &command->x, &command->y);
+        if (!ends || one_in(self, 2)) draw_link(self, &command->from, &command->to);
         command->one_way = !ends && one_in(self, 2);
-        self->cut = command->x != NODE_NONE;
+        self->cut = command->from != NODE_NONE;
         break;
     case FAULT_DELAY: draw_message_fault(self, COMMAND_DELAY, command); break;
     case FAULT_LOSS: draw_message_fault(self, COMMAND_LOSS, command); break;
@@ -283,8 +283,8 @@ static void add_lasting_cuts(struct generator *self) {
         draw_link(self, &from, &to);
         if (!set_has(minority, from) && !set_has(minority, to)) continue;
         struct command *cut = &add(self->plan, self->plan->calm_us, COMMAND_CUT)->command;
-        cut->x = from;
-        cut->y = to;
+        cut->from = from;
+        cut->to = to;
         cut->one_way = true;
     }
 }
@@ -300,7 +300,7 @@ static void adapt_to_programs(struct generator *self) {
     for (size_t i = 0; i < COUNT_OF(cures); i++) add_cure(plan, cures[i], all);
     /* They have no duty to stall in, but half of the crashes come in the middle of an answer. */
     for (struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
-        fault->command.midway = fault->command.kind == COMMAND_KILL && one_in(self, 2);
+        fault->command.mid_answer = fault->command.kind == COMMAND_KILL && one_in(self, 2);
         fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
     }
     plan->config.policy = QUORUM_NONE;
@@ -334,7 +334,7 @@ static void add_messages(struct generator *self, const struct plan_options *opti
         struct fault *fault = add(plan, plan->calm_us / 1000 * pick(self, 1000), COMMAND_TELL);
         fault->at_leader = one_in(self, 2);
         fault->command.who = set_of((uint8_t)pick(self, plan->config.nodes));
-        text_copy(fault->command.note, sizeof fault->command.note, body);
+        text_copy(fault->command.body, sizeof fault->command.body, body);
     }
 }
 
@@ -415,11 +415,11 @@ static struct node_set close_gap(struct node_set set, uint8_t gone) {
 
 /* False: nothing is left of the command. */
 static bool remove_node(struct command *command, uint8_t gone) {
-    if (set_equal(command->who, set_of(gone)) || command->x == gone || command->y == gone)
+    if (set_equal(command->who, set_of(gone)) || command->from == gone || command->to == gone)
         return false;
     command->who = close_gap(command->who, gone);
-    if (command->x != NODE_NONE && command->x > gone) command->x--;
-    if (command->y != NODE_NONE && command->y > gone) command->y--;
+    if (command->from != NODE_NONE && command->from > gone) command->from--;
+    if (command->to != NODE_NONE && command->to > gone) command->to--;
     const uint8_t groups = command->group_count;
     command->group_count = 0;
     for (uint8_t i = 0; i < groups; i++) {

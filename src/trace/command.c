@@ -88,7 +88,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
         if (i > 0) text_add(out, " |");
         who_print(command->group[i], open->who[i], out);
     }
-    if (shape == SHAPE_WHO && command->midway) text_addf(out, " %s", midway_words[command->kind]);
+    if (command_is_midway(command)) text_addf(out, " %s", midway_words[command->kind]);
     if (shape == SHAPE_DRIFT) text_addf(out, " %d", command->drift_ppm);
     if (shape == SHAPE_DISK && command->fails) text_add(out, " fails");
     if (slow) text_add(out, " slow");
@@ -99,13 +99,13 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).at);
     if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
         text_add_char(out, ' ');
-        text_add(out, command->note);
+        text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
     }
 
-    if (!links || (command->x == NODE_NONE && open->who[0] == 0)) return;
-    who_print(command->x == NODE_NONE ? SET_EMPTY : set_of(command->x), open->who[0], out);
+    if (!links || (command->from == NODE_NONE && open->who[0] == 0)) return;
+    who_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from), open->who[0], out);
     if (shape == SHAPE_CUT ? command->one_way : shape != SHAPE_HEAL) text_add(out, " >");
-    who_print(command->y == NODE_NONE ? SET_EMPTY : set_of(command->y), open->who[1], out);
+    who_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to), open->who[1], out);
 }
 
 /* ---- reading ---- */
@@ -135,11 +135,11 @@ bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set
 /* X > Y or X Y, as the shape allows.  Only `cut` requires a link. */
 static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
     const enum command_shape shape = command_info[out->kind].shape;
-    if (!reader_node(in, &out->x) && !read_who_word(in, 0, open))
+    if (!reader_node(in, &out->from) && !read_who_word(in, 0, open))
         return shape != SHAPE_CUT && !reader_more(in);
     out->one_way = shape != SHAPE_HEAL && reader_word(in, ">");
     if (!out->one_way && shape != SHAPE_HEAL && shape != SHAPE_CUT) return false;
-    return reader_node(in, &out->y) || read_who_word(in, 1, open);
+    return reader_node(in, &out->to) || read_who_word(in, 1, open);
 }
 
 static bool read_delay(struct reader *in, struct command *out, struct unresolved *open) {
@@ -162,10 +162,11 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
     case SHAPE_PERCENT: return reader_percent(in, &out->ppm) && read_link(in, out, open);
     case SHAPE_TEXT: return reader_text(in, out->note, sizeof out->note);
     case SHAPE_MESSAGE:
-        return who_read(in, 0, open, &out->who) && reader_object(in, out->note, sizeof out->note);
+        return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
     case SHAPE_WHO:
         if (!who_read(in, 0, open, &out->who)) return false;
-        out->midway = midway != NULL && reader_word(in, midway);
+        if (out->kind == COMMAND_KILL) out->mid_answer = reader_word(in, midway);
+        if (out->kind == COMMAND_STALL) out->mid_duty = reader_word(in, midway);
         return true;
     case SHAPE_GROUPS:
         do {
@@ -200,7 +201,7 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
     if (open != NULL) memset(open, 0, sizeof *open);
     out->kind = verb ? COMMAND_DISK : kind;
     out->hangs = hangs;
-    out->x = out->y = NODE_NONE;
+    out->from = out->to = NODE_NONE;
     const bool good = verb ? reader_word(in, "disk") && who_read(in, 0, open, &out->who)
                            : read_arguments(in, out, open);
     return good || reader_fail(in);

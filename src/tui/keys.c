@@ -84,7 +84,7 @@ static void isolate(struct dashboard *d) {
     }
     for (uint8_t other = 0; other < d->view->nodes; other++) {
         if (other == d->selected) continue;
-        heal[count++] = (struct command){ .kind = COMMAND_HEAL, .x = d->selected, .y = other };
+        heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
     }
     act_on_ring(d, heal, count);
 }

@@ -182,12 +182,12 @@ static void on_command(struct story *self, const struct state *before, const str
     struct story_step *step = newest(self, kind);
     if (step != NULL && (cut || (fault && step->command == command->kind))) {
         story_repeat(step, before, event->t_us);
-        if (step->x != command->x || step->y != command->y) step->x = step->y = NODE_NONE;
+        if (step->x != command->from || step->y != command->to) step->x = step->y = NODE_NONE;
     } else {
         step = story_add(self, before, kind, event->t_us, NODE_NONE);
         step->command = (uint8_t)command->kind;
-        step->x = command->x;
-        step->y = command->y;
+        step->x = command->from;
+        step->y = command->to;
     }
     step->who = set_or(step->who, command->who);
     step->amount = amount;

@@ -41,7 +41,7 @@ static bool carry(struct ring *self, const struct frame *frame) {
 
 static void command_node(enum command_kind kind, uint8_t node) {
     const struct command command = {
-        .kind = kind, .who = set_of(node), .x = NODE_NONE, .y = NODE_NONE
+        .kind = kind, .who = set_of(node), .from = NODE_NONE, .to = NODE_NONE
     };
     ring_command(&ring, &command);
     if (kind == COMMAND_KILL) ring_kill(&ring, node);
@@ -49,7 +49,7 @@ static void command_node(enum command_kind kind, uint8_t node) {
 }
 
 static void mirror_fault(struct move move, uint8_t nodes) {
-    struct command command = { .kind = COMMAND_HEAL, .x = NODE_NONE, .y = NODE_NONE };
+    struct command command = { .kind = COMMAND_HEAL, .from = NODE_NONE, .to = NODE_NONE };
     switch (move.kind) {
     case MOVE_KILL: command_node(COMMAND_KILL, move.a); return;
     case MOVE_REVIVE: command_node(COMMAND_REVIVE, move.a); return;
@@ -65,8 +65,8 @@ static void mirror_fault(struct move move, uint8_t nodes) {
         break;
     case MOVE_CUT:
         command.kind = COMMAND_CUT;
-        command.x = move.a;
-        command.y = move.b;
+        command.from = move.a;
+        command.to = move.b;
         command.one_way = true;
         break;
     default: break;

@@ -240,7 +240,7 @@ TEST(events_that_name_no_node_do_no_harm) {
         event.id = 1;
         event.property = 0xff;
         event.lease_until_us = INT64_MAX;
-        event.command = (struct command){ .kind = COMMAND_CUT, .x = NODE_NONE, .y = 12 };
+        event.command = (struct command){ .kind = COMMAND_CUT, .from = NODE_NONE, .to = 12 };
         fold(&event);
     }
     assert_int_equal(ring.events, 5 + EVENT_COUNT);

@@ -282,7 +282,8 @@ static void check_events_of(uint8_t node) {
         about.leader = row % 6 == 5 ? NODE_NONE : row % 6;
         about.accepted = about.met = row % 2 == 0;
         if (about.kind == EVENT_COMMAND) {
-            about.command = (struct command){ row % COMMAND_COUNT, .x = NODE_NONE, .y = NODE_NONE };
+            about.command =
+                (struct command){ row % COMMAND_COUNT, .from = NODE_NONE, .to = NODE_NONE };
         } else text_copy(about.detail, sizeof about.detail, "some words");
         check_with_each_cause(&about);
 

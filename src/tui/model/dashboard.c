@@ -42,7 +42,7 @@ bool refuse_earlier(struct dashboard *d, const char *words) {
 }
 
 struct command command_of(enum command_kind kind) {
-    return (struct command){ .kind = kind, .x = NODE_NONE, .y = NODE_NONE };
+    return (struct command){ .kind = kind, .from = NODE_NONE, .to = NODE_NONE };
 }
 
 const char *why_no_branch(const struct dashboard *d) {

@@ -243,7 +243,7 @@ static void write_notes(struct dashboard *d, const struct player_page *shown) {
     text_add(&text, "\n");
     notes_say(d, &text);
     if (at.next < at.scenario->count)
-        text_addf(&text, "   next: %s\n", line[at.next].statement.command.note);
+        text_addf(&text, "   next: %s\n", line[at.next].statement.text);
     text_add(&text, "\n");
 
     if (write(notes_fd, text.at, text.length) >= 0 || errno == EAGAIN) return;

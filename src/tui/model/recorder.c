@@ -117,7 +117,7 @@ static bool is_repaired(const struct recorder *self, int fault, int end) {
         const struct command *is = &row->command;
         if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0) continue;
         if (command_affects_links(was->kind)
-                ? is->x == NODE_NONE || (is->x == was->x && is->y == was->y)
+                ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
                 : set_is_empty(set_minus(was->who, is->who)))
             return true;
     }
@@ -145,7 +145,7 @@ static int heal(const struct recorder *self, int fault, const struct state *stat
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
             if ((!cuts_reach(now, x, y) && cuts_reach(&before, x, y)) ||
                 (!cuts_reach(now, y, x) && cuts_reach(&before, y, x)))
-                out[count++] = (struct command){ .kind = COMMAND_HEAL, .x = x, .y = y };
+                out[count++] = (struct command){ .kind = COMMAND_HEAL, .from = x, .to = y };
         }
     }
     return count;

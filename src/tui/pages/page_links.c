@@ -27,9 +27,9 @@ static int toggle_commands(const struct state *state, uint8_t x, uint8_t y, bool
     const bool there = state_reaches(state, x, y), back = state_reaches(state, y, x);
     const bool cuts = there || (back && !one_way);
     out[0] = (struct command){
-        .kind = cuts ? COMMAND_CUT : COMMAND_HEAL, .x = x, .y = y, .one_way = cuts && one_way
+        .kind = cuts ? COMMAND_CUT : COMMAND_HEAL, .from = x, .to = y, .one_way = cuts && one_way
     };
-    out[1] = (struct command){ .kind = COMMAND_CUT, .x = y, .y = x, .one_way = true };
+    out[1] = (struct command){ .kind = COMMAND_CUT, .from = y, .to = x, .one_way = true };
     return one_way && !cuts && !back ? 2 : 1;
 }
 
@@ -84,7 +84,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                                ? "all reach one another again"
                                : "these groups will not reach one another");
     } else {
-        const char *x = node_name(commands[0].x), *y = node_name(commands[0].y);
+        const char *x = node_name(commands[0].from), *y = node_name(commands[0].to);
         const bool cuts = commands[0].kind == COMMAND_CUT, both = cut.direction == BOTH_WAYS;
         text_addf(&statement, "%s %s%s%s", cuts ? "cut" : "restore", x, both ? " " : " > ", y);
         if (both)

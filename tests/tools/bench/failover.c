@@ -79,7 +79,7 @@ static int64_t run_to_agreement(uint8_t alive, uint8_t *leader) {
 
 static void submit(enum command_kind kind, uint8_t node) {
     const struct command command = {
-        .kind = kind, .who = set_of(node), .x = NODE_NONE, .y = NODE_NONE
+        .kind = kind, .who = set_of(node), .from = NODE_NONE, .to = NODE_NONE
     };
     engine_submit(engine, &command, 1);
 }

@@ -38,7 +38,7 @@ static double now_ms(void) {
 }
 
 static void submit(struct command command) {
-    command.x = command.y = NODE_NONE;
+    command.from = command.to = NODE_NONE;
     engine_submit(engine, &command, 1);
 }
 
