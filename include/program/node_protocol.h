@@ -35,9 +35,10 @@ enum {
 struct parsed_line {
     enum parsed_kind kind;
     char type[EVENT_WORD_BYTES]; /* of its body */
-    const char *body;            /* STORE: the value; NULL if the line is no message at all */
+    const char *body;            /* NULL if the line is no message at all */
+    const char *stored_value;    /* STORE: JSON; the whole body if that wrongly has no `value` */
     uint32_t term;               /* TERM_NONE if it has none */
-    uint8_t leader; /* STATE: NODE_NONE for null; MESSAGE: the leader or origin that it names */
+    uint8_t leader; /* STATE MESSAGE: the node that it names as the leader, or NODE_NONE */
     int64_t msg_id; /* -1: none */
     /* MESSAGE */
     uint8_t to;

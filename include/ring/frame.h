@@ -12,13 +12,16 @@
 struct body {
     bool unreported; /* causes no events: our error replies, most packets of a real system */
     char type[EVENT_WORD_BYTES];
-    size_t length;
-    const char *json;
+    size_t length; /* in bytes, of `json` or `ethernet_frame` */
+    union {
+        const char *json;           /* of a program */
+        const void *ethernet_frame; /* of a real system */
+    };
     bool passed_on; /* its sender says that it is from `src`; NODE_NONE: from ringleader */
     uint8_t src;
     bool by_leader; /* it shows that `leader` leads, which need not be its sender */
     uint8_t leader;
-    /* of a real system, whose `json` is an Ethernet frame: see struct event */
+    /* Only a real system has the rest; `routine`, `packets` and `bytes` go into struct event. */
     const char *detail; /* shown in place of the frame; may be NULL */
     bool routine;
     uint32_t packets, bytes;

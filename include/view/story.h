@@ -42,7 +42,7 @@
     X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
     X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
     X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
-    X(LOST, "✗", BAD, false, "", "") /* `amount` confirmed writes */                               \
+    X(LOST, "✗", BAD, false, "", "") /* of confirmed writes */                                     \
     X(VIOLATION, "!", BAD, false, "", "")                                                          \
     X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_say() on the event `first` */
 
@@ -53,22 +53,36 @@ enum story_kind {
     STORY_COUNT
 };
 
+/* A comment that begins with kinds (STORY_...) says which steps have the member. */
 struct story_step {
     int64_t t_us, last_us; /* when it happened first and last */
     uint64_t first, last; /* its events, numbered from 0; for what time alone did, the next event */
-    int64_t amount; /* FAULT: us or ppm, or 1 for a disk that hangs; LOST: writes; LOGGED: weight */
+    union {
+        int64_t delay_us;     /* FAULT `delay`; 0: the fault ends */
+        int64_t ppm;          /* FAULT of a rate, or `drift`; 0: the fault ends */
+        bool disk_hangs;      /* FAULT `disk`; false: it works again */
+        uint64_t lost_writes; /* LOST */
+        uint8_t weight;       /* LOGGED: enum logged_weight */
+    };
     enum story_kind kind;
-    uint32_t term;  /* of the lease or candidacy; KILL STALL: the term it led, or 0 */
-    uint32_t times; /* how often it happened */
-    struct node_set who;
-    uint8_t node;  /* the first of them, or NODE_NONE; FREE FOLLOW: the leader */
-    uint8_t votes; /* LEAD STILL_LEAD: its votes; STUCK: the size of the largest side */
+    uint32_t term;       /* of the lease, candidacy or promise that the step is about, or 0 */
+    uint32_t times;      /* how often it happened */
+    struct node_set who; /* the nodes that its sentence calls @ */
+    uint8_t node;        /* the one node that it is about, $ in its sentence; or NODE_NONE */
+    union {
+        uint8_t votes;        /* LEAD STILL_LEAD: those of the leader */
+        uint8_t largest_side; /* STUCK: how many nodes it has */
+    };
     uint8_t nodes, voters, need; /* the size of the ring, of those who vote and of a quorum; the
                                     last two are 0 for programs */
-    uint8_t command;             /* CUT FAULT: enum command_kind; LOGGED: enum logged_kind */
-    uint8_t property;            /* VIOLATION */
-    uint8_t x, y;                /* CUT FAULT: the link; NODE_NONE: all */
-    uint8_t side_count;          /* CUT: see cuts_sides() */
+    union {
+        uint8_t command;     /* CUT HEAL FAULT: enum command_kind */
+        uint8_t logged_kind; /* LOGGED: enum logged_kind */
+    };
+    uint8_t property;     /* VIOLATION */
+    uint8_t from, to;     /* CUT HEAL FAULT: the link; NODE_NONE: all */
+    uint8_t other_member; /* LOGGED: as in its event */
+    uint8_t side_count;   /* CUT: see cuts_sides() */
     struct node_set side[NODES_MAX];
 };
 

@@ -250,8 +250,9 @@ static void parse_answer(struct cache *self, struct step *step) {
             return;
         }
         const bool stores = parsed.kind == PARSED_STORE;
+        const char *json = stores ? parsed.stored_value : parsed.body;
         const struct send send = { stores ? NODE_NONE : parsed.to, outputs,
-                                   cache_value(self, parsed.body, NULL) };
+                                   cache_value(self, json, NULL) };
         output[outputs++] = send;
         if (stores) after.stored = send.body;
     }

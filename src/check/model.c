@@ -319,7 +319,8 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         if (lost != 0) self->out->no_room += (uint64_t)__builtin_popcountll(lost);
 
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
-        if (calm && step->claims && !is_beyond(explorer, term, explorer->check->config.terms))
+        if (calm && step->claims &&
+            !is_beyond(explorer, term, explorer->check->config.highest_term))
             explorer->led = true;
         if (calm) action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
         else if (note_leader(explorer, next, &action)) action.broken = PROPERTY_S1;
@@ -500,7 +501,7 @@ bool model_start(struct explorer *self, struct transition *out) {
     self->budget = self->nodes;
     self->full = self->nodes + 1;
     self->terms = self->nodes + 2;
-    self->links = self->terms + (config->terms + 1) * self->names + 1;
+    self->links = self->terms + (config->highest_term + 1) * self->names + 1;
     self->length = link_at(self, self->nodes, 0);
 
     struct action *action = &out->action;
@@ -512,7 +513,7 @@ bool model_start(struct explorer *self, struct transition *out) {
         const struct step *step = &cache->step[action->step];
         if (step->wrong) action->broken = PROPERTY_N1;
         if (step->wrong || (cache->named_terms && self->names == 1)) return false;
-        if (is_beyond(self, step->term, config->terms)) {
+        if (is_beyond(self, step->term, config->highest_term)) {
             return cache_fail(cache, ERR_USAGE,
                               text_temp("check: %s begins in term %u: raise --terms",
                                         node_name(action->node), term_number(step->term)));

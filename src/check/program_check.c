@@ -268,7 +268,8 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
                           enum search_way way) {
     struct program_check *check = self->check;
     const bool symmetric = way == SYMMETRIC;
-    struct scope scope = { self, self->path->state, symmetric, .terms = check->config.terms };
+    struct scope scope = { self, self->path->state, symmetric,
+                           .terms = check->config.highest_term };
     scope.sets = check->sets;
     scope.guided = way == GUIDED;
     struct model model = model_for_search(&scope);
@@ -331,7 +332,7 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
     for (uint64_t done = 0; done < steps && self->cache.err == ERR_NONE; done++) {
         if (limits.interrupted != NULL && limits.interrupted()) break;
         const uint32_t pace = 3 + choose(&chance, 2u << choose(&chance, 4));
-        if (!scope.guided) scope.terms = 1 + (uint32_t)(done * check->config.terms / steps);
+        if (!scope.guided) scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
         for (uint32_t i = 1; i < length; i++, done++) {
             scope.wanted = choose(&chance, pace);
             if (!model_find(&scope, &way[i - 1], PROPERTY_COUNT, 0)) break;
@@ -528,7 +529,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     /* A program may take long to start.  Later, an answer that is cut short would be blamed. */
     bool (*const gives_up)(void) = launcher->gives_up;
     launcher->gives_up = limits->interrupted;
-    check->config.terms = derive_terms(cache, check->config.elect.nodes, check->config.terms);
+    check->config.highest_term =
+        derive_terms(cache, check->config.elect.nodes, check->config.highest_term);
     launcher->gives_up = gives_up;
     if (limits->interrupted != NULL && limits->interrupted()) check->stats.limit = LIMIT_INTERRUPT;
     for (bool again = check->stats.limit == LIMIT_NONE; again && cache->err == ERR_NONE;) {

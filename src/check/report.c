@@ -106,7 +106,8 @@ static void report_json(const struct check *self, struct writer *out) {
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (!programs || is_program_bound(i)) writer_put(out, bound_names[i], config->bound[i]);
     }
-    if (programs || self->request.bounds_terms) writer_put(out, "terms", config->terms);
+    if (programs || self->request.bounds_terms)
+        writer_put(out, "terms", programs ? config->highest_term : config->term_spread);
     if (!programs) writer_put(out, "clocks", config->drift ? "drift" : "exact");
     if (!programs) writer_put(out, "start", config->any ? "any" : "boot");
     if (config->between_ticks) writer_put(out, "between_ticks", config->between_ticks);
@@ -145,10 +146,10 @@ static void print_setup(const struct check *self, FILE *out) {
     if (self->request.programs) {
         print(out,
               ", terms to %d\na link holds %d message%s, and none twice in a row; more are lost\n",
-              c->terms, c->channel, plural(c->channel));
+              c->highest_term, c->channel, plural(c->channel));
         return;
     }
-    if (self->request.bounds_terms) print(out, ", terms at most %d apart", c->terms);
+    if (self->request.bounds_terms) print(out, ", terms at most %d apart", c->term_spread);
     if (c->bound[BOUND_STALLS] > 0)
         print(out, ", of a stalled node's messages %d are kept, more are lost", c->channel);
     const struct timers *t = &c->elect.timers;
@@ -216,7 +217,7 @@ static void print_caveats(const struct check *self, FILE *out) {
         print(out, "chance (`seed` is always 0)%s",
               c->whole_answers ? ", a crash in the middle of an answer" : "");
         if (self->program.has_terms)
-            print(out, ", terms above %d (%" PRIu64 " moves led there)", c->terms,
+            print(out, ", terms above %d (%" PRIu64 " moves led there)", c->highest_term,
                   self->stats.beyond_terms);
         fputs("\n", out);
         return;
@@ -265,7 +266,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
         print(out, "FAILED: %s. When `wake` comes the time is over: act, and compare no clock",
               self->detail);
         if (stats->beyond_terms > 0)
-            print(out, "; or does it take a term above %d (--terms)?", self->config.terms);
+            print(out, "; or does it take a term above %d (--terms)?", self->config.highest_term);
         if (stats->no_room > 0) {
             print(out, "; or does a link have to hold more than %d messages (--channel)?",
                   self->config.channel);

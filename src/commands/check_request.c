@@ -38,7 +38,6 @@ static void read_search(struct check_request *self, const struct options *line) 
                    .policy = line->settings.quorum,
                    .broken = line->settings.broken },
         .channel = number(line, "channel", 2),
-        .terms = number(line, "terms", programs ? 0 : EXPLORE_TERMS_MAX),
         .properties = (uint32_t)options_number(line, "property", UINT32_MAX),
         .ticks = { number(line, "hop", 0), number(line, "hop-timeout", 0),
                    number(line, "heartbeat", 0), number(line, "lease", 0),
@@ -51,6 +50,9 @@ static void read_search(struct check_request *self, const struct options *line) 
         .symmetry = reduce,
         .first_pass = reduce ? FIRST_PASS : 0,
     };
+
+    if (programs) self->config.highest_term = number(line, "terms", 0);
+    else self->config.term_spread = number(line, "terms", EXPLORE_TERMS_MAX);
 
 #define X(symbol, name, count, help) self->config.bound[BOUND_##symbol] = number(line, name, count);
     BOUNDS(X)

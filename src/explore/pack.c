@@ -179,7 +179,7 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     if (state->overflow) return 0;
     survey_terms(&survey);
     const struct packer p = survey;
-    if (p.highest - p.shift > config->terms) return 0;
+    if (p.highest - p.shift > config->term_spread) return 0;
 
     uint8_t *at = put(out, state->flight_count);
     for (int i = 0; i < BOUND_COUNT; i++) {

@@ -149,7 +149,8 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
     struct livelock livelock;
     /* the full range of terms is not meant as a bound: to leave it without a fault is a race */
-    search_liveness(search, path->config.terms == EXPLORE_TERMS_MAX, &out->liveness, &livelock);
+    search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
+                    &livelock);
     out->stats = search->stats;
     const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
     const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);

@@ -196,7 +196,6 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
 static void parse_own(const struct trace_header *header, struct parsed_line *out,
                       struct text *wrong) {
     static const char *const types[] = { "init_ok", "state", "store" };
-    const char *body = out->body;
     struct json_member member;
     if (text_equal(out->type, "init_ok")) {
         out->kind = PARSED_READY;
@@ -204,10 +203,11 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
         parse_state(header, out, wrong);
     } else if (text_equal(out->type, "store")) {
         out->kind = PARSED_STORE;
-        for (const char *at = body; json_next(&at, &member);) {
-            if (json_name_is(member.name, "value")) out->body = member.value;
+        out->stored_value = out->body;
+        for (const char *at = out->body; json_next(&at, &member);) {
+            if (json_name_is(member.name, "value")) out->stored_value = member.value;
         }
-        if (out->body == body) text_add(wrong, "\"store\" has no field \"value\"");
+        if (out->stored_value == out->body) text_add(wrong, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
         const char *nearest = text_nearest(out->type, types, COUNT_OF(types));
         if (nearest == NULL && program_is_for_maelstrom(header)) return; /* a reply to a client */

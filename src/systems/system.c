@@ -130,7 +130,7 @@ static bool send_frames(struct system *self, uint8_t from) {
                                                      (size_t)length, &summary);
                 const struct message message = { .from = from, .term = summary.term };
                 struct body body = {
-                    .json = (const char *)frame,
+                    .ethernet_frame = frame,
                     .length = (size_t)length,
                     .unreported = !reported,
                     .detail = summary.detail,
@@ -148,7 +148,8 @@ static bool send_frames(struct system *self, uint8_t from) {
 
 /* If the buffer is full the frame is dropped, as on real hardware. */
 static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {
-    (void)!write(system_of(ring)->node[id].packets, frame->body->json, frame->body->length);
+    (void)!write(system_of(ring)->node[id].packets, frame->body->ethernet_frame,
+                 frame->body->length);
 }
 
 /* ---- lines from members---------------------------------------------------------------- */

@@ -74,8 +74,8 @@ static struct story_step new_step(const struct state *state, enum story_kind kin
         .voters =
             !subject_info[state->subject].has_known_quorum ? 0 : set_count(state_voters(state)),
         .need = !subject_info[state->subject].has_known_quorum ? 0 : state_quorum_size(state),
-        .x = NODE_NONE,
-        .y = NODE_NONE,
+        .from = NODE_NONE,
+        .to = NODE_NONE,
     };
 }
 
@@ -173,25 +173,29 @@ static void on_command(struct story *self, const struct state *before, const str
                       (command->hangs || !set_is_empty(set_and(command->who, before->hung_disks)));
     const bool fault =
         !cut && (command_affects_links(command->kind) || command->kind == COMMAND_DRIFT);
-    const int64_t amount = disk ? command->hangs : command_amount(command);
+    const bool ends_fault = fault && command_amount(command) == 0;
     if (!(cut || disk || fault) || state_reflects(before, command)) return;
-    if (fault && amount == 0 && self->over) return; /* it ends a fault that did no harm */
+    if (ends_fault && self->over) return; /* the fault did no harm */
 
     enum story_kind kind = STORY_FAULT;
     if (cut) kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
     struct story_step *step = newest(self, kind);
     if (step != NULL && (cut || (fault && step->command == command->kind))) {
         story_repeat(step, before, event->t_us);
-        if (step->x != command->from || step->y != command->to) step->x = step->y = NODE_NONE;
+        if (step->from != command->from || step->to != command->to)
+            step->from = step->to = NODE_NONE;
     } else {
         step = story_add(self, before, kind, event->t_us, NODE_NONE);
         step->command = (uint8_t)command->kind;
-        step->x = command->from;
-        step->y = command->to;
+        step->from = command->from;
+        step->to = command->to;
     }
     step->who = set_or(step->who, command->who);
-    step->amount = amount;
     if (cut) step->side_count = cuts_sides(&cuts, step->side);
+    else if (disk) step->disk_hangs = command->hangs;
+    else if (command_info[command->kind].shape == SHAPE_DURATION)
+        step->delay_us = command->delay_us;
+    else step->ppm = command_amount(command);
 }
 
 /* ---- effects ---- */
@@ -352,7 +356,7 @@ static void add_stuck(struct story *self, const struct state *state, int64_t now
     const struct node_set largest = state_connected(state);
     if (!set_is_empty(largest) && state_is_quorum(state, largest)) return;
     const int64_t since_us = self->step[self->count - 1].last_us;
-    story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->votes = set_count(largest);
+    story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->largest_side = set_count(largest);
 }
 
 /* What a program needs to lead is unknown.  It is steady if all follow it, or if it has led for a
@@ -481,7 +485,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
         if (reports_roles) on_follow(self, before, event);
         break;
     case EVENT_LOST:
-        add_damage(self, before, event, STORY_LOST)->amount += event->write_count;
+        add_damage(self, before, event, STORY_LOST)->lost_writes += event->write_count;
         break;
     case EVENT_WRITE:
         if (!event->accepted) add_damage(self, before, event, STORY_REFUSED);
@@ -515,8 +519,8 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
 }
 
 static void say_cut(const struct story_step *step, struct text *out) {
-    if (step->side_count == 1 && step->command == COMMAND_CUT && step->x < NODES_MAX) {
-        text_addf(out, "cut: %s from %s", node_name(step->x), node_name(step->y));
+    if (step->side_count == 1 && step->command == COMMAND_CUT && step->from < NODES_MAX) {
+        text_addf(out, "cut: %s from %s", node_name(step->from), node_name(step->to));
     } else if (step->side_count == 1) {
         text_add(out, "some links are cut");
     } else if (step->side_count > 3) {
@@ -532,19 +536,19 @@ static void say_fault(const struct story_step *step, struct text *out) {
     const struct command_info *command = &command_info[step->command];
     const uint8_t count = set_count(step->who);
     if (command->shape == SHAPE_DISK) {
-        const char *verb = step->amount == 0 ? "work" : "hang";
+        const char *verb = step->disk_hangs ? "hang" : "work";
         if (count == 1) text_addf(out, "%s's disk %ss", short_set(step->who).at, verb);
         else text_addf(out, "%u disks %s", count, verb);
-    } else if (step->amount == 0) {
+    } else if (command->shape == SHAPE_DURATION ? step->delay_us == 0 : step->ppm == 0) {
         text_addf(out, "no more %s", command->word);
     } else if (command->shape == SHAPE_DURATION) {
-        text_addf(out, "%s %s", command->word, short_time(step->amount).at);
+        text_addf(out, "%s %s", command->word, short_time(step->delay_us).at);
     } else if (command->shape == SHAPE_DRIFT) {
         text_addf(out, "%s ", command->word);
         if (count == 1) text_addf(out, "%s ", short_set(step->who).at);
-        text_add_int(out, step->amount);
+        text_add_int(out, step->ppm);
     } else {
-        text_addf(out, "%s %s%%", command->word, short_decimal(step->amount, PPM_PER_ONE / 100).at);
+        text_addf(out, "%s %s%%", command->word, short_decimal(step->ppm, PPM_PER_ONE / 100).at);
     }
 }
 
@@ -558,7 +562,7 @@ static void say_details(const struct story_step *step, struct text *out) {
         break;
     case STORY_HEARTBEAT: text_add(out, step->need > 1 ? " finds no majority" : " is lost"); break;
     case STORY_STUCK:
-        if (step->votes == 0) text_add(out, "node is running");
+        if (step->largest_side == 0) text_add(out, "node is running");
         else text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
         break;
     case STORY_STAND:
@@ -595,8 +599,8 @@ void story_step_say(const struct story_step *step, bool brief, struct text *out)
         if (brief) text_add(out, count > 2 ? "several leaders" : "two leaders");
         break;
     case STORY_LOST:
-        text_addf(out, "%s write%s gone", short_count((uint64_t)step->amount).at,
-                  plural((uint64_t)step->amount));
+        text_addf(out, "%s write%s gone", short_count(step->lost_writes).at,
+                  plural(step->lost_writes));
         break;
     case STORY_VIOLATION: text_add(out, property_info[step->property].breach); break;
     case STORY_LOGGED: text_addf(out, "event %lu", (unsigned long)step->first + 1); break;
@@ -618,15 +622,15 @@ void story_logged(struct story *self, const struct state *before, const struct e
 
     for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
         struct story_step *step = &self->step[i];
-        if (step->amount == WEIGHT_MARK) break;
-        if (step->command != event->logged.what || step->node != event->node ||
-            step->x != event->other_member)
+        if (step->weight == WEIGHT_MARK) break;
+        if (step->logged_kind != event->logged.what || step->node != event->node ||
+            step->other_member != event->other_member)
             continue;
         story_repeat(step, before, event->t_us);
         return;
     }
     struct story_step *step = story_add(self, before, STORY_LOGGED, event->t_us, event->node);
-    step->command = event->logged.what;
-    step->amount = weight;
-    step->x = event->other_member;
+    step->logged_kind = event->logged.what;
+    step->weight = (uint8_t)weight;
+    step->other_member = event->other_member;
 }

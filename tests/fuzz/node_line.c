@@ -50,6 +50,7 @@ static void try_line(const struct trace_header *header, const char *line, size_t
     must(good == (wrong.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
     check_words(&wrong);
     check_value(parsed.body, line, size);
+    check_value(parsed.stored_value, line, size);
     check_value(parsed.why, line, size);
     check_value(parsed.memory, line, size);
     if (parsed.kind == PARSED_MESSAGE) must(parsed.to < header->elect.nodes, "to nobody");

@@ -46,7 +46,7 @@ static bool set_option(struct explore_config *config, const char *name, const ch
 bool configure(struct explore_config *config, const char *options, unsigned reductions) {
     *config = (struct explore_config){ .elect = { .nodes = 3, .policy = QUORUM_ACTIVE },
                                        .channel = 2,
-                                       .terms = EXPLORE_TERMS_MAX,
+                                       .term_spread = EXPLORE_TERMS_MAX,
                                        .properties = UINT32_MAX,
                                        .reductions = reductions };
     char name[32], value[32];

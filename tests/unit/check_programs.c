@@ -30,11 +30,11 @@ AFTER_EACH_TEST {
 /* Small enough to search without reductions.  Seeds with pre-vote are 1, 5, 9 and so on. */
 static struct explore_config ring_for(int seed) {
     static const struct explore_config rings[] = {
-        { .elect.nodes = 3, .terms = 2, .channel = 1, .bound = { [BOUND_KILLS] = 1 } },
-        { .elect.nodes = 2, .terms = 2, .channel = 2, .bound = { [BOUND_KILLS] = 1 } },
-        { .elect.nodes = 3, .terms = 2, .channel = 2, .bound = { [BOUND_DUPLICATES] = 1 } },
+        { .elect.nodes = 3, .highest_term = 2, .channel = 1, .bound = { [BOUND_KILLS] = 1 } },
+        { .elect.nodes = 2, .highest_term = 2, .channel = 2, .bound = { [BOUND_KILLS] = 1 } },
+        { .elect.nodes = 3, .highest_term = 2, .channel = 2, .bound = { [BOUND_DUPLICATES] = 1 } },
         { .elect.nodes = 3,
-          .terms = 1,
+          .highest_term = 1,
           .channel = 2,
           .bound = { [BOUND_KILLS] = 1, [BOUND_LOSSES] = 1, [BOUND_DUPLICATES] = 1 } },
     };
@@ -193,7 +193,7 @@ static void visit_all(bool sets, bool symmetric) {
         symmetric && model_symmetry_holds(explorer); /* L1 has asked about higher terms since */
     if (sets) model_start_sets(explorer);
     struct scope scope = { explorer, explorer->path->state, symmetric, .sets = sets,
-                           .terms = check.config.terms };
+                           .terms = check.config.highest_term };
     struct model model = model_for_search(&scope);
     struct search_stats stats;
     model.visit = sets ? keep : find_cover;
@@ -231,7 +231,9 @@ static void check_shell(const char *answer) {
         "elif [ $role = follower ]; then %s; fi\n"
         "send ringleader state '\"term\":1,\"role\":\"'$role'\",\"memory\":'${n:=$m}; m=$n; done",
         SHELL, answer);
-    struct explore_config config = { .elect.nodes = 2, .terms = 1, .channel = 2, .first_pass = 1 };
+    struct explore_config config = {
+        .elect.nodes = 2, .highest_term = 1, .channel = 2, .first_pass = 1
+    };
     config.properties = UINT32_MAX;
     config.bound[BOUND_DUPLICATES] = 1;
     check_program(script, config);

@@ -35,7 +35,7 @@ static const char *const fault_words[BOUND_COUNT] = {
 
 static inline struct explore_config config_for(struct setup setup) {
     struct explore_config config = { .elect = { .nodes = setup.nodes, .policy = setup.policy },
-                                     .terms = EXPLORE_TERMS_MAX,
+                                     .term_spread = EXPLORE_TERMS_MAX,
                                      .channel = 2,
                                      .ticks = { .hop = setup.hop },
                                      .drift = setup.drift,

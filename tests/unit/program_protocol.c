@@ -53,7 +53,7 @@ static void line(const char *written, struct text *out) {
     case PARSED_UNKNOWN: text_addf(out, "id=%d", (int)parsed.msg_id); break;
     case PARSED_READY: text_add(out, "ready"); break;
     case PARSED_STATE: add_state(out); break;
-    case PARSED_STORE: add_json(out, "store ", parsed.body); break;
+    case PARSED_STORE: add_json(out, "store ", parsed.stored_value); break;
     case PARSED_IGNORED: text_add(out, parsed.body != NULL ? "ignored" : "no message"); break;
     }
     if (wrong.length > 0) text_addf(out, " ! %s", wrong.at);
