@@ -9,7 +9,7 @@
 #include "run/sweep.h"
 #include "scenario/setting.h"
 
-/* What an option takes, and what options_number() then returns. */
+/* What an option takes, and what its struct option_value then holds. */
 enum option_type {
     TAKES_TEXT,       /* or nothing, if the row has no `argument` */
     TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */

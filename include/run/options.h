@@ -17,11 +17,37 @@
 
 enum { OPTIONS_MAX = 64, OPTIONS_REPEATED_MAX = 16 };
 
+/* A..B; A alone is A..A. */
+struct option_range {
+    uint64_t first, last;
+};
+
+/* I/N: the I-th of N parts, counted from 1. */
+struct option_part {
+    uint64_t index, count;
+};
+
+/* WxH */
+struct option_size {
+    uint64_t columns, rows;
+};
+
 struct option_value {
     const char *name; /* static storage */
     const char *text; /* as given, borrowed from argv; "" for a flag */
-    uint64_t number;  /* what the text means: see enum option_type */
-    uint64_t second;  /* the second number of A..B, I/N or WxH */
+
+    /* What the text means, by the option's enum option_type. */
+    union {
+        uint64_t number;           /* TAKES_NUMBER */
+        struct option_range range; /* TAKES_RANGE */
+        struct option_part part;   /* TAKES_PART */
+        struct option_size size;   /* TAKES_SIZE */
+        int64_t duration_us;       /* TAKES_DURATION TAKES_MOMENT */
+        uint64_t speed_permille;   /* TAKES_SPEED */
+        uint64_t bytes;            /* TAKES_BYTES */
+        uint64_t word_index;       /* TAKES_WORD */
+        uint64_t word_bits;        /* TAKES_WORDS TAKES_PROPERTIES: a bit for each that was given */
+    };
 };
 
 struct options {
@@ -41,9 +67,22 @@ struct options {
 void options_set(struct options *self, struct option_value value);
 bool options_has(const struct options *self, const char *name);
 const char *options_text(const struct options *self, const char *name); /* NULL: not given */
+
+/* The value of an option, or `otherwise` if it was not given.  Use the function that fits the
+ * option's type: see struct option_value. */
 uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise);
-uint64_t options_second(const struct options *self, const char *name, uint64_t otherwise);
+struct option_range options_range(const struct options *self, const char *name,
+                                  struct option_range otherwise);
+struct option_part options_part(const struct options *self, const char *name,
+                                struct option_part otherwise);
+struct option_size options_size(const struct options *self, const char *name,
+                                struct option_size otherwise);
 int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
+uint64_t options_speed_permille(const struct options *self, const char *name, uint64_t otherwise);
+uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise);
+uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise);
+uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
+
 /* --at, --from or --to as a time of this recording, at least 0; *us stays if it is not given.
  * ERR_USAGE: it is a time of day, and the recording is not made of logs. */
 enum err options_moment(const struct options *self, const char *name,

@@ -23,7 +23,7 @@ static uint8_t number(const struct options *line, const char *name, uint8_t othe
 static void read_search(struct check_request *self, const struct options *line) {
     const bool programs = self->programs;
     const bool reduce = !options_has(line, "no-reduction");
-    uint64_t bytes = options_number(line, "memory", (uint64_t)DEFAULT_MEMORY_GIB << 30);
+    uint64_t bytes = options_bytes(line, "memory", (uint64_t)DEFAULT_MEMORY_GIB << 30);
     bytes = bytes > BASE_BYTES ? bytes - BASE_BYTES : 0;
 
     self->limits = (struct search_limits){
@@ -38,12 +38,12 @@ static void read_search(struct check_request *self, const struct options *line) 
                    .policy = line->settings.quorum,
                    .broken = line->settings.broken },
         .channel = number(line, "channel", 2),
-        .properties = (uint32_t)options_number(line, "property", UINT32_MAX),
+        .properties = (uint32_t)options_word_bits(line, "property", UINT32_MAX),
         .ticks = { number(line, "hop", 0), number(line, "hop-timeout", 0),
                    number(line, "heartbeat", 0), number(line, "lease", 0),
                    number(line, "promise", 0), number(line, "stand", 0) },
-        .drift = number(line, "clocks", 0) == 1,
-        .any = number(line, "start", 0) == 1,
+        .drift = options_word_index(line, "clocks", 0) == 1,
+        .any = options_word_index(line, "start", 0) == 1,
         .between_ticks = options_has(line, "between-ticks"),
         .reductions = reduce ? REDUCE_ALL : 1 << REDUCE_TERMS, /* or states would never end */
         .whole_answers = options_has(line, "whole-answers"),
@@ -79,7 +79,7 @@ static enum err refuse_for_programs(const struct options *line, struct err_info 
 
     const uint64_t judged =
         1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
-    if ((options_number(line, "property", 0) & ~judged) != 0)
+    if ((options_word_bits(line, "property", 0) & ~judged) != 0)
         return err_say(info, ERR_USAGE,
                        "check: of programs it judges S1, S3, S6 and L1; `sweep` judges more");
     return ERR_NONE;

@@ -86,7 +86,7 @@ static int check_main(const struct options *line) {
     check_report(&check, &writer);
     if (check.fails) return EXIT_VIOLATED;
     const bool sure = check.complete && check.election.liveness.unsure == 0 &&
-                      !unjudged_any(&check.unjudged, options_number(line, "judge", 0));
+                      !unjudged_any(&check.unjudged, options_word_bits(line, "judge", 0));
     return sure ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
 }
 

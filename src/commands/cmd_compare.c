@@ -263,7 +263,8 @@ static int read_worlds(struct comparison *self, const struct options *line) {
 #define X(symbol, name, help) "quorum=" name,
     static const char *const policies[] = { QUORUM_POLICIES(X) };
 #undef X
-    const uint64_t span = options_second(line, "seeds", 0) - options_number(line, "seeds", 0);
+    const struct option_range given = options_range(line, "seeds", (struct option_range){ 0, 0 });
+    const uint64_t span = given.last - given.first;
     if (options_has(line, "seeds") && settings_have(&line->settings, SETTING_SEED))
         return setup_refuse("compare: --seed and --seeds: give one of them");
     if (span >= SEEDS_MAX)
@@ -327,12 +328,13 @@ static int compare_main(const struct options *line) {
         struct variant *world = &self.world[i / self.run_count];
         const int nth = i % self.run_count;
         world->runs = &runs[i - nth];
-        runs[i].seed = options_number(line, "seeds", world->header.seed) + (uint64_t)nth;
+        const struct option_range own = { world->header.seed, world->header.seed };
+        runs[i].seed = options_range(line, "seeds", own).first + (uint64_t)nth;
         code = play(line, scenario, world->header, &runs[i]);
         all_hold &= runs[i].holds;
     }
     if (code == EXIT_HOLDS) {
-        if (options_number(line, "format", 0) == 0) print_table(&self);
+        if (options_word_index(line, "format", 0) == 0) print_table(&self);
         else put_runs(&(struct writer){ .out = stdout, .json = options_json(line) }, &self);
         if (!all_hold && options_has(line, "strict")) code = EXIT_VIOLATED;
     }

@@ -587,7 +587,7 @@ static enum err read_window(const struct options *line, struct err_info *info) {
 }
 
 static int export_main(const struct options *line) {
-    const bool is_mermaid = options_number(line, "format", 0) == 0;
+    const bool is_mermaid = options_word_index(line, "format", 0) == 0;
     input = trace_input_open(line);
     header = &input->recording.header;
     if (!trace_input_failed(input)) input->err = read_window(line, &input->info);

@@ -283,7 +283,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
 }
 
 static int survey_main(const struct options *options) {
-    const uint64_t chosen = options_number(options, "only", UINT64_MAX);
+    const uint64_t chosen = options_word_bits(options, "only", UINT64_MAX);
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct trace_header header = { .seed = 0 };
     struct err_info info;

@@ -551,9 +551,10 @@ static int prepare(const struct options *line) {
     }
 
     settings.given |= SETTING_BIT(NODES);
-    settings.nodes = (uint8_t)options_number(line, "nodes", NODES_MIN);
-    for (; !settings.unsafe && settings.nodes <= options_second(line, "nodes", NODES_MAX);
-         settings.nodes++) {
+    const struct option_range nodes =
+        options_range(line, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
+    settings.nodes = (uint8_t)nodes.first;
+    for (; !settings.unsafe && settings.nodes <= nodes.last; settings.nodes++) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
         if (setup_say(&wrong) != EXIT_HOLDS) return EXIT_USAGE;
     }
@@ -591,7 +592,7 @@ static int sweep_main(const struct options *line) {
     if (has_result && sum.counts.failed > 0) return EXIT_VIOLATED;
     if (code != EXIT_HOLDS) return code;
     const bool is_open = sum.counts.runs < sweep_seed_count(&sum.request) ||
-                         unjudged_any(&sum.counts.unjudged, options_number(line, "judge", 0));
+                         unjudged_any(&sum.counts.unjudged, options_word_bits(line, "judge", 0));
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 

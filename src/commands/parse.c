@@ -28,14 +28,29 @@
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-/* "A..B", "I/N" or "WxH"; both numbers from min to max. */
-static bool read_pair(struct option_value *value, const char *between, uint64_t min, uint64_t max) {
-    const char *end = strstr(value->text, between);
+/* Two numbers with `between` in between, both from min to max. */
+static bool read_pair(const char *text, const char *between, uint64_t min, uint64_t max,
+                      uint64_t *left, uint64_t *right) {
+    const char *end = strstr(text, between);
     if (end == NULL) return false;
-    const char *second = end + strlen(between);
-    return text_parse_uint(value->text, (size_t)(end - value->text), &value->number) &&
-           text_parse_uint(second, strlen(second), &value->second) && value->number >= min &&
-           value->number <= max && value->second >= min && value->second <= max;
+
+    const char *rest = end + strlen(between);
+    return text_parse_uint(text, (size_t)(end - text), left) &&
+           text_parse_uint(rest, strlen(rest), right) && *left >= min && *left <= max &&
+           *right >= min && *right <= max;
+}
+
+static bool read_number(const struct option_row *row, const char *text, uint64_t *out) {
+    return text_parse_uint(text, strlen(text), out) && *out >= row->min && *out <= row->max;
+}
+
+static bool read_range(const struct option_row *row, const char *text, struct option_range *out) {
+    if (read_pair(text, "..", row->min, row->max, &out->first, &out->last))
+        return out->first <= out->last;
+
+    if (!read_number(row, text, &out->first)) return false;
+    out->last = out->first;
+    return true;
 }
 
 static bool read_bytes(struct option_value *value) {
@@ -45,13 +60,13 @@ static bool read_bytes(struct option_value *value) {
     const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a blank gives \0, too */
     if (unit == NULL || value->text[digits + 1] != '\0') return false;
     const int shift = 10 * (int)(unit - units + 1);
-    if (!text_parse_uint(value->text, digits, &value->number)) return false;
-    if (value->number == 0 || value->number > UINT64_MAX >> shift) return false;
-    value->number <<= shift;
+    if (!text_parse_uint(value->text, digits, &value->bytes)) return false;
+    if (value->bytes == 0 || value->bytes > UINT64_MAX >> shift) return false;
+    value->bytes <<= shift;
     return true;
 }
 
-/* Turns value->text into its numbers.  value->number comes in as that of an earlier occurrence. */
+/* Turns value->text into its numbers.  value->word_bits comes in as that of earlier occurrences. */
 static bool read_value(const struct option_row *row, struct option_value *value) {
     const char *text = value->text;
     int64_t us = 0;
@@ -64,29 +79,28 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     case TAKES_TEXT:
     case TAKES_TEXTS:
     case TAKES_SETTING: return true;
-    case TAKES_WORD: value->number = (uint64_t)word; return true;
-    case TAKES_WORDS: value->number |= UINT64_C(1) << word; return true;
-    case TAKES_PROPERTIES: value->number |= UINT64_C(1) << property_by_name(text); return true;
-    case TAKES_NUMBER:
-    case TAKES_RANGE:
-        if (row->type == TAKES_RANGE && read_pair(value, "..", row->min, row->max))
-            return value->number <= value->second;
-        if (!text_parse_uint(text, strlen(text), &value->number)) return false;
-        value->second = value->number;
-        return value->number >= row->min && value->number <= row->max;
-    case TAKES_PART: return read_pair(value, "/", 1, UINT64_MAX) && value->number <= value->second;
-    case TAKES_SIZE: return read_pair(value, "x", 1, 320) && value->second <= 110;
+    case TAKES_WORD: value->word_index = (uint64_t)word; return true;
+    case TAKES_WORDS: value->word_bits |= UINT64_C(1) << word; return true;
+    case TAKES_PROPERTIES: value->word_bits |= UINT64_C(1) << property_by_name(text); return true;
+    case TAKES_NUMBER: return read_number(row, text, &value->number);
+    case TAKES_RANGE: return read_range(row, text, &value->range);
+    case TAKES_PART:
+        return read_pair(text, "/", 1, UINT64_MAX, &value->part.index, &value->part.count) &&
+               value->part.index <= value->part.count;
+    case TAKES_SIZE:
+        return read_pair(text, "x", 1, 320, &value->size.columns, &value->size.rows) &&
+               value->size.rows <= 110;
     case TAKES_MOMENT:
     case TAKES_DURATION:
         if (!text_parse_duration(text, strlen(text), &us))
             return row->type == TAKES_MOMENT &&
                    logs_parse_time(&(struct logs_header){ 0 }, text, &us);
-        value->number = (uint64_t)us;
+        value->duration_us = us;
         return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
     case TAKES_SPEED: {
         const double speed = strtod(text, &end);
         if (*end != '\0' || !(speed >= 0.01 && speed <= 10.0)) return false;
-        value->number = (uint64_t)(speed * 1000 + 0.5);
+        value->speed_permille = (uint64_t)(speed * 1000 + 0.5);
         return true;
     }
     case TAKES_BYTES: return read_bytes(value);
@@ -120,7 +134,10 @@ static enum err refuse_value(const struct option_row *row, const char *text,
 
 static enum err take_option(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
-    struct option_value value = { row->name, text, options_number(self, row->name, 0), 0 };
+    struct option_value value = { .name = row->name, .text = text };
+    if (row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES)
+        value.word_bits = options_word_bits(self, row->name, 0);
+
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
         if (settings_set(&self->settings, (enum setting)row->min, text, &error)) return ERR_NONE;
@@ -217,7 +234,7 @@ static enum err check_program(const struct options *self, const struct subcomman
                               struct err_info *info) {
     const bool is_system = systems_meant(&self->settings.programs);
     const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
-    const uint64_t judged = options_number(self, "judge", 0);
+    const uint64_t judged = options_word_bits(self, "judge", 0);
     if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
         return err_say(info, ERR_USAGE, "--judge W1 is about real systems");
     if (!subject_info[subject].can_be_simulated &&

@@ -235,10 +235,10 @@ static void put_junit(struct report *self, const struct outcome *o) {
 }
 
 void report_begin(struct report *self, FILE *out, const struct options *line, int total) {
-    *self =
-        (struct report){ .out = { .out = out, .json = options_json(line) },
-                         .format = (enum report_format)options_number(line, "format", REPORT_TEXT),
-                         .total = total };
+    *self = (struct report){ .out = { .out = out, .json = options_json(line) },
+                             .format = (enum report_format)options_word_index(line, "format",
+                                                                              REPORT_TEXT),
+                             .total = total };
     if (self->format == REPORT_TAP) print(out, "TAP version 13\n1..%d\n", total);
     if (self->format == REPORT_JUNIT) print(out, JUNIT_HEAD, total);
     writer_begin(&self->out, NULL, '{');

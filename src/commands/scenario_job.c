@@ -146,7 +146,8 @@ void scenario_job_play(const struct options *line, const struct scenario_job *jo
         return;
     }
     if (options_has(line, "speed"))
-        engine_speed(&session.engine, (uint32_t)options_number(line, "speed", 1000), TIME_NEVER, 0);
+        engine_speed(&session.engine, (uint32_t)options_speed_permille(line, "speed", 1000),
+                     TIME_NEVER, 0);
     session.monitor.strict_liveness = options_has(line, "strict-liveness");
     session.to = &collector.sink;
     narrate_to_end(&session, job, narrator);

@@ -10,11 +10,17 @@
 #include "sim/fault_plan.h"
 
 void sweep_request_read(struct sweep_request *self, const struct options *line) {
+    const struct option_range nodes =
+        options_range(line, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
+    const struct option_range seeds =
+        options_range(line, "seeds", (struct option_range){ 1, 1000 });
+    const struct option_part shard = options_part(line, "shard", (struct option_part){ 1, 1 });
+
     const struct settings *settings = &line->settings;
     struct plan_options *plan = &self->plan;
     *self = (struct sweep_request){
-        .plan = { .nodes_min = (uint8_t)options_number(line, "nodes", NODES_MIN),
-                  .nodes_max = (uint8_t)options_second(line, "nodes", NODES_MAX),
+        .plan = { .nodes_min = (uint8_t)nodes.first,
+                  .nodes_max = (uint8_t)nodes.last,
                   .policy = settings->quorum,
                   .broken = settings->broken,
                   .timers = settings->timers,
@@ -23,10 +29,10 @@ void sweep_request_read(struct sweep_request *self, const struct options *line) 
                   .messages = line->repeated,
                   .message_count = line->repeated_count },
         .programs = settings->programs,
-        .first_seed = options_number(line, "seeds", 1),
-        .last_seed = options_second(line, "seeds", 1000),
-        .shard = options_number(line, "shard", 1),
-        .shards = options_second(line, "shard", 1),
+        .first_seed = seeds.first,
+        .last_seed = seeds.last,
+        .shard = shard.index,
+        .shards = shard.count,
         .as_found = options_has(line, "no-shorten"),
     };
     if (settings_run_program(settings)) {

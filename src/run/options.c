@@ -42,12 +42,39 @@ uint64_t options_number(const struct options *self, const char *name, uint64_t o
     return options_has(self, name) ? self->value[find(self, name)].number : otherwise;
 }
 
-uint64_t options_second(const struct options *self, const char *name, uint64_t otherwise) {
-    return options_has(self, name) ? self->value[find(self, name)].second : otherwise;
+struct option_range options_range(const struct options *self, const char *name,
+                                  struct option_range otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].range : otherwise;
+}
+
+struct option_part options_part(const struct options *self, const char *name,
+                                struct option_part otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].part : otherwise;
+}
+
+struct option_size options_size(const struct options *self, const char *name,
+                                struct option_size otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].size : otherwise;
 }
 
 int64_t options_us(const struct options *self, const char *name, int64_t otherwise) {
-    return (int64_t)options_number(self, name, (uint64_t)otherwise);
+    return options_has(self, name) ? self->value[find(self, name)].duration_us : otherwise;
+}
+
+uint64_t options_speed_permille(const struct options *self, const char *name, uint64_t otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].speed_permille : otherwise;
+}
+
+uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].bytes : otherwise;
+}
+
+uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].word_index : otherwise;
+}
+
+uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise) {
+    return options_has(self, name) ? self->value[find(self, name)].word_bits : otherwise;
 }
 
 enum err options_moment(const struct options *self, const char *name,

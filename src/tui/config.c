@@ -112,9 +112,10 @@ void config_read(struct options *line, char wrong[ANSWER_BYTES]) {
             text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
     }
     if (!options_has(line, "theme") && choices.theme != THEME_DARK) /* else a browser's applies */
-        options_set(line, (struct option_value){ "theme", .number = choices.theme });
+        options_set(line, (struct option_value){ "theme", .word_index = choices.theme });
     if (!options_has(line, "speed"))
-        options_set(line, (struct option_value){ "speed", .number = choices.speed_permille });
+        options_set(line,
+                    (struct option_value){ "speed", .speed_permille = choices.speed_permille });
 }
 
 /* ---- progress ---- */

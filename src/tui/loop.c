@@ -153,10 +153,11 @@ static void take_keys(struct dashboard *d) {
 /* A script's `resize` goes before --size, and that before the display's own. */
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
-    d->rows = d->resized.row > 0 ? d->resized.row
-                                 : (int)options_second(d->next->given, "size", (uint64_t)d->rows);
-    d->cols = d->resized.col > 0 ? d->resized.col
-                                 : (int)options_number(d->next->given, "size", (uint64_t)d->cols);
+    const struct option_size own = { (uint64_t)d->cols, (uint64_t)d->rows };
+    const struct option_size size = options_size(d->next->given, "size", own);
+
+    d->rows = d->resized.row > 0 ? d->resized.row : (int)size.rows;
+    d->cols = d->resized.col > 0 ? d->resized.col : (int)size.columns;
 }
 
 static void draw(struct dashboard *d) {
@@ -235,7 +236,7 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     d->branches.count = 1;
     d->next = next;
     if (next->number == 1) {
-        d->theme = (enum theme)options_number(options, "theme", THEME_DARK);
+        d->theme = (enum theme)options_word_index(options, "theme", THEME_DARK);
         if (options_has(options, "no-color")) d->theme = THEME_MONO;
         d->theme_chosen = options_has(options, "theme") || d->theme == THEME_MONO;
         d->projector = options_has(options, "projector");
@@ -245,7 +246,7 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     d->scripted = options_has(options, "keys");
     d->live = !session->recorded || session_follows(session);
     d->reading = !d->live;
-    d->past_speed_permille = (uint32_t)options_number(options, "speed", 1000);
+    d->past_speed_permille = (uint32_t)options_speed_permille(options, "speed", 1000);
     d->branch->speed_permille = d->past_speed_permille;
     pages_reset(d);
 
@@ -254,7 +255,7 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
         free(d->branch->recorder);
         return false;
     }
-    d->playhead->history.bytes_max = (size_t)options_number(options, "memory", HISTORY_BYTES_MAX);
+    d->playhead->history.bytes_max = (size_t)options_bytes(options, "memory", HISTORY_BYTES_MAX);
     playhead_follow(d->playhead, session);
     pace_apply(d);
     show_moment(d);

@@ -210,11 +210,13 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
     go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
     answer_begin(d, false);
-    d->rows = (int)options_second(options, "size", 24);
-    d->cols = (int)options_number(options, "size", 80);
+    const struct option_size size = options_size(options, "size", (struct option_size){ 80, 24 });
+    d->rows = (int)size.rows;
+    d->cols = (int)size.columns;
     if (options_has(options, "view")) page_open_named(d, options_text(options, "view"));
     screen_draw(d);
-    picture_write(&d->cells, (enum picture_format)options_number(options, "format", PICTURE_TEXT),
+    picture_write(&d->cells,
+                  (enum picture_format)options_word_index(options, "format", PICTURE_TEXT),
                   d->theme, out);
     return ERR_NONE;
 }

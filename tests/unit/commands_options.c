@@ -62,14 +62,24 @@ static void accept(const char *line) {
     if (text_starts(out.at, "error")) fail_msg("%s: %s", line, out.at);
 }
 
-/* "NAME: LINE": the number of that option, and its second one if it has two. */
+/* "NAME: LINE": the number or the two numbers of that option. */
 static void number(const char *line, struct text *out) {
     const char *name = text_temp("%.*s", (int)strcspn(line, ":"), line);
     accept(strchr(line, ':') + 1);
     assert_true(options_has(&options, name));
-    text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
-    if (strstr("size seeds shard", name) != NULL)
-        text_addf(out, " %d", (int)options_second(&options, name, 0xbad));
+
+    if (text_equal(name, "size")) {
+        const struct option_size size = options_size(&options, name, (struct option_size){ 0 });
+        text_addf(out, "%" PRIu64 " %" PRIu64, size.columns, size.rows);
+    } else if (text_equal(name, "seeds")) {
+        const struct option_range range = options_range(&options, name, (struct option_range){ 0 });
+        text_addf(out, "%" PRIu64 " %" PRIu64, range.first, range.last);
+    } else if (text_equal(name, "shard")) {
+        const struct option_part part = options_part(&options, name, (struct option_part){ 0 });
+        text_addf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
+    } else { /* every single value has 64 bits, and shares them with `number` */
+        text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
+    }
 }
 
 TEST(each_kind_of_option_has_its_value) {

@@ -51,7 +51,7 @@ static void begin_run(void) {
     assert_true(dashboard_open(&d, &session, &next));
     ring_is_open = true;
     d.branch->speed_permille = d.past_speed_permille =
-        (uint32_t)options_number(&options, "speed", 0);
+        (uint32_t)options_speed_permille(&options, "speed", 0);
     pace_apply(&d);
     d.rows = ROWS;
     d.cols = COLS;

@@ -178,7 +178,7 @@ static bool must_wait(struct dashboard *d, struct reader *in) {
 static void apply_view(struct dashboard *d) {
     const struct options *given = d->next->given;
     const uint64_t node =
-        options_number(given, "node", options_has(given, "mark") ? 0 : d->selected);
+        options_word_index(given, "node", options_has(given, "mark") ? 0 : d->selected);
     if (node < d->view->nodes) d->selected = (uint8_t)node;
     else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
     if (options_has(given, "view")) page_open_named(d, options_text(given, "view"));
