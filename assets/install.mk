@@ -38,7 +38,9 @@ uninstall: ## what install left
 .PHONY: static
 static: $(BUILD)/static/ringleader ## one file that runs on any Linux of this processor
 	@mkdir -p build && ln -sf $(<:build/%=%) build/ringleader-static && ls -lL build/ringleader-static
-$(BUILD)/static/ringleader: $(BUILD)/main.o $(LIBRARY)
+# src/tui/terminal/static_utf8.h says why these functions are wrapped.
+$(BUILD)/static/ringleader: OUR_LDFLAGS += -Wl,--wrap=wcwidth,--wrap=wcrtomb,--wrap=nl_langinfo
+$(BUILD)/static/ringleader: $(BUILD)/main.o $(BUILD)/tui/terminal/static_utf8.o $(LIBRARY)
 	@mkdir -p $(@D)
 	$(call say,LINK,$@)$(CC) $(OUR_LDFLAGS) -static-pie -s -o $@ $^ $(call pkg,--static --libs $(PACKAGES)) $(LDLIBS) || \
 	    { echo 'static libraries of ncurses, zstd and C are needed; Debian has them in its -dev packages' >&2; exit 1; }

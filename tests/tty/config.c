@@ -54,13 +54,13 @@ int main(void) {
     ends();
 
     starts(played);
-    shows(" 1×", "what a script begins is the same for everybody");
+    shows("1×", "what a script begins is the same for everybody");
     ends();
 
     write_config("key x K # of an older version\nspeed 2\n");
     starts(plain);
     shows("config:1:1: ", "a mistake is shown");
-    shows(" 2×", "and the other lines count");
+    shows("2×", "and the other lines count");
     ends();
 
     unlink(config);

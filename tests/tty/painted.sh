@@ -5,6 +5,7 @@
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 program=$(realpath "${RINGLEADER:-build/ringleader}")
+polyglot=$PWD/tests/transcripts/speaks-many-languages.py
 export LC_ALL=C.UTF-8
 unset TMUX
 folder=$(mktemp -d)
@@ -52,6 +53,21 @@ for name in xterm-256color screen linux vt100 ansi; do
     [ "$(tm display-message -p -t "$name" '#{scroll_region_upper}-#{scroll_region_lower}')" = 0-39 ]
     claim $? "$name: the whole screen scrolls again"
 done
+
+# Wide characters and combining marks are covered by pages, and change their colours and places.
+name=foreign
+tm new-session -d -s foreign -x 120 -y 40 "'$program' tui --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 99"
+shows '我是领导者' && tm send-keys -t foreign ' ' && shows PAUSED &&
+    tm send-keys -t foreign ':theme light' Enter && tm resize-window -t foreign -x 81 -y 25
+claim $? "foreign: it is played"
+for key in '?' Escape e Escape Tab; do
+    tm send-keys -t foreign "$key"
+    still changes
+done
+tm send-keys -t foreign C-l
+still anew
+grep -q '我是领导者' anew && diff changes anew
+claim $? "foreign: drawn anew it shows what it showed"
 
 # The terminal is stopped until more has changed than fits between it and the program.
 name=stopped

@@ -69,9 +69,6 @@ int code_by_name(const char *name, size_t length);
 
 /* ---- the display (display.c) ---- */
 
-/* The terminfo entry of an xterm, as $TERMINFO takes it, or "".  The Makefile generates it. */
-extern const char term_xterm[];
-
 /* Catches all signals that are not ignored (nohup), and takes the terminal over: alternate screen,
  * raw keys, mouse, bracketed paste.  Fails with ERR_NO_FD, or with ERR_NO_TERMINAL and advice, and
  * then leaves the terminal untouched. */

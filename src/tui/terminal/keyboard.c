@@ -1,0 +1,94 @@
+/* Turns the keys of curses into our codes. */
+#include "tui/terminal/keyboard.h"
+
+#include <curses.h>
+#include <poll.h>
+#include <stdlib.h>
+
+#include "base/macros.h"
+#include "tui/terminal/display.h"
+
+enum {
+    ESCAPE_DELAY_MS = 25, /* the default of 1000 is far too long for a lone Esc */
+    EMPTY_READS_MAX = 3,  /* readable, yet no key: so often in a row means the terminal is gone */
+    KEY_PASTE_BEGIN = KEY_MAX + 1,
+    KEY_PASTE_END,
+};
+
+#ifdef BUTTON5_PRESSED /* older curses lack it */
+#define WHEEL_DOWN BUTTON5_PRESSED
+#else
+#define WHEEL_DOWN 0
+#endif
+
+static int poll_events; /* what poll() said of stdin */
+static int empty_reads;
+
+void keyboard_open(void) {
+    if (getenv("ESCDELAY") == NULL) set_escdelay(ESCAPE_DELAY_MS);
+    noecho();
+    keypad(stdscr, TRUE);
+    nodelay(stdscr, TRUE);
+
+    mousemask(BUTTON1_PRESSED | BUTTON1_CLICKED | BUTTON4_PRESSED | WHEEL_DOWN, NULL);
+    mouseinterval(0); /* report presses at once */
+
+    define_key("\033[200~", KEY_PASTE_BEGIN);
+    define_key("\033[201~", KEY_PASTE_END);
+
+    /* Terminals send either form of these, whatever terminfo says. */
+    static const int arrows[] = { KEY_UP, KEY_DOWN, KEY_RIGHT, KEY_LEFT, KEY_HOME, KEY_END };
+    for (size_t i = 0; i < COUNT_OF(arrows); i++) {
+        define_key((const char[]){ '\033', '[', "ABCDHF"[i], '\0' }, arrows[i]);
+        define_key((const char[]){ '\033', 'O', "ABCDHF"[i], '\0' }, arrows[i]);
+    }
+}
+
+void keyboard_resume(void) {
+    empty_reads = 0;
+}
+
+void keyboard_note_poll(int revents) {
+    poll_events = revents;
+}
+
+static struct term_key mouse_key(void) {
+    MEVENT event;
+    if (getmouse(&event) != OK) return (struct term_key){ .code = CODE_OTHER };
+
+    struct term_key key = { CODE_OTHER, event.y, event.x };
+    if (event.bstate & BUTTON4_PRESSED) key.code = CODE_WHEEL_UP;
+    else if (event.bstate & WHEEL_DOWN) key.code = CODE_WHEEL_DOWN;
+    else if (event.bstate & (BUTTON1_PRESSED | BUTTON1_CLICKED)) key.code = CODE_MOUSE;
+    return key;
+}
+
+static int code_of(int key) {
+    switch (key) {
+#define X(symbol, name, curses)                                                                    \
+    case curses: return CODE_##symbol;
+        FUNCTION_KEYS(X)
+#undef X
+    case KEY_BACKSPACE: return CODE_BACKSPACE;
+    case '\n':
+    case KEY_ENTER: return CODE_ENTER;
+    case KEY_PASTE_BEGIN: return CODE_PASTE_BEGIN;
+    case KEY_PASTE_END: return CODE_PASTE_END;
+    default: return key > 0 && key <= 127 ? key : CODE_OTHER;
+    }
+}
+
+struct term_key keyboard_read(void) {
+    const int key = getch();
+    if (key != ERR) {
+        poll_events = 0;
+        empty_reads = 0;
+        return key == KEY_MOUSE ? mouse_key() : (struct term_key){ .code = code_of(key) };
+    }
+
+    /* Curses answers ERR both for "no key yet" and for "never again". */
+    if ((poll_events & POLLIN) != 0) empty_reads++;
+    const bool hung_up = (poll_events & (POLLHUP | POLLERR | POLLNVAL)) != 0;
+    const bool lost = hung_up || empty_reads >= EMPTY_READS_MAX;
+    return (struct term_key){ .code = lost ? CODE_LOST : CODE_NONE };
+}

@@ -1,0 +1,104 @@
+/* The queue of output, kept in a file without a name.  Writers append at the file's own offset; the
+ * reader keeps a second one. */
+#include "tui/terminal/output_queue.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "base/error.h"
+
+enum {
+    CHUNK_BYTES = 1 << 16,     /* sent at a time; no terminal takes more */
+    REWIND_BYTES = 1 << 16,    /* an empty queue starts over once so much has been sent */
+    FILE_LIMIT_BYTES = 1 << 20 /* several times the largest screen that pages draw */
+};
+
+static FILE *file;
+static off_t sent_bytes;
+static bool is_waiting;
+
+/* NULL and errno if it fails.  The programs that we start do not inherit the file. */
+static FILE *open_memory_file(void) {
+#ifdef __linux__
+    const int fd = memfd_create("frames", MFD_CLOEXEC);
+    if (fd >= 0) {
+        FILE *const stream = fdopen(fd, "w");
+        if (stream == NULL) close(fd);
+        return stream;
+    }
+#endif
+    FILE *const stream = tmpfile();
+    if (stream != NULL) (void)fcntl(fileno(stream), F_SETFD, FD_CLOEXEC);
+    return stream;
+}
+
+enum err output_queue_open(struct err_info *info) {
+    /* `ulimit -f` holds for files in memory, too, and curses reports no failed write. */
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < FILE_LIMIT_BYTES) {
+        return err_say(info, ERR_NO_TERMINAL,
+                       "the dashboard needs a limit on file sizes (ulimit -f) of at least 1 MiB");
+    }
+
+    file = open_memory_file();
+    if (file == NULL)
+        return err_say(info, ERR_NO_FD, "cannot open a file for the screen: %s", strerror(errno));
+
+    output_queue_clear();
+    return ERR_NONE;
+}
+
+void output_queue_close(void) {
+    if (file != NULL) (void)fclose(file);
+    file = NULL;
+    is_waiting = false;
+}
+
+FILE *output_queue_file(void) {
+    return file;
+}
+
+void output_queue_add(const char *bytes) {
+    if (write(fileno(file), bytes, strlen(bytes)) > 0) is_waiting = true;
+}
+
+void output_queue_clear(void) {
+    const int fd = fileno(file);
+    if (ftruncate(fd, 0) == 0) (void)lseek(fd, 0, SEEK_SET);
+
+    sent_bytes = lseek(fd, 0, SEEK_CUR);
+    is_waiting = false;
+}
+
+bool output_queue_take(char *string, size_t size) {
+    const ssize_t count = pread(fileno(file), string, size, sent_bytes);
+    const bool fits = count >= 0 && (size_t)count < size;
+    string[fits ? count : 0] = '\0';
+
+    output_queue_clear();
+    return fits;
+}
+
+void output_queue_send(int fd) {
+    static char chunk[CHUNK_BYTES];
+    const ssize_t count = pread(fileno(file), chunk, sizeof chunk, sent_bytes);
+    const ssize_t taken = count > 0 ? write(fd, chunk, (size_t)count) : count;
+    if (taken < 0) {
+        is_waiting = errno == EAGAIN || errno == EINTR;
+        if (!is_waiting) output_queue_clear();
+        return;
+    }
+
+    sent_bytes += taken;
+    is_waiting = taken < count || count == CHUNK_BYTES;
+    if (!is_waiting && sent_bytes >= REWIND_BYTES) output_queue_clear();
+}
+
+bool output_queue_is_waiting(void) {
+    return is_waiting;
+}

@@ -1,0 +1,136 @@
+/* Starts curses, and asks terminfo for the little that curses does not see to by itself. */
+#include "tui/terminal/terminfo.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "tui/draw/draw.h"
+#include "tui/terminal/keyboard.h"
+#include "tui/terminal/output_queue.h"
+
+/* Last, because they make macros of words such as `lines`. */
+#include <curses.h>
+/* after curses.h */
+#include <term.h>
+
+#define OTHER_TERM_ADVICE                                                                          \
+    "\n            try: TERM=xterm-256color ringleader" TERMINFO_HEADLESS_ADVICE
+
+/* Modes that terminfo does not know, for terminals that follow ECMA-48.  On: bracketed paste. */
+#define MODES_ON "\033[?2004h"
+/* Off: that, and every mouse mode that an earlier program may have left on.  The rest undoes what a
+ * frame that was broken off may have set: wrapping, insertion, attributes, a scrolling region. */
+#define MODES_OFF                                                                                  \
+    "\033[?1000l\033[?1002l\033[?1003l\033[?1006l\033[?2004l\033[?7h\033[4l\033[0m\033[r"
+
+static SCREEN *screen;
+
+static struct text expansion; /* tputs() passes its callback nothing but the byte */
+
+static int add_to_expansion(int byte) {
+    if (byte != '\0') text_add_char(&expansion, (char)byte); /* NULs are padding */
+    return byte;
+}
+
+/* Queues a string of terminfo without its delays, such as $<5>.  NULL: the terminal lacks it. */
+static void queue_capability(const char *capability) {
+    if (capability == NULL) return;
+
+    static char bytes[256];
+    expansion = text_in(bytes, sizeof bytes);
+    tputs(capability, 1, add_to_expansion);
+    output_queue_add(bytes);
+}
+
+/* On a system without any terminfo, such as an empty container, assume an xterm. */
+static SCREEN *new_screen(void) {
+    SCREEN *const known = newterm(NULL, output_queue_file(), stdin);
+    if (known != NULL) return known;
+
+    int status = 0;
+    const bool has_database = setupterm(NULL, STDOUT_FILENO, &status) != ERR || status >= 0;
+    if (has_database || terminfo_xterm[0] == '\0') return NULL;
+
+    if (setenv("TERMINFO", terminfo_xterm, 1) != 0) return NULL;
+    SCREEN *const xterm = newterm("xterm-256color", output_queue_file(), stdin);
+    unsetenv("TERMINFO"); /* its old value led nowhere */
+    return xterm;
+}
+
+/* Lets curses enter and leave the screen once, and keeps what it writes.  False: that is too long.
+ * It comes before the colours are started, or entering again would reset the user's palette. */
+static bool record_sequences(struct terminfo_sequences *sequences) {
+    const bool follows_ecma_48 = text_starts(cursor_address, "\033[");
+
+    keyboard_open();
+    curs_set(0);
+    refresh();
+    if (follows_ecma_48) output_queue_add(MODES_ON);
+    if (!output_queue_take(sequences->enter, sizeof sequences->enter)) return false;
+
+    if (follows_ecma_48) output_queue_add(MODES_OFF);
+    else queue_capability(exit_attribute_mode);
+    endwin();
+    if (exit_ca_mode == NULL) queue_capability(clear_screen); /* it has no alternate screen */
+    if (!output_queue_take(sequences->leave, sizeof sequences->leave)) return false;
+
+    refresh(); /* from now on curses takes the screen for its own */
+    output_queue_clear();
+    return true;
+}
+
+enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *info) {
+    const char *name = getenv("TERM");
+    if (name == NULL || name[0] == '\0') {
+        return err_say(
+            info, ERR_NO_TERMINAL,
+            "TERM is not set, so there is no way to know the terminal" OTHER_TERM_ADVICE);
+    }
+
+    use_env(FALSE);   /* $LINES and $COLUMNS may say anything */
+    use_tioctl(TRUE); /* or curses refuses an entry without a size, such as `linux` */
+    screen = new_screen();
+    if (screen == NULL) {
+        return err_say(info, ERR_NO_TERMINAL,
+                       "TERM=%.60s is not known here (no terminfo entry)" OTHER_TERM_ADVICE, name);
+    }
+
+    if (cursor_address == NULL || !record_sequences(sequences)) {
+        return err_say(info, ERR_NO_TERMINAL,
+                       "TERM=%.60s cannot place text on the screen" OTHER_TERM_ADVICE, name);
+    }
+    return ERR_NONE;
+}
+
+void terminfo_close(void) {
+    if (screen != NULL) delscreen(screen);
+    screen = NULL;
+}
+
+enum depth terminfo_start_colours(int pairs) {
+    const char *no_color = getenv("NO_COLOR");
+    if (no_color != NULL && no_color[0] != '\0') return DEPTH_MONO;
+    if (!has_colors() || max_colors < 8 || max_pairs <= pairs) return DEPTH_MONO;
+
+    /* Without the terminal's default colours, curses would paint the background black. */
+    if (use_default_colors() != OK || start_color() != OK) return DEPTH_MONO;
+
+    /* A terminal with even more colours takes a number above 7 for red, green and blue. */
+    return COLORS == 256 ? DEPTH_256 : DEPTH_8;
+}
+
+bool terminfo_wraps_at_once(void) {
+    return auto_right_margin && !eat_newline_glitch;
+}
+
+void terminfo_queue_reset(int rows) {
+    queue_capability(exit_attribute_mode);
+    if (change_scroll_region != NULL) queue_capability(tiparm(change_scroll_region, 0, rows - 1));
+}
+
+void terminfo_queue_move(int row, int col) {
+    queue_capability(tiparm(cursor_address, row, col));
+}

@@ -1,0 +1,155 @@
+/* Takes the terminal and gives it back, even from a signal handler and even if it is stalled. */
+#include "tui/terminal/tty.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <langinfo.h>
+#include <locale.h>
+#include <poll.h>
+#include <signal.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include "base/macros.h"
+#include "threads/sys.h"
+#include "tui/tui_main.h"
+
+enum { LEAVE_TIMEOUT_MS = 1000 };
+
+static int output_fd = -1; /* stdout, opened again */
+static struct termios saved_modes;
+static const char *leave_bytes;
+static volatile sig_atomic_t is_taken;
+
+/* ---- opening and closing ---- */
+
+/* O_NONBLOCK belongs to an open file, and stdout's is shared with the shell, so we need our own.
+ * After su the terminal may only be open to us as /dev/tty.  If that fails as well, writes may
+ * block until a signal comes. */
+static int reopen_stdout(int flags) {
+    char path[256];
+    flags |= O_NOCTTY | O_CLOEXEC;
+
+    int fd = ttyname_r(STDOUT_FILENO, path, sizeof path) == 0 ? open(path, flags) : -1;
+    if (fd < 0 && tcgetsid(STDOUT_FILENO) >= 0) fd = open("/dev/tty", flags);
+    return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
+}
+
+bool tty_open(const char *leave_sequence) {
+    if (tcgetattr(STDIN_FILENO, &saved_modes) != 0) return false;
+
+    leave_bytes = leave_sequence;
+    output_fd = reopen_stdout(O_WRONLY | O_NONBLOCK);
+    return true;
+}
+
+void tty_close(void) {
+    tui_restore_terminal();
+    sys_close(&output_fd);
+}
+
+void tty_reopen_stdin(void) {
+    const int fd = isatty(STDIN_FILENO) ? -1 : reopen_stdout(O_RDWR);
+    if (fd < 0) return;
+
+    (void)dup2(fd, STDIN_FILENO);
+    close(fd);
+}
+
+/* ---- taking it and giving it back ---- */
+
+static void set_modes(const struct termios *modes) {
+    while (tcsetattr(STDIN_FILENO, TCSANOW, modes) != 0 && errno == EINTR) continue;
+}
+
+void tty_take(void) {
+    struct termios raw = saved_modes;
+    raw.c_iflag &= ~(tcflag_t)(ICRNL | IXON); /* Enter stays \r; Ctrl-S does not stop the screen */
+    raw.c_oflag &= ~(tcflag_t)OPOST;          /* curses moves straight down with \n */
+    raw.c_lflag &= ~(tcflag_t)(ICANON | ECHO);
+    raw.c_lflag |= NOFLSH; /* Ctrl-Z does not cut a sequence short */
+    raw.c_cc[VMIN] = 1;
+    raw.c_cc[VTIME] = 0;
+
+    set_modes(&raw);
+    is_taken = 1;
+}
+
+bool tty_is_taken(void) {
+    return is_taken;
+}
+
+/* Its first escape character ends any sequence that was begun.  If the terminal is stalled, the
+ * output that it has not taken is discarded to make space. */
+static void write_leave_sequence(void) {
+    struct pollfd wait = { .fd = output_fd, .events = POLLOUT };
+    bool discarded = false;
+
+    for (const char *rest = leave_bytes; *rest != '\0';) {
+        const int ready = poll(&wait, 1, LEAVE_TIMEOUT_MS);
+        if (ready == 0) {
+            if (discarded || tcflush(output_fd, TCOFLUSH) != 0) return;
+            discarded = true;
+            rest = leave_bytes;
+            continue;
+        }
+
+        const ssize_t count = ready > 0 ? write(output_fd, rest, strlen(rest)) : -1;
+        if (count > 0) rest += count;
+        else if (errno != EINTR && errno != EAGAIN) return;
+    }
+}
+
+/* Async-signal-safe, and returns within about two seconds. */
+void tui_restore_terminal(void) {
+    if (!is_taken) return;
+    is_taken = 0;
+
+    const int saved_errno = errno;
+    sigset_t output, mask;
+    sigemptyset(&output);
+    sigaddset(&output, SIGTTOU); /* in the background it would stop us */
+    pthread_sigmask(SIG_BLOCK, &output, &mask);
+
+    write_leave_sequence();
+    set_modes(&saved_modes);
+
+    pthread_sigmask(SIG_SETMASK, &mask, NULL);
+    errno = saved_errno;
+}
+
+/* ---- what it is like ---- */
+
+int tty_output_fd(void) {
+    return output_fd;
+}
+
+void tty_size(int *rows, int *cols) {
+    struct winsize size;
+    if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0)
+        return;
+
+    *rows = size.ws_row;
+    *cols = size.ws_col;
+}
+
+bool tty_is_unicode(void) {
+    const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
+    if (locale != (locale_t)0) {
+        const bool utf8 = strcmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
+        freelocale(locale);
+        return utf8;
+    }
+
+    const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
+    for (size_t i = 0; i < COUNT_OF(variables); i++) {
+        const char *name = getenv(variables[i]);
+        if (name == NULL || name[0] == '\0') continue;
+        return strcasestr(name, "utf-8") != NULL || strcasestr(name, "utf8") != NULL;
+    }
+    return false;
+}
