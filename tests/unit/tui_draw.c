@@ -1,4 +1,4 @@
-/* The grid of cells and what is drawn into it: text, figures, bars, strips; then what a terminal
+/* The grid of cells and what is drawn into it: text, figures, bars, strips; then what a recording
  * and a picture get, and the colours. */
 #include <locale.h>
 #include <math.h>
@@ -217,29 +217,35 @@ TEST(a_narrow_strip_drops_its_least_important_items_whole) {
                     "4  =>\n");
 }
 
-/* ---- terminals and pictures ---- */
+/* ---- recordings and pictures ---- */
 
-static const char *update(int rows, int cols) {
-    static struct ansi_screen shown;
-    static char bytes[ANSI_FRAME_BYTES];
-    struct text out = text_in(bytes, sizeof bytes);
-    ansi_update(&shown, &cells, rows, cols, THEME_MONO, DEPTH_MONO, &out);
+/* What the cells add to a recording as its next frame. */
+static const char *next_frame(void) {
+    static struct cast cast;
+    static char bytes[1000];
+    memset(bytes, 0, sizeof bytes);
+
+    cast.file = fmemopen(bytes, sizeof bytes, "w");
+    cast_frame(&cast, &cells, THEME_MONO, 0);
+    assert_int_equal(fclose(cast.file), 0);
     return bytes;
 }
 
-TEST(a_terminal_gets_only_what_has_changed) {
+#define CSI "\\u001b["
+#define FRAME(bytes) "[0.000000, \"o\", \"" bytes "\"]\n"
+
+TEST(a_recording_gets_only_what_has_changed) {
     clear();
     cells_text(&cells, whole, 0, 0, STYLE_TITLE, "A");
     put(1, 0, "term 1 for 1.0 s");
-    EXPECT_TEXT(update(5, 40), "\033[0m\033[H\033[J"
-                               "\033[0m\033[2;1Hterm 1 for 1.0 s"
-                               "\033[0;1m\033[1;1HA");
-    EXPECT_TEXT(update(5, 40), "");
+    EXPECT_TEXT(next_frame(), "[...]" CSI "2;1Hterm 1 for 1.0 s" CSI "0;1m" CSI "1;1HA\"]\n");
+    EXPECT_TEXT(next_frame(), "");
+
     put(1, 0, "term 2 for 0.1 s");
-    EXPECT_TEXT(update(5, 40), "\033[0m\033[2;6H2\033[5C0.1");
+    EXPECT_TEXT(next_frame(), FRAME(CSI "0m" CSI "2;6H2" CSI "5C0.1"));
+
     put(2, 0, "选举|"); /* the terminal may disagree about the width, so the cursor is set again */
-    EXPECT_TEXT(update(5, 40), "\033[0m\033[3;1H选举\033[3;5H|");
-    EXPECT_TEXT(update(1, 4), "\033[0m\033[H\033[J\033[0;1m\033[1;1HA");
+    EXPECT_TEXT(next_frame(), FRAME(CSI "0m" CSI "3;1H选举" CSI "3;5H|"));
 }
 
 static const char *svg_of(const char *top, const char *middle, const char *bottom) {

@@ -1,7 +1,5 @@
-/* Cells as ECMA-48 escape sequences: for the terminal, for .ans files and for recordings.
- *
- * Curses could draw, too, but it blocks while the terminal takes no output, and then so would keys,
- * signals and the trace.  It also writes a fifth more. */
+/* Cells as ECMA-48 escape sequences in files: screens saved as .ans, and recordings.  Both are for
+ * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,20 +11,25 @@
 #include "tui/draw/draw.h"
 #include "tui/themes.h"
 
-enum { GAP_MAX = 4 }; /* rewriting so few unchanged cells is shorter than skipping them */
+enum {
+    GAP_MAX = 4,           /* rewriting so few unchanged cells is shorter than skipping them */
+    FRAME_BYTES = 1 << 20, /* enough for any frame of a recording */
+};
 _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
 _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 
-static void add_sgr(struct text *out, const struct cell *cell, enum theme theme, enum depth depth) {
+/* Appends the sequence that selects the cell's attributes and colours (SGR). */
+static void add_sgr(struct text *out, const struct cell *cell, enum theme theme) {
     const char *no_color = getenv("NO_COLOR");
-    if (no_color != NULL && no_color[0] != '\0') depth = DEPTH_MONO;
+    const enum depth depth = no_color != NULL && no_color[0] != '\0' ? DEPTH_MONO : DEPTH_256;
     const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
+
     text_add(out, "\033[0");
     if (look.attributes & THEME_BOLD) text_add(out, ";1");
     if (look.attributes & THEME_DIM) text_add(out, ";2");
     if (look.attributes & THEME_UNDERLINE) text_add(out, ";4");
     if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse) text_add(out, ";7");
-    if (look.fg != THEME_DEFAULT) text_addf(out, depth == DEPTH_8 ? ";3%d" : ";38;5;%d", look.fg);
+    if (look.fg != THEME_DEFAULT) text_addf(out, ";38;5;%d", look.fg);
     if (look.bg != THEME_DEFAULT) text_addf(out, ";48;5;%d", look.bg);
     text_add_char(out, 'm');
 }
@@ -37,16 +40,17 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
         struct text text = text_local(CELLS_COLS_MAX * 64);
         int used = cells->cols;
         while (used > 0 && line[used - 1].rune == ' ' && !line[used - 1].reverse) used--;
+
         for (int col = 0; col < used; col++) {
             if (col == 0 || cell_look(&line[col]) != cell_look(&line[col - 1]))
-                add_sgr(&text, &line[col], theme, DEPTH_256);
+                add_sgr(&text, &line[col], theme);
             cell_add_text(&line[col], &text);
         }
         fprintf(out, "%s\033[0m\n", text.at);
     }
 }
 
-/* ---- only what has changed ---- */
+/* ---- recordings: each frame holds only what has changed ---- */
 
 static bool differs(const struct cell *a, const struct cell *b) {
     return memcmp(a, b, sizeof *a) != 0;
@@ -54,19 +58,21 @@ static bool differs(const struct cell *a, const struct cell *b) {
 
 /* Writes the changed cells of one row that have this look.  The terminal may disagree about the
  * width of foreign text, so what follows it is placed by its absolute position. */
-static void update_row(struct ansi_screen *self, const struct cell *line, int row, int look,
+static void update_row(const struct cast *self, const struct cell *line, int row, int look,
                        struct text *out) {
     int cursor = -1; /* its column in this row, if known */
     for (int col = 0; col < self->cols; col++) {
         const struct cell *cell = &line[col];
         if (cell_look(cell) != look || !differs(cell, &self->cell[row][col])) continue;
         if (cell->rune == RUNE_RIGHT_HALF) continue;
+
         const bool after_foreign = cursor > 0 && cell_is_foreign(&line[cursor - 1]);
         if (after_foreign && (cursor < col || !cell_is_foreign(cell))) cursor = -1;
         int end = cursor;
         while (end >= 0 && end < col && cell_look(&line[end]) == look &&
                !cell_is_foreign(&line[end]))
             end++;
+
         if (cursor < 0) {
             text_addf(out, "\033[%d;%dH", row + 1, col + 1);
         } else if (end < col || col - cursor > GAP_MAX) {
@@ -74,25 +80,29 @@ static void update_row(struct ansi_screen *self, const struct cell *line, int ro
         } else {
             while (cursor < col) cell_add_text(&line[cursor++], out);
         }
+
         cell_add_text(cell, out);
         cursor = col + 1;
         if (cursor < self->cols && line[cursor].rune == RUNE_RIGHT_HALF) cursor++;
     }
 }
 
-void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, int cols,
-                 enum theme theme, enum depth depth, struct text *out) {
-    rows = clamp(rows, 1, cells->rows);
-    cols = clamp(cols, 1, cells->cols);
-    if (self->rows != rows || self->cols != cols || self->theme != theme || self->depth != depth) {
-        self->rows = rows;
-        self->cols = cols;
-        self->theme = theme;
-        self->depth = depth;
-        text_add(out, "\033[0m\033[H\033[J");
-        for (int i = 0; i < rows * cols; i++)
-            self->cell[i / cols][i % cols] = (struct cell){ .rune = ' ' };
+static void clear_screen(struct cast *self, const struct cells *cells, enum theme theme,
+                         struct text *out) {
+    self->rows = cells->rows;
+    self->cols = cells->cols;
+    self->theme = theme;
+    for (int row = 0; row < self->rows; row++) {
+        for (int col = 0; col < self->cols; col++)
+            self->cell[row][col] = (struct cell){ .rune = ' ' };
     }
+
+    text_add(out, "\033[0m\033[H\033[J");
+}
+
+/* Appends what turns the last frame into `cells`, which has the same size. */
+static void update_screen(struct cast *self, const struct cells *cells, struct text *out) {
+    const int rows = self->rows, cols = self->cols;
     const size_t row_bytes = (size_t)cols * sizeof(struct cell);
     uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* the looks that have changes, by row */
     for (int row = 0; row < rows; row++) {
@@ -102,22 +112,22 @@ void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, 
             if (differs(cell, &self->cell[row][col])) changed[row] |= 1ull << cell_look(cell);
         }
     }
+
     /* Look by look, because changing the colours takes more bytes than moving the cursor. */
     for (int look = 0; look < 2 * STYLE_COUNT; look++) {
         const struct cell sample = { .style = (uint8_t)(look / 2), .reverse = look % 2 };
         const size_t before = out->length;
         for (int row = 0; row < rows; row++) {
             if ((changed[row] >> look & 1) == 0) continue;
-            if (out->length == before) add_sgr(out, &sample, theme, depth);
+            if (out->length == before) add_sgr(out, &sample, self->theme);
             update_row(self, cells->cell[row], row, look, out);
         }
     }
+
     for (int row = 0; row < rows; row++) {
         if (changed[row] != 0) memcpy(self->cell[row], cells->cell[row], row_bytes);
     }
 }
-
-/* ---- recordings ---- */
 
 static void write_event(const struct cast *self, int64_t now_us, char kind, const char *data) {
     const long long us = now_us - self->start_us;
@@ -127,19 +137,24 @@ static void write_event(const struct cast *self, int64_t now_us, char kind, cons
 }
 
 void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, int64_t now_us) {
-    static char bytes[ANSI_FRAME_BYTES];
+    static char bytes[FRAME_BYTES];
     struct text text = text_in(bytes, sizeof bytes);
-    if (self->shown.rows == 0) {
+    const bool resized = self->rows != cells->rows || self->cols != cells->cols;
+
+    if (self->rows == 0) {
         self->start_us = now_us;
         fprintf(self->file,
                 "{\"version\": 2, \"width\": %d, \"height\": %d, "
                 "\"env\": {\"TERM\": \"xterm-256color\"}}\n",
                 cells->cols, cells->rows);
         text_add(&text, "\033[?25l"); /* hide the cursor */
-    } else if (self->shown.rows != cells->rows || self->shown.cols != cells->cols) {
+    } else if (resized) {
         write_event(self, now_us, 'r', text_temp("%dx%d", cells->cols, cells->rows));
     }
-    ansi_update(&self->shown, cells, cells->rows, cells->cols, theme, DEPTH_256, &text);
+
+    if (resized || self->theme != theme) clear_screen(self, cells, theme, &text);
+    update_screen(self, cells, &text);
+
     if (text.length > 0) write_event(self, now_us, 'o', bytes);
     fflush(self->file);
     output_note(self->file);

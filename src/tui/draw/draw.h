@@ -263,32 +263,23 @@ struct sign {
 };
 struct sign sign_of(const struct event *event);
 
-/* ---- escape sequences for terminals (ansi.c) ---- */
+/* ---- escape sequences in files (ansi.c) ---- */
 
-enum { ANSI_FRAME_BYTES = 1 << 20 }; /* enough for any ansi_update() */
-
-/* What a terminal shows.  About 400 kB: keep it static. */
-struct ansi_screen {
-    int rows, cols; /* set rows to 0 to have everything drawn again */
-    enum theme theme;
-    enum depth depth;
-    struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
-};
-
-/* Appends what makes the terminal show `cells`, or as many `rows` and `cols` of them as it has.
- * Only changes are written.  Here and below, NO_COLOR (no-color.org) overrides the depth. */
-void ansi_update(struct ansi_screen *self, const struct cells *cells, int rows, int cols,
-                 enum theme theme, enum depth depth, struct text *out);
-/* The screen as coloured lines, for `cat`. */
+/* The screen as coloured lines, for `cat`.  Here and in recordings, NO_COLOR (no-color.org) leaves
+ * the colours out. */
 void ansi_write(const struct cells *cells, enum theme theme, FILE *out);
 
 /* ---- recordings: asciicast version 2, https://docs.asciinema.org/manual/asciicast/v2/ ---- */
 
-/* Keep it static.  To begin, zero it and set `file`, which is borrowed. */
+/* About 400 kB: keep it static.  To begin, zero it and set `file`, which is borrowed. */
 struct cast {
     FILE *file;
-    struct ansi_screen shown;
     int64_t start_us; /* real time of the first frame */
+
+    /* The last frame; it has no rows before the first. */
+    int rows, cols;
+    enum theme theme;
+    struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
 };
 
 /* Records what has changed.  `now_us` never decreases. */
