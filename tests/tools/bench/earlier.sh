@@ -12,19 +12,7 @@ earlier=$source/build/ringleader
 pairs=${PAIRS:-3}
 slowest='check -n 3 --quorum majority --kills 1 --stalls 1 --liveness'
 
-if ! git cat-file -e "$commit^{commit}" 2> /dev/null; then
-    echo "beside commit $short | not measured | this copy has no such commit in its history; if it is a shallow clone, \`git fetch --unshallow\` fetches it"
-    exit 0
-fi
-if [ ! -x "$earlier" ]; then
-    echo "make bench: building commit $short in $source" >&2
-    mkdir -p "$source"
-    if ! { git archive "$commit" | tar -x -C "$source" &&
-        env -u MAKEFLAGS -u MAKELEVEL -u BUILD -u SAN make -C "$source" CC="${CC:-cc}" WERROR=0; } > "$work/said" 2>&1; then
-        echo "beside commit $short | not measured | it does not build: $(tail -n 1 "$work/said")"
-        exit 0
-    fi
-fi
+build_commit "$commit" || exit 0
 
 # measure NAME COMMAND: runs it, with its output in $work/NAME.json, and appends to $work/NAME
 # "wall seconds, user seconds (with its children), peak resident MB".

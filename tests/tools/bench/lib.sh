@@ -6,3 +6,23 @@ trap 'rm -rf "$work"' EXIT
 
 field() { sed -n "s/.*\"$1\":\([0-9.]*\).*/\1/p" "$2"; }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { if (b > 0) printf "%.2f", a / b; else printf "?" }'; }
+
+# build_commit COMMIT: builds it from this repository's history in build/earlier/SHORT, unless it is
+# there.  If that fails, it prints a row that says why.
+build_commit() {
+    local short=${1:0:7}
+    local source=build/earlier/$short
+    if ! git cat-file -e "$1^{commit}" 2> /dev/null; then
+        echo "beside commit $short | not measured | this copy has no such commit in its history; if it is a shallow clone, \`git fetch --unshallow\` fetches it"
+        return 1
+    fi
+    [ ! -x "$source/build/ringleader" ] || return 0
+
+    echo "make bench: building commit $short in $source" >&2
+    mkdir -p "$source"
+    if ! { git archive "$1" | tar -x -C "$source" &&
+        env -u MAKEFLAGS -u MAKELEVEL -u BUILD -u SAN make -C "$source" CC="${CC:-cc}" WERROR=0; } > "$work/said" 2>&1; then
+        echo "beside commit $short | not measured | it does not build: $(tail -n 1 "$work/said")"
+        return 1
+    fi
+}
