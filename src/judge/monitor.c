@@ -41,6 +41,157 @@ struct text violations_add(struct violations *self, enum property property, cons
     return text;
 }
 
+/* ---- the judges of the built-in election ---- */
+
+/* These events only comment on the run: they break nothing, but they show that time has passed. */
+static bool is_comment(const struct event *event) {
+    return event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION;
+}
+
+static void election_time(struct monitor *self, int64_t now_us) {
+    if (self->liveness.judged && now_us >= self->liveness.idle_until_us)
+        judge_liveness_time(self, now_us);
+    judge_common_time(self, now_us);
+}
+
+HOT_PATH static void election_event(struct monitor *self, const struct event *event) {
+    if (is_comment(event)) {
+        election_time(self, event->t_us);
+        state_event(&self->state, event);
+        return;
+    }
+
+    judge_safety_event(&self->safety, event, &self->found);
+    judge_common_before(self, event);
+    election_time(self, event->t_us);
+
+    state_event(&self->state, event);
+
+    const bool message =
+        event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
+    const bool idle = message && event->t_us < self->liveness.idle_until_us;
+    if (self->liveness.judged && !idle) judge_liveness_event(self, event);
+    judge_common_event(self, event);
+}
+
+static int64_t election_open_us(const struct monitor *self, int64_t asked_us) {
+    const struct judge_liveness *liveness = &self->liveness;
+    const bool was_running = liveness->deadline_us != TIME_NEVER &&
+                             liveness->deadline_us - liveness->bound_us <= asked_us;
+    return was_running ? liveness->deadline_us : TIME_PAST;
+}
+
+static struct unjudged election_unjudged(const struct monitor *self, int64_t now_us) {
+    const struct state *state = &self->state;
+    const struct judge_liveness *liveness = &self->liveness;
+    const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
+                              liveness->agreed != NODE_NONE || state->broken[PROPERTY_L1] > 0;
+
+    struct unjudged out = { { UNJUDGED_NOT } };
+    if (!liveness->judged) {
+        out.why[PROPERTY_L1] =
+            state->elect.policy == QUORUM_NONE ? UNJUDGED_QUORUM : UNJUDGED_TIMERS;
+        out.why[PROPERTY_L2] = out.why[PROPERTY_L3] = out.why[PROPERTY_L1];
+    } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {
+        out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
+    }
+    return out;
+}
+
+/* ---- the judges of programs and real systems ---- */
+
+static void programs_time(struct monitor *self, int64_t now_us) {
+    judge_programs_time(self, now_us);
+    judge_common_time(self, now_us);
+}
+
+static void programs_event(struct monitor *self, const struct event *event) {
+    if (!is_comment(event)) judge_common_before(self, event);
+    programs_time(self, event->t_us);
+
+    state_event(&self->state, event);
+    if (is_comment(event)) return;
+
+    judge_programs_event(self, event);
+    judge_common_event(self, event);
+}
+
+/* The index of a program's message type in the verdict; type_count if it has none yet. */
+static int find_type(const struct trace_verdict *verdict, const char *word) {
+    int i = 0;
+    while (i < verdict->type_count && !text_equal(verdict->type[i].word, word)) i++;
+    return i;
+}
+
+static bool hint_at_misnamed_role(const struct monitor *self, struct text *out) {
+    if (self->state.elections > 0 || self->programs.misnamed[0] == '\0') return false;
+    text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
+              self->programs.misnamed);
+    return true;
+}
+
+static bool program_hint(const struct monitor *self, struct text *out) {
+    enum { TYPES_SHOWN = 4 };
+    if (hint_at_misnamed_role(self, out)) return true;
+
+    const struct trace_verdict *verdict = &self->verdict;
+    const char *type = self->header.programs.leader_sends;
+    const bool given = type[0] != '\0';
+    const bool works =
+        given ? find_type(verdict, type) < verdict->type_count : self->programs.reports;
+    if (works || verdict->type_count == 0) return false;
+
+    if (given) text_addf(out, "nobody sends `%s`, but ", type);
+    else text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
+    for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
+        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
+    }
+    if (given) text_add(out, ": is --leader-sends right?");
+    return true;
+}
+
+static bool system_hint(const struct monitor *self, struct text *out) {
+    if (hint_at_misnamed_role(self, out)) return true;
+    text_addf(out, "%s", self->warning);
+    return self->warning[0] != '\0';
+}
+
+/* ---- the judges of logs ---- */
+
+static void logs_event(struct monitor *self, const struct event *event) {
+    state_event(&self->state, event);
+    judge_logs_event(self, event);
+}
+
+static struct unjudged logs_unjudged(const struct monitor *self, int64_t now_us) {
+    (void)now_us;
+    return judge_logs_unjudged(self);
+}
+
+/* ---- who judges which subject ---- */
+
+static const struct judges {
+    /* Folds the event into the state, and adds what it breaks to self->found. */
+    void (*event)(struct monitor *self, const struct event *event);
+    /* Adds the deadlines that have been missed by now_us to self->found.  NULL for logs: that
+     * no line was written proves nothing. */
+    void (*time)(struct monitor *self, int64_t now_us);
+    /* Their part of monitor_open_us(), monitor_unjudged() and monitor_hint().  A subject without
+     * hints has NULL. */
+    int64_t (*open_us)(const struct monitor *self, int64_t asked_us);
+    struct unjudged (*unjudged)(const struct monitor *self, int64_t now_us);
+    bool (*hint)(const struct monitor *self, struct text *out);
+} judges_of[] = {
+    [SUBJECT_BUILTIN] = { election_event, election_time, election_open_us, election_unjudged,
+                          NULL },
+    [SUBJECT_PROGRAM] = { programs_event, programs_time, judge_programs_open_us,
+                          judge_programs_unjudged, program_hint },
+    [SUBJECT_SYSTEM] = { programs_event, programs_time, judge_programs_open_us,
+                         judge_programs_unjudged, system_hint },
+    [SUBJECT_LOGS] = { logs_event, NULL, judge_programs_open_us, logs_unjudged, NULL },
+};
+SUBJECT_TABLE_CHECK(judges_of);
+
 /* ---- events ---- */
 
 static void put(struct event_sink *sink, const struct event *event) {
@@ -71,13 +222,6 @@ bool monitor_fails(const struct monitor *self, const struct event *violation) {
                                  self->header.engine == ENGINE_THREADS &&
                                  subject_info[self->state.subject].has_known_rules;
     return !violation->expected && (!depends_on_load || self->strict_liveness);
-}
-
-/* The index of a program's message type in the verdict; type_count if it has none yet. */
-static int find_type(const struct trace_verdict *verdict, const char *word) {
-    int i = 0;
-    while (i < verdict->type_count && !text_equal(verdict->type[i].word, word)) i++;
-    return i;
 }
 
 static void count(struct monitor *self, const struct event *event) {
@@ -148,36 +292,11 @@ static void pass_found(struct monitor *self, bool may_end) {
     }
 }
 
-static void judge_deadlines(struct monitor *self, int64_t now_us) {
-    if (self->liveness.judged && now_us >= self->liveness.idle_until_us)
-        judge_liveness_time(self, now_us);
-    if (!subject_info[self->state.subject].has_known_rules) judge_programs_time(self, now_us);
-    judge_common_time(self, now_us);
-}
-
 /* Folds the event into the state, and leaves what it breaks in self->found. */
 static void judge(struct monitor *self, const struct event *event) {
     self->found.count = 0;
     self->found.t_us = event->t_us;
-    if (subject_info[self->state.subject].has_log_events) {
-        state_event(&self->state, event);
-        judge_logs_event(self, event);
-    } else if (event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION) {
-        judge_deadlines(self, event->t_us); /* these only comment on the run */
-        state_event(&self->state, event);
-    } else {
-        if (subject_info[self->state.subject].has_known_rules)
-            judge_safety_event(&self->safety, event, &self->found);
-        judge_common_before(self, event);
-        judge_deadlines(self, event->t_us);
-        state_event(&self->state, event);
-        const bool message =
-            event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
-        const bool idle = message && event->t_us < self->liveness.idle_until_us;
-        if (self->liveness.judged && !idle) judge_liveness_event(self, event);
-        if (!subject_info[self->state.subject].has_known_rules) judge_programs_event(self, event);
-        judge_common_event(self, event);
-    }
+    judges_of[self->state.subject].event(self, event);
     self->verdict.elections = self->state.elections;
 }
 
@@ -190,10 +309,12 @@ HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
 }
 
 void monitor_time(struct monitor *self, int64_t now_us) {
-    if (subject_info[self->state.subject].has_log_events) return;
+    const struct judges *judges = &judges_of[self->state.subject];
+    if (judges->time == NULL) return;
+
     self->found.count = 0;
     self->found.t_us = now_us;
-    judge_deadlines(self, now_us);
+    judges->time(self, now_us);
     pass_found(self, false);
 }
 
@@ -210,61 +331,17 @@ void monitor_replay(struct monitor *self, const struct event *event) {
 /* ---- at the end of a run ---- */
 
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
-    const struct judge_liveness *liveness = &self->liveness;
-    int64_t open_us = TIME_PAST;
-    if (!subject_info[self->state.subject].has_known_rules)
-        open_us = judge_programs_open_us(self, asked_us);
-    if (liveness->deadline_us != TIME_NEVER &&
-        liveness->deadline_us - liveness->bound_us <= asked_us)
-        open_us = liveness->deadline_us;
+    const int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
     return time_max(open_us, judge_common_open_us(self, asked_us));
 }
 
 bool monitor_hint(const struct monitor *self, struct text *out) {
-    enum { TYPES_SHOWN = 4 };
-    const struct trace_verdict *verdict = &self->verdict;
-    const char *type = self->header.programs.leader_sends;
-    if (!subject_info[self->state.subject].runs_command) return false;
-    if (self->state.elections == 0 && self->programs.misnamed[0] != '\0') {
-        text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
-                  self->programs.misnamed);
-        return true;
-    }
-    if (self->state.subject == SUBJECT_SYSTEM) {
-        text_addf(out, "%s", self->warning);
-        return self->warning[0] != '\0';
-    }
-
-    const bool given = type[0] != '\0';
-    const bool works =
-        given ? find_type(verdict, type) < verdict->type_count : self->programs.reports;
-    if (works || verdict->type_count == 0) return false;
-    if (given) text_addf(out, "nobody sends `%s`, but ", type);
-    else text_add(out, "no node tells its role; written for Maelstrom? --leader-sends ");
-    for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
-        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
-    }
-    if (given) text_add(out, ": is --leader-sends right?");
-    return true;
+    const struct judges *judges = &judges_of[self->state.subject];
+    return judges->hint != NULL && judges->hint(self, out);
 }
 
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
-    const struct state *state = &self->state;
-    const struct judge_liveness *liveness = &self->liveness;
-    if (subject_info[state->subject].has_log_events) return judge_logs_unjudged(self);
-    if (!subject_info[state->subject].has_known_rules) return judge_programs_unjudged(self, now_us);
-
-    struct unjudged out = { { UNJUDGED_NOT } };
-    const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
-                              liveness->agreed != NODE_NONE || state->broken[PROPERTY_L1] > 0;
-    if (!liveness->judged) {
-        out.why[PROPERTY_L1] =
-            state->elect.policy == QUORUM_NONE ? UNJUDGED_QUORUM : UNJUDGED_TIMERS;
-        out.why[PROPERTY_L2] = out.why[PROPERTY_L3] = out.why[PROPERTY_L1];
-    } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {
-        out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
-    }
-    return out;
+    return judges_of[self->state.subject].unjudged(self, now_us);
 }
 
 const char *unjudged_reason(enum unjudged_reason why) {
