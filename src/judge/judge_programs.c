@@ -303,7 +303,7 @@ static bool serves_majority(const struct monitor *m, uint8_t leader) {
         if (n->role == ROLE_FOLLOWER && n->follows == leader && current)
             served = set_with(served, i);
     }
-    return !m->programs.reports_leader || 2 * set_count(served) > state->elect.nodes;
+    return !m->programs.reports_leader || state_is_majority(state, served);
 }
 
 /* Since when no leader serves a majority; TIME_NEVER: one does. */

@@ -9,6 +9,7 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/leaders.h"
 #include "trace/parts.h"
 #include "trace/state.h"
 
@@ -37,7 +38,7 @@ static void count_until(const struct writes *self, int64_t until_us, struct writ
             else writers = set_with(writers, span->node);
             if (span->by_leader) leaders = set_with(leaders, span->node);
         }
-        if (set_count(leaders) > 1) cost->two_us += next_us - cost->until_us;
+        if (leaders_conflict(leaders)) cost->two_us += next_us - cost->until_us;
         if (!set_is_empty(set_minus(writers, losers))) {
             count_pause(cost);
             cost->kept_us = next_us - 1;

@@ -13,6 +13,7 @@
 #include "trace/command.h"
 #include "trace/cuts.h"
 #include "trace/event.h"
+#include "trace/leaders.h"
 #include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/state.h"
@@ -329,7 +330,7 @@ static void on_violation(struct story *self, const struct state *before,
     const uint8_t property = event->property;
     /* N1 and W1 have steps of their own, from the ERROR and the LOST. */
     if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT) return;
-    if (property == PROPERTY_S2 && set_count(leaders) > 1)
+    if (property == PROPERTY_S2 && leaders_conflict(leaders))
         add_two_leaders(self, before, leaders, event->t_us);
     else add_damage(self, before, event, STORY_VIOLATION);
 }
@@ -409,9 +410,9 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
     const struct node_set leaders = state_leaders(state, now_us);
     const uint8_t count = set_count(leaders), leader = set_first(leaders);
-    const bool lasts = set_count(state->availability.leaders) > 1 &&
+    const bool lasts = leaders_conflict(state->availability.leaders) &&
                        now_us - state->availability.since_us > POLL_US;
-    if (count > 1 && (lasts || !subject_info[state->subject].is_polled))
+    if (leaders_conflict(leaders) && (lasts || !subject_info[state->subject].is_polled))
         add_two_leaders(self, state, leaders, now_us);
     if (self->over) return;
     if (count == 0) add_stuck(self, state, now_us);
