@@ -11,6 +11,7 @@
 #include "election/quorum.h"
 #include "election/timers.h"
 #include "trace/cuts.h"
+#include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -131,32 +132,51 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     return why_phrase("%s hold valid leases at once", who.at);
 }
 
-static struct phrase rival_programs(const struct state *state, struct node_set leaders,
-                                    struct summary *out) {
+/* Of several leaders, the one with the highest term. */
+static uint8_t newest_leader(const struct state *state, struct node_set leaders) {
     uint8_t newest = set_first(leaders);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(leaders, node) && state->node[node].term > state->node[newest].term)
             newest = node;
     }
+    return newest;
+}
+
+static const char *both_or_all(struct node_set leaders) {
+    return set_count(leaders) > 2 ? "all" : "both";
+}
+
+/* Whether the old leader of a real system does harm shows only in its clients' writes. */
+static struct phrase rival_members(const struct state *state, struct node_set leaders,
+                                   struct summary *out) {
+    const uint8_t newest = newest_leader(state, leaders);
+    const struct node_set old = set_without(leaders, newest);
+    const bool lingers = beliefs_old_leaders_linger(state, leaders);
+    out->tone = lingers ? TONE_WARN : TONE_BAD;
+    out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
+
+    if (lingers)
+        return why_phrase("%s %s not heard yet that %s leads%s", words_names(old).at,
+                          verb(old, "has", "have"), node_name(newest),
+                          of_term(state->node[newest].term).at);
+    const bool apart = !set_has(state_component(state, newest), set_first(old));
+    return why_phrase("%s %s lead%s", words_names(leaders).at, both_or_all(leaders),
+                      apart ? ", and cannot hear each other" : "");
+}
+
+static struct phrase rival_programs(const struct state *state, struct node_set leaders,
+                                    struct summary *out) {
+    const uint8_t newest = newest_leader(state, leaders);
     const struct state_node *n = &state->node[newest];
     const struct node_set old = set_without(leaders, newest), able = state->availability.able;
     const bool lingers = beliefs_old_leaders_linger(state, leaders);
-    const bool is_polled = subject_info[state->subject].is_polled;
-    const char *all = set_count(leaders) > 2 ? "all" : "both";
-    out->tone = lingers && (is_polled || set_count(able) < 2) ? TONE_WARN : TONE_BAD;
+    out->tone = lingers && !leaders_conflict(able) ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
 
-    const bool apart = !set_has(state_component(state, newest), set_first(old));
     const char *terms =
         n->term == TERM_NONE ? "no term tells old from new" : "no term tells them apart";
-    if (is_polled && lingers)
-        return why_phrase("%s %s not heard yet that %s leads%s", words_names(old).at,
-                          verb(old, "has", "have"), node_name(newest), of_term(n->term).at);
-    if (is_polled)
-        return why_phrase("%s %s lead%s", words_names(leaders).at, all,
-                          apart ? ", and cannot hear each other" : "");
     if (!lingers)
-        return why_phrase("%s can %s commit: %s", words_names(leaders).at, all,
+        return why_phrase("%s can %s commit: %s", words_names(leaders).at, both_or_all(leaders),
                           n->lease_us != TIME_NEVER ? "they hold leases at once" : terms);
     if (!set_is_empty(set_and(old, able)))
         return why_phrase("%s can do harm: %s", words_names(set_and(old, able)).at,
@@ -165,92 +185,141 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     if (set_count(old) > 1)
         return why_phrase("%s do no harm: they reach too few to commit", words_names(old).at);
     return why_phrase("%s does no harm: %u of %u nodes back it, too few to commit",
-                      words_names(old).at, set_count(state_backers(state, set_first(old))),
-                      state->elect.nodes);
+                      words_names(old).at, state_votes(state, state_backers(state, set_first(old))),
+                      set_count(state_voters(state)));
 }
 
-/* What keeps the only leader from its work.  Empty if nothing does. */
-static struct phrase trouble(const struct state *state, uint8_t leader, int64_t now_us,
-                             struct summary *out) {
+/* The awake nodes that have no path to the leader. */
+static struct node_set cut_off_from(const struct state *state, uint8_t leader) {
+    return set_minus(state_awake(state), state_component(state, leader));
+}
+
+/* "all 5 nodes", "both nodes" or "the 3 nodes that run" */
+static struct phrase all_awake(const struct state *state) {
+    const uint8_t awake = set_count(state_awake(state));
+    if (state->elect.nodes == 2) return why_phrase("both nodes");
+    return why_phrase(awake == state->elect.nodes ? "all %u nodes" : "the %u nodes that run",
+                      awake);
+}
+
+/* What keeps the only leader of the built-in election from its work.  Empty if nothing does. */
+static struct phrase lease_trouble(const struct state *state, uint8_t leader, int64_t now_us,
+                                   struct summary *out) {
     const struct state_node *n = &state->node[leader];
-    const struct node_set group = state_component(state, leader);
-    const bool reports_roles = subject_info[state->subject].reports_roles;
-    const bool split = !set_is_empty(set_minus(state_awake(state), group));
     const char *name = node_name(leader);
-    if (set_has(state->hung_disks, leader)) {
-        out->remedy = REMEDY_FREE;
-        return why_phrase("%s stays in office, but its disk hangs", name);
-    }
     if (n->stalled) {
         out->remedy = REMEDY_WAKE;
-        if (reports_roles) return why_phrase("%s is stalled, and led when it froze", name);
         return why_phrase("%s is stalled, yet its lease holds the others off for %s", name,
                           words_duration(time_minus(n->lease_us, now_us)).at);
     }
-    if (reports_roles && split && !state_can_commit(state, leader)) {
-        out->remedy = REMEDY_HEAL;
-        return why_phrase("%s leads, but reaches too few to commit", name);
-    }
-    if (reports_roles && !split && writes_stopped_us(&state->writes, now_us) > 0) {
-        if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
-        return why_phrase("%s says that it leads, but no client's write is confirmed", name);
-    }
-    if (reports_roles || state_reaches_quorum(state, leader)) return NO_PHRASE;
+
+    if (state_reaches_quorum(state, leader)) return NO_PHRASE;
     if (votes_outlast_leases(state))
         return why_phrase("others can be elected only after %s's lease, so two never lead", name);
     out->remedy = remedy_for_quorum(state);
     return why_phrase("%s cannot renew its lease: it reaches %s votes, %u needed", name,
-                      words_votes(state, group).at, state_quorum_size(state));
+                      words_votes(state, state_component(state, leader)).at,
+                      state_quorum_size(state));
 }
 
-static struct phrase one_leader(const struct state *state, uint8_t leader, int64_t now_us,
-                                struct summary *out) {
-    const struct node_set awake = state_awake(state), others = unaware(state, leader, now_us);
-    const struct node_set far = set_minus(awake, state_component(state, leader));
-    const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
-    const bool reports_roles = subject_info[state->subject].reports_roles,
-               counts = state->elect.policy != QUORUM_NONE;
+static struct phrase one_holds_lease(const struct state *state, uint8_t leader, int64_t now_us,
+                                     struct summary *out) {
+    const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
-    if (!reports_roles && old != NODE_NONE) {
+
+    const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
+    if (old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
         if (same) out->tone = TONE_BAD;
         return why_phrase("%s still calls itself leader of%s, but its lease is over: %s",
                           node_name(old), of_term(state->node[old].term).at,
                           same ? "two leaders in one term" : "it cannot act");
     }
-    const struct phrase problem = trouble(state, leader, now_us, out);
+
+    const struct phrase problem = lease_trouble(state, leader, now_us, out);
     if (!why_phrase_is_empty(&problem)) {
         out->tone = TONE_WARN;
         return problem;
     }
+
+    const struct node_set far = cut_off_from(state, leader);
     if (!set_is_empty(far)) {
         const struct phrase cut =
             why_phrase("%s %s cut off", words_names(far).at, verb(far, "is", "are"));
         out->remedy = REMEDY_HEAL;
-        if (reports_roles) return why_phrase("%s from %s", cut.at, name);
-        if (counts)
+        if (counts_votes)
             return why_phrase("%s, and %s votes elect nobody", cut.at, words_votes(state, far).at);
         return why_phrase("%s, and will choose %s", cut.at,
                           verb(far, "itself", "their own leader"));
     }
+
+    const struct node_set others = unaware(state, leader, now_us);
     if (!set_is_empty(others)) {
         if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
-        return why_phrase(reports_roles ? "%s %s not follow %s yet" : "%s %s not acknowledge %s",
-                          words_names(others).at, verb(others, "does", "do"), name);
+        return why_phrase("%s %s not acknowledge %s", words_names(others).at,
+                          verb(others, "does", "do"), name);
     }
-    if (!reports_roles && set_count(state_voters(state)) < state->elect.nodes)
-        return why_phrase(SHRUNKEN_LIST);
-    if (set_count(awake) == 1) return why_phrase("%s leads alone", name);
-    if (reports_roles && state_agreed(state, awake, now_us) != leader)
-        return why_phrase("%s says that it leads", name);
 
-    const bool all = set_count(awake) == state->elect.nodes;
-    struct phrase who =
-        why_phrase(all ? "all %u nodes" : "the %u nodes that run", set_count(awake));
-    if (state->elect.nodes == 2) who = why_phrase("both nodes");
-    if (reports_roles) return why_phrase("%s agree that %s leads", who.at, name);
-    if (!counts) return why_phrase("%s agree, and each ♥ says that %s leads", who.at, name);
+    if (set_count(state_voters(state)) < state->elect.nodes) return why_phrase(SHRUNKEN_LIST);
+    if (set_count(state_awake(state)) == 1) return why_phrase("%s leads alone", name);
+    const struct phrase who = all_awake(state);
+    if (!counts_votes) return why_phrase("%s agree, and each ♥ says that %s leads", who.at, name);
     return why_phrase("%s agree, and each ♥ brings votes that renew %s's lease", who.at, name);
+}
+
+/* What keeps the only program that leads from its work.  Empty if nothing does. */
+static struct phrase program_trouble(const struct state *state, uint8_t leader, int64_t now_us,
+                                     struct summary *out) {
+    const char *name = node_name(leader);
+    if (set_has(state->hung_disks, leader)) {
+        out->remedy = REMEDY_FREE;
+        return why_phrase("%s stays in office, but its disk hangs", name);
+    }
+    if (state->node[leader].stalled) {
+        out->remedy = REMEDY_WAKE;
+        return why_phrase("%s is stalled, and led when it froze", name);
+    }
+
+    const bool split = !set_is_empty(cut_off_from(state, leader));
+    if (split && !state_can_commit(state, leader)) {
+        out->remedy = REMEDY_HEAL;
+        return why_phrase("%s leads, but reaches too few to commit", name);
+    }
+    if (!split && writes_stopped_us(&state->writes, now_us) > 0) {
+        if (!set_is_empty(state->hung_disks)) out->remedy = REMEDY_FREE;
+        return why_phrase("%s says that it leads, but no client's write is confirmed", name);
+    }
+    return NO_PHRASE;
+}
+
+static struct phrase one_program_leads(const struct state *state, uint8_t leader, int64_t now_us,
+                                       struct summary *out) {
+    const char *name = node_name(leader);
+    const struct phrase problem = program_trouble(state, leader, now_us, out);
+    if (!why_phrase_is_empty(&problem)) {
+        out->tone = TONE_WARN;
+        return problem;
+    }
+
+    const struct node_set far = cut_off_from(state, leader);
+    if (!set_is_empty(far)) {
+        out->remedy = REMEDY_HEAL;
+        return why_phrase("%s %s cut off from %s", words_names(far).at, verb(far, "is", "are"),
+                          name);
+    }
+
+    const struct node_set others = unaware(state, leader, now_us);
+    if (!set_is_empty(others)) {
+        if (cuts_any(&state->cuts)) out->remedy = REMEDY_HEAL;
+        return why_phrase("%s %s not follow %s yet", words_names(others).at,
+                          verb(others, "does", "do"), name);
+    }
+
+    const struct node_set awake = state_awake(state);
+    if (set_count(awake) == 1) return why_phrase("%s leads alone", name);
+    if (state_agreed(state, awake, now_us) != leader)
+        return why_phrase("%s says that it leads", name);
+    return why_phrase("%s agree that %s leads", all_awake(state).at, name);
 }
 
 static struct phrase no_program_leads(const struct state *state, int64_t now_us,
@@ -351,31 +420,6 @@ static struct phrase election(const struct state *state, int64_t now_us, struct 
     return all_wait(state, waiting, now_us);
 }
 
-static struct phrase summarize(const struct state *state, int64_t now_us, struct summary *out) {
-    const bool reports_roles = subject_info[state->subject].reports_roles;
-    const struct node_set leaders = beliefs_leaders(state, now_us);
-    bool started = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
-
-    if (!started) return why_phrase("the nodes wait for their common start");
-    if (set_is_empty(state_live(state))) {
-        out->tone = TONE_WARN;
-        out->remedy = REMEDY_REVIVE;
-        return why_phrase("every node is down");
-    }
-    if (!writes_ready(&state->writes))
-        return why_phrase("starting: ready when every member answers and just one leads");
-    if (set_count(leaders) == 1) return one_leader(state, set_first(leaders), now_us, out);
-    if (set_is_empty(leaders))
-        return reports_roles ? no_program_leads(state, now_us, out) : election(state, now_us, out);
-    return reports_roles ? rival_programs(state, leaders, out) : split_brain(state, leaders, out);
-}
-
-void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
-    *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
-    text_copy(out->says, sizeof out->says, summarize(state, now_us, out).at);
-}
-
 /* ---- the page of beliefs --------------------------------------------------------------------- */
 
 void beliefs_link(const struct state *state, uint8_t from, uint8_t to, struct text *out) {
@@ -418,7 +462,7 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
     const bool lingers = beliefs_old_leaders_linger(state, leaders);
     text_addf(says, "%s lead at once", words_names(leaders).at);
     if (lingers && subject_info[state->subject].commits_by_majority &&
-        set_count(state->availability.able) < 2)
+        !leaders_conflict(state->availability.able))
         text_add(means, "legal: an old leader goes on until it hears of the new term");
     return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
 }
@@ -474,17 +518,28 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
     return is;
 }
 
-static enum beliefs_case describe(const struct state *state, int64_t now_us, struct text *says,
-                                  struct text *means) {
-    const bool reports_roles = subject_info[state->subject].reports_roles;
+static enum beliefs_case describe_no_leader(struct text *says) {
+    text_add(says, "nobody leads"); /* the status line says why */
+    return BELIEFS_NOBODY;
+}
+
+static enum beliefs_case describe_programs(const struct state *state, int64_t now_us,
+                                           struct text *says, struct text *means) {
+    const struct node_set leaders = beliefs_leaders(state, now_us);
+    if (set_is_empty(leaders)) return describe_no_leader(says);
+    if (leaders_conflict(leaders)) return describe_rival_programs(state, leaders, says, means);
+    return describe_leader(state, set_first(leaders), now_us, says, means);
+}
+
+static enum beliefs_case describe_election(const struct state *state, int64_t now_us,
+                                           struct text *says, struct text *means) {
     const struct node_set leaders = beliefs_leaders(state, now_us);
     const struct node_set pair = pair_in_one_term(state, state_claimants(state));
     const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
-    if (reports_roles && set_count(leaders) > 1)
-        return describe_rival_programs(state, leaders, says, means);
-    if (!reports_roles && (set_count(leaders) > 1 || !set_is_empty(pair)))
+
+    if (leaders_conflict(leaders) || !set_is_empty(pair))
         return describe_violation(state, leaders, pair, says, means);
-    if (!reports_roles && old != NODE_NONE) {
+    if (old != NODE_NONE) {
         text_addf(says,
                   "%s still calls itself leader of term %s, but its lease is over: it cannot act",
                   node_name(old), words_term(state->node[old].term).at);
@@ -498,8 +553,53 @@ static enum beliefs_case describe(const struct state *state, int64_t now_us, str
         return BELIEFS_OLD_LEADER;
     }
     if (leader != NODE_NONE) return describe_leader(state, leader, now_us, says, means);
-    text_add(says, "nobody leads"); /* the status line says why */
-    return BELIEFS_NOBODY;
+    return describe_no_leader(says);
+}
+
+/* ---- who tells of which subject ---- */
+
+static const struct teller {
+    /* The sentence of the status line. */
+    struct phrase (*no_leader)(const struct state *state, int64_t now_us, struct summary *out);
+    struct phrase (*one_leader)(const struct state *state, uint8_t leader, int64_t now_us,
+                                struct summary *out);
+    struct phrase (*rivals)(const struct state *state, struct node_set leaders,
+                            struct summary *out);
+    /* The page of beliefs: what the nodes say, and what that means. */
+    enum beliefs_case (*describe)(const struct state *state, int64_t now_us, struct text *says,
+                                  struct text *means);
+} tellers[] = {
+    [SUBJECT_BUILTIN] = { election, one_holds_lease, split_brain, describe_election },
+    [SUBJECT_PROGRAM] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
+    [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members, describe_programs },
+    /* The dashboard of logs asks logs_situation() instead. */
+    [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
+};
+SUBJECT_TABLE_CHECK(tellers);
+
+static struct phrase summarize(const struct state *state, int64_t now_us, struct summary *out) {
+    const struct teller *teller = &tellers[state->subject];
+    const struct node_set leaders = beliefs_leaders(state, now_us);
+    bool started = false;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) started |= state->node[node].started;
+
+    if (!started) return why_phrase("the nodes wait for their common start");
+    if (set_is_empty(state_live(state))) {
+        out->tone = TONE_WARN;
+        out->remedy = REMEDY_REVIVE;
+        return why_phrase("every node is down");
+    }
+    if (!writes_ready(&state->writes))
+        return why_phrase("starting: ready when every member answers and just one leads");
+
+    if (set_is_empty(leaders)) return teller->no_leader(state, now_us, out);
+    if (leaders_conflict(leaders)) return teller->rivals(state, leaders, out);
+    return teller->one_leader(state, set_first(leaders), now_us, out);
+}
+
+void beliefs_summary(const struct state *state, int64_t now_us, struct summary *out) {
+    *out = (struct summary){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
+    text_copy(out->says, sizeof out->says, summarize(state, now_us, out).at);
 }
 
 void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out) {
@@ -507,5 +607,5 @@ void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *
     struct text means = text_in(out->means, sizeof out->means);
     struct text groups = text_in(out->groups, sizeof out->groups);
     describe_groups(state, &groups);
-    out->is = describe(state, now_us, &says, &means);
+    out->is = tellers[state->subject].describe(state, now_us, &says, &means);
 }

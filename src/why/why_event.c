@@ -427,8 +427,8 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     *out = (struct why){ .rule = -1 };
     event_say_broken(event, before->elect.broken, &says);
     why_answer(out, "%s", says.at);
-    if (!subject_info[before->subject].has_known_rules) explain_program(before, about, out);
-    else explain_election(before, about, out);
+    if (subject_info[before->subject].has_known_rules) explain_election(before, about, out);
+    else explain_program(before, about, out);
     if (violation && event->cause_seq > 0)
         why_so(out, "broken by event %u of the trace: ask why of that", event->cause_seq);
 

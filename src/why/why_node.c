@@ -5,7 +5,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/config.h"
 #include "election/elect.h"
 #include "election/message.h"
 #include "election/quorum.h"
@@ -207,8 +206,10 @@ static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_
 /* ---- programs -------------------------------------------------------------------------------- */
 
 /* Its status, and then what it has reported. */
-static void why_program_node(const struct state *state, const struct view_report *report,
-                             uint8_t node, int64_t now_us, struct why *out) {
+static void why_program_node(const struct view *view, uint8_t node, int64_t now_us,
+                             struct why *out) {
+    const struct state *state = view->state;
+    const struct view_report *report = &view->reported[node];
     const struct state_node *n = &state->node[node];
     const uint8_t leader = n->follows == node ? NODE_NONE : n->follows;
     const char *status = text_temp("follows %s", node_name(leader));
@@ -263,13 +264,22 @@ static void why_program_node(const struct state *state, const struct view_report
                  words_ago(time_minus(now_us, report->error_us)).at);
 }
 
+static void why_election_node(const struct view *view, uint8_t node, int64_t now_us,
+                              struct why *out) {
+    explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);
+    why_sort(out);
+}
+
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
-    const struct elect_config *elect = &view->header.elect;
-    REQUIRE(node < elect->nodes);
+    static void (*const answers[])(const struct view *, uint8_t, int64_t, struct why *) = {
+        [SUBJECT_BUILTIN] = why_election_node,
+        [SUBJECT_PROGRAM] = why_program_node,
+        [SUBJECT_SYSTEM] = why_program_node,
+        [SUBJECT_LOGS] = why_member,
+    };
+    SUBJECT_TABLE_CHECK(answers);
+
+    REQUIRE(node < view->header.elect.nodes);
     *out = (struct why){ .rule = -1 };
-    if (subject_info[view->header.subject].has_log_events) why_member(view, node, now_us, out);
-    else if (subject_info[view->header.subject].reports_roles)
-        why_program_node(view->state, &view->reported[node], node, now_us, out);
-    else explain[state_status(view->state, node, now_us)](view->state, node, now_us, out);
-    if (subject_info[view->header.subject].has_known_rules) why_sort(out);
+    answers[view->header.subject](view, node, now_us, out);
 }
