@@ -64,6 +64,9 @@ awk '
     /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|include.election/ {
         complain("a word of our own: say heartbeat, candidacy, vote (`?`, Words)")
     }
+    FILENAME ~ /^(src|include).election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
+        complain("the election knows nothing of what else can be under test: see trace/subject.h")
+    }
     FILENAME !~ /^tests/ {
         code = code_of($0)
         gsub(/put(s|c|char)[(]([^",]+[?] "" : )?""/, "literal(", code)
