@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/calendar.h"
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "commands/log_text.h"
 #include "commands/option_row.h"
 #include "commands/subcommands.h"
 #include "commands/trace_input.h"
@@ -34,6 +34,7 @@
 #include "trace/term.h"
 #include "view/story.h"
 #include "view/view.h"
+#include "why/why_logs.h"
 #include "why/words.h"
 
 static const struct option_row options[] = {
@@ -47,7 +48,8 @@ static const struct option_row options[] = {
 
 static struct trace_input *input;
 static const struct trace_header *header;
-static struct names names; /* of the members in logs */
+static const struct subject_info *subject; /* of the header */
+static struct names names;                 /* of the members, if the subject has such names */
 
 /* The cluster time to show, both ends included. */
 static struct window {
@@ -61,18 +63,18 @@ static void refuse_late_window(void) {
     recording_add_time(header, last_us, &end);
     input->err = err_say(&input->info, ERR_USAGE, "export: --from: the %s at %s",
                          header->subject == SUBJECT_LOGS ? "logs end" : "trace ends",
-                         header->subject == SUBJECT_LOGS ? end.at : short_time(last_us).at);
+                         subject->has_wall_clock ? end.at : short_time(last_us).at);
 }
 
 /* "A", "A n1" for a program with names of its own, or the name of a member in logs. */
 static void add_node(uint8_t node, struct text *out) {
-    text_add(out, header->subject == SUBJECT_LOGS ? names.of[node] : node_name(node));
+    text_add(out, subject->has_member_names ? names.of[node] : node_name(node));
     if (header->programs.names[0] != '\0') text_addf(out, " %s", header_name(header, node).at);
 }
 
 /* A program's message by its type, or "heartbeat of A". */
 static void add_message(const struct event *event, struct text *out) {
-    if (subject_info[header->subject].names_messages) text_addf(out, "%s", event->message_type);
+    if (subject->names_messages) text_addf(out, "%s", event->message_type);
     else text_addf(out, "%s of %s", message_table[event->message].words, node_name(event->origin));
 }
 
@@ -163,8 +165,8 @@ static void add_label(struct text *out, const char *words) {
 
 /* A node's name in the diagram's source.  In logs a letter could be the name of another member. */
 static struct short_text id_of(uint8_t node) {
-    return header->subject == SUBJECT_LOGS ? short_format("m%d", node + 1)
-                                           : short_format("%s", node_name(node));
+    return subject->has_member_names ? short_format("m%d", node + 1)
+                                     : short_format("%s", node_name(node));
 }
 
 static void draw_line(struct chart *self, const struct text *line) {
@@ -192,6 +194,20 @@ static void draw_arrow(struct chart *self, uint8_t from, const char *shape, uint
     draw_line(self, &line);
 }
 
+/* The time since the start; or the time of day, with the date unless that is the first day. */
+static void add_note_time(int64_t t_us, struct text *out) {
+    if (!subject->has_wall_clock) {
+        text_add(out, words_moment(t_us).at);
+        return;
+    }
+
+    if (!logs_same_day(&header->logs, 0, t_us)) {
+        logs_add_date(&header->logs, t_us, out);
+        text_add_char(out, ' ');
+    }
+    logs_add_time(&header->logs, t_us, 0, out);
+}
+
 /* Over these nodes and those between them; over all if the set is empty. */
 static void draw_note(struct chart *self, struct node_set who, int64_t t_us, const char *words) {
     struct text line = text_local(LINE_BYTES);
@@ -201,8 +217,7 @@ static void draw_note(struct chart *self, struct node_set who, int64_t t_us, con
     text_addf(&line, "    Note over %s", id_of(header->ring[first]).at);
     if (last > first) text_addf(&line, ",%s", id_of(header->ring[last]).at);
     text_add(&line, ": ");
-    if (header->subject == SUBJECT_LOGS) logs_add_note_time(&header->logs, t_us, &line);
-    else text_add(&line, words_moment(t_us).at);
+    add_note_time(t_us, &line);
     text_add(&line, "<br/>");
     add_label(&line, words);
     draw_line(self, &line);
@@ -225,7 +240,7 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
 static bool is_news(struct chart *self, const struct view *view, const struct event *event) {
     const struct state *state = view->state;
     const bool lost = event->kind == EVENT_DROP;
-    if (subject_info[state->subject].names_messages) {
+    if (subject->names_messages) {
         if (!event->routine &&
             !view_is_routine(view, event->from, event->message_type, event->t_us))
             return true;
@@ -258,8 +273,8 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
     if ((!lost && event->kind != EVENT_DELIVER) || !is_news(self, view, event)) return;
     struct text words = text_local(200);
-    const bool programs = subject_info[state->subject].names_messages;
-    if (!programs && event->message == MESSAGE_LEADER &&
+    const bool names_messages = subject->names_messages;
+    if (!names_messages && event->message == MESSAGE_LEADER &&
         !state_leads(state, event->origin, event->t_us)) {
         const struct state_flight *flight = state_flight(state, event->id);
         text_addf(&words, "votes for %s: %s", node_name(event->origin),
@@ -267,49 +282,107 @@ static void draw_message(struct chart *self, size_t number, const struct event *
     } else {
         add_message(event, &words);
     }
-    if (programs) term_say(", ", event->term, &words);
+    if (names_messages) term_say(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
     if (remark == NULL && !state->node[event->from].live) remark = "sent before it died";
-    const bool dotted = !programs && event->message == MESSAGE_ELECTION;
+    const bool dotted = !names_messages && event->message == MESSAGE_ELECTION;
     const char *shape = text_temp("%s%s", dotted ? "--" : "-", lost ? "x" : ">>");
     draw_arrow(self, event->from, shape, event->to, words.at, remark);
 }
 
-static void draw_event(struct chart *self, size_t number, const struct event *event) {
-    struct text label = text_local(200), note = text_local(EVENT_TEXT_BYTES + 40);
-    draw_notes(self, number, event->t_us, event->kind == EVENT_DROP);
-    if (header->subject == SUBJECT_LOGS) logs_chart_words(header, &names, event, &label, &note);
-    else if (is_failure(event)) event_say(event, &note);
-    else draw_message(self, number, event);
-    const bool of_member = header->subject == SUBJECT_LOGS && event->node < header->elect.nodes;
-    if (label.length > 0) draw_arrow(self, event->from, "->>", event->node, label.at, NULL);
+static void draw_run_event(struct chart *self, size_t number, const struct event *event) {
+    if (!is_failure(event)) {
+        draw_message(self, number, event);
+        return;
+    }
+
+    struct text note = text_local(EVENT_TEXT_BYTES + 40);
+    event_say(event, &note);
+    if (note.length > 0) draw_note(self, SET_EMPTY, event->t_us, note.at);
+}
+
+/* A message is an arrow only if both of its ends are logged. */
+static void draw_logged_event(struct chart *self, size_t number, const struct event *event) {
+    (void)number;
+    const bool is_line = event->kind == EVENT_LOG;
+    const bool of_member = event->node < header->elect.nodes;
+    if (is_line && event->logged.caused && of_member && event->from < header->elect.nodes) {
+        const char *label = event->topic[0] != '\0' ? event->topic : "message";
+        draw_arrow(self, event->from, "->>", event->node, text_temp("%s", label), NULL);
+    }
+    if (logged_weight(event) < WEIGHT_STORY) return;
+
+    struct text note = text_local(EVENT_TEXT_BYTES + 40);
+    logged_say(header, &names, event, false, &note);
+    if (is_line && event->logged.inferred) text_add(&note, " (inferred)");
     if (note.length > 0)
         draw_note(self, of_member ? set_of(event->node) : SET_EMPTY, event->t_us, note.at);
 }
 
+static void add_run_title(struct text *out) {
+    text_addf(out, "%s%s%s, seed %" PRIu64, header->scenario,
+              header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
+}
+
+static void add_logs_title(struct text *out) {
+    text_addf(out, "logs of %s, ", header->logs.system);
+    logs_add_date(&header->logs, 0, out);
+    text_add_char(out, ' ');
+    logs_add_zone(&header->logs, out);
+}
+
+/* How a chart shows a subject. */
+struct chart_style {
+    void (*add_title)(struct text *out);
+    /* Draws the arrow or the note of the event that has this number in the history, if any. */
+    void (*draw_event)(struct chart *self, size_t number, const struct event *event);
+    bool shows_one_incident; /* with its story as notes; otherwise all is shown */
+};
+
+static const struct chart_style *chart_style(void) {
+    static const struct chart_style run = { add_run_title, draw_run_event, true };
+    static const struct chart_style logs = { add_logs_title, draw_logged_event, false };
+    static const struct chart_style *const styles[] = {
+        [SUBJECT_BUILTIN] = &run,
+        [SUBJECT_PROGRAM] = &run,
+        [SUBJECT_SYSTEM] = &run,
+        [SUBJECT_LOGS] = &logs,
+    };
+    SUBJECT_TABLE_CHECK(styles);
+    return styles[header->subject];
+}
+
 static void draw_participants(struct text *out) {
     struct text title = text_local(200);
-    if (header->subject == SUBJECT_LOGS) logs_add_title(&header->logs, &title);
-    else
-        text_addf(&title, "%s%s%s, seed %" PRIu64, header->scenario,
-                  header->scenario[0] != '\0' ? ": " : "", header->program, header->seed);
+    chart_style()->add_title(&title);
     text_add(out, "sequenceDiagram\n    title ");
     add_label(out, title.at);
     for (const uint8_t *node = header->ring; node < header->ring + header->elect.nodes; node++) {
         struct text name = text_local(200);
         add_node(*node, &name);
         text_addf(out, "\n    participant %s", id_of(*node).at);
-        if (header->subject != SUBJECT_LOGS && header->programs.names[0] == '\0') continue;
+        if (!subject->has_member_names && header->programs.names[0] == '\0') continue;
         text_add(out, " as ");
         add_label(out, name.at);
     }
     text_add(out, "\n");
 }
 
+/* In the form that --from takes. */
+static void add_exact_time(int64_t t_us, struct text *out) {
+    if (!subject->has_wall_clock) {
+        text_add(out, short_duration(t_us).at);
+        return;
+    }
+
+    calendar_add_date(out, logs_local_us(&header->logs, t_us), true);
+    text_add_char(out, 'T');
+    logs_add_time(&header->logs, t_us, 6, out);
+}
+
 static void end_full_chart(struct chart *self, int64_t rest_us) {
     struct text rest = text_local(32);
-    if (header->subject == SUBJECT_LOGS) logs_add_exact_time(&header->logs, rest_us, &rest);
-    else text_add(&rest, short_duration(rest_us).at);
+    add_exact_time(rest_us, &rest);
     self->full = false;
     self->reserve_bytes = 2;
     draw_note(self, SET_EMPTY, rest_us, "to be continued");
@@ -330,8 +403,11 @@ static void draw_events(struct chart *self) {
             window.to_us = time_max(window.to_us, story->step[i].last_us);
     }
     const size_t end = history_until(&input->history, window.to_us);
-    for (; number < end && !self->full; number++)
-        draw_event(self, number, history_get(&input->history, number, &input->event));
+    for (; number < end && !self->full; number++) {
+        const struct event *event = history_get(&input->history, number, &input->event);
+        draw_notes(self, number, event->t_us, event->kind == EVENT_DROP);
+        chart_style()->draw_event(self, number, event);
+    }
     if (self->full) end_full_chart(self, input->event.t_us);
     else draw_notes(self, number, window.to_us, false);
 }
@@ -343,7 +419,7 @@ static void export_mermaid(void) {
     self.reserve_bytes = ENDING_BYTES;
     self.out = text_in(self.buffer, CHART_BYTES_MAX);
     while (trace_input_keep_next(input)) {
-        if (header->subject != SUBJECT_LOGS) track_incidents(&self, &input->event);
+        if (chart_style()->shows_one_incident) track_incidents(&self, &input->event);
     }
     if (!self.current.over) end_incident(&self);
     if (trace_input_failed(input)) return;
@@ -370,7 +446,21 @@ enum {
     SLICE_NAME_BYTES = EVENT_TEXT_BYTES + 40,
 };
 
+struct timeline;
+
+/* How a timeline shows a subject. */
+struct timeline_style {
+    const char *first_track; /* the name of track 0, which is about all nodes */
+    /* Writes the members of "otherData" that say where the trace comes from. */
+    void (*put_origin)(struct writer *out);
+    /* What a track shows now: its outer and its inner slice.  Either may stay empty. */
+    void (*name_slices)(const struct timeline *self, int track, struct text out[SLICE_DEPTH]);
+    /* Writes an event as an instant, unless it is routine. */
+    void (*put_instant)(struct timeline *self, const struct event *event);
+};
+
 struct timeline {
+    const struct timeline_style *style;
     struct state state;
     struct view view;
     struct writer out;
@@ -406,18 +496,27 @@ static void put_metadata(struct writer *out, const char *what, int track, const 
     writer_end(out);
 }
 
-static void begin_timeline(struct writer *out) {
+static void put_run_origin(struct writer *out) {
+    writer_put(out, "scenario", header->scenario);
+    writer_put(out, "engine", engine_name(header->engine));
+    writer_seed(out, "seed", header->seed, NULL);
+}
+
+static void put_logs_origin(struct writer *out) {
+    const struct logs_header *logs = &header->logs;
+    struct text began = text_local(64);
+    logs_add_moment(logs, 0, &began);
+    writer_put(out, "logs_of", logs->system);
+    writer_put(out, "began", began.at);
+}
+
+static void begin_timeline(struct timeline *self) {
+    struct writer *out = &self->out;
     writer_begin(out, NULL, '{');
     writer_put(out, "displayTimeUnit", "ms");
     writer_begin(out, "otherData", '{');
     writer_put(out, "program", header->program);
-    if (header->subject == SUBJECT_LOGS) {
-        logs_put_origin(out, &header->logs);
-    } else {
-        writer_put(out, "scenario", header->scenario);
-        writer_put(out, "engine", engine_name(header->engine));
-        writer_seed(out, "seed", header->seed, NULL);
-    }
+    self->style->put_origin(out);
     writer_end(out);
     writer_begin(out, "traceEvents", '[');
     put_metadata(out, "process_name", 0,
@@ -425,7 +524,7 @@ static void begin_timeline(struct writer *out) {
     for (int track = 0; track <= header->elect.nodes; track++) {
         struct text name = text_local(NAME_BYTES);
         if (track > 0) add_node(header->ring[track - 1], &name);
-        else text_add(&name, header->subject == SUBJECT_LOGS ? "all members" : "ring");
+        else text_add(&name, self->style->first_track);
         put_metadata(out, "thread_name", track, name.at);
         put_metadata(out, "thread_sort_index", track, NULL);
     }
@@ -446,21 +545,34 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
     if (node->role != ROLE_FOLLOWER) return;
     if (t_us < node->promise_us && node->voted != NODE_NONE)
         text_addf(&out[1], "vote promised to %s", node_name(node->voted));
-    else if (subject_info[state->subject].names_messages && node->follows != NODE_NONE)
+    else if (!subject->has_promises && node->follows != NODE_NONE)
         text_addf(&out[1], "follows %s", node_name(node->follows));
 }
 
-/* What the track shows now. */
-static void name_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
-    if (header->subject == SUBJECT_LOGS) {
-        logs_name_slices(&self->view, &names, track, self->now_us, out);
-    } else if (track == 0) {
+static void name_run_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
+    if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
         text_addf(&out[0], "%s %s", short_names(leaders).at,
                   set_count(leaders) > 1 ? "lead" : "leads");
     } else {
         name_node_slices(&self->view, header->ring[track - 1], self->now_us, out);
     }
+}
+
+static void name_logs_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
+    const struct view *view = &self->view;
+    if (track == 0) {
+        struct situation situation;
+        logs_situation(view, &names, self->now_us, &situation);
+        text_add(&out[0], situation.says[0]);
+        return;
+    }
+
+    const uint8_t member = (uint8_t)(track - 1);
+    const uint32_t term = view->state->node[member].term;
+    text_add(&out[0], member_status_info[view->state->logs.member[member].status].word);
+    if (term != TERM_NONE) text_addf(&out[0], ", %s %u", view->header.logs.term, term);
+    logs_remark(view, &names, member, &out[1]);
 }
 
 /* Moves on to t_us, and writes the slices that end there: all of them if it is the end. */
@@ -470,7 +582,7 @@ static void update_slices(struct timeline *self, int64_t t_us, bool is_end) {
         struct text name[SLICE_DEPTH] = { text_local(SLICE_NAME_BYTES),
                                           text_local(SLICE_NAME_BYTES) };
         bool ends = false; /* an inner slice ends with the outer one */
-        if (!is_end) name_slices(self, track, name);
+        if (!is_end) self->style->name_slices(self, track, name);
         for (int i = 0; i < SLICE_DEPTH; i++) {
             struct open_slice *slice = &self->slice[track][i];
             ends |= !text_equal(slice->name, name[i].at);
@@ -519,8 +631,7 @@ static void begin_instant(struct timeline *self, const struct event *event, uint
     writer_put(out, "seq", event->seq); /* for `why --seq` */
 }
 
-/* All but the routine. */
-static void put_instant(struct timeline *self, const struct event *event) {
+static void put_run_instant(struct timeline *self, const struct event *event) {
     const struct elect_config *elect = &header->elect;
     const struct state_flight *flight = state_flight(&self->state, event->id);
     const bool drop = event->kind == EVENT_DROP, sends = event->kind == EVENT_SEND;
@@ -541,28 +652,64 @@ static void put_instant(struct timeline *self, const struct event *event) {
     } else {
         if (history_kind(event) == HISTORY_ROUTINE) return;
         if (event->kind == EVENT_LIST && elect->policy != QUORUM_ACTIVE) return;
-        if (header->subject == SUBJECT_LOGS) logged_say(header, &names, event, false, &name);
-        else event_say_broken(event, elect->broken, &name);
+        event_say_broken(event, elect->broken, &name);
         begin_instant(self, event, event->node, name.at, NULL);
     }
-    if (header->subject == SUBJECT_LOGS && event->kind == EVENT_LOG)
-        logs_put_source(out, &header->logs, event);
     writer_end(out);
     writer_end(out);
+}
+
+/* From which line of which log an event comes. */
+static void put_source(struct writer *out, const struct event *event) {
+    struct text time = text_local(64);
+    logs_add_moment(&header->logs, event->t_us, &time);
+    writer_put(out, "time", time.at);
+    writer_bool(out, "inferred", event->logged.inferred, NULL);
+    if (event->logged.text[0] == '\0') return;
+    writer_put(out, "log", text_temp("%s:%u", event->logged.file, event->log_line));
+    writer_put(out, "line", event->logged.text);
+}
+
+static void put_logged_instant(struct timeline *self, const struct event *event) {
+    if (history_kind(event) == HISTORY_ROUTINE) return;
+
+    struct text name = text_local(SLICE_NAME_BYTES);
+    logged_say(header, &names, event, false, &name);
+    begin_instant(self, event, event->node, name.at, NULL);
+    if (event->kind == EVENT_LOG) put_source(&self->out, event);
+    writer_end(&self->out);
+    writer_end(&self->out);
+}
+
+static const struct timeline_style *timeline_style(void) {
+    static const struct timeline_style run = { "ring", put_run_origin, name_run_slices,
+                                               put_run_instant };
+    static const struct timeline_style logs = { "all members", put_logs_origin, name_logs_slices,
+                                                put_logged_instant };
+    static const struct timeline_style *const styles[] = {
+        [SUBJECT_BUILTIN] = &run,
+        [SUBJECT_PROGRAM] = &run,
+        [SUBJECT_SYSTEM] = &run,
+        [SUBJECT_LOGS] = &logs,
+    };
+    SUBJECT_TABLE_CHECK(styles);
+    return styles[header->subject];
 }
 
 static void export_perfetto(void) {
     static struct timeline self; /* large */
     const struct event *event = &input->event;
-    self = (struct timeline){ .out = { .out = stdout, .json = true }, .now_us = -1 };
+    self = (struct timeline){ .style = timeline_style(),
+                              .out = { .out = stdout, .json = true },
+                              .now_us = -1 };
     state_init(&self.state, header);
     view_init(&self.view, header, &self.state);
-    begin_timeline(&self.out);
+    begin_timeline(&self);
     while (trace_input_next(input) && event->t_us <= window.to_us) {
         if (event->t_us > self.now_us) pass_time(&self, event->t_us);
         self.now_us = event->t_us;
         self.begun |= event->t_us >= window.from_us;
-        if (self.begun) put_instant(&self, event);
+        if (self.begun) self.style->put_instant(&self, event);
         view_event(&self.view, event);
         state_event(&self.state, event);
         output_note(stdout);
@@ -592,7 +739,8 @@ static int export_main(const struct options *line) {
     header = &input->recording.header;
     if (!trace_input_failed(input)) input->err = read_window(line, &input->info);
     if (trace_input_failed(input)) return trace_input_close(input);
-    if (header->subject == SUBJECT_LOGS) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
+    subject = &subject_info[header->subject];
+    if (subject->has_member_names) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
     if (is_mermaid) export_mermaid();
     else export_perfetto();
     return trace_input_close(input);
