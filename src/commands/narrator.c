@@ -33,32 +33,50 @@ static void narrate_logs_header(FILE *out, const struct trace_header *header) {
           names.of[header->logs.clock]);
 }
 
+static const char *scenario_name(const struct trace_header *header) {
+    return header->scenario[0] != '\0' ? header->scenario : "no scenario";
+}
+
+static void narrate_programs_header(FILE *out, const struct trace_header *header) {
+    const struct elect_config *elect = &header->elect;
+    print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n",
+          scenario_name(header), elect->nodes, header->programs.command,
+          engine_name(header->engine), header->seed, short_duration(elect->timers.hop_us).at);
+
+    struct text system = text_local(NAME_BYTES + 200);
+    header_add_system(header, &system);
+    if (system.length > 0) print(out, "%s\n", system.at);
+}
+
+static void narrate_election_header(FILE *out, const struct trace_header *header) {
+    const struct elect_config *elect = &header->elect;
+    struct text timers = text_local(800);
+#define X(symbol, field, word, help)                                                               \
+    text_addf(&timers, ", " word " %s", short_duration(elect->timers.field).at);
+    TIMERS(X)
+#undef X
+
+    print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", scenario_name(header),
+          elect->nodes, quorum_table[elect->policy].name, engine_name(header->engine), header->seed,
+          timers.at + strlen(", "));
+    print_broken_rules(out, elect->broken);
+}
+
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
                     const struct trace_header *header) {
-    const struct elect_config *elect = &header->elect;
-    const char *name = header->scenario[0] != '\0' ? header->scenario : "no scenario";
-    struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
+    static void (*const narrate_header[])(FILE *, const struct trace_header *) = {
+        [SUBJECT_BUILTIN] = narrate_election_header,
+        [SUBJECT_PROGRAM] = narrate_programs_header,
+        [SUBJECT_SYSTEM] = narrate_programs_header,
+        [SUBJECT_LOGS] = narrate_logs_header,
+    };
+    SUBJECT_TABLE_CHECK(narrate_header);
+
     *self = (struct narrator){ .out = out, .level = level, .header = header };
     memset(self->follows, NODE_NONE, sizeof self->follows);
     if (level <= NARRATE_QUIET) return;
-    if (header->subject == SUBJECT_LOGS) {
-        narrate_logs_header(out, header);
-    } else if (subject_info[header->subject].runs_command) {
-        print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n", name,
-              elect->nodes, header->programs.command, engine_name(header->engine), header->seed,
-              short_duration(elect->timers.hop_us).at);
-        header_add_system(header, &text);
-        if (text.length > 0) print(out, "%s\n", text.at);
-    } else {
-#define X(symbol, field, word, help)                                                               \
-    text_addf(&text, ", " word " %s", short_duration(elect->timers.field).at);
-        TIMERS(X)
-#undef X
-        print(out, "%s: %d nodes, quorum %s, engine %s, seed %" PRIu64 "\n%s\n", name, elect->nodes,
-              quorum_table[elect->policy].name, engine_name(header->engine), header->seed,
-              text.at + strlen(", "));
-        print_broken_rules(out, elect->broken);
-    }
+
+    narrate_header[header->subject](out, header);
     fflush(out);
 }
 
