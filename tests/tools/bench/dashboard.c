@@ -8,7 +8,8 @@
  * the answer.  htop paints every 1.5 s anyway, btop every 2 s.
  *
  * `dashboard PROGRAM NAME` compares CPU and bytes with another build instead.  Both run at the same
- * time and with the same seed, so that they meet the same load and draw the same election.
+ * time and with the same seed, so that they meet the same load.  Their threads still run in real
+ * time: in the failover of ten nodes either build may write some kB more, so repeat that row.
  */
 #include <errno.h>
 #include <poll.h>
