@@ -23,8 +23,8 @@
 #include "trace/jsonl.h"
 #include "trace/property.h"
 #include "trace/subject.h"
+#include "tui/reference.h"
 #include "tui/themes.h"
-#include "tui/tui_main.h"
 
 static void list_scenarios(struct manual *out) {
     static struct scenario scenario; /* large */

@@ -4,6 +4,7 @@
 #include "commands/option_row.h"
 #include "commands/subcommands.h"
 #include "run/options.h"
+#include "tui/reference.h"
 #include "tui/tui_main.h"
 
 static const struct option_row options[] = {

@@ -12,6 +12,7 @@
 #include "run/options.h"
 #include "run/setup.h"
 #include "scenario/setting.h"
+#include "tui/reference.h"
 #include "tui/tui_main.h"
 
 static const struct option_row options[] = {
@@ -89,6 +90,6 @@ const struct subcommand cmd_tui = {
     .options = { options, dashboard_options, screen_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,
-    .more_help = script_help,
+    .more_help = reference_script,
     .main = dashboard_main,
 };

@@ -14,7 +14,7 @@
 #include "run/options.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
-#include "tui/tui_main.h"
+#include "tui/reference.h"
 
 void help_statements(struct manual *out) {
 #define X(symbol, member, type, word, letter, argument, help)                                      \

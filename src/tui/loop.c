@@ -1,4 +1,6 @@
 /* The frame loop: takes events, keys and signals, and draws. */
+#include "tui/loop.h"
+
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,95 +8,55 @@
 #include "base/error.h"
 #include "base/time.h"
 #include "io/interrupt.h"
-#include "run/engine.h"
 #include "run/history.h"
 #include "run/options.h"
 #include "run/session.h"
 #include "run/setup.h"
-#include "threads/cluster.h"
 #include "threads/sys.h"
-#include "trace/event.h"
 #include "trace/subject.h"
-#include "tui/draw/draw.h"
+#include "tui/dispatch.h"
+#include "tui/draw/ansi.h"
+#include "tui/keys/suspend.h"
+#include "tui/model/actions.h"
+#include "tui/model/answer.h"
+#include "tui/model/branches.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
+#include "tui/model/intake.h"
+#include "tui/model/next_run.h"
+#include "tui/model/playback.h"
 #include "tui/model/playhead.h"
-#include "tui/pages/pages.h"
+#include "tui/model/playlist.h"
+#include "tui/model/speed.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/page_wrong.h"
+#include "tui/pages/screen.h"
+#include "tui/script.h"
+#include "tui/seek.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
-#include "view/view.h"
+#include "tui/widgets/page.h"
 
 /* Real time. */
 enum {
-    FRAME_US = 66000,        /* between frames in slow motion, */
-    REST_US = 100000,        /* at full speed, */
-    STILL_FRAME_US = 150000, /* and while only bars drain */
-    FRAME_MIN_US = 33000,    /* a key shows at once, but at most 30 times a second */
-    SCENARIO_US = 10000,     /* a scenario's lines are at most this late */
-    FIRST_READ_US = 300000,  /* a recording is read this long before it is shown */
-    ANSWER_US = 8000000,     /* an answer stays this long, */
-    REFUSAL_US = 4000000,    /* a refusal, which may soon be out of date, */
-    ECHO_US = 1500000,       /* and an echo, which is in the log, too */
+    FRAME_US = 66000,       /* between frames in slow motion, */
+    REST_US = 100000,       /* and at full speed */
+    FRAME_MIN_US = 33000,   /* a key shows at once, but at most 30 times a second */
+    SCENARIO_US = 10000,    /* a scenario's lines are at most this late */
+    FIRST_READ_US = 300000, /* a recording is read this long before it is shown */
+    ANSWER_US = 8000000,    /* an answer stays this long, */
+    REFUSAL_US = 4000000,   /* a refusal, which may soon be out of date, */
+    ECHO_US = 1500000,      /* and an echo, which is in the log, too */
 };
-enum { KEYS_PER_TURN = 512, EVENTS_PER_TURN = 5000 };
+enum { KEYS_PER_TURN = 512 };
 
 static struct {
-    int64_t drawn_us, taken_us; /* real time of the last frame and the last events */
-    struct cast *cast;          /* NULL: nothing is recorded */
-    bool unpainted;             /* the terminal was not ready for the last frame */
-    bool searching;             /* see wrong_continue() */
+    struct cast *cast;  /* NULL: nothing is recorded */
+    bool unpainted;     /* the terminal was not ready for the last frame */
+    bool searching;     /* see wrong_continue() */
     int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
 } loop;
 
 /* ---- events ----------------------------------------------------------------------------- */
-
-/* False: no more for now. */
-static bool take_event(struct dashboard *d) {
-    struct event event;
-    const int64_t shown_us = d->playhead->t_us;
-    const enum engine_answer answer = session_next(d->session, false, &event);
-    if (d->playhead->t_us != shown_us) say_forgotten(d, shown_us);
-    d->up_to_date = answer == ENGINE_IDLE;
-    if (answer == ENGINE_EVENT) {
-        recorder_event(d->branch->recorder, &event, present_view(d));
-        d->changed = true;
-        if (event.kind == EVENT_EXPECT && !d->reading) {
-            if (!event.met) answer_refuse(d, "not met: %s", event.statement);
-            else if (event.scenario_line == 0) answer_with(d, "met: %s", event.statement);
-        }
-        return !breakpoint_check(d, event.t_us);
-    }
-    if (answer == ENGINE_TIME || answer == ENGINE_IDLE) return answer == ENGINE_TIME;
-
-    if (!d->reading) {
-        d->over = d->session->err != ERR_NONE;
-        d->changed |= !d->ended;
-        d->ended = true;
-    } else if (d->session->info.text[0] != '\0') { /* a recording is shown up to its mistake */
-        answer_refuse(d, "%s", d->session->info.text);
-    }
-    d->reading = false;
-    return false;
-}
-
-void take_events(struct dashboard *d) {
-    loop.taken_us = d->real_us;
-    if (session_follows(d->session)) follow_logs(d);
-    if (d->seek.active) engine_jump(&d->session->engine, d->seek.to_us);
-    for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++) continue;
-
-    /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
-    const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
-    if (now_us != d->present_us)
-        d->changed |= d->branch->paused || d->real_us - loop.drawn_us >= STILL_FRAME_US ||
-                      view_any_travels(present_view(d), d->present_us);
-    d->present_us = time_max(now_us, present_view(d)->state->now_us);
-
-    lesson_follow(d);
-    if (!d->ended && !d->playhead->recorded) pace_update(d);
-    show_moment(d);
-    if (!d->ended) breakpoint_check(d, d->present_us);
-}
 
 /* Moves the playhead of a trace to where it opens: the time asked for, or just before a violation.
  * It tries again while that is not read yet. */
@@ -110,30 +72,6 @@ static void go_to_opening(struct dashboard *d) {
 }
 
 /* ---- keys and signals ------------------------------------------------------------------- */
-
-static void end_by_signal(struct dashboard *d, int signal) {
-    if (signal == 0) return;
-    d->over = true;
-    d->code = EXIT_SIGNAL_BASE + signal;
-}
-
-/* Gives the terminal back and stops until the shell continues the process. */
-static void suspend(struct dashboard *d) {
-    const bool pauses = d->session->engine.own_clocks && !d->branch->paused; /* they would run on */
-    if (pauses) set_paused(d, true);
-    display_suspend();
-    if (pauses) set_paused(d, false);
-
-    const int signal = display_take_signals().ending;
-    end_by_signal(d, signal);
-    if (signal == 0) display_resume(); /* else the terminal is no longer ours */
-    d->changed = true;
-}
-
-void key_suspend(struct dashboard *d) {
-    if (display_has_terminal()) suspend(d);
-    else answer_refuse(d, "--no-terminal: there is none to give back");
-}
 
 /* Reads them all first: those typed after `q` must not go to the shell. */
 static void take_keys(struct dashboard *d) {
@@ -161,13 +99,13 @@ static void find_size(struct dashboard *d) {
 }
 
 static void draw(struct dashboard *d) {
-    if ((!d->changed && !loop.unpainted) || d->real_us - loop.drawn_us < FRAME_MIN_US) return;
+    if ((!d->changed && !loop.unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US) return;
     find_size(d);
     const bool caught_up = worlds_follow(d);
     screen_draw(d);
     loop.unpainted = !display_draw(&d->cells, d->theme);
-    loop.drawn_us = clock_now_us();
-    if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, loop.drawn_us);
+    d->drawn_us = clock_now_us();
+    if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, d->drawn_us);
     d->changed = !caught_up;
 }
 
@@ -183,10 +121,10 @@ static int wait_ms(const struct dashboard *d) {
     if (loop.searching && !clock_is_still()) return 0;
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
     int64_t due_us = answer_ends_us(d);
-    if (d->changed || loop.unpainted) due_us = time_min(due_us, loop.drawn_us + FRAME_MIN_US);
+    if (d->changed || loop.unpainted) due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
     if (!d->ended && !d->playhead->recorded) { /* even paused: events of a step still come */
         const bool plays = !d->branch->paused && d->session->player.count > 0;
-        due_us = time_min(due_us, loop.taken_us + (plays ? SCENARIO_US : frame_us));
+        due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
     }
     if (d->playhead->playing) due_us = time_min(due_us, d->played_us + frame_us);
     if (d->scripted) due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
@@ -268,7 +206,20 @@ void dashboard_close(struct dashboard *d) {
     branches_drop(d, 0);
 }
 
-/* Reads it for a moment before it is shown. */
+/* Reads logs to their end, and goes to --at or to the first incident. */
+static void open_logs(struct dashboard *d, int64_t at_us) {
+    const int64_t incident_us = d->session->header.logs.incident_us;
+    const bool asked = options_has(d->next->given, "at");
+    while (d->reading) take_events(d);
+    playhead_to(d->playhead, asked ? time_max(at_us, 1) : incident_us);
+    show_moment(d);
+    if (asked) return;
+    if (incident_us == TIME_NEVER)
+        answer_with(d, "no incident: this is the end of the logs; , steps back");
+    else answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
+}
+
+/* Reads a trace for a moment before it is shown. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
     while (d->reading && clock_now_us() < until_us) take_events(d);
@@ -293,7 +244,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
     d->ascii |= !display_is_unicode();
     find_size(d);
     d->real_us = d->answered_us = d->played_us = clock_now_us();
-    loop.drawn_us = d->real_us - FRAME_MIN_US;
+    d->drawn_us = d->real_us - FRAME_MIN_US;
     loop.cast = cast;
     d->changed = true;
     d->first_start = first && !d->session->recorded && !d->readonly && !d->scripted &&

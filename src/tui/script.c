@@ -6,9 +6,12 @@
  *     wait "B leads" 5s
  *     screen after.txt
  */
+#include "tui/script.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/error.h"
 #include "base/node.h"
@@ -19,12 +22,12 @@
 #include "io/output.h"
 #include "io/print.h"
 #include "run/setup.h"
-#include "tui/draw/draw.h"
+#include "tui/dispatch.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/picture.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
-#include "tui/tui_main.h"
 
 enum { SCRIPT_BYTES_MAX = 1 << 18, TEXT_BYTES_MAX = 400, TIMEOUT_S = 20, STEPS_PER_TURN = 512 };
 

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/reader.h"
-#include "tui/model/dashboard.h"
+#include "tui/script.h"
 
 #include "fuzz/fuzz.h"
 

@@ -12,9 +12,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "tui/model/dashboard.h"
+#include "tui/keys/key_navigation.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
 
 #include "tty/lib_pty.h"
 
@@ -31,7 +33,7 @@ static unsigned pick(unsigned below) {
 
 /* Every code of every page but those that quit. */
 static void collect_codes(void) {
-    for (const struct page *const *page = pages; *page != NULL; page++) {
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         for (int k = keys_of(NULL, *page, keys); k-- > 0;) {
             int each[KEY_CODES_MAX];

@@ -6,7 +6,13 @@
 #include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "tui/draw/ansi.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/picture.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
+#include "tui/draw/theme.h"
 #include "tui/themes.h"
 #include "why/words.h"
 

@@ -6,10 +6,19 @@
 #include "base/time.h"
 #include "scenario/condition.h"
 #include "trace/command.h"
-#include "tui/draw/draw.h"
-#include "tui/model/dashboard.h"
+#include "tui/draw/cells.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/pages/incident.h"
+#include "tui/pages/page_help.h"
+#include "tui/pages/page_links.h"
+#include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
+#include "tui/pages/save.h"
+#include "tui/script.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
 #include "view/story.h"
 
 #include "unit/tui_driver.h"
@@ -66,7 +75,7 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
 
 TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
-    for (const struct page *const *page = pages; *page != NULL; page++) {
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
         if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0) continue;
         const struct key *key = key_find(&d, codes[0]);
@@ -77,7 +86,7 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
 
 /* A misspelt name would be a key that does nothing. */
 TEST(every_name_in_a_table_is_a_key) {
-    for (const struct page *const *page = pages; *page != NULL; page++) {
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         for (int i = keys_of(NULL, *page, keys); i-- > 0;) {
             char names[200];
@@ -154,7 +163,7 @@ static void is_in_help(const char *text) {
 
 TEST(the_help_finds_every_key_word_and_statement) {
     open_ring("");
-    for (const struct page *const *page = pages; *page != NULL; page++) {
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         for (int i = keys_of(&d, *page, keys); i-- > 0;) {
             if (keys[i]->help != NULL) is_in_help(keys[i]->help);

@@ -2,7 +2,8 @@
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
 
 #include "unit/test.h"

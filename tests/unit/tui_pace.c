@@ -17,7 +17,9 @@
 #include "trace/header.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-#include "tui/model/dashboard.h"
+#include "tui/model/intake.h"
+#include "tui/model/pace.h"
+#include "tui/model/speed.h"
 
 #include "unit/tui_driver.h"
 

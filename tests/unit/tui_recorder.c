@@ -19,6 +19,8 @@
 #include "trace/header.h"
 #include "trace/state.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/past.h"
+#include "tui/model/recorder.h"
 #include "tui/terminal/display.h"
 #include "view/view.h"
 

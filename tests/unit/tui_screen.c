@@ -11,11 +11,21 @@
 #include "trace/event.h"
 #include "trace/property.h"
 #include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/intake.h"
+#include "tui/model/past.h"
 #include "tui/pages/pages.h"
+#include "tui/pages/save.h"
+#include "tui/pages/screen.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
 #include "view/view.h"
 
 #include "unit/tui_driver.h"
@@ -81,16 +91,16 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
             assert_sound();
-            for (int p = 0; pages[p] != NULL; p++)
-                seen |= (unsigned)(pages[p] == page_on_top(&d)) << p;
+            for (int p = 0; ring_pages[p] != NULL; p++)
+                seen |= (unsigned)(ring_pages[p] == page_on_top(&d)) << p;
             if (below(12) == 0) any_statement();
             else if (below(12) == 0) click(below(60), below(200));
             else press(any_code());
             if (below(4) == 0) pass(below(200) * US_PER_MS);
         }
     }
-    for (int p = 0; pages[p] != NULL; p++) /* only programs have output */
-        assert_true((seen >> p & 1) != 0 || pages[p] == &output_page);
+    for (int p = 0; ring_pages[p] != NULL; p++) /* only programs have output */
+        assert_true((seen >> p & 1) != 0 || ring_pages[p] == &output_page);
 }
 
 /* ---- what is drawn where ------------------------------------------------------------------- */

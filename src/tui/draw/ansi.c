@@ -1,5 +1,7 @@
 /* Cells as ECMA-48 escape sequences in files: screens saved as .ans, and recordings.  Both are for
  * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws. */
+#include "tui/draw/ansi.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +10,9 @@
 #include "base/time.h"
 #include "io/output.h"
 #include "io/print.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/style.h"
+#include "tui/draw/theme.h"
 #include "tui/themes.h"
 
 enum {

@@ -1,10 +1,15 @@
 /* A screen as a file: plain text, coloured text or an SVG picture. */
+#include "tui/draw/picture.h"
+
 #include <stdio.h>
 #include <string.h>
 
 #include "base/macros.h"
 #include "base/text.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/ansi.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/style.h"
+#include "tui/draw/theme.h"
 #include "tui/themes.h"
 
 enum { CELL_WIDTH = 9, CELL_HEIGHT = 19, BASELINE = 14, MARGIN = 12 }; /* pixels */

@@ -4,6 +4,7 @@
 
 #include "base/node.h"
 #include "base/require.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 
 enum {

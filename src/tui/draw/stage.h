@@ -9,7 +9,7 @@
 #include <stdint.h>
 
 #include "base/node.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
 
 enum { STAGE_PATH_MAX = 2 * (CELLS_ROWS_MAX + CELLS_COLS_MAX) };
 enum { HEADLINE_LINES = 3 };

@@ -1,21 +1,13 @@
-/* What styles, nodes, tokens and events look like, and what replaces each glyph in ASCII. */
+/* What styles look like, and what replaces each glyph in ASCII. */
+#include "tui/draw/theme.h"
+
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/macros.h"
 #include "base/require.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "trace/event.h"
-#include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
 #include "tui/themes.h"
-
-const char *const theme_names[] = {
-#define X(symbol, name, help) name,
-    THEMES(X)
-#undef X
-    NULL
-};
 
 enum { NONE = THEME_DEFAULT };
 enum { B = THEME_BOLD, D = THEME_DIM, R = THEME_REVERSE, U = THEME_UNDERLINE };
@@ -85,50 +77,4 @@ char theme_ascii(uint32_t rune) {
         }
     }
     return '?';
-}
-
-const struct look status_looks[STATUS_COUNT] = {
-    [STATUS_DOWN] = { STYLE_DOWN, "✖", U'·' },
-    [STATUS_STALLED] = { STYLE_STALLED, "‖", U'‖' },
-    [STATUS_LEADER] = { STYLE_LEADER, "★", U'█' },
-    [STATUS_LAPSED] = { STYLE_WARN, "☆", U'░' },
-    [STATUS_ELECTED] = { STYLE_ELECTED, "◆", U'┃' },
-    [STATUS_STANDING] = { STYLE_STANDING, "◇", U'│' },
-    [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●", U'│' },
-};
-
-const struct look token_looks[MESSAGE_COUNT] = {
-    [MESSAGE_ELECTION] = { STYLE_TOKEN_ELECTION, "◇", U'╌' },
-    [MESSAGE_LEADER] = { STYLE_TOKEN_LEADER, "◉", U'─' },
-    [MESSAGE_RELEASE] = { STYLE_FOLLOWER, "○", U'─' },
-    [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
-};
-
-struct sign sign_of(const struct event *event) {
-    static const struct sign signs[EVENT_COUNT] = {
-        [EVENT_STOP] = { STYLE_BAD, "✖", 9, "killed" },
-        [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },
-        [EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes gone" },
-        [EVENT_ERROR] = { STYLE_BAD, "✗", 9, "error" },
-        [EVENT_STALL] = { STYLE_STALLED, "‖", 8, "stalls" },
-        [EVENT_HANG] = { STYLE_STALLED, "‖", 8, "disk" },
-        [EVENT_WAKE] = { STYLE_GOOD, "●", 8, "wakes" },
-        [EVENT_LEASE] = { STYLE_LEADER, "★", 7, NULL },
-        [EVENT_ROLE] = { STYLE_FOLLOWER, "●", 5, NULL },
-        [EVENT_STAND] = { STYLE_STANDING, "▲", 4, NULL },
-        [EVENT_SIGN] = { STYLE_GOOD, "✓", 3, NULL },
-        [EVENT_RELEASE] = { STYLE_FOLLOWER, "○", 3, "free" },
-        [EVENT_SKIP] = { STYLE_WARN, "→", 2, NULL },
-        [EVENT_FOLLOW] = { STYLE_FOLLOWER, "●", 0, NULL },
-        [EVENT_SEND] = { STYLE_TOKEN_ELECTION, "•", 0, NULL },
-        [EVENT_COMMAND] = { STYLE_TITLE, "»", 0, NULL },
-    };
-    const enum event_kind kind = event->kind;
-    if (kind == EVENT_ROLE && event->role == ROLE_LEADER) return signs[EVENT_LEASE];
-    if (kind == EVENT_ROLE && event->role == ROLE_ELECTED)
-        return (struct sign){ STYLE_ELECTED, "◆", 6, NULL };
-    if (kind == EVENT_VIOLATION || (kind == EVENT_EXPECT && !event->met))
-        return (struct sign){ event->expected ? STYLE_WARN : STYLE_BAD, "!", 0, NULL };
-    if (kind == EVENT_WRITE && !event->accepted) return (struct sign){ STYLE_WARN, "!", 0, NULL };
-    return signs[kind].glyph != NULL ? signs[kind] : (struct sign){ STYLE_DIM, "·", 0, NULL };
 }

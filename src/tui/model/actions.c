@@ -1,23 +1,15 @@
-/* Notes what the user does as the lines of --do, and writes links that repeat it. */
-#include <stdio.h>
+/* Notes what the user does as the lines of --do. */
+#include "tui/model/actions.h"
 
+#include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "io/print.h"
 #include "run/history.h"
-#include "run/options.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/subject.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
-#include "tui/pages/pages.h" /* the page that is shown */
-#include "tui/terminal/display.h"
-
-enum { LINK_BYTES = 4 * ACTIONS_BYTES };
-enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean something else */
+#include "tui/pages/pages.h"  /* the page that is shown */
+#include "tui/widgets/page.h" /* its name */
 
 /* ---- lines ------------------------------------------------------------------------------ */
 
@@ -58,8 +50,7 @@ static void add_settings(struct text *out, const struct settings *over) {
     }
 }
 
-/* Opens or closes the second world, unless it is sure to be as the run began. */
-static void add_world(const struct dashboard *d, struct text *out) {
+void add_world(const struct dashboard *d, struct text *out) {
     const struct scenario *scenario = d->branches.branch[0].session->scenario;
     struct text world = text_local(BESIDE_BYTES);
     if (d->second != NULL) add_settings(&world, &d->second->over);
@@ -102,104 +93,31 @@ void actions_truncate(struct dashboard *d, size_t length) {
     d->actions.bytes[length] = '\0';
 }
 
-/* ---- links ------------------------------------------------------------------------------ */
-
-struct short_text link_mark(const struct dashboard *d) {
-    const uint32_t digest = digest_add(d->branch->recorder->digest, d->now_us);
-    return short_format("%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
-}
+/* ---- moments ---------------------------------------------------------------------------- */
 
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
     if (history_has(&d->playhead->history, number))
         text_addf(out, " %s", moment(d, event_at(d, number).t_us, number + 1).at);
 }
 
-static void add_option(struct text *out, const char *name, const char *value) {
-    text_addf(out, "%s--%s ", out->length > 0 ? " " : "", name);
-    text_add_argument(out, value);
+bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us, size_t *count) {
+    const struct history *history = &d->playhead->history;
+    int64_t less = 0;
+    if (!reader_duration(in, t_us)) return reader_fail(in);
+    if (*t_us > d->present_us) return reader_fail_with(in, "that time has not come yet");
+    if (*t_us < history_from_us(history)) return reader_fail_with(in, "that time is forgotten");
+    *count = history_until(history, *t_us);
+    const int64_t most = (int64_t)(*count - history_until(history, *t_us - 1));
+    if (reader_starts(in, "-") && !reader_int(in, "a number of events", -most, 0, &less))
+        return reader_fail_with(in, "fewer events happened at that time");
+    *count -= (size_t)-less;
+    return reader_end(in);
 }
 
-/* All that was done, and then where the screen looks. */
-static void add_do(const struct dashboard *d, struct text *out) {
-    static char bytes[ACTIONS_BYTES + 4 * ACTION_BYTES];
-    struct text lines = text_in(bytes, sizeof bytes);
-    text_add(&lines, d->actions.bytes);
-    actions_add_now(d, &lines);
-    const size_t timed = lines.length;
-    add_world(d, &lines);
-    if (d->page->write_link != NULL) d->page->write_link(d, &lines);
-    if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL)
-        d->on_top[0]->write_link(d, &lines);
-
-    /* The time of the present alone is left to --at. */
-    if (lines.length == timed && !d->playhead->past) lines.length = d->actions.text.length;
-    if (lines.length > 0 && bytes[lines.length - 1] == ' ') lines.length--;
-    bytes[lines.length] = '\0';
-    if (lines.length > 0) add_option(out, "do", bytes);
-}
-
-const char *link_write(const struct dashboard *d, struct text *out) {
-    const char *source = next_source(d->next), *written = options_text(d->next->given, "scenario");
-    if (d->branches.branch[0].session->recorded)
-        return "no link: this is a recording; ringleader replay --at shows a moment of it";
-    if (subject_info[d->session->header.subject].runs_in_real_time)
-        return "no link: a real system never does the same twice";
-    if (source != NULL && text_equal(source, "-")) return "no link: the scenario came from stdin";
-
-    struct settings settings = d->next->options.settings;
-    settings.seed = d->session->header.seed;
-    settings.given |= 1u << SETTING_SEED;
-    settings.given &= ~(1u << SETTING_ENGINE | 1u << SETTING_NAME);
-    if (source != NULL) text_add_shell_word(out, source);
-    /* The mark comes early, so that it survives when a link is cut off. */
-    add_option(out, "mark", link_mark(d).at);
-    settings_print_options(&settings, out);
-    if (source == NULL && written != NULL) add_option(out, "scenario", written);
-    if (d->actions.world[0] != '\0') add_option(out, "beside", d->actions.world);
-
-    if (d->page != &main_page || d->actions.looked) add_option(out, "view", d->page->name);
-    if (d->selected != 0) add_option(out, "node", node_name(d->selected));
-    if (d->branch->speed_permille != 0)
-        text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).at);
-    if (d->projector) text_add(out, " --projector");
-    if (d->readonly) text_add(out, " --readonly");
-
-    add_do(d, out);
-    if (!d->playhead->past) add_option(out, "at", actions_time(d->present_us).at);
-    settings_print_program(&settings, out);
-    if (settings_have(&settings, SETTING_PROGRAM) && !settings_run_program(&settings))
-        text_add(out, " -- none");
-    if (!d->actions.text.cut && !out->cut) return NULL;
-    return "no link: too much was done; :save keeps it as a file";
-}
-
-static char link_line[LINK_BYTES], link_kept[LINK_BYTES];
-
-bool link_to_page(const struct dashboard *d) {
-    struct text text = text_in(link_line, sizeof link_line);
-    if (!IN_BROWSER || link_write(d, &text) != NULL) return false;
-    display_link(link_line);
+bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *number) {
+    int64_t t_us;
+    size_t count = 0;
+    if (!read_moment(d, in, &t_us, &count)) return false;
+    *number = count - 1;
     return true;
-}
-
-void key_link(struct dashboard *d) {
-    struct text text = text_in(link_line, sizeof link_line);
-    const char *why_not = link_write(d, &text);
-    const bool exact = d->branches.branch[0].session->header.engine == ENGINE_SIM;
-    if (why_not != NULL) {
-        answer_refuse(d, "%s", why_not);
-    } else if (IN_BROWSER) {
-        display_link(link_line);
-    } else {
-        text_copy(link_kept, sizeof link_kept, link_line);
-        answer_with(d, "its command line is printed when you quit%s",
-                    exact ? "" : "; threads are simulated there, so it is only similar");
-    }
-}
-
-void link_print(FILE *out) {
-    if (link_kept[0] == '\0') return;
-    fputs("ringleader tui ", out);
-    print_lines(out, link_kept);
-    fputs("\n", out);
 }

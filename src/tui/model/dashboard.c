@@ -1,45 +1,17 @@
+/* What follows from the state of the dashboard. */
 #include "tui/model/dashboard.h"
 
-#include <stdarg.h>
-
+#include "base/error.h"
 #include "base/node.h"
-#include "base/text.h"
+#include "scenario/player.h"
 #include "threads/sys.h"
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/subject.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/model/answer.h"
 #include "tui/model/playhead.h"
-
-struct text answer_begin(struct dashboard *d, bool bad) {
-    struct text text = text_in(d->answer, sizeof d->answer);
-    d->answer_bad = bad;
-    d->answer_echo = false;
-    d->answered_us = d->real_us;
-    d->changed = true;
-    return text;
-}
-
-void answer_with(struct dashboard *d, const char *format, ...) {
-    struct text text = answer_begin(d, false);
-    va_list arguments;
-    va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
-    va_end(arguments);
-}
-
-bool answer_refuse(struct dashboard *d, const char *format, ...) {
-    struct text text = answer_begin(d, true);
-    va_list arguments;
-    va_start(arguments, format);
-    text_vaddf(&text, format, arguments);
-    va_end(arguments);
-    return false;
-}
-
-bool refuse_earlier(struct dashboard *d, const char *words) {
-    return answer_refuse(d, "%s", playhead_none_before(d->playhead, words));
-}
+#include "tui/pages/screen.h"
 
 struct command command_of(enum command_kind kind) {
     return (struct command){ .kind = kind, .from = NODE_NONE, .to = NODE_NONE };
@@ -89,11 +61,17 @@ void show_moment(struct dashboard *d) {
     d->now_us = d->playhead->past ? d->playhead->t_us : d->present_us;
 }
 
-void layout_of(const struct dashboard *d, struct layout *out) {
-    layout_compute(d->rows, d->cols, d->view->nodes, lesson_rows(d), out);
-    if (IN_BROWSER) out->message.rows += out->footer.rows; /* it has buttons instead */
-    if (!d->projector) return;
-    out->body.rows += out->timeline.rows;
-    out->lesson.row += out->timeline.rows;
-    out->timeline.rows = 0;
+bool lesson_page(const struct dashboard *d, struct player_page *out) {
+    return scenario_step(d, out) && out->line_count > 0;
+}
+
+bool is_reading(const struct dashboard *d) {
+    struct player_page page;
+    return lesson_page(d, &page);
+}
+
+void end_by_signal(struct dashboard *d, int signal) {
+    if (signal == 0) return;
+    d->over = true;
+    d->code = EXIT_SIGNAL_BASE + signal;
 }

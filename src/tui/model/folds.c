@@ -3,9 +3,6 @@
 #include <stdlib.h>
 
 #include "base/time.h"
-#include "tui/model/dashboard.h"
-#include "tui/model/playhead.h"
-#include "why/words.h"
 
 void folds_reach(struct folds *self, int64_t t_us, bool marked) {
     const bool opens = !self->open && t_us - self->mark_us > FOLD_QUIET_US;
@@ -65,13 +62,4 @@ int64_t folds_real_us(const struct folds *self, int64_t shown_us) {
 const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us) {
     const struct fold *fold = folds_before(self, folds_real_us(self, to_us) - 1, false);
     return fold != NULL && fold->shown_us + FOLD_SHOWN_US > from_us ? fold : NULL;
-}
-
-void folds_skip(struct dashboard *d) {
-    struct playhead *head = d->playhead;
-    const struct fold *fold = folds_before(&head->folds, head->t_us, false);
-    if (fold == NULL || head->t_us >= fold->to_us) return;
-    answer_with(d, "%s skipped, in which no leader changed",
-                words_duration(fold->to_us - head->t_us).at);
-    playhead_to(head, fold->to_us);
 }

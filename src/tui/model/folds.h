@@ -6,8 +6,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct dashboard;
-
 /* In logs, a long time without a mark is folded: but for a margin on each side it takes
  * FOLD_SHOWN_US of "shown" time on the timeline.  Zeroed, shown time is real time. */
 enum { FOLD_QUIET_US = 90000000, FOLD_MARGIN_US = 5000000, FOLD_SHOWN_US = 10000000 };
@@ -34,5 +32,3 @@ int64_t folds_shown_us(const struct folds *self, int64_t t_us);
 int64_t folds_real_us(const struct folds *self, int64_t shown_us);
 /* A fold that overlaps [from_us, to_us) of shown time; NULL: none. */
 const struct fold *folds_within(const struct folds *self, int64_t from_us, int64_t to_us);
-/* If the playhead is in a fold, moves it to the end of that, and says so in the answer. */
-void folds_skip(struct dashboard *d);

@@ -1,5 +1,5 @@
 /* Keeps the screen in step with the page of a lesson. */
-#include <string.h>
+#include "tui/model/lesson.h"
 
 #include "base/node.h"
 #include "base/text.h"
@@ -12,19 +12,14 @@
 #include "trace/event.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "tui/model/answer.h"
+#include "tui/model/branches.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
+#include "tui/model/past.h"
+#include "tui/model/speed.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/incident.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
-
-bool lesson_page(const struct dashboard *d, struct player_page *out) {
-    return scenario_step(d, out) && out->line_count > 0;
-}
-
-bool is_reading(const struct dashboard *d) {
-    struct player_page page;
-    return lesson_page(d, &page);
-}
 
 /* ---- detours ---------------------------------------------------------------------------- */
 
@@ -61,7 +56,7 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
 
 /* ---- the screen that the lesson expects ------------------------------------------------- */
 
-static void adopt_worlds(struct lesson *lesson, const struct second_run *second) {
+void adopt_worlds(struct lesson *lesson, const struct second_run *second) {
     struct text label = text_in(lesson->look.label, sizeof lesson->look.label);
     lesson->look.two_worlds = second != NULL;
     if (second == NULL) return;
@@ -82,8 +77,7 @@ void lesson_lose_world(struct dashboard *d) {
     if (!has_other_worlds(d)) adopt_worlds(&d->lesson, NULL);
 }
 
-/* Does the page wait for something that cannot happen while the clock is paused? */
-static bool is_blocked(const struct dashboard *d, const struct player_page *page) {
+bool is_blocked(const struct dashboard *d, const struct player_page *page) {
     const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
     return d->branch->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
@@ -107,7 +101,7 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     return out->at[0] != '\0';
 }
 
-static void restore_look(struct dashboard *d) {
+void restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     if (d->playhead->past && !lesson->look.past) key_now(d);
     d->page = lesson->look.page;
@@ -115,62 +109,6 @@ static void restore_look(struct dashboard *d) {
     if (!has_other_worlds(d)) return;
     if (!lesson->look.two_worlds) worlds_close(d);
     else if (!worlds_open(d, &lesson->look.second)) adopt_worlds(lesson, d->second);
-}
-
-/* ---- keys ------------------------------------------------------------------------------- */
-
-bool lesson_takes(struct dashboard *d, int *code) {
-    struct player_page page;
-    struct text line = text_local(32);
-    if (!scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
-        return false;
-    text_addf(&line, "press %s", code_name(*code));
-    *code = CODE_NONE;
-    d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
-    if (d->lesson.keyed) { /* Enter stands for that key, too */
-        *code = code_by_name(page.text, strlen(page.text));
-        text_addf(&line, " %s", node_name(d->selected));
-        actions_note_look(d);
-        d->actions.looked = true;
-    }
-    actions_note(d, line.at);
-    return true;
-}
-
-bool lesson_key(struct dashboard *d, int *code) {
-    struct text ignored = text_local(ANSWER_BYTES);
-    struct player_page page;
-    if (d->on_top_count > 0) return false;
-    if (*code != CODE_ENTER || !lesson_off_track(d, &ignored)) return lesson_takes(d, code);
-
-    if (d->session->player.detour) {
-        struct lesson *lesson = &d->lesson;
-        d->branches.branch[lesson->detour.home].played = d->branch->played;
-        d->branch->played.scenario = NULL;
-        if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
-        else actions_truncate(d, d->actions.before_detour);
-        branch_show(d, lesson->detour.home);
-        branches_drop(d, lesson->detour.branches);
-        lesson->detour.branches = 0;
-    }
-    restore_look(d);
-    if (lesson_page(d, &page) && is_blocked(d, &page)) set_paused(d, false);
-    d->lesson.asked = SET_EMPTY;
-    d->lesson.keyed = false;
-    *code = CODE_NONE;
-    return true;
-}
-
-void lesson_keyed(struct dashboard *d) {
-    struct lesson *lesson = &d->lesson;
-    if (lesson->keyed) {
-        lesson->look.page = d->page;
-        lesson->look.past = d->playhead->past;
-        lesson->look.paused = d->branch->paused && !lesson->holds;
-        adopt_worlds(lesson, d->second);
-    }
-    take_events(d); /* the next key must find the scenario a step further */
-    lesson->keyed = false;
 }
 
 /* ---- following the pages ---------------------------------------------------------------- */

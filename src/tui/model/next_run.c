@@ -1,7 +1,10 @@
 /* Prepares the dashboard's first run, and each one that replaces it. */
+#include "tui/model/next_run.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/error.h"
 #include "base/node.h"
@@ -22,7 +25,10 @@
 #include "threads/sys.h"
 #include "trace/header.h"
 #include "trace/subject.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/library.h"
+#include "tui/model/progress.h"
 
 /* The settings that say what the nodes run. */
 #define SETTINGS_OF_NODES (1u << SETTING_PROGRAM | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)

@@ -1,4 +1,8 @@
 /* Automatic speed: slow while an election is under way, and from just before the next one. */
+#include "tui/model/pace.h"
+
+#include <sys/stat.h>
+
 #include "base/node.h"
 #include "base/time.h"
 #include "election/elect.h"
@@ -6,7 +10,6 @@
 #include "election/timers.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-#include "tui/model/dashboard.h"
 
 enum { NORMAL = 1000, HURRIED = 2000 };
 

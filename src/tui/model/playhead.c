@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/require.h"
+#include "base/text.h"
 #include "base/time.h"
 #include "election/elect.h"
 #include "election/message.h"
@@ -13,10 +14,23 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 #include "tui/model/folds.h"
 #include "view/view.h"
+
+/* An event of logs has the mark of its sign. */
+static enum mark logs_mark_of(const struct event *event) {
+    static const char *const signs[MARK_OTHER] = {
+        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
+        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
+    };
+    enum mark kind = 0;
+    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
+    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
+    return kind;
+}
 
 /* MARK_COUNT: it leaves none. */
 static enum mark mark_of(const struct event *event) {

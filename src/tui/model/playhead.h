@@ -36,8 +36,6 @@ struct marks {
     uint8_t kinds[MARKS_BINS]; /* a bit for each enum mark */
 };
 
-/* Of an EVENT_LOG; MARK_COUNT: none (tui/logs). */
-enum mark logs_mark_of(const struct event *event);
 /* The first kind in the bins that begin in [from_us, to_us); MARK_COUNT: none. */
 enum mark marks_find(const struct marks *self, int64_t from_us, int64_t to_us);
 

@@ -1,6 +1,9 @@
 /* Records a run's commands and outcomes, to undo a fault or to save them as a scenario. */
+#include "tui/model/recorder.h"
+
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/node.h"
 #include "base/reader.h"

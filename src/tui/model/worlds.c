@@ -1,16 +1,18 @@
-/* Two worlds side by side: choosing, opening and following the second run. */
+/* Two worlds side by side: opening, hiding and closing the second run. */
+#include "tui/model/worlds.h"
+
 #include "base/error.h"
-#include "base/reader.h"
 #include "base/text.h"
 #include "election/quorum.h"
 #include "io/builtin.h"
 #include "run/second_run.h"
 #include "scenario/setting.h"
-#include "threads/sys.h"
 #include "trace/header.h"
 #include "trace/subject.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
+#include "tui/model/limits.h"
+#include "tui/pages/menu_worlds.h"
 
 static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */
 
@@ -50,18 +52,6 @@ bool worlds_choose(struct dashboard *d, const struct settings *over) {
     const bool opened = worlds_open(d, over);
     if (opened || is_too_late(d)) d->next->second = *over;
     return opened;
-}
-
-bool worlds_follow(struct dashboard *d) {
-    struct second_run *second = worlds_second(d);
-    const int64_t to_us = d->up_to_date ? d->present_us : d->playhead->last_us;
-    struct err_info why;
-    if (second == NULL) return true;
-    if (second_follow(second, &d->playhead->history, to_us, &why)) return second->caught_up;
-    lesson_lose_world(d);
-    worlds_close(d);
-    answer_refuse(d, "no second world: %s", why.text);
-    return true;
 }
 
 /* After a restart with the second world's quorum or program, both would be the same. */
@@ -104,30 +94,4 @@ const char *worlds_name(int i) {
     if (i == 0) return "built-in";
     if (i <= programs) return gallery[i - 1].name;
     return i - 1 - programs < system_count ? systems[i - 1 - programs].name : NULL;
-}
-
-/* A row's name is an argument of `:beside`; the last row opens that prompt. */
-static void on_choice(struct dashboard *d, const struct menu *menu) {
-    struct settings over;
-    struct statement_error error;
-    if (menu->at == menu->count - 1) prompt_begin(d, "beside ");
-    else if (second_parse(&over, menu->row[menu->at].name, &error)) worlds_choose(d, &over);
-}
-
-void key_worlds_choose(struct dashboard *d) {
-    struct menu *menu =
-        menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
-    if (d->session->header.subject == SUBJECT_SYSTEM) {
-        for (int i = 0; i < system_count; i++) menu_add(menu, systems[i].name, systems[i].title);
-        menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");
-        return;
-    }
-    for (int i = 0; i < QUORUM_COUNT; i++)
-        menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
-                 text_temp("The built-in election: %s", quorum_table[i].help));
-    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-        menu_add(menu, gallery[i].name, gallery[i].title);
-    menu_add(menu, "another...",
-             IN_BROWSER ? "Type its settings: lease 4s, nodes 3"
-                        : "Type a program's command, or settings: python3 node.py, lease 4s");
 }

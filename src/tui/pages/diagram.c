@@ -1,5 +1,7 @@
 #include "tui/pages/diagram.h"
 
+#include <sys/stat.h>
+
 #include "base/node.h"
 #include "base/require.h"
 #include "base/time.h"
@@ -8,7 +10,7 @@
 #include "run/history.h"
 #include "trace/event.h"
 #include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/look.h"
 
 enum {
     SCAN_MAX = 20000, /* events that one search looks at */

@@ -6,13 +6,15 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/stat.h>
 
 #include "base/node.h"
 #include "election/reasons.h"
 #include "run/history.h"
 #include "trace/event.h"
 #include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/look.h"
 
 enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX };
 

@@ -1,12 +1,20 @@
 /* Below the page, while a lesson plays: its text and its request.  Also the speaker's notes. */
+#include "tui/pages/lesson_pane.h"
+
 #include <string.h>
 
 #include "base/text.h"
 #include "scenario/player.h"
 #include "trace/event.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/pen.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
+#include "tui/model/lesson.h"
+#include "tui/model/notes.h"
+#include "tui/model/playlist.h"
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40 };
 

@@ -1,42 +1,18 @@
-/* Events of log files: their marks on the timeline, and the sheet that lists them. */
+/* The events of log files in the sheet that lists them. */
+#include "tui/pages/logs_event_list.h"
+
 #include "base/text.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/names.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/folds.h"
-#include "tui/model/playhead.h"
-#include "tui/pages/logs_pages.h"
-#include "tui/pages/pages.h"
+#include "tui/pages/logs_draw.h"
+#include "tui/pages/page_events.h"
 #include "view/view.h"
-#include "why/words.h"
-
-/* An event of logs has the mark of its sign. */
-enum mark logs_mark_of(const struct event *event) {
-    static const char *const signs[MARK_OTHER] = {
-        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
-        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
-    };
-    enum mark kind = 0;
-    if (logged_weight(event) < WEIGHT_MARK) return MARK_COUNT;
-    while (kind < MARK_OTHER && !text_equal(signs[kind], logged_sign(event))) kind++;
-    return kind;
-}
-
-void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
-    for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
-        if (cells_at(cells, rect, 0, col) == '/') continue;
-        const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
-        if (col > from && fold != NULL) {
-            const struct short_text length = words_duration(fold->to_us - fold->from_us);
-            const int first = from + (col - from - text_columns(length.at)) / 2;
-            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.at);
-        }
-        from = col + 1;
-    }
-}
 
 /* With whole names, so that a filter finds them. */
 void logs_add_line(const struct view *view, const struct event *event, struct text *out) {

@@ -1,5 +1,9 @@
 /* Logs: the space-time page.  One column a member and time downwards, but one row an event, however
  * far apart they are: a row of its own says how long nothing happened. */
+#include "tui/pages/logs_lanes.h"
+
+#include <sys/stat.h>
+
 #include "base/text.h"
 #include "run/history.h"
 #include "trace/event.h"
@@ -7,10 +11,20 @@
 #include "trace/logged.h"
 #include "trace/names.h"
 #include "trace/state.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/logs_pages.h"
+#include "tui/model/past.h"
+#include "tui/pages/incident.h"
+#include "tui/pages/logs_draw.h"
+#include "tui/pages/page_events.h"
 #include "tui/pages/pages.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
 #include "why/words.h"
 
 enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };

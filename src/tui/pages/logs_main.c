@@ -1,7 +1,9 @@
-/* Logs: the main page, the table of members, the rows around every page, and the shared keys.
+/* Logs: the main page, the table of members, and the rows around every page.
  *
  * Names are long and the story is what matters: the panels go on the ring only if that leaves room
  * for whole sentences.  Otherwise they go side by side above the story, or one to a line. */
+#include "tui/pages/logs_main.h"
+
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -15,12 +17,22 @@
 #include "trace/names.h"
 #include "trace/property.h"
 #include "trace/term.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/logs_pages.h"
-#include "tui/pages/pages.h"
+#include "tui/model/speed.h"
+#include "tui/pages/incident.h"
+#include "tui/pages/logs_draw.h"
+#include "tui/pages/main_ring.h"
+#include "tui/pages/page_main.h"
 #include "tui/pages/scene.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
 #include "view/story.h"
 #include "view/view.h"
 #include "why/situation.h"
@@ -32,63 +44,9 @@ enum { WORDS_BYTES = 400, STATUS_COLS = 10, TIME_COLS = 9 };
 
 /* ---- what pages draw with -------------------------------------------------------------------- */
 
-struct names logs_names(const struct dashboard *d) {
-    enum { LEAST = 8, MOST = 26 };
-
-    struct names names;
-    names_fit(&names, &d->view->header, clamp(d->cols / 5, LEAST, MOST));
-    return names;
-}
-
-const struct member_look member_looks[MEMBER_COUNT] = {
-    [MEMBER_UNKNOWN] = { STYLE_DIM, "┊" },       [MEMBER_WATCHER] = { STYLE_DIM, "│" },
-    [MEMBER_STARTED] = { STYLE_DIM, "│" },       [MEMBER_FOLLOWER] = { STYLE_FOLLOWER, "│" },
-    [MEMBER_CANDIDATE] = { STYLE_ELECTED, "┃" }, [MEMBER_ELECTED] = { STYLE_ELECTED, "┃" },
-    [MEMBER_LEADER] = { STYLE_LEADER, "█" },     [MEMBER_HEARSAY] = { STYLE_LEADER, "█" },
-    [MEMBER_POWERLESS] = { STYLE_WARN, "░" },    [MEMBER_STOPPED] = { STYLE_DOWN, "·" },
-    [MEMBER_PAUSED] = { STYLE_STALLED, "‖" },    [MEMBER_DEAD] = { STYLE_DOWN, "·" },
-    [MEMBER_FROZEN] = { STYLE_STALLED, "‖" },    [MEMBER_SILENT] = { STYLE_WARN, "┊" },
-};
-
 static const enum style tone_styles[] = {
     [TONE_CALM] = STYLE_LEADER, [TONE_WARN] = STYLE_WARN, [TONE_BAD] = STYLE_BAD
 };
-
-void logs_draw_time(const struct dashboard *d, const struct event *event, struct rect rect,
-                    struct cells *cells) {
-    struct text time = text_local(LOGGED_TIME_COLS + 1);
-    logged_add_time(&d->view->header.logs, event, &time);
-    (void)cells_text(cells, rect, 0, 0, STYLE_DIM, time.at);
-}
-
-void logs_draw_event(const struct dashboard *d, const struct event *event, bool ahead,
-                     struct rect rect, struct cells *cells) {
-    const struct names names = logs_names(d);
-    struct text words = text_local(WORDS_BYTES);
-    logged_say(&d->view->header, &names, event, false, &words);
-    if (text_columns(words.at) > rect.cols - 2) {
-        words = text_in(words.at, words.bytes);
-        logged_say(&d->view->header, &names, event, true, &words);
-    }
-    const bool dim = ahead || logged_weight(event) < WEIGHT_STORY;
-    const char *sign = logged_sign(event);
-    enum style style = logged_weight(event) == WEIGHT_MARK ? STYLE_WARN : STYLE_DIM;
-    if (ahead) style = STYLE_DIM;
-    else if (event->kind != EVENT_LOG || event->logged.what == LOGGED_TWO_ACT) style = STYLE_BAD;
-    else if (text_equal(sign, "★")) style = STYLE_LEADER;
-    else if (text_equal(sign, "●")) style = STYLE_FOLLOWER;
-    else if (text_equal(sign, "◆")) style = STYLE_ELECTED;
-    (void)cells_text(cells, rect, 0, 0, style, sign);
-    draw_text_cut(cells, rect, 0, 2, rect.cols - 2, dim ? STYLE_DIM : STYLE_PLAIN, words.at);
-}
-
-size_t logs_last_event(const struct dashboard *d, size_t end, struct event *out) {
-    const struct history *history = &d->playhead->history;
-    do {
-        end = history_find(history, HISTORY_TURNS, end, false, out);
-    } while (end < history->count && out->kind != EVENT_LOG);
-    return end;
-}
 
 /* What the drawing of every member needs. */
 struct show {
@@ -231,29 +189,6 @@ static void draw_headline(const struct show *show, struct rect rect) {
         draw_text_cut(show->cells, rect, i, left > 0 ? left : 0, rect.cols,
                       i == 0 ? tone_styles[situation.tone] : STYLE_PLAIN, situation.says[i]);
     }
-}
-
-struct story logs_story(const struct dashboard *d) {
-    enum { AHEAD_MAX = 2000 }; /* events */
-    static struct moment moment;
-    static struct story whole;
-    static uint64_t run; /* `whole` is cached for this history, */
-    static size_t end;   /* up to so many of its events */
-    const struct history *history = &d->playhead->history;
-    const struct story *begun = &d->view->story;
-    const size_t shown = shown_events(d);
-    if (begun->count == 0) return *begun;
-    if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
-        return whole;
-    run = history->run;
-    whole = *begun;
-    for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
-        const struct story *later = &history_view(history, &moment, end + 1)->story;
-        if (later->step[0].first != begun->step[0].first) break;
-        if (later->count == STORY_STEPS_MAX) break; /* earlier steps would be dropped */
-        whole = *later;
-    }
-    return whole;
 }
 
 /* Steps that lie in the future are dim, and an arrow marks the current one. */
@@ -498,37 +433,3 @@ void logs_status_draw(struct dashboard *d, const struct layout *layout, struct c
     draw_status(d, layout, cells);
     draw_message(d, layout->message, cells);
 }
-
-/* ---- pages and keys -------------------------------------------------------------------------- */
-
-const struct page *const logs_pages[] = {
-    &logs_main_page, &logs_lanes_page, &logs_members_page, &logs_why_page, &events_page,
-    &prompt_page,    &help_page,       &search_page,       NULL,
-};
-
-const struct key logs_keys[] = {
-    { "Space", key_pause, "play", "play or pause; long quiet periods are skipped", .rank = -1,
-      .when = IF_PAST_HELD },
-    { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
-    { ",", key_jump, "back", "step back in time by one event", .rank = -1 },
-    { ".", key_step, "on", "one event forward", .rank = -1, .when = IF_PAST },
-    { "n", key_now, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
-    { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
-    { "t", key_page, "time", "space-time diagram: one row an event, votes as arrows", .rank = 3 },
-    { "b", key_page, "members", "what each member says, and how its clock differs", .rank = 3 },
-    { "Space", key_pause, "pause", .rank = 4, .when = IF_PRESENT },
-    { "e", key_page, "events", "every event, one per line; those of the picked moment first",
-      .rank = 5 },
-    { "Left <", key_jump, "last mark",
-      "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
-      .when = IF_PAST },
-    { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, .when = IF_PAST },
-    { "n", key_now, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
-    { ":", key_page, .help = "theme, speed, save-screen and other dashboard commands", .rank = 7 },
-    { "+", key_speed, .help = "faster, up to 10 times", .rank = 7 },
-    { "-", key_speed, .help = "slower, down to a hundredth", "_", .rank = 7 },
-    { "=", key_speed, .help = "play at the speed of real time again", .rank = 7 },
-    { "1-9 0", key_select, .help = "select a member (0: the tenth); so does a click", .rank = 7 },
-    { "Tab S-Tab", key_select, .help = "select the next or the previous member", .rank = 7 },
-    { 0 },
-};

@@ -1,5 +1,8 @@
 /* Main page: the panel of each node, for the built-in election and for programs alike. */
+#include "tui/pages/main_panels.h"
+
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/macros.h"
 #include "base/node.h"
@@ -14,11 +17,18 @@
 #include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/look.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/page_links.h"
+#include "tui/pages/page_output.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
+#include "tui/widgets/page.h"
 #include "view/view.h"
 #include "why/words.h"
 

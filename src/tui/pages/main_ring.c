@@ -2,7 +2,10 @@
  *
  * Tokens of the built-in election follow the ring.  Messages of programs do that only between
  * neighbours; the others go across the middle, behind the texts. */
+#include "tui/pages/main_ring.h"
+
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #include "base/node.h"
 #include "base/text.h"
@@ -12,9 +15,13 @@
 #include "election/reasons.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/look.h"
 #include "tui/draw/stage.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/speed.h"
+#include "tui/pages/figure.h"
 #include "tui/pages/scene.h"
 #include "view/view.h"
 

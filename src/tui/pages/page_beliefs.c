@@ -1,4 +1,8 @@
 /* Who believes what: a row for each node, a column for each link, and what it amounts to. */
+#include "tui/pages/page_beliefs.h"
+
+#include <sys/stat.h>
+
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -6,10 +10,19 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/look.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
+#include "tui/model/limits.h"
+#include "tui/pages/page_links.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
 #include "view/view.h"
 #include "why/situation.h"
 #include "why/why.h"

@@ -1,4 +1,6 @@
 /* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
+#include "tui/pages/page_events.h"
+
 #include <string.h>
 
 #include "base/node.h"
@@ -7,10 +9,22 @@
 #include "election/message.h"
 #include "trace/event.h"
 #include "trace/subject.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/look.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/logs_pages.h"
-#include "tui/pages/pages.h"
+#include "tui/model/limits.h"
+#include "tui/pages/incident.h"
+#include "tui/pages/logs_event_list.h"
+#include "tui/pages/page_search.h"
+#include "tui/pages/pages.h" /* events_page */
+#include "tui/widgets/key.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
 #include "view/story.h"
 #include "view/view.h"
 #include "why/words.h"

@@ -1,4 +1,6 @@
 /* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output. */
+#include "tui/pages/page_exec.h"
+
 #include <string.h>
 
 #include "base/error.h"
@@ -6,9 +8,14 @@
 #include "run/systems.h"
 #include "threads/sys.h"
 #include "trace/subject.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/page_output.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
 
 static struct {
     struct exec_job *job; /* owned; it lasts as long as the sheet is open */

@@ -1,5 +1,7 @@
 /* The help: one screen with what matters most, sections with the rest, and a search.
  * Its prose is in assets/dashboard-help.txt; keys and statements come from their tables. */
+#include "tui/pages/page_help.h"
+
 #include <string.h>
 
 #include "base/require.h"
@@ -15,10 +17,22 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/subject.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/page_exec.h"
+#include "tui/pages/page_prompt.h"
+#include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
 
 enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and labels narrower */ };
 enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STATEMENTS, SECTIONS };

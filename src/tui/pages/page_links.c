@@ -1,5 +1,9 @@
 /* The two dialogs that cut links: a partition into groups (p), and a single link (c).
  * The page below previews what they would do; see links_commands(). */
+#include "tui/pages/page_links.h"
+
+#include <sys/stat.h>
+
 #include "base/node.h"
 #include "base/text.h"
 #include "election/config.h"
@@ -9,9 +13,18 @@
 #include "trace/command.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/act.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/page_beliefs.h"
 #include "tui/pages/pages.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
 
 uint8_t links_group[NODES_MAX];
 

@@ -1,181 +1,43 @@
 /* The main page: the ring, and in its middle a headline and the story of the last incident. */
+#include "tui/pages/page_main.h"
+
 #include <string.h>
 
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/quorum.h"
-#include "run/second_run.h"
 #include "threads/sys.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-#include "trace/term.h"
 #include "trace/writes.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_playlist.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/logs_pages.h"
-#include "tui/pages/pages.h"
+#include "tui/model/library.h"
+#include "tui/model/past.h"
+#include "tui/model/playlist.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/headline.h"
+#include "tui/pages/incident.h"
+#include "tui/pages/main_panels.h"
+#include "tui/pages/main_ring.h"
+#include "tui/pages/page_events.h"
 #include "tui/pages/scene.h"
+#include "tui/pages/status.h"
 #include "tui/pages/system_parts.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
 #include "view/story.h"
 #include "view/view.h"
-#include "why/situation.h"
-#include "why/words.h"
-
-struct story_cursor story_cursor;
-
-struct short_text figure_time(int64_t us) {
-    if (us >= US_PER_S) return words_duration(us);
-    return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
-}
-
-struct short_text figure_dots(int votes, int need) {
-    votes = clamp(votes, 0, need);
-    return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
-}
-
-struct short_text figure_votes(const struct state *state, struct node_set voters) {
-    return short_format("%u of %u votes", state_votes(state, voters),
-                        set_count(state_voters(state)));
-}
-
-/* ---- the headline ---- */
-
-struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
-    const bool reports_roles = subject_info[state->subject].reports_roles;
-    const struct node_set leaders = beliefs_leaders(state, now_us);
-    *lingers =
-        reports_roles && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
-    return leaders;
-}
-
-/* Programs: all who want to lead.  Returns the style; STYLE_WARN if there is none. */
-static enum style say_candidates(const struct scene *self, struct text *out) {
-    struct node_set all = SET_EMPTY;
-    for (uint8_t node = 0; node < self->view->nodes; node++) {
-        if (self->status[node] == STATUS_ELECTED) all = set_with(all, node);
-    }
-    if (set_is_empty(all)) return STYLE_WARN;
-    const bool one = set_count(all) == 1;
-    const uint32_t term = self->state->node[set_first(all)].term;
-    text_addf(out, "◆ %s %s\n", short_letters(all).at, one ? "is a candidate" : "are candidates");
-    if (one && term != TERM_NONE) text_addf(out, "in term %s\n", words_term(term).at);
-    return STYLE_ELECTED;
-}
-
-/* The same for the built-in election: of those that can win, the one with most votes. */
-static enum style say_best_candidate(const struct scene *self, struct text *out) {
-    const struct state *state = self->state;
-    uint8_t best = NODE_NONE;
-    int most = -1;
-    for (uint8_t node = 0; node < self->view->nodes; node++) {
-        const bool asks = self->status[node] == STATUS_ELECTED;
-        const int votes = asks ? state_votes(state, state_signers(state, node)) : 0;
-        if (!asks && self->status[node] != STATUS_STANDING) continue;
-        if (votes <= most || !state_reaches_quorum(state, node)) continue;
-        best = node;
-        most = votes;
-    }
-    if (best == NODE_NONE || !state_is_quorum(state, state_connected(state))) return STYLE_WARN;
-    if (self->status[best] == STATUS_STANDING)
-        text_addf(out, "◇ %s stands for election\nno votes yet\n", node_name(best));
-    else if (self->need == 0) text_addf(out, "◆ %s tells the others\n\n", node_name(best));
-    else
-        text_addf(out, "◆ %s asks for votes\n%s, %u needed\n", node_name(best),
-                  figure_votes(state, state_signers(state, best)).at, self->need);
-    return status_looks[self->status[best]].style;
-}
-
-/* Why the built-in election has no candidate. */
-static void say_obstacle(const struct scene *self, struct text *out) {
-    const struct node_set side = state_connected(self->state);
-    const struct state_node *first = NULL; /* whose promise ends first */
-    for (uint8_t i = 0; i < self->view->nodes; i++) {
-        const struct state_node *node = &self->state->node[i];
-        if (set_has(side, i) && (first == NULL || node->promise_us < first->promise_us))
-            first = node;
-    }
-    if (!state_is_quorum(self->state, side)) {
-        text_addf(out, "no side has %u vote%s\n", self->need, plural(self->need));
-    } else if (first == NULL || first->promise_us <= self->now_us) {
-        text_add(out, "somebody will stand soon\n");
-    } else {
-        if (first->voted == NODE_NONE) text_add(out, "nobody may vote yet\n");
-        else text_addf(out, "votes are promised to %s\n", node_name(first->voted));
-        text_addf(out, "for another %s\n", figure_time(first->promise_us - self->now_us).at);
-    }
-}
-
-enum style scene_say_leaders(const struct scene *self, struct text *out) {
-    const struct state *state = self->state;
-    bool lingers;
-    const struct node_set leaders = leaders_shown(state, self->now_us, &lingers);
-    struct short_text since = figure_time(self->now_us - self->availability.since_us);
-    if (set_is_empty(leaders)) {
-        const enum style style = (self->programs ? say_candidates : say_best_candidate)(self, out);
-        text_addf(out, "no leader for %s\n", since.at);
-        if (set_is_empty(state_live(state))) text_add(out, "all nodes are down\n");
-        else if (style == STYLE_WARN && !self->programs) say_obstacle(self, out);
-        return style;
-    }
-    const uint8_t leader = set_first(leaders);
-    const struct state_node *node = &state->node[leader];
-    if (lingers) {
-        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).at,
-                  since.at);
-        return STYLE_WARN;
-    }
-    if (set_count(leaders) > 1) {
-        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).at,
-                  set_count(leaders) == 2 ? "both" : "all", since.at);
-        return STYLE_BAD;
-    }
-    if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
-        text_addf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n", node_name(leader),
-                  figure_time(node->lease_us - self->now_us).at,
-                  figure_votes(state, state_component(state, leader)).at, self->need);
-        return STYLE_WARN;
-    }
-    const uint32_t term = self->programs ? node->term : node->lease_term;
-    if (self->programs) since = figure_time(self->now_us - node->changed_us);
-    text_addf(out, "★ %s leads\n", node_name(leader));
-    if (!self->programs || term != TERM_NONE) text_addf(out, "term %s\n", words_term(term).at);
-    text_addf(out, "for %s\n", since.at);
-    return STYLE_LEADER;
-}
 
 /* ---- the story ---- */
-
-/* Two worlds show their clients' writes, so refused writes to the shared resource are left out:
- * they would be mistaken for those. */
-static struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
-    struct story story = view->story;
-    story_time(&story, view->state, now_us);
-    const int count = story.count;
-    story.count = 0;
-    for (int i = 0; i < count; i++) {
-        if (d->second == NULL || story.step[i].kind != STORY_REFUSED)
-            story.step[story.count++] = story.step[i];
-    }
-    return story;
-}
-
-struct story story_shown(const struct dashboard *d) {
-    if (story_cursor.picked) return story_cursor.story;
-    return subject_info[d->view->header.subject].has_log_events ? logs_story(d)
-                                                                : story_of(d, d->view, d->now_us);
-}
-
-int story_step_in_row(const struct story *story, int picked, int rows, int row) {
-    int first = story->count > rows ? story->count - rows + 1 : 1;
-    if (picked > 0 && picked < first) first = picked;
-    return row == 0 ? 0 : first + row - 1;
-}
 
 static enum style step_style(const struct story_step *step) {
 #define X(symbol, sign, style, ...) STYLE_##style,
@@ -230,40 +92,6 @@ static bool draw_first_steps(const struct scene *self, struct rect rect) {
 }
 
 /* ---- one ring ---- */
-
-void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
-                   struct cells *cells) {
-    enum { LEGEND_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
-    const struct view *view = second ? second_view(d->second, d->now_us) : d->view;
-    out->d = d;
-    out->cells = cells;
-    out->view = view;
-    out->state = view->state;
-    out->now_us = second ? second_time_us(d->second, d->now_us) : d->now_us;
-    out->programs = subject_info[view->header.subject].reports_roles;
-    out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
-    out->availability = state_availability(view->state, out->now_us);
-    for (uint8_t i = 0; i < view->nodes; i++)
-        out->status[i] = state_status(view->state, i, out->now_us);
-
-    const int bars = view->header.has_clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
-    stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
-    out->rect = rect;
-    if (out->stage.fits) out->rect.rows -= bars; /* else each node's row has its bar */
-
-    /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
-    struct partners partners;
-    struct command planned[LINK_COMMANDS_MAX];
-    for (uint8_t i = 0; i < NODES_MAX; i++) partners.of[i] = i;
-    if (second) partners = second_partners(d->second, d->view->state, view->state, d->now_us);
-    for (uint8_t i = 0; i < NODES_MAX; i++) out->in_first[partners.of[i]] = i;
-    out->cuts = view->state->cuts;
-    for (int i = 0, count = links_commands(d, planned); i < count; i++) {
-        partners_apply(&partners, &planned[i]);
-        cuts_command(&out->cuts, &planned[i]);
-    }
-    out->sides = cuts_sides(&out->cuts, out->side);
-}
 
 /* Without room for the stage: the headline in one row, a row for each node, then the story. */
 static void draw_list(const struct scene *self, char *headline, enum style style) {
@@ -405,13 +233,6 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
     scene_compute(&scene, d, false, rect, cells);
     draw_scene(&scene, rect);
-}
-
-void story_pick(struct dashboard *d, int at) {
-    story_cursor.story = story_shown(d);
-    story_cursor.picked = story_cursor.story.count > 0;
-    if (story_cursor.picked) story_cursor.at = clamp(at, 0, story_cursor.story.count - 1);
-    else answer_refuse(d, "nothing has happened yet");
 }
 
 static void key_move(struct dashboard *d) {

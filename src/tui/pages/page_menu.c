@@ -1,9 +1,20 @@
 /* A list to choose from. */
+#include "tui/pages/page_menu.h"
+
 #include "base/require.h"
 #include "base/text.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
+#include "tui/widgets/input.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
 
 enum {
     MENU_COLS = 116,

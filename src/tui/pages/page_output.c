@@ -1,4 +1,6 @@
 /* The end of what the selected node's program has written to stderr. */
+#include "tui/pages/page_output.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -8,9 +10,14 @@
 #include "trace/event.h"
 #include "trace/subject.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
 #include "tui/pages/system_parts.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
 
 enum {
     TAIL_BYTES = 32768,

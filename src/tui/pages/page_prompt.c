@@ -1,5 +1,8 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words. */
+#include "tui/pages/page_prompt.h"
+
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/error.h"
 #include "base/node.h"
@@ -13,12 +16,38 @@
 #include "trace/command.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_faults.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/keys/key_time.h"
+#include "tui/keys/link.h"
+#include "tui/model/act.h"
+#include "tui/model/actions.h"
+#include "tui/model/answer.h"
+#include "tui/model/breakpoint.h"
+#include "tui/model/config.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
-#include "tui/pages/pages.h"
+#include "tui/model/intake.h"
+#include "tui/model/library.h"
+#include "tui/model/limits.h"
+#include "tui/model/next_run.h"
+#include "tui/model/progress.h"
+#include "tui/model/speed.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/menu_worlds.h"
+#include "tui/pages/page_exec.h"
+#include "tui/pages/page_help.h"
+#include "tui/pages/pages.h" /* prompt_page */
+#include "tui/pages/save.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
+#include "tui/widgets/input.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
 
 enum { HISTORY_MAX = 50 };
 

@@ -2,6 +2,7 @@
  * The first lane is repeated on the right, so that tokens go left to right all round the ring. */
 #include <inttypes.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/macros.h"
 #include "base/node.h"
@@ -16,13 +17,26 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/look.h"
+#include "tui/draw/pen.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/keys/key_playlist.h"
+#include "tui/model/actions.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
+#include "tui/model/past.h"
 #include "tui/pages/diagram.h"
+#include "tui/pages/page_help.h"
 #include "tui/pages/pages.h"
+#include "tui/pages/screen.h"
 #include "tui/pages/system_parts.h"
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
 #include "view/story.h"
 #include "view/view.h"
 

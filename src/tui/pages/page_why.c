@@ -1,5 +1,7 @@
 /* The answers to "why?": why a node leads or does not, and why an event happened.
  * They are worked out once, when a key asks; the sheet only draws them. */
+#include "tui/pages/page_why.h"
+
 #include <inttypes.h>
 
 #include "base/node.h"
@@ -11,12 +13,18 @@
 #include "trace/event.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/actions.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
+#include "tui/model/past.h"
 #include "tui/model/playhead.h"
-#include "tui/pages/pages.h"
+#include "tui/pages/pages.h" /* why_page */
 #include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
 #include "why/why.h"
 #include "why/why_node.h"
 #include "why/words.h"

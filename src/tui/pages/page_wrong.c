@@ -1,4 +1,6 @@
 /* Searches from the moment that is shown for a way to a violation, and makes a branch of it. */
+#include "tui/pages/page_wrong.h"
+
 #include <stdlib.h>
 
 #include "base/node.h"
@@ -17,10 +19,18 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/writes.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/act.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/link.h"
-#include "tui/pages/pages.h"
+#include "tui/model/intake.h"
+#include "tui/model/library.h"
+#include "tui/model/past.h"
+#include "tui/model/speed.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
 #include "why/words.h"
 
 /* Real time.  Where that stands still (D7), a unit of work counts as a microsecond. */

@@ -1,18 +1,18 @@
 /* One ring on the main page.  page_main.c draws what is between the panels, main_panels.c the
  * nodes, and main_ring.c the links and the messages on them.  Two worlds are two scenes. */
-#pragma once
-
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/stat.h>
 
 #include "base/node.h"
-#include "base/text.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/stage.h"
 #include "tui/model/dashboard.h"
 #include "view/view.h"
+
+#pragma once
 
 struct scene {
     const struct dashboard *d;
@@ -47,22 +47,3 @@ static inline struct rect scene_rect(const struct scene *self, struct rect rect)
     return (struct rect){ self->rect.row + rect.row, self->rect.col + rect.col, rect.rows,
                           rect.cols };
 }
-
-void scene_draw_links(const struct scene *self);
-/* Call it after the texts are drawn, which messages avoid, and before the panels. */
-void scene_draw_messages(const struct scene *self);
-void scene_draw_panel(const struct scene *self, uint8_t node);
-/* The same in one row, for screens that have no room for the stage. */
-void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect);
-/* Which world this is and whether it is safe, in one row (status.c). */
-void scene_draw_status(const struct scene *self, struct rect rect);
-/* Adds the lines of the headline, each with a newline.  Returns the style of the first. */
-enum style scene_say_leaders(const struct scene *self, struct text *out);
-
-/* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
-struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers);
-
-struct short_text figure_time(int64_t us);          /* "0.2 s", "12 s": it changes calmly */
-struct short_text figure_dots(int votes, int need); /* "●●○" */
-/* "2 of 5 votes" */
-struct short_text figure_votes(const struct state *state, struct node_set voters);

@@ -1,8 +1,11 @@
 /* The rows around every page of a ring: the title, the status line, and the sentence below.
  *
  * The number before each item's style is its weight: narrow screens leave out the lightest. */
+#include "tui/pages/status.h"
+
 #include <inttypes.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/node.h"
 #include "base/text.h"
@@ -21,8 +24,16 @@
 #include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/writes.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/playlist.h"
+#include "tui/model/speed.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/headline.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"

@@ -2,6 +2,7 @@
 #include "tui/pages/system_parts.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 #include "base/node.h"
 #include "base/text.h"
@@ -9,8 +10,13 @@
 #include "trace/header.h"
 #include "trace/state.h"
 #include "trace/writes.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/headline.h"
 #include "tui/pages/scene.h"
 #include "why/situation.h"
 

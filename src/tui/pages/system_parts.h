@@ -2,10 +2,13 @@
 #pragma once
 
 #include <stdint.h>
+#include <sys/stat.h>
 
 #include "base/text.h"
 #include "trace/state.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
 

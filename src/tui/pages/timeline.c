@@ -1,15 +1,19 @@
 /* The whole run as one line: marks, the playhead, and what lies ahead.
  * Times on the line are folded ones: in logs, long quiet periods are shortened. */
+#include "tui/pages/timeline.h"
+
 #include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "run/history.h"
+#include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/folds.h"
 #include "tui/model/playhead.h"
-#include "tui/pages/logs_pages.h"
-#include "tui/pages/pages.h"
 #include "why/words.h"
 
 enum { LABEL_COLS = 9 };
@@ -20,7 +24,8 @@ static struct {
     int64_t span_us;
 } line;
 
-int64_t timeline_us(int col) {
+/* When a column begins; for the one after the last, its end. */
+static int64_t timeline_us(int col) {
     return line.span_us / line.rect.cols * col +
            line.span_us % line.rect.cols * col / line.rect.cols;
 }
@@ -33,6 +38,20 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     for (size_t i = 0; span_us < time_max(end_us, 1); i++)
         span_us = i < COUNT_OF(steps_s) ? steps_s[i] * US_PER_S : 2 * span_us;
     return span_us;
+}
+
+/* Writes the length of each fold into the timeline in `rect`, where it fits: "//3 d//". */
+static void logs_label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
+    for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
+        if (cells_at(cells, rect, 0, col) == '/') continue;
+        const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
+        if (col > from && fold != NULL) {
+            const struct short_text length = words_duration(fold->to_us - fold->from_us);
+            const int first = from + (col - from - text_columns(length.at)) / 2;
+            if (first > from) cells_text(cells, rect, 0, first, STYLE_DIM, length.at);
+        }
+        from = col + 1;
+    }
 }
 
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {

@@ -9,7 +9,7 @@
 #include <stddef.h>
 
 #include "base/error.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/cells.h"
 #include "tui/themes.h"
 
 /* ---- keys (codes.c) ---- */

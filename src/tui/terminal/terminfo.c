@@ -7,7 +7,7 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/theme.h"
 #include "tui/terminal/keyboard.h"
 #include "tui/terminal/output_queue.h"
 

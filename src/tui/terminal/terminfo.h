@@ -4,7 +4,7 @@
 #include <stdbool.h>
 
 #include "base/error.h"
-#include "tui/draw/draw.h"
+#include "tui/draw/theme.h"
 
 /* The terminfo entry of an xterm, as $TERMINFO takes it, or "".  The Makefile generates it. */
 extern const char terminfo_xterm[];

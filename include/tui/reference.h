@@ -1,0 +1,11 @@
+/* What the help and the man page say about the dashboard. */
+#pragma once
+
+#include "io/manual.h"
+
+/* The i-th word of --view; NULL: no more. */
+const char *view_name(int i);
+/* Lists the keys of every page. */
+void keys_list(struct manual *out);
+/* Lists the statements of a script for --keys. */
+void reference_script(struct manual *out);

@@ -1,0 +1,101 @@
+/* Takes each key, click or paste to where it belongs. */
+#include "tui/dispatch.h"
+
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/keys/press.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/playlist.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/timeline.h"
+#include "tui/seek.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/input.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
+
+/* Real time after which a paste is over, even if its end never came. */
+enum { PASTE_TIMEOUT_US = 400000 };
+
+static bool is_text(int code) {
+    return (code >= ' ' && code <= '~') || code == CODE_ENTER || code == CODE_TAB;
+}
+
+/* Takes the key if it is part of a paste: into the line being typed, or nowhere. */
+static bool paste_takes(struct dashboard *d, int code) {
+    static int64_t until_us = TIME_PAST;
+    static bool blank; /* a line break is waiting to become a blank */
+    const bool breaks = code == CODE_ENTER || code == CODE_TAB;
+    const bool goes_on = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
+    if (code != CODE_PASTE_BEGIN && !goes_on) return false;
+    until_us = code == CODE_PASTE_END ? TIME_PAST : d->real_us + PASTE_TIMEOUT_US;
+
+    /* Text goes into an open input as one line, which waits for a real Enter. */
+    if (page_on_top(d)->kind != PAGE_INPUT) {
+        answer_refuse(d, "pasted text is not taken as keys; : takes a statement");
+    } else if (is_text(code) && !breaks) {
+        if (blank) input_type(d, ' ');
+        input_type(d, code);
+    }
+    blank = breaks;
+    return true;
+}
+
+static void click_at(struct dashboard *d, int row, int col) {
+    struct click click = cells_click(&d->cells, row, col);
+    const int code = (int)click.number;
+    for (int off = -1; off <= 1 && click.on == CLICK_NOTHING; off += 2) { /* lines are thin */
+        const struct click near = cells_click(&d->cells, row + off, col);
+        if (near.on == CLICK_EVENT) click = near;
+    }
+    if (click.on == CLICK_NODE && click.number >= d->view->nodes) {
+        answer_refuse(d, "%s is in the other world only", node_name((uint8_t)click.number));
+        return;
+    }
+    for (int i = d->on_top_count; i >= 0; i--) {
+        const struct page *page = i > 0 ? d->on_top[i - 1] : d->page;
+        if (page->click != NULL && page->click(d, click)) return;
+    }
+    if (click.on == CLICK_NODE) d->selected = (uint8_t)click.number;
+    if (click.on == CLICK_TIME) timeline_go(d, click.number);
+    if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells.rows - 1))
+        press(d, key_find(d, code), code);
+}
+
+/* Are PgUp and PgDn a presenter's clicker now? */
+static bool playlist_has_clicker(const struct dashboard *d) {
+    const struct page *top = page_on_top(d);
+    const bool presents = place_of(d).lecture || (d->projector && is_reading(d));
+    return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
+}
+
+void key_press(struct dashboard *d, const struct term_key *pressed) {
+    const int code = pressed->code;
+    REQUIRE(d->selected < d->view->nodes);
+    if (code != CODE_RESIZE) d->first_start = d->actions.borrowed = false;
+    if (code != CODE_RESIZE && d->seek.active) seek_stop(d, true);
+    d->changed = true;
+    if (paste_takes(d, code)) return;
+
+    const bool is_clicker =
+        (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && playlist_has_clicker(d);
+    const struct key *key = is_clicker ? find(d, &main_page, true, code) : key_find(d, code);
+    if (key == NULL || key->press != key_redraw) answer_begin(d, false);
+    if (code == CODE_MOUSE) {
+        click_at(d, pressed->row, pressed->col);
+    } else if (key != NULL) {
+        press(d, key, code);
+    } else if (!input_type(d, code) && is_text(code)) {
+        if (find(d, d->page, true, code) != NULL)
+            answer_refuse(d, "Esc first, then %s", code_name(code));
+        else if (!subject_info[d->view->header.subject].takes_faults)
+            answer_refuse(d, "%s", why_no_branch(d));
+        else answer_refuse(d, "no such key: ? lists them");
+    }
+}

@@ -1,0 +1,8 @@
+/* Takes each key, click or paste to where it belongs. */
+#pragma once
+
+#include "tui/model/dashboard.h"
+#include "tui/terminal/display.h"
+
+/* One key or click from the terminal or from a script. */
+void key_press(struct dashboard *d, const struct term_key *pressed);

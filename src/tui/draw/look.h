@@ -1,0 +1,27 @@
+/* The styles and glyphs of nodes, messages and events. */
+#pragma once
+
+#include <stdint.h>
+
+#include "election/message.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "tui/draw/style.h"
+
+/* How a node's status, and a token of the built-in election, look on every page. */
+extern const struct look {
+    enum style style;
+    const char *glyph;
+    uint32_t line; /* in the space-time diagram */
+} status_looks[STATUS_COUNT], token_looks[MESSAGE_COUNT];
+
+/* How an event looks in the list of events and in the space-time diagram. */
+enum { SIGN_WEIGHT_MAX = 9 };
+struct sign {
+    enum style style;
+    const char *glyph;
+    int weight;       /* on a node's lane the heaviest is on top; 0: it is not there */
+    const char *word; /* beside the lane; may be NULL */
+};
+/* An event without a look of its own is a dim dot. */
+struct sign sign_of(const struct event *event);

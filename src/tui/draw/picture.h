@@ -1,0 +1,24 @@
+/* The grid of cells as a file: text, ANSI or SVG. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "tui/draw/cells.h"
+#include "tui/themes.h"
+
+/* Every format but PICTURE_SVG and PICTURE_ANSI is plain text. */
+void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
+                   FILE *out);
+/* The format that a file name's .txt, .ans or .svg stands for; false for other names. */
+bool picture_format(const char *path, enum picture_format *out);
+
+/* A box-drawing character as lines.  Those of a font leave gaps between the rows. */
+struct picture_stroke {
+    uint32_t rune;
+    int width;
+    const char *path; /* SVG, from the top left corner of a cell of 9 x 19 */
+};
+/* NULL: the character is drawn as text. */
+const struct picture_stroke *picture_stroke(uint32_t rune);

@@ -1,0 +1,67 @@
+/* One row of items, of which the least important are left out. */
+#include "tui/draw/strip.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+
+struct text strip_begin(struct strip *self, int weight, enum style style) {
+    REQUIRE(self->count < STRIP_ITEMS_MAX);
+    struct strip_item *item = &self->item[self->count++];
+    *item = (struct strip_item){ .weight = weight, .style = style, .right = self->right };
+    return text_in(item->text, sizeof item->text);
+}
+
+void strip_add(struct strip *self, int weight, enum style style, const char *format, ...) {
+    struct text text = strip_begin(self, weight, style);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+}
+
+void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
+    struct strip_item *const end = self->item + self->count;
+    const int gap = text_columns(self->separator);
+    int width = 2 - gap; /* a blank at each end, no separator before the first item */
+    for (struct strip_item *item = self->item; item < end; item++) {
+        item->cols = text_columns(item->text);
+        if (item->cols > 0) width += gap + item->cols;
+    }
+    while (width > rect.cols) {
+        struct strip_item *lightest = NULL;
+        for (struct strip_item *item = self->item; item < end; item++) {
+            if (item->cols > 0 && (lightest == NULL || item->weight <= lightest->weight))
+                lightest = item;
+        }
+        if (lightest == NULL) break;
+        width -= gap + lightest->cols;
+        lightest->cols = 0;
+    }
+    /* A blank separator is not drawn: it would erase the background of a bar. */
+    const bool separates = self->separator[strspn(self->separator, " ")] != '\0';
+    int col = 1;
+    for (struct strip_item *item = self->item; item < end; item++) {
+        if (item->cols == 0) continue;
+        if (separates && !item->right && col > 1)
+            draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
+        item->col = item->right ? col + rect.cols - width : col;
+        col += cells_text(cells, rect, 0, item->col, item->style, item->text) + gap;
+    }
+}
+
+void strip_draw_bar(struct strip *self, struct cells *cells, struct rect rect, enum style style) {
+    for (int col = 0; col < rect.cols; col++) cells_put(cells, rect, 0, col, ' ', style);
+    strip_draw(self, cells, rect);
+    for (const struct strip_item *item = self->item; item < self->item + self->count; item++) {
+        if (item->style != STYLE_WARN || item->cols == 0) continue;
+        cells_put(cells, rect, 0, item->col - 1, ' ', STYLE_WARN);
+        cells_put(cells, rect, 0, item->col + item->cols, ' ', STYLE_WARN);
+        cells_mark(cells, rect, 0, item->col - 1, item->cols + 2, true);
+    }
+}

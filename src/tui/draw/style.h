@@ -1,0 +1,42 @@
+/* The styles that a cell can have. */
+#pragma once
+
+/* Styles name meanings, not colours.  Each has attributes (bold, dim, reverse, underline) for no
+ * colours; attributes and a colour (on dark, on light) for 8 colours; attributes and a colour in
+ * each of THEMES for 256.  Leaders are gold and followers green; the hues follow Okabe and Ito.
+ * Contrast and colour-blind safety are measured in tests/unit/tui_draw.c. */
+#define STYLES(X)                                                                                  \
+    X(PLAIN, 0, 0, { NONE, NONE }, 0, { NONE, NONE, 231, NONE, NONE })                             \
+    X(DIM, D, D, { NONE, NONE }, 0, { 245, 242, 250, 245, 242 })                                   \
+    X(TITLE, B, B, { NONE, NONE }, B, { 252, 236, 231, 252, 236 })                                 \
+    X(SELECTED, B, B, { NONE, NONE }, B, { 231, 16, 231, 231, 16 })                                \
+    X(FOLLOWER, 0, 0, { 2, 2 }, 0, { 43, 29, 48, 78, 29 })                                         \
+    X(STANDING, U, 0, { 5, 5 }, 0, { 175, 132, 218, 218, 163 })                                    \
+    X(ELECTED, U, 0, { 6, 6 }, 0, { 75, 25, 75, 69, 19 })                                          \
+    X(LEADER, B, B, { 3, 4 }, B, { 220, 130, 226, 228, 94 })                                       \
+    X(DOWN, D, D, { NONE, NONE }, 0, { 243, 246, 250, 243, 246 })                                  \
+    X(STALLED, U, U, { 7, 0 }, 0, { 180, 94, 223, 180, 94 })                                       \
+    X(GOOD, 0, 0, { 2, 2 }, 0, { 43, 29, 48, 78, 29 })                                             \
+    X(WARN, B, 0, { 3, 5 }, 0, { 215, 130, 208, 208, 52 })                                         \
+    X(BAD, B | R, B, { 1, 1 }, B, { 203, 160, 208, 208, 52 })                                      \
+    X(TOKEN_ELECTION, U, B, { 5, 5 }, B, { 175, 132, 218, 218, 163 })                              \
+    X(TOKEN_LEADER, B, B, { 3, 4 }, B, { 220, 130, 226, 228, 94 })                                 \
+    X(CUT, B, 0, { 1, 1 }, 0, { 209, 160, 208, 208, 52 })                                          \
+    X(KEY, B, B, { 6, 4 }, B, { 75, 25, 75, 69, 19 })                                              \
+    X(BAR, 0, 0, { 6, 6 }, 0, { 73, 67, 123, 73, 67 })                                             \
+    X(BAR_EMPTY, D, D, { NONE, NONE }, 0, { 238, 251, 242, 238, 251 })                             \
+    X(FRAME, D, D, { NONE, NONE }, 0, { 239, 249, 246, 239, 249 })                                 \
+    X(ERROR, B, B, { 1, 1 }, B, { 203, 160, 208, 208, 52 })                                        \
+    X(STATUS, R, R, { NONE, NONE }, 0, { 252, 238, 231, 252, 238 })                                \
+    X(LINK, 0, 0, { NONE, NONE }, 0, { 243, 246, 250, 243, 246 })                                  \
+    X(SIDE_1, 0, 0, { 3, 3 }, 0, { 137, 94, 222, 137, 94 })                                        \
+    X(SIDE_2, 0, 0, { 4, 4 }, 0, { 68, 25, 117, 68, 25 })                                          \
+    X(SIDE_3, 0, 0, { 5, 5 }, 0, { 97, 91, 183, 97, 91 })                                          \
+    X(SIDE_4, 0, 0, { 2, 2 }, 0, { 65, 22, 114, 65, 22 })
+
+enum style {
+#define X(symbol, ...) STYLE_##symbol,
+    STYLES(X)
+#undef X
+    STYLE_COUNT
+};

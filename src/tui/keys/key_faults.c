@@ -1,0 +1,112 @@
+/* The keys that cause faults and repair them. */
+#include "tui/keys/key_faults.h"
+
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "ring/ring.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "tui/model/act.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/recorder.h"
+#include "why/words.h"
+
+static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
+    struct command command = command_of(kind);
+    command.who = set_of(node);
+    act_on_ring(d, &command, 1);
+}
+
+void key_kill_or_stall(struct dashboard *d) {
+    const struct state_node *node = selected_node(d);
+    if (!node->live)
+        answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
+                      d->key == 'k' ? " already" : "");
+    else if (d->key == 'k') act_on_node(d, COMMAND_KILL, d->selected);
+    else act_on_node(d, node->frozen ? COMMAND_WAKE : COMMAND_STALL, d->selected);
+}
+
+void key_revive(struct dashboard *d) {
+    if (!selected_node(d)->live) act_on_node(d, COMMAND_REVIVE, d->selected);
+    else if (selected_node(d)->frozen)
+        answer_refuse(d, "%s is stalled, not down: s wakes it", node_name(d->selected));
+    else answer_refuse(d, "%s is not down", node_name(d->selected));
+}
+
+void key_end_leader(struct dashboard *d) {
+    const uint8_t leader = state_leader(d->view->state, d->now_us);
+    const bool kills = d->key == 'K';
+    if (!kills && subject_info[d->view->header.subject].has_sandbox)
+        answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
+    else if (leader == NODE_NONE)
+        answer_refuse(d, "nobody leads at the moment, so there is %s",
+                      kills ? "no leader to kill" : "nothing to hand over");
+    else if (!kills && d->view->state->node[leader].frozen)
+        answer_refuse(d, "%s leads, but is stalled: it can do nothing until s wakes it",
+                      node_name(leader));
+    else act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
+}
+
+void key_toggle_disk(struct dashboard *d) {
+    struct statement disk = { .command = command_of(COMMAND_DISK) };
+    struct statement_error error;
+    disk.command.who = set_of(d->selected);
+    disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
+    if (statement_suits(&disk, &d->view->header, &error)) act_on_ring(d, &disk.command, 1);
+    else answer_refuse(d, "%s", error.message);
+}
+
+void key_isolate(struct dashboard *d) {
+    struct command heal[NODES_MAX];
+    int count = 0;
+    const struct command cut_off = command_for(COMMAND_ISOLATE, set_of(d->selected));
+    if (!state_reflects(d->view->state, &cut_off)) {
+        act_on_node(d, COMMAND_ISOLATE, d->selected);
+        return;
+    }
+    for (uint8_t other = 0; other < d->view->nodes; other++) {
+        if (other == d->selected) continue;
+        heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
+    }
+    act_on_ring(d, heal, count);
+}
+
+void key_heal(struct dashboard *d) {
+    const struct command command = command_of(COMMAND_HEAL);
+    if (cuts_any(&d->view->state->cuts)) act_on_ring(d, &command, 1);
+    else if (set_is_empty(d->view->state->hung_disks)) answer_refuse(d, "no link is cut");
+    else answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
+}
+
+void key_undo(struct dashboard *d) {
+    static struct command repairs[RECORDER_REPAIRS_MAX];
+    int fault;
+    if (!may_act(d)) return;
+    const int count =
+        recorder_repair(d->branch->recorder, d->view->state, d->now_us, &fault, repairs);
+    if (count == 0) {
+        answer_refuse(d, "nothing to undo: no fault is in force");
+        return;
+    }
+    const struct command undone = d->branch->recorder->row[fault].command;
+    const bool branches = d->playhead->past; /* then the answer is about the new branch */
+    if (!act_on_ring(d, repairs, count) || branches) return;
+
+    /* Undoing a fault does not bring the old leader back: say so. */
+    const struct state *state = present_view(d)->state;
+    const uint8_t leader = state_leader(state, d->present_us);
+    struct text answer = answer_begin(d, false);
+    text_add(&answer, "undone: ");
+    command_print(&undone, &answer);
+    if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
+        text_addf(&answer, "; %s %s", words_names(repairs->who).at,
+                  set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
+    if (leader != NODE_NONE) text_addf(&answer, "; %s still leads", node_name(leader));
+}

@@ -1,0 +1,19 @@
+/* The keys that cause faults and repair them.  Each answers why, if it cannot. */
+#pragma once
+
+#include "tui/model/dashboard.h"
+
+/* k kills the selected node; s stalls or wakes it. */
+void key_kill_or_stall(struct dashboard *d);
+/* Restarts the selected node. */
+void key_revive(struct dashboard *d);
+/* K kills the leader; R makes it resign. */
+void key_end_leader(struct dashboard *d);
+/* Makes the disk of the selected node hang, or frees it. */
+void key_toggle_disk(struct dashboard *d);
+/* Cuts the selected node off from all others, or reconnects it. */
+void key_isolate(struct dashboard *d);
+/* Restores all links. */
+void key_heal(struct dashboard *d);
+/* Undoes the last fault that is still in force. */
+void key_undo(struct dashboard *d);

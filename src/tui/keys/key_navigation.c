@@ -1,0 +1,39 @@
+/* The keys that select a node, open and close pages, and leave. */
+#include "tui/keys/key_navigation.h"
+
+#include "threads/sys.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
+
+void key_select(struct dashboard *d) {
+    key_to_node(d, &d->selected);
+}
+
+void key_page(struct dashboard *d) {
+    const struct page *const *at = pages_of(d);
+    int codes[KEY_CODES_MAX];
+    const int code = d->key == CODE_F1 ? '?' : d->key;
+    while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code) at++;
+    if (*at == d->page) d->page = pages_of(d)[0];
+    else if (*at == page_on_top(d)) page_close(d);
+    else if ((*at)->open == NULL || (*at)->open(d)) page_open(d, *at);
+}
+
+void key_close(struct dashboard *d) {
+    if (d->on_top_count > 0) page_close(d);
+    else d->page = pages_of(d)[0];
+}
+
+void key_quit(struct dashboard *d) {
+    if (IN_BROWSER) answer_refuse(d, "close the tab to quit; :restart starts over");
+    else d->over = true;
+}
+
+void key_redraw(struct dashboard *d) {
+    (void)d;
+    display_redraw();
+}

@@ -1,0 +1,15 @@
+/* The keys that select a node, open and close pages, and leave. */
+#pragma once
+
+#include "tui/model/dashboard.h"
+
+/* Selects the node of a digit, or the next or previous one (Tab, S-Tab, arrows). */
+void key_select(struct dashboard *d);
+/* Opens the page whose key this is; on that page itself, returns home. */
+void key_page(struct dashboard *d);
+/* Closes the topmost sheet or dialog, or else returns to the first page. */
+void key_close(struct dashboard *d);
+/* Ends the dashboard; a browser refuses. */
+void key_quit(struct dashboard *d);
+/* Makes the terminal draw every cell of the next frame. */
+void key_redraw(struct dashboard *d);

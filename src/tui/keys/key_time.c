@@ -1,0 +1,74 @@
+/* The keys that pause, step, change the speed and move through the past. */
+#include "tui/keys/key_time.h"
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "run/engine.h"
+#include "run/session.h"
+#include "scenario/player.h"
+#include "trace/subject.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/pace.h"
+#include "tui/model/playhead.h"
+#include "tui/model/speed.h"
+#include "tui/terminal/display.h"
+
+#define HELD_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
+
+void key_speed(struct dashboard *d) {
+    static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
+                                       SPEED_MAX_PERMILLE };
+    const uint32_t now = speed_now(d);
+    uint32_t slower = 0, faster = 0;
+    for (size_t i = 0; i < COUNT_OF(speeds); i++) {
+        if (speeds[i] < now) slower = speeds[i];
+        if (speeds[i] > now && faster == 0) faster = speeds[i];
+    }
+    const uint32_t next = d->key == '+' ? faster : slower;
+    if (d->key == '=') set_speed(d, 0);
+    else if (next != 0) set_speed(d, next);
+    else
+        answer_refuse(d,
+                      d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
+}
+
+void key_jump(struct dashboard *d) {
+    const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
+    const bool forward = d->key == '.' || d->key == '>' || d->key == CODE_RIGHT;
+    const char *what = to == JUMP_MARK ? "mark" : "event";
+    if (playhead_jump(d->playhead, to, forward, d->present_us)) show_moment(d);
+    else if (!forward) refuse_earlier(d, text_temp("no earlier %s", what));
+    else if (!d->playhead->past) answer_refuse(d, "this is the present; , goes back in time");
+    else if (d->live) answer_refuse(d, "no later %s yet; n returns to now", what);
+    else answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
+}
+
+void key_pause(struct dashboard *d) {
+    struct playhead *head = d->playhead;
+    if (head->past) {
+        head->playing = !head->playing;
+        if (head->playing && head->recorded && head->t_us >= head->last_us) playhead_to(head, 0);
+        d->played_us = d->real_us;
+        show_moment(d);
+    } else if (d->lesson.holds) {
+        answer_refuse(d, HELD_BY_LESSON);
+    } else if (session_follows(d->session) || may_act(d)) {
+        set_paused(d, !d->branch->paused);
+        if (d->branch->paused && subject_info[d->session->header.subject].runs_in_real_time)
+            answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");
+    }
+}
+
+void key_step(struct dashboard *d) {
+    if (d->playhead->past) {
+        key_jump(d);
+    } else if (subject_info[d->session->header.subject].runs_in_real_time) {
+        answer_refuse(d, "a real system has steps only in its past: , goes back");
+    } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
+        answer_refuse(d, HELD_BY_LESSON);
+    } else if (may_act(d)) {
+        if (d->branch->paused) engine_run_for(&d->session->engine, step_us(d));
+        else answer_refuse(d, "the clock runs: Space stops it, then . steps");
+    }
+}

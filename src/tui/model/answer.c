@@ -1,0 +1,44 @@
+/* The line in which the dashboard answers the user. */
+#include "tui/model/answer.h"
+
+#include <stdarg.h>
+
+#include "base/text.h"
+#include "run/history.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/playhead.h"
+
+struct text answer_begin(struct dashboard *d, bool bad) {
+    struct text text = text_in(d->answer, sizeof d->answer);
+    d->answer_bad = bad;
+    d->answer_echo = false;
+    d->answered_us = d->real_us;
+    d->changed = true;
+    return text;
+}
+
+void answer_with(struct dashboard *d, const char *format, ...) {
+    struct text text = answer_begin(d, false);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+}
+
+bool answer_refuse(struct dashboard *d, const char *format, ...) {
+    struct text text = answer_begin(d, true);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return false;
+}
+
+bool refuse_earlier(struct dashboard *d, const char *words) {
+    return answer_refuse(d, "%s", playhead_none_before(d->playhead, words));
+}
+
+void say_forgotten(struct dashboard *d, int64_t t_us) {
+    if (d->playhead->past && t_us < history_from_us(&d->playhead->history))
+        answer_with(d, "that moment is forgotten; this is the oldest that --memory keeps");
+}

@@ -1,0 +1,75 @@
+/* Stops the clock or the playback when a condition becomes true. */
+#include "tui/model/breakpoint.h"
+
+#include <sys/stat.h>
+
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "run/engine.h"
+#include "scenario/condition.h"
+#include "trace/state.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/speed.h"
+#include "why/words.h"
+
+static void arm(struct breakpoint *self, const struct state *state, int64_t now_us) {
+    self->active = true;
+    self->checked_us = now_us;
+    condition_watch(&self->watch, state);
+    self->already_us = condition_look(&self->watch, &self->condition, state, now_us);
+}
+
+bool breakpoint_command(struct dashboard *d, const char *words, struct statement_error *error) {
+    struct breakpoint *self = &d->breakpoint;
+    struct condition condition;
+    if (text_equal(words, "off")) {
+        self->active = false;
+    } else if (*words != '\0') {
+        if (!condition_parse(words, d->view->nodes, &condition, error)) return false;
+        self->condition = condition;
+        arm(self, d->view->state, d->now_us);
+    }
+    struct text answer = answer_begin(d, false);
+    text_add(&answer, self->active ? "the clock stops when: " : "no breakpoint is set");
+    if (self->active) condition_print(&self->condition, &answer);
+    if (self->active && self->already_us != TIME_NEVER)
+        text_add(&answer, " (already true; stops the next time it becomes true)");
+    return true;
+}
+
+bool is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
+    if (!self->active) return false;
+    if (now_us < self->checked_us) { /* the user went back */
+        arm(self, state, now_us);
+        return false;
+    }
+    int64_t at_us = time_max(state->now_us, self->checked_us);
+    for (; self->active && at_us <= now_us;
+         at_us = condition_again_us(&self->watch, state, at_us)) {
+        self->true_us = condition_look(&self->watch, &self->condition, state, at_us);
+        if (self->true_us == TIME_NEVER) self->already_us = TIME_NEVER;
+        self->active = self->true_us == self->already_us;
+    }
+    self->checked_us = now_us;
+    return !self->active;
+}
+
+struct text say_hit(struct dashboard *d) {
+    struct text answer = answer_begin(d, false);
+    text_add(&answer, "until ");
+    condition_print(&d->breakpoint.condition, &answer);
+    text_addf(&answer, ": true at %s; Space to continue", words_clock(d->breakpoint.true_us).at);
+    return answer;
+}
+
+bool breakpoint_check(struct dashboard *d, int64_t now_us) {
+    if (d->playhead->past || !is_hit(&d->breakpoint, present_view(d)->state, now_us)) return false;
+    struct text answer = say_hit(d);
+    set_paused(d, true);
+    const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.true_us;
+    if (late_us >= US_PER_MS)
+        text_addf(&answer, "; the clock is %s further", short_time(late_us).at);
+    return true;
+}

@@ -1,0 +1,73 @@
+/* Reads the user's defaults. */
+#include "tui/model/config.h"
+
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "run/options.h"
+#include "tui/model/limits.h"
+#include "tui/model/pace.h"
+#include "tui/model/small_file.h"
+#include "tui/themes.h"
+
+/* "0.5", "2x" or "auto". */
+static void read_speed(struct reader *in, uint32_t *permille) {
+    const struct reader before = *in;
+    const char *word = "";
+    uint32_t ppm = 0;
+    *permille = 0;
+    if (reader_word(in, "auto")) return;
+    size_t length = reader_any(in, &word);
+    if (length > 0 && word[length - 1] == 'x') length--;
+    /* Parsed as a percentage, a factor of 1 is 10,000 ppm. */
+    if (memchr(word, '%', length) == NULL && text_parse_percent(word, length, &ppm))
+        *permille = ppm / 10;
+    if (*permille >= SPEED_MIN_PERMILLE && *permille <= SPEED_MAX_PERMILLE) return;
+    *in = before;
+    reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
+}
+
+bool config_parse(const char *line, size_t length, struct choices *out,
+                  struct statement_error *error) {
+    struct choices choices = *out;
+    struct reader in;
+    reader_init(&in, line, length, NODES_MAX);
+    if (reader_word(&in, "theme")) {
+        const int theme = reader_choice(&in, theme_names, THEME_COUNT);
+        if (theme < 0) reader_fail(&in);
+        else choices.theme = (enum theme)theme;
+    } else if (reader_word(&in, "speed")) {
+        read_speed(&in, &choices.speed_permille);
+    } else if (reader_more(&in)) {
+        reader_fail(&in);
+    }
+    if (in.failed || !reader_end(&in)) {
+        *error = in.error;
+        return false;
+    }
+    *out = choices;
+    return true;
+}
+
+void config_read(struct options *line, char wrong[ANSWER_BYTES]) {
+    static struct small_file file;
+    struct text message = text_in(wrong, ANSWER_BYTES);
+    struct choices choices = { .theme = THEME_DARK };
+    find_file(&file, "XDG_CONFIG_HOME", "/.config", "config");
+    const char *unreadable = read_file(&file), *at = file.bytes;
+    if (unreadable != NULL) text_addf(&message, "cannot read %s: %s", file.path, unreadable);
+    for (size_t number = 1, length; at < file.end; number++) {
+        struct statement_error error;
+        const char *text = text_next_line(&at, file.end, &length);
+        if (!config_parse(text, length, &choices, &error) && message.length == 0)
+            text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
+    }
+    if (!options_has(line, "theme") && choices.theme != THEME_DARK) /* else a browser's applies */
+        options_set(line, (struct option_value){ "theme", .word_index = choices.theme });
+    if (!options_has(line, "speed"))
+        options_set(line,
+                    (struct option_value){ "speed", .speed_permille = choices.speed_permille });
+}

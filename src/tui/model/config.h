@@ -1,0 +1,27 @@
+/* The user's defaults: $XDG_CONFIG_HOME/ringleader/config, which is only read.
+ *
+ * Its lines are `theme NAME` and `speed X`, as at the prompt.  Scripts of keys never read it: what
+ * they see must not depend on who runs them. */
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/stat.h>
+
+#include "base/reader.h"
+#include "run/options.h"
+#include "tui/model/limits.h"
+#include "tui/themes.h"
+
+#pragma once
+
+struct choices {
+    enum theme theme;
+    uint32_t speed_permille; /* of the cluster's clock; 0: automatic */
+};
+
+/* Applies one line, without its line break.  False: *out is unchanged, and *error says why. */
+bool config_parse(const char *line, size_t length, struct choices *out,
+                  struct statement_error *error);
+/* Fills in the options that are not given from every valid line.  `wrong` gets the first mistake as
+ * "FILE:LINE:COLUMN: ...", or "". */
+void config_read(struct options *line, char wrong[ANSWER_BYTES]);

@@ -1,0 +1,57 @@
+/* The library of scenarios, and playing one of them on the running ring. */
+#include "tui/model/library.h"
+
+#include <stdlib.h>
+
+#include "base/text.h"
+#include "io/builtin.h"
+#include "run/session.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "tui/model/actions.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/intake.h"
+#include "tui/model/lesson.h"
+#include "tui/model/playhead.h"
+
+const char *library_name(int i) {
+    return i < builtin_count ? builtins[i].name : NULL;
+}
+
+bool library_check_name(struct dashboard *d, const char *name) {
+    if (*name != '\0' && !text_equal(name, "-")) return true; /* stdin is the keyboard */
+    return answer_refuse(d, "expected the name of a scenario (L lists them), or a file");
+}
+
+bool library_play(struct dashboard *d, const char *name) {
+    struct complaints wrong;
+    if (!may_act(d)) return false;
+    playhead_now(d->playhead);
+    if (!library_check_name(d, name)) return false;
+    struct scenario *scenario = setup_load(name, &wrong);
+    if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
+        free(scenario);
+        return answer_refuse(d, "%s", wrong.first.text);
+    }
+    actions_note_look(d);
+    actions_note(d, text_temp("play %s", name));
+    free(d->branch->played.scenario);
+    d->branch->played.scenario = scenario;
+    text_copy(d->branch->played.name, sizeof d->branch->played.name, name);
+    answer_with(d, "%s begins; Esc ends it", scenario->header.name);
+    d->answer_echo = true;
+    take_events(d); /* the next key must find its first page */
+    return true;
+}
+
+void library_stop(struct dashboard *d) {
+    if (!scenario_step(d, NULL)) {
+        answer_refuse(d, "no scenario is playing; L lists them");
+        return;
+    }
+    actions_note(d, "stop");
+    session_play(d->session, NULL, NULL);
+    lesson_follow(d); /* ends a detour and releases the clock before the next key */
+    answer_with(d, "scenario stopped; what it did stays, and L opens it again");
+}

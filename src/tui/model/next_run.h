@@ -1,0 +1,46 @@
+/* The run that is shown, and the one that replaces it.  Where a function returns false, the run
+ * goes on and the answer says why. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "run/options.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+#include "tui/model/limits.h"
+
+struct dashboard;
+
+struct next_run {
+    const struct options *given;  /* the command line */
+    struct options options;       /* `given` with this run's scenario, settings and outputs */
+    char typed[TYPED_BYTES];      /* the scenario, unless it is one of the command line */
+    char *operand;                /* points to it */
+    char trace[4096], logs[4096]; /* NAME-2 for the second run, and so on */
+    int act;                      /* the last scenario of the command line that was shown */
+    int number;                   /* from 1 */
+    bool begins;                  /* the dashboard closes, and this run begins */
+    bool again;                   /* a restart */
+    bool from_library;            /* its file's settings beat the command line's */
+    struct settings chosen;       /* the command line's, with the program chosen last */
+    bool two_worlds;
+    struct settings second; /* of the second world, or the one chosen last; or none is given */
+
+    /* Loaded and checked before the previous run ends. */
+    struct complaints wrong;
+    struct trace_header header; /* not of a recording */
+    struct scenario *scenario;  /* from malloc; NULL: none */
+};
+
+/* The run that the command line asks for.  Returns an exit code, and prints errors on stderr. */
+int next_first(struct next_run *self, const struct options *given);
+/* Its scenario's file or name; NULL: none, or that of --scenario. */
+const char *next_source(const struct next_run *self);
+/* Replaces the run by a scenario; only seed, engine and the user's program are kept. */
+bool next_open(struct dashboard *d, const char *name);
+/* Replaces the run by this scenario of the command line, with all its settings. */
+bool next_act(struct dashboard *d, int act);
+/* Restarts with the same seed and these settings (NULL: none) over the run's own. */
+bool next_again(struct dashboard *d, const struct settings *over);

@@ -1,0 +1,18 @@
+/* The speaker's notes: the `speaker` lines of a scenario. */
+#pragma once
+
+#include "base/text.h"
+#include "run/options.h"
+#include "scenario/player.h"
+
+struct dashboard;
+
+enum { NOTES_BYTES = 4096 };
+
+/* Opens the file of --notes, if given, for the rest of the program.  Returns an exit code. */
+int notes_open(const struct options *options);
+/* The `speaker` lines of the current page. */
+void notes_say(const struct dashboard *d, struct text *out);
+/* Writes the notes to the file of --notes, once for each page.  It never blocks: what the file does
+ * not take at once is lost. */
+void write_notes(struct dashboard *d, const struct player_page *shown);

@@ -1,0 +1,55 @@
+/* Plays the past, as real time passes. */
+#include "tui/model/playback.h"
+
+#include "base/time.h"
+#include "tui/model/answer.h"
+#include "tui/model/breakpoint.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
+#include "tui/model/past.h"
+#include "tui/model/playhead.h"
+#include "tui/model/speed.h"
+#include "why/words.h"
+
+/* A longer turn of the loop means that the process was suspended. */
+enum { PLAY_TURN_MAX_US = 250000 };
+
+/* If the playhead is in a fold, moves it to the end of that, and says so in the answer. */
+static void folds_skip(struct dashboard *d) {
+    struct playhead *head = d->playhead;
+    const struct fold *fold = folds_before(&head->folds, head->t_us, false);
+    if (fold == NULL || head->t_us >= fold->to_us) return;
+    answer_with(d, "%s skipped, in which no leader changed",
+                words_duration(fold->to_us - head->t_us).at);
+    playhead_to(head, fold->to_us);
+}
+
+static void advance_playhead(struct dashboard *d, int64_t us) {
+    struct playhead *head = d->playhead;
+    const int64_t to_us = head->t_us + us;
+    if (to_us >= head->last_us && playhead_now(head)) return;
+    head->playing = to_us < head->last_us || d->reading;
+    playhead_to(head, to_us);
+    folds_skip(d);
+}
+
+void play_past(struct dashboard *d) {
+    int64_t real_us = time_min(d->real_us - d->played_us, PLAY_TURN_MAX_US);
+    d->played_us = d->real_us;
+    while (real_us > 0 && d->playhead->past && d->playhead->playing) {
+        /* A breakpoint needs steps of 1 ms; automatic speed needs a quarter of a hop. */
+        const uint32_t permille = speed_now(d);
+        const int64_t fine_us = d->breakpoint.active ? 0 : d->view->header.elect.timers.hop_us / 4;
+        int64_t turn_us = real_us;
+        if (d->breakpoint.active || d->past_speed_permille == 0)
+            turn_us = time_min(real_us, time_max(fine_us, US_PER_MS) * 1000 / permille);
+        real_us -= turn_us;
+
+        advance_playhead(d, turn_us * permille / 1000);
+        d->changed = true;
+        show_moment(d);
+        if (!is_hit(&d->breakpoint, d->view->state, d->now_us)) continue;
+        go_to(d, d->breakpoint.true_us);
+        say_hit(d);
+    }
+}

@@ -1,0 +1,106 @@
+/* Which built-in scenarios the user has played to their last page. */
+#include "tui/model/progress.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "io/builtin.h"
+#include "run/options.h"
+#include "trace/header.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/small_file.h"
+
+enum { SCENARIOS_MAX = 96 };
+
+static struct small_file progress;
+static bool done[SCENARIOS_MAX]; /* by index in builtins */
+
+/* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others, unless
+ * that is NULL.  Returns as read_file(). */
+static const char *read_progress(struct text *others) {
+    const char *wrong = read_file(&progress);
+    for (const char *at = progress.bytes; at < progress.end;) {
+        struct text name = text_local(NAME_BYTES);
+        size_t length;
+        const char *line = text_next_line(&at, progress.end, &length);
+        text_add_n(&name, line, length);
+        const struct builtin *scenario = builtin_find(name.at);
+        if (scenario != NULL) done[scenario - builtins] = true;
+        if (scenario != NULL || others == NULL) continue;
+        text_add_n(others, line, length);
+        text_add(others, "\n");
+    }
+    return wrong;
+}
+
+void progress_read(const struct options *options) {
+    const char *given = options_text(options, "progress");
+    REQUIRE(builtin_count <= SCENARIOS_MAX);
+    if (given != NULL) text_copy(progress.path, sizeof progress.path, given);
+    else if (!options_has(options, "keys"))
+        find_file(&progress, "XDG_STATE_HOME", "/.local/state", "done");
+    read_progress(NULL);
+}
+
+bool progress_has(const struct builtin *scenario) {
+    return done[scenario - builtins];
+}
+
+int playlist_next_lesson(void) {
+    for (int i = 0; i < course_count; i++) {
+        if (!progress_has(&builtins[i])) return i;
+    }
+    return -1;
+}
+
+/* how: O_APPEND or O_EXCL.  Creates the folders on the way, private as XDG asks.  Returns NULL, or
+ * why it failed. */
+static const char *write_progress(char *path, int how, const struct text *text) {
+    for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+        *slash = '\0';
+        (void)mkdir(path, 0700);
+        *slash = '/';
+    }
+    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | how, 0666);
+    if (fd < 0) return strerror(errno);
+    errno = ENOSPC; /* what a short write means */
+    const bool whole = write(fd, text->at, text->length) == (ssize_t)text->length;
+    return close(fd) == 0 && whole ? NULL : strerror(errno);
+}
+
+/* Appends, because another dashboard may be writing the file as well. */
+void progress_add(const struct builtin *scenario) {
+    if (progress_has(scenario)) return;
+    done[scenario - builtins] = true;
+    if (progress.path[0] == '\0' || read_file(&progress) != NULL) return;
+    struct text line = text_local(NAME_BYTES + 2);
+    if (progress.end > progress.bytes && progress.end[-1] != '\n') text_add(&line, "\n");
+    text_addf(&line, "%s\n", scenario->name);
+    write_progress(progress.path, O_APPEND, &line);
+}
+
+void progress_forget(struct dashboard *d) {
+    static char bytes[FILE_BYTES_MAX + 2];
+    struct text kept = text_in(bytes, sizeof bytes);
+    const char *wrong = read_progress(&kept);
+    memset(done, 0, sizeof done);
+    if (progress.bytes + kept.length <
+        progress.end) { /* in one step, so that a failure loses no line */
+        char fresh[PATH_MAX + 24];
+        (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
+        wrong = write_progress(fresh, O_EXCL, &kept);
+        if (wrong == NULL && rename(fresh, progress.path) != 0) wrong = strerror(errno);
+        if (wrong != NULL) unlink(fresh);
+    }
+    if (wrong == NULL) answer_with(d, "forgotten: no lesson is done");
+    else answer_refuse(d, "cannot write %s: %s", progress.path, wrong);
+}

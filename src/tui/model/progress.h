@@ -1,0 +1,24 @@
+/* Progress: $XDG_STATE_HOME/ringleader/done, or the file of --progress.
+ *
+ * It lists the built-in scenarios that were played to their last page; other lines are kept.  With
+ * --keys only --progress is used.  If the file is unusable, progress lasts until the program ends.
+ */
+#pragma once
+
+#include <stdbool.h>
+
+#include "io/builtin.h"
+#include "run/options.h"
+
+struct dashboard;
+
+/* Finds and reads the file.  Call it before the other functions. */
+void progress_read(const struct options *options);
+/* Was this scenario played to its last page? */
+bool progress_has(const struct builtin *scenario);
+/* The index in `builtins` of the first lesson that is not done; -1: all are. */
+int playlist_next_lesson(void);
+/* Notes the scenario as done.  A failure to write the file is not reported. */
+void progress_add(const struct builtin *scenario);
+/* Forgets all progress, and says so in the answer. */
+void progress_forget(struct dashboard *d);

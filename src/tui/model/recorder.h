@@ -1,0 +1,49 @@
+/* The recorder keeps all commands and their outcomes, for undo and `:save`. */
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "view/view.h"
+
+#pragma once
+
+enum { RECORDED_MAX = 2000, RECORDER_REPAIRS_MAX = NODES_MAX * NODES_MAX };
+
+struct recorder {
+    int count;
+    bool cut;             /* more happened than it holds */
+    uint64_t events;      /* seen so far */
+    uint32_t broken;      /* a bit for each property that was ever violated */
+    int64_t commanded_us; /* of the last command */
+    uint32_t digest;      /* of what happened when and to which node */
+    struct recorded {
+        int64_t t_us;
+        enum recorded_kind {
+            RECORDED_COMMAND,
+            RECORDED_MET,     /* `text` is an expectation */
+            RECORDED_FAILED,  /* `text` is an expectation */
+            RECORDED_OUTCOME, /* `text` expects what happened after the row before */
+        } kind;
+        struct command command;
+        char text[120];
+    } row[RECORDED_MAX];
+};
+
+/* Returns the digest with one more value mixed in. */
+uint32_t digest_add(uint32_t digest, int64_t value);
+/* Takes the next event.  after: the view with this event in it. */
+void recorder_event(struct recorder *self, const struct event *event, const struct view *after);
+/* The commands that undo the last fault still in force at now_us; returns their number.
+ *   fault  receives its row, or -1 */
+int recorder_repair(const struct recorder *self, const struct state *state, int64_t now_us,
+                    int *fault, struct command out[RECORDER_REPAIRS_MAX]);
+/* Writes a scenario that repeats the run and expects its outcomes.  What is not guaranteed to
+ * repeat becomes a comment.  state: after all events. */
+void recorder_write(const struct recorder *self, const struct state *state,
+                    const struct trace_header *header, const char *name, FILE *out);

@@ -1,0 +1,100 @@
+/* Follows logs that still grow.  New lines can change the past, so the history is rebuilt; the
+ * screen keeps its time, its selected member and its picked events. */
+#include "tui/model/reread.h"
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "threads/cluster.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/folds.h"
+#include "tui/model/playhead.h"
+#include "tui/pages/pages.h"
+#include "tui/widgets/page.h"
+
+/* The history that is being replaced. */
+struct old {
+    struct playhead playhead;
+    struct logs_header logs;
+};
+
+/* Maps a position (a count of events) from the old history to the new one.  It keeps its time in
+ * the logs, and the number of events of that same moment that follow it. */
+static size_t find_count(const struct dashboard *d, const struct old *old, size_t count) {
+    static struct event event;
+    const struct history *was = &old->playhead.history, *is = &d->playhead->history;
+    if (!history_has(was, count - 1)) return is->first;
+    const int64_t was_us = history_get(was, count - 1, &event)->t_us;
+    const int64_t t_us = old->logs.began_us + was_us - d->session->header.logs.began_us;
+    const size_t later = history_until(was, was_us) - count;
+    const size_t before = history_until(is, t_us - 1), until = history_until(is, t_us);
+    return until > before + later ? until - later : until;
+}
+
+/* False: there is no such event any more. */
+static bool find_event(const struct dashboard *d, const struct old *old, size_t *number) {
+    *number = find_count(d, old, *number + 1) - 1;
+    return history_has(&d->playhead->history, *number);
+}
+
+static void restore_view(struct dashboard *d, const struct old *old) {
+    const struct playhead *was = &old->playhead;
+    struct playhead *is = d->playhead;
+    const int64_t shift_us = old->logs.began_us - d->session->header.logs.began_us;
+    const struct trace_header *header = &d->session->header;
+    uint8_t named = 0;
+    while (named < header->elect.nodes && d->selected < NODES_MAX &&
+           !text_equal(header->logs.name[named], old->logs.name[d->selected]))
+        named++;
+    if (named < header->elect.nodes && d->selected < NODES_MAX) d->selected = named;
+    else if (d->selected >= header->elect.nodes) d->selected = 0;
+    for (const struct page *const *page = logs_pages; *page != NULL; page++) {
+        if ((*page)->event != NULL) (void)find_event(d, old, (*page)->event);
+    }
+    if (!was->past) return;
+    playhead_to(is, was->t_us + shift_us);
+    is->playing = was->playing;
+    if (was->folded < history_until(&was->history, was->t_us)) /* within one moment */
+        is->folded = find_count(d, old, was->folded);
+    is->mark = was->mark;
+    if (was->folded == was->mark_end && find_event(d, old, &is->mark)) is->mark_end = is->folded;
+}
+
+/* Extends the timeline to the present, however old the last event is. */
+static void reach_present(struct dashboard *d) {
+    const int64_t now_us = engine_now_us(&d->session->engine);
+    if (now_us <= d->playhead->last_us) return;
+    d->playhead->last_us = now_us;
+    folds_reach(&d->playhead->folds, now_us, false);
+}
+
+void follow_logs(struct dashboard *d) {
+    static struct old old;
+    static struct event event;
+    struct session *session = d->session;
+    old.logs = session->header.logs;
+    if (IN_BROWSER || !session_renew(session)) {
+        reach_present(d);
+        return;
+    }
+    old.playhead = *d->playhead;
+    if (!playhead_open(d->playhead, &session->header, false)) {
+        *d->playhead = old.playhead;
+        d->over = true;
+        session->err = ERR_NO_MEMORY;
+        return;
+    }
+    d->playhead->history.bytes_max = old.playhead.history.bytes_max;
+    playhead_follow(d->playhead, session);
+    while (session_next(session, false, &event) == ENGINE_EVENT) continue;
+    reach_present(d);
+    restore_view(d, &old);
+    playhead_close(&old.playhead);
+    d->changed = true;
+}

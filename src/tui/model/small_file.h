@@ -1,0 +1,19 @@
+/* A small file in one of the user's XDG folders, read as a whole. */
+#include <limits.h>
+
+#pragma once
+
+enum { FILE_BYTES_MAX = 1 << 16 };
+
+struct small_file {
+    char path[PATH_MAX]; /* "": there is none */
+    char bytes[FILE_BYTES_MAX];
+    const char *end;
+};
+
+/* Sets the path to ringleader/`name` in the XDG folder of the environment's `variable`, which by
+ * default is `usual` at home. */
+void find_file(struct small_file *self, const char *variable, const char *usual, const char *name);
+/* Returns NULL, or why the file cannot be read.  A missing file is empty, and a pipe does not
+ * block. */
+const char *read_file(struct small_file *self);

@@ -1,0 +1,141 @@
+/* The speed of the cluster's clock and of the playback. */
+#include "tui/model/speed.h"
+
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/message.h"
+#include "run/engine.h"
+#include "run/history.h"
+#include "run/session.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/pace.h"
+#include "tui/model/past.h"
+#include "tui/model/worlds.h"
+
+enum { SOON_US = 500000 }; /* see pace_update() */
+
+static bool runs_in_real_time(const struct dashboard *d) {
+    return !subject_info[d->session->header.subject].can_be_simulated;
+}
+
+/* The highest speed that the page of a lesson allows. */
+static uint32_t lesson_permille(const struct dashboard *d) {
+    const int slower = d->session->player.this_page.slower;
+    return slower > 0 && is_reading(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
+}
+
+static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
+                                  int64_t now_us, bool hurries) {
+    const bool slowly = d->projector || lesson_permille(d) < 1000;
+    return pace_of(state, now_us, hurries, slowly ? PACE_PROJECTOR_HOP_US : PACE_HOP_US);
+}
+
+static struct pace wanted_pace(const struct dashboard *d) {
+    struct pace pace = { 1000, TIME_NEVER, 1000 };
+    if (runs_in_real_time(d)) return pace;
+    if (d->branch->speed_permille != 0)
+        return (struct pace){ d->branch->speed_permille, TIME_NEVER, d->branch->speed_permille };
+
+    const bool simulated = d->session->header.engine == ENGINE_SIM;
+    const bool adapts = !d->session->engine.own_clocks;
+    if (adapts) pace = automatic_pace(d, present_view(d)->state, d->present_us, simulated);
+    if (adapts && d->second != NULL) { /* of two worlds the slower one counts */
+        const struct state *state = history_newest(&d->second->history)->state;
+        const struct pace other = automatic_pace(d, state, d->present_us, simulated);
+        if (other.permille < pace.permille ||
+            (other.permille == pace.permille && other.change_us < pace.change_us))
+            pace = other;
+    }
+    const uint32_t most = lesson_permille(d);
+    if (pace.permille > most) pace.permille = most;
+    if (pace.then > most) pace.then = most;
+    return pace;
+}
+
+void pace_apply(struct dashboard *d) {
+    d->pace = wanted_pace(d);
+    engine_speed(&d->session->engine, d->pace.permille, d->pace.change_us, d->pace.then);
+}
+
+/* Setting the speed wakes every node's thread, so a planned change that has moved to a later time
+ * is corrected only when it is near. */
+void pace_update(struct dashboard *d) {
+    struct pace *set = &d->pace;
+    if (set->change_us <= d->present_us) *set = (struct pace){ set->then, TIME_NEVER, set->then };
+    const struct pace pace = wanted_pace(d);
+    const bool soon = set->change_us != TIME_NEVER && set->change_us - d->present_us < SOON_US;
+    d->changed |= pace.permille != set->permille;
+    if (pace.permille != set->permille || pace.change_us < set->change_us ||
+        (soon && pace.change_us != set->change_us))
+        pace_apply(d);
+}
+
+void set_speed(struct dashboard *d, uint32_t permille) {
+    if (!d->playhead->past && !may_act(d)) return; /* even --readonly may play the past */
+    if (subject_info[d->session->header.subject].runs_in_real_time &&
+        (permille == 0 || !d->playhead->past)) {
+        answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
+        return;
+    }
+    if (d->playhead->past) {
+        d->past_speed_permille = permille;
+    } else {
+        d->branch->speed_permille = permille;
+        pace_apply(d);
+    }
+    if (permille == 0 && !runs_in_real_time(d))
+        answer_with(d, "the clock follows the story: slow while a leader is elected");
+}
+
+uint32_t speed_now(const struct dashboard *d) {
+    if (!d->playhead->past) return d->pace.permille;
+    if (d->past_speed_permille != 0) return d->past_speed_permille;
+    return runs_in_real_time(d) ? 1000
+                                : automatic_pace(d, d->view->state, d->now_us, true).permille;
+}
+
+void speed_say(const struct dashboard *d, struct text *out) {
+    uint32_t permille = speed_now(d);
+    if (permille != 1000) text_add(out, permille < 1000 ? "slow " : "fast ");
+    if (permille >= SPEED_MIN_PERMILLE) permille -= permille % 10;
+    text_addf(out, "%s×", short_decimal(permille, 1000).at);
+}
+
+/* ---- pausing and stepping --------------------------------------------------------------- */
+
+void set_paused(struct dashboard *d, bool paused) {
+    if (session_follows(d->session)) { /* logs cannot be paused, but the picture can */
+        go_to(d, d->present_us);
+        return;
+    }
+    d->branch->paused = paused;
+    engine_pause(&d->session->engine, paused);
+    if (worlds_second(d) != NULL) engine_pause(&worlds_second(d)->session.engine, paused);
+}
+
+/* One hop, unless nothing would be seen in it: without a leader, a step ends shortly before the
+ * next candidacy, and in a lesson half a hop after the next heartbeat. */
+int64_t step_us(const struct dashboard *d) {
+    const struct state *state = d->view->state;
+    const int64_t hop_us = state->elect.timers.hop_us;
+    const struct pace pace = automatic_pace(d, state, d->now_us, true);
+    if (pace.permille > 1000) return time_max(hop_us, time_minus(pace.change_us, d->now_us));
+
+    const uint8_t leader = state_leader(state, d->now_us);
+    if (!d->lesson.holds || !subject_info[state->subject].has_known_rules || leader == NODE_NONE)
+        return hop_us;
+    for (int i = 0; i < state->flight_count; i++) { /* a token that is almost home does not count */
+        const struct state_flight *flight = &state->flight[i];
+        if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us) continue;
+        if (flight->to != leader || flight->due_us > d->now_us + hop_us) return hop_us;
+    }
+    const int64_t heartbeat_us = state->node[leader].beat_us + state->elect.timers.heartbeat_us;
+    return time_max(hop_us, heartbeat_us + hop_us / 2 - d->now_us);
+}

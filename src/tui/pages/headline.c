@@ -1,0 +1,119 @@
+/* The headline in the middle of the ring: who leads, or why nobody does. */
+#include "tui/pages/headline.h"
+
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "trace/term.h"
+#include "tui/draw/look.h"
+#include "tui/draw/style.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/scene.h"
+#include "why/situation.h"
+#include "why/words.h"
+
+struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
+    const bool reports_roles = subject_info[state->subject].reports_roles;
+    const struct node_set leaders = beliefs_leaders(state, now_us);
+    *lingers =
+        reports_roles && set_count(leaders) > 1 && beliefs_old_leaders_linger(state, leaders);
+    return leaders;
+}
+
+/* Programs: all who want to lead.  Returns the style; STYLE_WARN if there is none. */
+static enum style say_candidates(const struct scene *self, struct text *out) {
+    struct node_set all = SET_EMPTY;
+    for (uint8_t node = 0; node < self->view->nodes; node++) {
+        if (self->status[node] == STATUS_ELECTED) all = set_with(all, node);
+    }
+    if (set_is_empty(all)) return STYLE_WARN;
+    const bool one = set_count(all) == 1;
+    const uint32_t term = self->state->node[set_first(all)].term;
+    text_addf(out, "◆ %s %s\n", short_letters(all).at, one ? "is a candidate" : "are candidates");
+    if (one && term != TERM_NONE) text_addf(out, "in term %s\n", words_term(term).at);
+    return STYLE_ELECTED;
+}
+
+/* The built-in election: of the candidates that can win, the one with most votes. */
+static enum style say_best_candidate(const struct scene *self, struct text *out) {
+    const struct state *state = self->state;
+    uint8_t best = NODE_NONE;
+    int most = -1;
+    for (uint8_t node = 0; node < self->view->nodes; node++) {
+        const bool asks = self->status[node] == STATUS_ELECTED;
+        const int votes = asks ? state_votes(state, state_signers(state, node)) : 0;
+        if (!asks && self->status[node] != STATUS_STANDING) continue;
+        if (votes <= most || !state_reaches_quorum(state, node)) continue;
+        best = node;
+        most = votes;
+    }
+    if (best == NODE_NONE || !state_is_quorum(state, state_connected(state))) return STYLE_WARN;
+    if (self->status[best] == STATUS_STANDING)
+        text_addf(out, "◇ %s stands for election\nno votes yet\n", node_name(best));
+    else if (self->need == 0) text_addf(out, "◆ %s tells the others\n\n", node_name(best));
+    else
+        text_addf(out, "◆ %s asks for votes\n%s, %u needed\n", node_name(best),
+                  figure_votes(state, state_signers(state, best)).at, self->need);
+    return status_looks[self->status[best]].style;
+}
+
+/* Why the built-in election has no candidate. */
+static void say_obstacle(const struct scene *self, struct text *out) {
+    const struct node_set side = state_connected(self->state);
+    const struct state_node *first = NULL; /* whose promise ends first */
+    for (uint8_t i = 0; i < self->view->nodes; i++) {
+        const struct state_node *node = &self->state->node[i];
+        if (set_has(side, i) && (first == NULL || node->promise_us < first->promise_us))
+            first = node;
+    }
+    if (!state_is_quorum(self->state, side)) {
+        text_addf(out, "no side has %u vote%s\n", self->need, plural(self->need));
+    } else if (first == NULL || first->promise_us <= self->now_us) {
+        text_add(out, "somebody will stand soon\n");
+    } else {
+        if (first->voted == NODE_NONE) text_add(out, "nobody may vote yet\n");
+        else text_addf(out, "votes are promised to %s\n", node_name(first->voted));
+        text_addf(out, "for another %s\n", figure_time(first->promise_us - self->now_us).at);
+    }
+}
+
+enum style scene_say_leaders(const struct scene *self, struct text *out) {
+    const struct state *state = self->state;
+    bool lingers;
+    const struct node_set leaders = leaders_shown(state, self->now_us, &lingers);
+    struct short_text since = figure_time(self->now_us - self->availability.since_us);
+    if (set_is_empty(leaders)) {
+        const enum style style = (self->programs ? say_candidates : say_best_candidate)(self, out);
+        text_addf(out, "no leader for %s\n", since.at);
+        if (set_is_empty(state_live(state))) text_add(out, "all nodes are down\n");
+        else if (style == STYLE_WARN && !self->programs) say_obstacle(self, out);
+        return style;
+    }
+    const uint8_t leader = set_first(leaders);
+    const struct state_node *node = &state->node[leader];
+    if (lingers) {
+        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).at,
+                  since.at);
+        return STYLE_WARN;
+    }
+    if (set_count(leaders) > 1) {
+        text_addf(out, "SPLIT BRAIN\n%s %s lead\nfor %s\n", words_names(leaders).at,
+                  set_count(leaders) == 2 ? "both" : "all", since.at);
+        return STYLE_BAD;
+    }
+    if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
+        text_addf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n", node_name(leader),
+                  figure_time(node->lease_us - self->now_us).at,
+                  figure_votes(state, state_component(state, leader)).at, self->need);
+        return STYLE_WARN;
+    }
+    const uint32_t term = self->programs ? node->term : node->lease_term;
+    if (self->programs) since = figure_time(self->now_us - node->changed_us);
+    text_addf(out, "★ %s leads\n", node_name(leader));
+    if (!self->programs || term != TERM_NONE) text_addf(out, "term %s\n", words_term(term).at);
+    text_addf(out, "for %s\n", since.at);
+    return STYLE_LEADER;
+}

@@ -1,0 +1,69 @@
+/* The story of the last incident, and the cursor in it. */
+#include "tui/pages/incident.h"
+
+#include "run/history.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "view/story.h"
+#include "view/view.h"
+
+struct story_cursor story_cursor;
+
+/* Two worlds show their clients' writes, so refused writes to the shared resource are left out:
+ * they would be mistaken for those. */
+struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
+    struct story story = view->story;
+    story_time(&story, view->state, now_us);
+    const int count = story.count;
+    story.count = 0;
+    for (int i = 0; i < count; i++) {
+        if (d->second == NULL || story.step[i].kind != STORY_REFUSED)
+            story.step[story.count++] = story.step[i];
+    }
+    return story;
+}
+
+/* The incident of logs that is shown, including its future steps. */
+static struct story logs_story(const struct dashboard *d) {
+    enum { AHEAD_MAX = 2000 }; /* events */
+    static struct moment moment;
+    static struct story whole;
+    static uint64_t run; /* `whole` is cached for this history, */
+    static size_t end;   /* up to so many of its events */
+    const struct history *history = &d->playhead->history;
+    const struct story *begun = &d->view->story;
+    const size_t shown = shown_events(d);
+    if (begun->count == 0) return *begun;
+    if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
+        return whole;
+    run = history->run;
+    whole = *begun;
+    for (end = shown; end < history->count && end < shown + AHEAD_MAX; end++) {
+        const struct story *later = &history_view(history, &moment, end + 1)->story;
+        if (later->step[0].first != begun->step[0].first) break;
+        if (later->count == STORY_STEPS_MAX) break; /* earlier steps would be dropped */
+        whole = *later;
+    }
+    return whole;
+}
+
+struct story story_shown(const struct dashboard *d) {
+    if (story_cursor.picked) return story_cursor.story;
+    return subject_info[d->view->header.subject].has_log_events ? logs_story(d)
+                                                                : story_of(d, d->view, d->now_us);
+}
+
+int story_step_in_row(const struct story *story, int picked, int rows, int row) {
+    int first = story->count > rows ? story->count - rows + 1 : 1;
+    if (picked > 0 && picked < first) first = picked;
+    return row == 0 ? 0 : first + row - 1;
+}
+
+void story_pick(struct dashboard *d, int at) {
+    story_cursor.story = story_shown(d);
+    story_cursor.picked = story_cursor.story.count > 0;
+    if (story_cursor.picked) story_cursor.at = clamp(at, 0, story_cursor.story.count - 1);
+    else answer_refuse(d, "nothing has happened yet");
+}

@@ -1,0 +1,24 @@
+/* The story of the last incident, and the cursor in it. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tui/model/dashboard.h"
+#include "view/story.h"
+#include "view/view.h"
+
+extern struct story_cursor {
+    bool picked;
+    int at;
+    struct story story; /* as it was when picked: seen from the past, it would be shorter */
+} story_cursor;
+
+/* The story of a view up to this time, whatever the cursor has picked. */
+struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us);
+/* The story of the last incident, up to the moment shown. */
+struct story story_shown(const struct dashboard *d);
+/* Which step goes into a row.  The first, the newest and the `picked` one (or -1) always show. */
+int story_step_in_row(const struct story *story, int picked, int rows, int row);
+/* Puts the cursor on this step, or on the nearest one.  Refuses if the story is empty. */
+void story_pick(struct dashboard *d, int at);

@@ -1,0 +1,9 @@
+/* The links of a scene, and the messages on them. */
+#pragma once
+
+#include "tui/pages/scene.h"
+
+/* Draws the ring with its cuts. */
+void scene_draw_links(const struct scene *self);
+/* Call it after the texts are drawn, which messages avoid, and before the panels. */
+void scene_draw_messages(const struct scene *self);

@@ -1,0 +1,65 @@
+/* The menu of branches. */
+#include "tui/pages/menu_branches.h"
+
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "run/history.h"
+#include "trace/command.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/term.h"
+#include "tui/model/answer.h"
+#include "tui/model/branches.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/limits.h"
+#include "tui/model/playhead.h"
+#include "tui/pages/page_menu.h"
+#include "why/words.h"
+
+/* "2 from 1 at 3.1 s", "kill A; up to 5.2 s: B leads term 2, nothing broken" */
+static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
+    const struct branch *branch = &d->branches.branch[i];
+    const struct playhead *playhead = &branch->playhead;
+    const struct state *end = history_newest(&playhead->history)->state;
+    const uint8_t leader = state_leader(end, playhead->last_us);
+    struct text name = text_local(64), help = text_local(ANSWER_BYTES);
+    unsigned long long broken = 0;
+    text_addf(&name, "%s %d ", i == d->branches.at ? "▸" : " ", i + 1);
+    if (i == 0) {
+        text_add(&name, branch->session->recorded ? "the recording" : "the first");
+    } else {
+        text_addf(&name, "from %d at %s", branch->parent + 1, words_clock(branch->fork_us).at);
+        command_print(&branch->did, &help);
+        text_add(&help, "; ");
+    }
+
+    text_addf(&help, "up to %s: ", words_clock(playhead->last_us).at);
+    text_addf(&help, leader == NODE_NONE ? "no leader" : "%s leads", node_name(leader));
+    if (leader != NODE_NONE && end->node[leader].lease_term != TERM_NONE)
+        text_addf(&help, " term %s", short_term(end->node[leader].lease_term).at);
+    for (int p = 0; p < PROPERTY_COUNT; p++) broken += end->broken[p];
+    text_addf(&help, broken == 0 ? ", nothing broken" : ", %llu BROKEN", broken);
+    menu_add(menu, name.at, help.at);
+}
+
+static void on_choice(struct dashboard *d, const struct menu *menu) {
+    branch_choose(d, menu->at);
+}
+
+void key_branches(struct dashboard *d) {
+    const struct branches *branches = &d->branches;
+    if (d->session->player.detour) {
+        answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
+        return;
+    }
+    struct menu *menu = menu_open(d, "branches (choose where to continue)", on_choice, NULL);
+    for (int i = 0; i < branches->count; i++) add_branch(d, menu, i);
+    menu->at = branches->at;
+    if (branches->count > 1) return;
+    /* with a single branch, explain how to get more */
+    const char *why_not = why_no_branch(d);
+    if (why_not == NULL) why_not = "go back with , and act there: the run branches";
+    menu_add(menu, "", why_not)->kind = MENU_NOTE;
+}

@@ -1,0 +1,7 @@
+/* The menu of branches. */
+#pragma once
+
+#include "tui/model/dashboard.h"
+
+/* Opens the menu; on a detour from a lesson it refuses. */
+void key_branches(struct dashboard *d);

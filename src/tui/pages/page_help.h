@@ -1,0 +1,22 @@
+/* The help of the dashboard. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "tui/draw/style.h"
+#include "tui/model/dashboard.h"
+
+/* Opens the help with only the lines that contain `search`.  Returns true. */
+bool help_open(struct dashboard *d, const char *search);
+
+/* A line of assets/dashboard-help.txt. */
+enum { HELP_TEXT_BYTES = 128 };
+struct help_line {
+    enum style style;
+    char label[HELP_TEXT_BYTES], text[HELP_TEXT_BYTES], more[HELP_TEXT_BYTES];
+};
+
+/* Where the section of this name begins, for d's kind of run. */
+const char *help_section(const struct dashboard *d, const char *name);
+/* Reads the line at *at and moves on.  False: the section ends there. */
+bool help_next_line(const char **at, struct help_line *out);

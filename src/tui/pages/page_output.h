@@ -1,0 +1,14 @@
+/* What the nodes' programs have written. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tui/draw/style.h"
+#include "tui/model/dashboard.h"
+#include "tui/widgets/sheet.h"
+
+/* The last line that the node's program wrote to stderr; "" if there is none. */
+const char *output_last_line(const struct dashboard *d, uint8_t node);
+/* Fills a sheet with the end of a file, above a row of status.  False: the file is empty. */
+bool tail_add(struct sheet *sheet, const char *path, enum style style, const char *status);

@@ -1,0 +1,26 @@
+/* The `:` line. */
+#include <stdbool.h>
+#include <sys/stat.h>
+
+#include "scenario/statement.h"
+#include "tui/model/dashboard.h"
+#include "tui/widgets/key.h"
+
+#pragma once
+
+/* A word of the `:` line that is no statement of the scenario language. */
+struct prompt_word {
+    const char *word, *syntax, *help; /* help NULL: not listed */
+    /* rest: what follows the word.  False: the answer says what is wrong with it. */
+    bool (*run)(struct dashboard *d, const char *rest);
+    key_function *action;       /* instead of `run`, for a word that stands alone */
+    const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
+    bool for_logs;              /* it works on log files, too */
+};
+extern const struct prompt_word prompt_words[]; /* ends with { 0 } */
+/* Opens the `:` line with this text in it. */
+void prompt_begin(struct dashboard *d, const char *text);
+/* What is wrong with the line; "" if nothing is. */
+const char *prompt_error(void);
+/* Starts to judge an expectation.  False: the answer says why not. */
+bool prompt_expect(struct dashboard *d, const struct statement *statement);

@@ -1,0 +1,12 @@
+/* The dialog that searches the sheet below it. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "tui/model/dashboard.h"
+#include "tui/widgets/page.h"
+
+/* Opens the dialog, which edits the `search` of the sheet on top. */
+void key_search(struct dashboard *d);
+/* Is this sheet right below the search dialog? */
+bool is_searched(const struct dashboard *d, const struct page *page);

@@ -1,0 +1,82 @@
+/* Saving the run as a scenario and the screen as a picture.  It never overwrites a file and never
+ * leaves half of one; a script may write only below the working directory. */
+#include "tui/pages/save.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/output.h"
+#include "trace/header.h"
+#include "trace/subject.h"
+#include "tui/draw/picture.h"
+#include "tui/keys/link.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/limits.h"
+#include "tui/model/recorder.h"
+#include "tui/pages/screen.h"
+#include "tui/themes.h"
+
+enum { PATH_BYTES = TYPED_BYTES + 40 };
+
+/* Adds the extension if the path has none; "" becomes "ringleader-20261217-162400.ring". */
+static void name_file(const char *path, const char *extension, char out[PATH_BYTES]) {
+    const time_t now = time(NULL);
+    const char *slash = strrchr(path, '/');
+    struct tm local;
+    text_copy(out, PATH_BYTES, path);
+    if (*path == '\0' && localtime_r(&now, &local) != NULL)
+        (void)strftime(out, PATH_BYTES, "ringleader-%Y%m%d-%H%M%S", &local);
+    if (strchr(slash == NULL ? path : slash, '.') == NULL)
+        text_copy(out + strlen(out), PATH_BYTES - strlen(out), extension);
+}
+
+bool save_scenario(struct dashboard *d, const char *path) {
+    const struct trace_header *header = &d->session->header;
+    char file[PATH_BYTES], name[NAME_BYTES];
+    name_file(path, ".ring", file);
+
+    /* The scenario's name is one word: that of the file without folder and extension. */
+    const char *base = strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file;
+    size_t length = strcspn(base, " \t#");
+    if (length > 5 && strncmp(base + length - 5, ".ring", 5) == 0) length -= 5;
+    if (length == 0) text_copy(name, sizeof name, "recorded");
+    else text_copy(name, length < sizeof name ? length + 1 : sizeof name, base);
+
+    struct err_info info;
+    FILE *out = output_new(file, d->scripted, &info);
+    if (out != NULL) recorder_write(d->branch->recorder, present_view(d)->state, header, name, out);
+    if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
+    struct text words = answer_begin(d, false);
+    text_add(&words, "saved; play it again: ringleader run ");
+    text_add_shell_word(&words, file);
+    if (subject_info[header->subject].runs_command)
+        text_addf(&words, " -- %s", header->programs.command);
+    return true;
+}
+
+void key_save(struct dashboard *d) {
+    if (!link_to_page(d)) save_scenario(d, "");
+}
+
+bool save_screen(struct dashboard *d, const char *path) {
+    char file[PATH_BYTES];
+    enum picture_format format;
+    name_file(path, ".svg", file);
+    if (!picture_format(file, &format))
+        return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");
+    screen_draw(d); /* without the line that asked for it */
+    struct err_info info;
+    FILE *out = output_new(file, d->scripted, &info);
+    if (out != NULL) picture_write(&d->cells, format, d->theme, out);
+    if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
+    answer_with(d, "saved the screen as %s", file);
+    return true;
+}
+
+void key_picture(struct dashboard *d) {
+    save_screen(d, "");
+}

@@ -1,0 +1,16 @@
+/* Saving.  The path "" stands for a new name with date and time.  The answer gives the name or, on
+ * false, the error. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "tui/model/dashboard.h"
+
+/* Saves what was done so far as a scenario that repeats it. */
+bool save_scenario(struct dashboard *d, const char *path);
+/* Saves the screen.  The extension chooses the format: .svg, .ans or .txt. */
+bool save_screen(struct dashboard *d, const char *path);
+/* w: in a browser makes a link, and else saves a scenario under a new name. */
+void key_save(struct dashboard *d);
+/* S: saves the screen as an .svg under a new name. */
+void key_picture(struct dashboard *d);

@@ -1,0 +1,49 @@
+/* Computes what the parts of the main page need to draw one ring. */
+#include "tui/pages/scene.h"
+
+#include "base/node.h"
+#include "election/quorum.h"
+#include "run/second_run.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/stage.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/page_links.h"
+#include "view/view.h"
+
+void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
+                   struct cells *cells) {
+    enum { LEGEND_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
+    const struct view *view = second ? second_view(d->second, d->now_us) : d->view;
+    out->d = d;
+    out->cells = cells;
+    out->view = view;
+    out->state = view->state;
+    out->now_us = second ? second_time_us(d->second, d->now_us) : d->now_us;
+    out->programs = subject_info[view->header.subject].reports_roles;
+    out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
+    out->availability = state_availability(view->state, out->now_us);
+    for (uint8_t i = 0; i < view->nodes; i++)
+        out->status[i] = state_status(view->state, i, out->now_us);
+
+    const int bars = view->header.has_clients ? view->nodes + (rect.rows >= LEGEND_ROWS) : 0;
+    stage_compute(view->nodes, rect.cols, rect.rows - bars, &out->stage);
+    out->rect = rect;
+    if (out->stage.fits) out->rect.rows -= bars; /* else each node's row has its bar */
+
+    /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
+    struct partners partners;
+    struct command planned[LINK_COMMANDS_MAX];
+    for (uint8_t i = 0; i < NODES_MAX; i++) partners.of[i] = i;
+    if (second) partners = second_partners(d->second, d->view->state, view->state, d->now_us);
+    for (uint8_t i = 0; i < NODES_MAX; i++) out->in_first[partners.of[i]] = i;
+    out->cuts = view->state->cuts;
+    for (int i = 0, count = links_commands(d, planned); i < count; i++) {
+        partners_apply(&partners, &planned[i]);
+        cuts_command(&out->cuts, &planned[i]);
+    }
+    out->sides = cuts_sides(&out->cuts, out->side);
+}

@@ -1,0 +1,130 @@
+/* Draws the whole screen: the open pages, and the rows around them. */
+#include "tui/pages/screen.h"
+
+#include <string.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "threads/sys.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/draw/theme.h"
+#include "tui/keys/key_playlist.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/lesson_pane.h"
+#include "tui/pages/logs_main.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/status.h"
+#include "tui/pages/timeline.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
+
+/* A click presses `code`; one on a word of the label presses the key of that name. */
+static int draw_key(const struct key *key, int code, struct rect rect, int col,
+                    struct cells *cells) {
+    struct rect place = { rect.row, rect.col + col, 1, 0 };
+    cells_begin(cells, CLICK_KEY, (uint32_t)code);
+    col += cells_text(cells, rect, 0, col, STYLE_KEY, key->label) + 1;
+    col += cells_text(cells, rect, 0, col, STYLE_DIM, key->word);
+    cells_end(cells);
+    for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
+        const size_t length = strcspn(at, " ");
+        const int named = code_by_name(at, length);
+        place.cols = (int)length + (at[length] == ' ');
+        if (named != CODE_NONE) cells_rect_click(cells, place, CLICK_KEY, (uint32_t)named);
+    }
+    return col;
+}
+
+/* The keys that are useful now.  The last ones give way first, but pinned ones after all others. */
+static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
+    enum { GAP = 2 };
+    const struct key *keys[KEYS_MAX];
+    int codes[KEYS_MAX], cols = 0;
+    const int count = keys_of(d, page_on_top(d), keys);
+    const bool few = d->projector && page_on_top(d) == pages_of(d)[0];
+    for (int pinned = 1; pinned >= 0; pinned--) {
+        bool full = cols > rect.cols;
+        for (int i = 0; i < count; i++) {
+            const struct key *key = keys[i];
+            if (((key->flags & KEY_PINNED) != 0) != pinned) continue;
+            const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
+            codes[i] = wanted && !full ? key_if_useful(d, key) : CODE_NONE;
+            if (codes[i] == CODE_NONE) continue;
+            cols += text_columns(key->label) + 1 + text_columns(key->word) + GAP;
+            full = cols > rect.cols;
+            if (full) codes[i] = CODE_NONE;
+        }
+    }
+    for (int i = 0, col = 1; i < count; i++) {
+        if (codes[i] != CODE_NONE) col = draw_key(keys[i], codes[i], rect, col, cells) + GAP;
+    }
+}
+
+/* Done here for all pages, so that none can forget it: a projector loses grey, so every style
+ * moves up by one; and with --ascii every cell ends up in 0x20..0x7e. */
+static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
+    for (int row = 0; row < cells->rows; row++) {
+        for (int col = 0; col < cells->cols; col++) {
+            struct cell *cell = &cells->cell[row][col];
+            const bool grey =
+                cell->style == STYLE_DIM || cell->style == STYLE_LINK || cell->style == STYLE_FRAME;
+            if (d->projector && cell->style == STYLE_PLAIN) cell->style = STYLE_SELECTED;
+            if (d->projector && grey) cell->style = STYLE_PLAIN;
+            if (d->ascii)
+                *cell = (struct cell){ (unsigned char)theme_ascii(cell->rune), .style = cell->style,
+                                       .reverse = cell->reverse };
+        }
+    }
+}
+
+void layout_of(const struct dashboard *d, struct layout *out) {
+    layout_compute(d->rows, d->cols, d->view->nodes, lesson_rows(d), out);
+    if (IN_BROWSER) out->message.rows += out->footer.rows; /* it has buttons instead */
+    if (!d->projector) return;
+    out->body.rows += out->timeline.rows;
+    out->lesson.row += out->timeline.rows;
+    out->timeline.rows = 0;
+}
+
+void screen_draw(struct dashboard *d) {
+    struct layout layout;
+    struct cells *cells = &d->cells;
+    REQUIRE(d->selected < d->view->nodes);
+    cells_clear(cells, d->rows, d->cols);
+    layout_of(d, &layout);
+    if (layout.too_small) {
+        const char *needs =
+            text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
+                      d->rows, IN_BROWSER ? "" : "; q quits");
+        const bool refused = d->answer_bad && d->answer[0] != '\0';
+        draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
+                   refused ? STYLE_ERROR : STYLE_PLAIN, refused ? d->answer : needs);
+    } else {
+        if (d->view->header.subject == SUBJECT_LOGS) {
+            logs_status_draw(d, &layout, cells);
+        } else {
+            title_draw(d, &layout, cells);
+            status_draw(d, &layout, cells);
+            lesson_pane_draw(d, &layout, cells);
+        }
+        d->page->draw(d, &layout, cells);
+        notes_draw(d, &layout, cells);
+        timeline_draw(d, &layout, cells);
+        if (!IN_BROWSER) draw_footer(d, layout.footer, cells); /* a browser has buttons */
+        for (int i = 0; i < d->on_top_count; i++) {
+            const struct page *page = d->on_top[i];
+            struct sheet usual = { page->title, draw_narrowed(layout.body, SHEET_COLS), .margin = 1,
+                                   .label_cols = 12 };
+            if (page->draw != NULL) page->draw(d, &layout, cells);
+            else if (page->fill != NULL) sheet_draw(d, page, &usual);
+        }
+    }
+    if (d->projector || d->ascii) adapt_to_display(d, cells);
+}

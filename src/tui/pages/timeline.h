@@ -1,0 +1,13 @@
+/* The whole run as one line. */
+#pragma once
+
+#include <stdint.h>
+
+#include "tui/draw/cells.h"
+#include "tui/draw/layout.h"
+#include "tui/model/dashboard.h"
+
+/* Draws it, if the layout has a row for it. */
+void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
+/* Goes to the mark in this column of the timeline, or to its time. */
+void timeline_go(struct dashboard *d, uint32_t column);

@@ -1,0 +1,29 @@
+/* What the help and the man page say about the dashboard. */
+#include "tui/reference.h"
+
+#include "io/manual.h"
+#include "tui/pages/pages.h"
+#include "tui/script.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/keymap.h"
+#include "tui/widgets/page.h"
+
+const char *view_name(int i) {
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+        if ((*page)->name != NULL && i-- == 0) return (*page)->name;
+    }
+    return NULL;
+}
+
+void keys_list(struct manual *out) {
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+        const struct key *keys[KEYS_MAX];
+        const int count = keys_in_help(NULL, *page, keys);
+        if (count > 0) manual_head(out, (*page)->title);
+        for (int i = 0; i < count; i++) manual_row(out, keys[i]->label, keys[i]->help);
+    }
+}
+
+void reference_script(struct manual *out) {
+    script_help(out);
+}

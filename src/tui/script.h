@@ -1,0 +1,24 @@
+/* Scripts of keys (--keys FILE). */
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <sys/stat.h>
+
+#include "base/reader.h"
+#include "io/manual.h"
+#include "tui/model/dashboard.h"
+
+#pragma once
+
+/* Checks the text (borrowed) and makes it the script.  Returns 0, or the first wrong line. */
+uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
+                      struct statement_error *error);
+/* Reads the script from a file, or from stdin (-).  Prints errors on stderr and returns the exit
+ * code. */
+int script_load(const char *path, bool has_terminal);
+/* Plays as far as it can go now.  A failure ends the dashboard. */
+void script_play(struct dashboard *d);
+/* Prints why the script has failed, if it has.  Call it once the terminal is restored. */
+void script_report(const struct dashboard *d);
+/* Lists the statements of a script. */
+void script_help(struct manual *out);

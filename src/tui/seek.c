@@ -1,0 +1,248 @@
+/* Plays a run from its start to the moment that --do and --at name.
+ * assets/manual/dashboard.md describes the lines. */
+#include "tui/seek.h"
+
+#include <sys/stat.h>
+
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "election/timers.h"
+#include "run/history.h"
+#include "run/options.h"
+#include "run/second_run.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "scenario/statement.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/state.h"
+#include "tui/keys/link.h"
+#include "tui/keys/press.h"
+#include "tui/model/act.h"
+#include "tui/model/actions.h"
+#include "tui/model/answer.h"
+#include "tui/model/branches.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/intake.h"
+#include "tui/model/library.h"
+#include "tui/model/limits.h"
+#include "tui/model/past.h"
+#include "tui/model/playhead.h"
+#include "tui/model/playlist.h"
+#include "tui/model/recorder.h"
+#include "tui/model/speed.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/page_prompt.h"
+#include "tui/pages/pages.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/page.h"
+
+enum {
+    TURN_US = 100000,    /* a key waits at most this long, */
+    TURN_STEPS = 200,    /* or for this many steps where real time stands still */
+    ERROR_US = 30000000, /* an error stays this much longer than other answers */
+};
+
+/* Commands of the current instant that are not submitted yet. */
+static struct command batch[RECORDER_REPAIRS_MAX];
+static int batch_count;
+
+/* ---- one line; where these return false, the reader has failed -------------------------- */
+
+static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
+    char rest[BESIDE_BYTES];
+    if (text_equal(word, "back")) {
+        int64_t t_us = 0;
+        size_t count = 0;
+        if (!read_moment(d, in, &t_us, &count)) return false;
+        look_back(d, t_us, count);
+    } else if (text_equal(word, "view")) {
+        for (int i = 0; ring_pages[i] != NULL; i++) {
+            if (ring_pages[i]->kind == PAGE_FULL && reader_word(in, ring_pages[i]->name))
+                return page_open_named(d, ring_pages[i]->name);
+        }
+        return reader_fail(in);
+    } else if (text_equal(word, "branch")) {
+        int64_t number;
+        if (d->session->player.detour || !reader_int(in, "a branch", 1, d->branches.count, &number))
+            return reader_fail_with(in, "there is no such branch");
+        branch_choose(d, (int)number - 1);
+    } else if (text_equal(word, "press")) {
+        const char *name = "";
+        const size_t length = reader_any(in, &name);
+        const int code = code_by_name(name, length);
+        reader_node(in, &d->selected);
+        if (code == CODE_NONE || !key_press_again(d, code))
+            return reader_fail_with(in, "no lesson waits for this key");
+    } else if (text_equal(word, "return")) {
+        page_home(d);
+        if (!d->session->player.detour || !lesson_key(d, &(int){ CODE_ENTER }))
+            return reader_fail_with(in, "there is no lesson to return to");
+    } else if (text_equal(word, "play")) {
+        if (!reader_text(in, rest, TYPED_BYTES)) return reader_fail(in);
+        if (!library_play(d, rest)) return reader_fail_with(in, d->answer);
+    } else if (text_equal(word, "stop")) {
+        library_stop(d);
+    } else { /* beside */
+        struct settings over;
+        struct statement_error error;
+        if (reader_word(in, "off")) worlds_close(d);
+        else if (!reader_text(in, rest, sizeof rest)) return reader_fail(in);
+        else if (!second_parse(&over, rest, &error)) return reader_fail_with(in, error.message);
+        else if (!worlds_choose(d, &over)) return reader_fail_with(in, d->answer);
+    }
+    return true;
+}
+
+static bool submit_batch(struct dashboard *d, struct reader *in) {
+    const int count = batch_count;
+    batch_count = 0;
+    return count == 0 || act_on_ring(d, batch, count) || reader_fail_with(in, d->answer);
+}
+
+static bool do_statement(struct dashboard *d, struct reader *in) {
+    static struct command commands[STATEMENT_COMMANDS_MAX];
+    struct statement statement;
+    struct statement_error error;
+    if (!statement_read(in, &statement)) return false;
+    if (!statement_check(&statement, d->view->nodes, &error) ||
+        !statement_suits(&statement, &d->view->header, &error))
+        return reader_fail_with(in, error.message);
+    if (statement.kind == STATEMENT_EXPECT)
+        return submit_batch(d, in) &&
+               (prompt_expect(d, &statement) || reader_fail_with(in, d->answer));
+    if (statement.kind != STATEMENT_COMMAND)
+        return reader_fail_with(in, "only scenarios can do that: use --scenario");
+
+    const uint8_t leader = state_leader(d->view->state, d->now_us);
+    const struct who_context whom = { &d->view->state->elect, leader, leader };
+    const int count = statement_commands(&statement, &whom, commands);
+    if (count == 0) return reader_fail_with(in, "it matches no node at that time");
+    if (batch_count + count > RECORDER_REPAIRS_MAX)
+        return reader_fail_with(in, "too much for one instant: give it a time");
+    for (int i = 0; i < count; i++) batch[batch_count++] = commands[i];
+    return true;
+}
+
+static bool do_line(struct dashboard *d, struct reader *in) {
+    static const char *const words[] = { "back",   "view", "branch", "press",
+                                         "return", "play", "stop",   "beside" };
+    if (!reader_more(in)) return !in->failed;
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
+        if (!reader_is(in, words[i])) continue;
+        return submit_batch(d, in) && reader_word(in, words[i]) && do_word(d, words[i], in) &&
+               reader_end(in);
+    }
+    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+        for (const char *const *word = (*page)->link_words; word != NULL && *word != NULL; word++) {
+            if (!reader_is(in, *word)) continue;
+            return submit_batch(d, in) && reader_word(in, *word) &&
+                   (*page)->read_link(d, *word, in) && reader_end(in);
+        }
+    }
+    return do_statement(d, in);
+}
+
+/* Takes the time that the line begins with.  True: the clock has to run there first, and the line
+ * is read again then. */
+static bool must_wait(struct dashboard *d, struct reader *in) {
+    struct duration time;
+    bool relative;
+    if (!reader_starts(in, "0123456789+.")) return false;
+    if (!reader_time(in, &time, &relative)) return reader_fail(in);
+    d->seek.timed = !d->seek.timed;
+    if (!d->seek.timed || !submit_batch(d, in)) return false;
+    d->seek.to_us =
+        (relative ? d->present_us : 0) + timers_duration_us(&d->view->header.elect.timers, time);
+    return d->seek.to_us >= d->present_us ||
+           reader_fail_with(in, "that time has passed; `back` goes there");
+}
+
+/* ---- the way there ---------------------------------------------------------------------- */
+
+/* --node and --view.  A link names the node unless it is A. */
+static void apply_view(struct dashboard *d) {
+    const struct options *given = d->next->given;
+    const uint64_t node =
+        options_word_index(given, "node", options_has(given, "mark") ? 0 : d->selected);
+    if (node < d->view->nodes) d->selected = (uint8_t)node;
+    else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
+    if (options_has(given, "view")) page_open_named(d, options_text(given, "view"));
+}
+
+void seek_stop(struct dashboard *d, bool pause) {
+    d->seek.to_us = 0;
+    take_events(d); /* the rest of this instant */
+    d->seek.active = false;
+    pace_apply(d);
+    set_paused(d, pause || d->playhead->past || d->lesson.holds);
+    answer_begin(d, false);
+    apply_view(d);
+}
+
+/* Does the lines up to the next one whose time has not come. */
+static void do_instant(struct dashboard *d) {
+    char line[ACTION_BYTES];
+    struct reader in;
+    do {
+        struct text text = text_in(line, sizeof line);
+        const char *next = scenario_next_line(d->seek.rest, d->seek.end, &text);
+        reader_init(&in, line, text.length, d->view->nodes);
+        if (text.cut) reader_fail_with(&in, "the line is too long");
+        if (must_wait(d, &in)) return;
+        d->seek.lines++;
+        d->seek.rest = next;
+    } while (do_line(d, &in) && *d->seek.rest != '\0');
+    if (submit_batch(d, &in) && !in.failed) return;
+    seek_stop(d, true);
+    answer_refuse(d, "stopped at line %d of --do: %s", d->seek.lines, in.error.message);
+    d->answered_us += ERROR_US;
+}
+
+static void step(struct dashboard *d) {
+    const struct options *given = d->next->given;
+    if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(d->playhead);
+    take_events(d);
+    playlist_follow(d);
+    if (d->ended) seek_stop(d, true);
+    if (d->ended || !d->up_to_date) return;
+
+    const int64_t at_us = options_us(given, "at", d->now_us);
+    d->seek.to_us = 0; /* stay at the present, of whichever branch */
+    if (*d->seek.rest != '\0') {
+        do_instant(d);
+    } else if (at_us > d->present_us) {
+        d->seek.to_us = at_us;
+    } else {
+        if (at_us != d->now_us) look_back(d, at_us, history_until(&d->playhead->history, at_us));
+        seek_stop(d, options_has(given, "at"));
+        if (!options_has(given, "mark") || text_equal(options_text(given, "mark"), link_mark(d).at))
+            return;
+        answer_refuse(d, "not what its author saw: the link is cut, changed or of another version");
+        d->answered_us += ERROR_US;
+    }
+}
+
+void seek_continue(struct dashboard *d) {
+    const int64_t until_us = clock_now_us() + TURN_US;
+    for (int i = 0; i < TURN_STEPS && d->seek.active && clock_now_us() < until_us; i++) step(d);
+    if (d->seek.active)
+        answer_with(d, "on the way to the moment that was asked for; any key stops here");
+}
+
+void seek_begin(struct dashboard *d) {
+    const struct options *given = d->next->given;
+    const bool first = d->next->number == 1;
+    if (!first || !options_name_moment(given)) {
+        if (d->live) take_events(d);
+        if (first) apply_view(d);
+        return;
+    }
+    const char *lines = options_has(given, "do") ? options_text(given, "do") : "";
+    d->seek = (struct seek){ .active = true, .rest = lines, .end = scenario_line_end(lines) };
+    d->actions.borrowed = true;
+    d->first_start = false;
+    seek_continue(d);
+}

@@ -1,0 +1,73 @@
+/* The dialog in which a line is typed. */
+#include "tui/widgets/input.h"
+
+#include "tui/model/dashboard.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
+
+/* Only one line is edited at a time. */
+static struct line *line;
+
+static void (*on_change)(struct dashboard *d);
+
+void input_open(struct dashboard *d, const struct page *page, struct line *edited,
+                void (*changed)(struct dashboard *d)) {
+    line = edited;
+    on_change = changed;
+    line->cursor = line->length;
+    page_open(d, page);
+}
+
+bool input_type(struct dashboard *d, int code) {
+    if (page_on_top(d)->kind != PAGE_INPUT) return false;
+    if (code < ' ' || code > '~') return true;
+    line_replace(line, line->cursor, &(char){ (char)code }, 1);
+    on_change(d);
+    return true;
+}
+
+static void edit(struct dashboard *d) {
+    const bool at_end = line->cursor == line->length;
+    int from = line->cursor;
+    switch (d->key) {
+    case CODE_LEFT:
+    case CONTROL('B'): line->cursor -= from > 0; break;
+    case CODE_RIGHT:
+    case CONTROL('F'): line->cursor += !at_end; break;
+    case CODE_HOME:
+    case CONTROL('A'): line->cursor = 0; break;
+    case CODE_END:
+    case CONTROL('E'): line->cursor = line->length; break;
+    case CODE_DELETE:
+    case CONTROL('D'):
+        line->cursor += !at_end;
+        line_replace(line, from, "", 0);
+        break;
+    case CONTROL('W'):
+        while (from > 0 && line->text[from - 1] == ' ') from--;
+        while (from > 0 && line->text[from - 1] != ' ') from--;
+        line_replace(line, from, "", 0);
+        break;
+    case CONTROL('U'): line_set(line, ""); break;
+    case CODE_ESC:
+    case CONTROL('G'):
+        line_set(line, "");
+        page_close(d);
+        break;
+    default: /* Backspace; in an empty line it deletes the : or / and so closes the dialog */
+        if (line->length == 0) page_close(d);
+        line_replace(line, from - (from > 0), "", 0);
+    }
+    on_change(d);
+}
+
+const struct key input_keys[] = {
+    { "Left Right", edit, .help = "move in the line (also Home, End, ^A, ^E)",
+      "Home End ^B ^F ^A ^E" },
+    { "Backspace", edit, .help = "delete a character (also Delete); ^W a word, ^U the line",
+      "Delete ^H ^D ^W ^U" },
+    { "Esc", edit, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { 0 },
+};

@@ -1,0 +1,17 @@
+/* The dialog in which a line is typed.  Only one line is edited at a time. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "tui/model/dashboard.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
+
+/* Opens a PAGE_INPUT that edits this line; `changed` is called after each edit. */
+void input_open(struct dashboard *d, const struct page *page, struct line *edited,
+                void (*changed)(struct dashboard *d));
+/* Types a character.  False: no line is being edited. */
+bool input_type(struct dashboard *d, int code);
+/* The keys that edit the line; every PAGE_INPUT has them. */
+extern const struct key input_keys[];

@@ -1,0 +1,69 @@
+/* A key: one row of a table, from which the footer, the help and the dispatch of keys follow. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct dashboard;
+
+enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
+#define KEYS_SCROLL_ALSO "PgUp PgDn Home End Space k j WheelUp WheelDown"
+
+/* What a key does.  d->key tells which one was pressed. */
+typedef void key_function(struct dashboard *d);
+
+enum key_flags {
+    KEY_ACTS = 1 << 0,     /* changes the cluster: refused unless may_act() */
+    KEY_REPLAYS = 1 << 1,  /* a link may press it, like those that act: it writes no file */
+    KEY_PINNED = 1 << 2,   /* stays in the footer however narrow the screen is */
+    KEY_TERMINAL = 1 << 3, /* exists only in a terminal */
+    KEY_BROWSER = 1 << 4,  /* exists only in a browser */
+    KEY_LOGS = 1 << 5,     /* exists only when log files are shown */
+};
+
+/* When the footer shows a key. */
+enum key_when {
+    IF_ALWAYS,
+    IF_PRESENT,
+    IF_PAST,
+    IF_PAST_PLAYING,
+    IF_PAST_HELD,
+    IF_PAST_OF_LIVE, /* there is a present to return to */
+    IF_RECORDING,
+    IF_BUILTIN,
+    IF_PROGRAMS, /* but not a real system */
+    IF_SYSTEM,
+    IF_CAN_PAUSE,
+    IF_CAN_RESUME,
+    IF_CAN_STEP,
+    IF_CAN_BRANCH,
+    IF_CAN_RESIGN,
+    IF_LEADER,
+    IF_CUT,
+    IF_NODE_RUNS, /* the selected one */
+    IF_NODE_DOWN,
+    IF_NODE_STALLED,
+    IF_DISK_WORKS,
+    IF_DISK_HANGS,
+};
+
+/* One row of a table of keys.  A table ends with { 0 }. */
+struct key {
+    const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
+    key_function *press;
+    const char *word; /* for the footer; NULL: not there */
+    const char *help; /* for the help; NULL: not there */
+    const char *also; /* more keys that do the same, but are not in the label */
+    int rank;         /* order in the footer and the help: 0 first, 9 last */
+    unsigned flags;   /* enum key_flags */
+    enum key_when when;
+    bool (*useful)(const struct dashboard *d); /* a further condition for the footer; may be NULL */
+};
+
+/* The codes of its label and of `also`.  Returns their number. */
+int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
+/* Lines that d->key scrolls or moves a cursor; negative: up. */
+int key_lines(const struct dashboard *d);
+/* Changes *node as d->key asks: to the node of a digit or letter, or to the next or previous one.
+ * False: there is no such node, and the answer says so. */
+bool key_to_node(struct dashboard *d, uint8_t *node);

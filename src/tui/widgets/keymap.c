@@ -1,0 +1,172 @@
+/* Which keys a page has, and which of them are useful now. */
+#include "tui/widgets/keymap.h"
+
+#include <sys/stat.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/require.h"
+#include "scenario/player.h"
+#include "threads/sys.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/shared_keys.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/input.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
+
+static void scroll(struct dashboard *d) {
+    struct sheet_state *self = sheet_state(d, page_on_top(d));
+    self->top = clamp(self->top + key_lines(d), 0, self->top_max);
+}
+
+static const struct key scroll_keys[] = {
+    { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
+      .also = KEYS_SCROLL_ALSO },
+    { 0 },
+};
+
+static const struct key dialog_keys[] = {
+    { "Esc", key_close, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { 0 },
+};
+
+/* ---- the keys of a page ---------------------------------------------------------------------- */
+
+static bool has_code(const struct key *key, int code) {
+    int codes[KEY_CODES_MAX];
+    for (int i = key_codes(key, codes); i-- > 0;) {
+        if (codes[i] == code) return true;
+    }
+    return false;
+}
+
+/* The keys of a page in the order of precedence.  shared: with the tables of this file. */
+static int collect(const struct dashboard *d, const struct page *page, bool shared,
+                   const struct key *out[KEYS_MAX]) {
+    const bool logs = d != NULL && d->view->header.subject == SUBJECT_LOGS;
+    const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
+    const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
+    const struct key *const of_full_pages = logs ? logs_keys : full_keys;
+    const struct key *const tables[] = {
+        page->keys,
+        page->fill != NULL ? scroll_keys : NULL,
+        typing ? input_keys : NULL,
+        page->kind == PAGE_DIALOG ? dialog_keys : NULL,
+        full ? of_full_pages : NULL,
+        shared ? global_keys : NULL,
+    };
+    int count = 0;
+    for (size_t i = 0; i < COUNT_OF(tables); i++) {
+        for (const struct key *key = tables[i]; key != NULL && key->label != NULL; key++) {
+            if ((key->flags & absent) != 0 || (typing && key->label[1] == '\0')) continue;
+            REQUIRE(count < KEYS_MAX);
+            out[count++] = key;
+        }
+    }
+    for (int i = 0; full && !logs && ring_pages[i] != NULL; i++) {
+        REQUIRE(count < KEYS_MAX);
+        if (ring_pages[i]->key.help != NULL) out[count++] = &ring_pages[i]->key;
+    }
+    return count;
+}
+
+int keys_of(const struct dashboard *d, const struct page *page, const struct key *out[KEYS_MAX]) {
+    const int count = collect(d, page, true, out);
+    for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
+        const struct key *key = out[i];
+        int at = i;
+        for (; at > 0 && out[at - 1]->rank > key->rank; at--) out[at] = out[at - 1];
+        out[at] = key;
+    }
+    return count;
+}
+
+/* Shared keys are listed once, for the first page. */
+int keys_in_help(const struct dashboard *d, const struct page *page,
+                 const struct key *out[KEYS_MAX]) {
+    const int all = page == pages_of(d)[0] ? keys_of(d, page, out) : collect(d, page, false, out);
+    int count = 0;
+    for (int i = 0; i < all; i++) {
+        if (out[i]->help != NULL) out[count++] = out[i];
+    }
+    return count;
+}
+
+const struct key *find(const struct dashboard *d, const struct page *page, bool shared, int code) {
+    const struct key *keys[KEYS_MAX];
+    const int count = collect(d, page, shared, keys);
+    for (int i = 0; i < count; i++) {
+        if (has_code(keys[i], code)) return keys[i];
+    }
+    return NULL;
+}
+
+const struct key *key_find(const struct dashboard *d, int code) {
+    const struct page *page = page_on_top(d);
+    const struct key *key = find(d, page, true, code);
+    const bool closes = page->kind == PAGE_SHEET && page->key.label != NULL;
+    return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
+}
+
+static bool holds(const struct dashboard *d, enum key_when when) {
+    const struct state *state = d->view->state;
+    const struct state_node *node = selected_node(d);
+    const bool past = d->playhead->past, has_clock = !past && why_not_act(d) == NULL;
+    switch (when) {
+    case IF_ALWAYS: return true;
+    case IF_PRESENT: return !past;
+    case IF_PAST: return past;
+    case IF_PAST_PLAYING: return past && d->playhead->playing;
+    case IF_PAST_HELD: return past && !d->playhead->playing;
+    case IF_PAST_OF_LIVE: return past && d->live;
+    case IF_RECORDING: return past && !d->live;
+    case IF_BUILTIN: return state->subject == SUBJECT_BUILTIN;
+    case IF_PROGRAMS: return state->subject == SUBJECT_PROGRAM;
+    case IF_SYSTEM: return state->subject == SUBJECT_SYSTEM;
+    case IF_CAN_PAUSE: return has_clock && !d->branch->paused;
+    case IF_CAN_RESUME: return has_clock && d->branch->paused && !d->lesson.holds;
+    case IF_CAN_STEP:
+        return has_clock && !subject_info[state->subject].runs_in_real_time &&
+               (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
+                                : d->branch->paused);
+    case IF_CAN_BRANCH: return why_no_branch(d) == NULL;
+    case IF_CAN_RESIGN:
+        return state_leader(state, d->now_us) != NODE_NONE &&
+               !subject_info[state->subject].has_sandbox;
+    case IF_LEADER: return state_leader(state, d->now_us) != NODE_NONE;
+    case IF_CUT: return cuts_any(&state->cuts);
+    case IF_NODE_RUNS: return node->live && !node->frozen;
+    case IF_NODE_DOWN: return !node->live;
+    case IF_NODE_STALLED: return node->live && node->frozen;
+    case IF_DISK_WORKS:
+        return subject_info[state->subject].runs_command &&
+               !set_has(state->hung_disks, d->selected);
+    case IF_DISK_HANGS: return set_has(state->hung_disks, d->selected);
+    }
+    UNREACHABLE();
+}
+
+int key_if_useful(const struct dashboard *d, const struct key *key) {
+    const struct page *page = page_on_top(d);
+    int codes[KEY_CODES_MAX];
+    if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d))) return CODE_NONE;
+    if ((key->flags & KEY_ACTS) != 0) {
+        /* in the past, the shared faults leave the footer to the keys of time */
+        if (why_not_act(d) != NULL || (d->playhead->past && key->rank != 0)) return CODE_NONE;
+    }
+    const int count = key_codes(key, codes);
+    for (int i = 0; i < count; i++) {
+        /* a page's own key hides others with its code, unless it is only one of its words */
+        const struct key *own = find(d, page, false, codes[i]);
+        if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
+            return codes[i];
+    }
+    return CODE_NONE;
+}

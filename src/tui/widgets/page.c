@@ -1,0 +1,60 @@
+/* The stack of open pages. */
+#include "tui/widgets/page.h"
+
+#include <string.h>
+
+#include "base/require.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/pages.h"
+
+static struct sheet_state sheets[ON_TOP_MAX + 1];
+
+struct sheet_state *sheet_state(const struct dashboard *d, const struct page *page) {
+    int level = 0;
+    while (level < d->on_top_count && d->on_top[level] != page) level++;
+    return &sheets[level];
+}
+
+void pages_reset(struct dashboard *d) {
+    memset(sheets, 0, sizeof sheets);
+    for (const struct page *const *page = pages_of(d); *page != NULL; page++) {
+        if ((*page)->state != NULL) memset((*page)->state, 0, (*page)->state_bytes);
+    }
+    d->page = pages_of(d)[0];
+}
+
+const struct page *page_on_top(const struct dashboard *d) {
+    return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : d->page;
+}
+
+void page_open(struct dashboard *d, const struct page *page) {
+    if (page->kind == PAGE_FULL) {
+        d->page = page;
+        return;
+    }
+    REQUIRE(d->on_top_count < ON_TOP_MAX);
+    d->on_top[d->on_top_count++] = page;
+    sheet_state(d, page)->top_max = NOT_DRAWN;
+}
+
+void page_close(struct dashboard *d) {
+    if (d->on_top_count == 0) return;
+    const struct page *page = d->on_top[--d->on_top_count];
+    sheets[d->on_top_count] = (struct sheet_state){ 0 };
+    if (page->close != NULL) page->close();
+}
+
+void page_home(struct dashboard *d) {
+    while (d->on_top_count > 0) page_close(d);
+}
+
+bool page_open_named(struct dashboard *d, const char *name) {
+    for (const struct page *const *at = pages_of(d); *at != NULL; at++) {
+        const struct page *page = *at;
+        if (page->name == NULL || strcmp(page->name, name) != 0) continue;
+        if (page->kind != PAGE_FULL) page_home(d);
+        if (page->kind == PAGE_FULL || page->open == NULL || page->open(d)) page_open(d, page);
+        return true;
+    }
+    return false;
+}

@@ -1,0 +1,48 @@
+/* Sheets of wrapped, scrolling text. */
+#include "tui/widgets/sheet.h"
+
+#include "base/text.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/style.h"
+#include "tui/model/dashboard.h"
+#include "tui/widgets/page.h"
+
+void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
+               const char *text) {
+    const int col = self->margin + (label != NULL ? self->label_cols : 0);
+    const int cols = self->outer.cols - col - 3 > 1 ? self->outer.cols - col - 3 : 1;
+    if (self->cells != NULL && label != NULL)
+        draw_text_cut(self->cells, self->inner, self->row, self->margin, self->label_cols - 1,
+                      label_style, label);
+    do {
+        const char *from = text;
+        const size_t bytes = (size_t)draw_wrap(from, cols, &text);
+        const int row = self->row++;
+        if (self->cells == NULL || row < 0 || row >= self->inner.rows) continue;
+        struct text line = text_local(4 * CELLS_COLS_MAX);
+        text_add_n(&line, from, bytes);
+        draw_text_cut(self->cells, self->inner, row, col, cols, style, line.at);
+        const int at = self->highlight != NULL ? text_find(from, bytes, self->highlight) : -1;
+        if (at >= 0)
+            cells_mark(self->cells, self->inner, row, col + at, text_columns(self->highlight),
+                       true);
+    } while (*text != '\0');
+}
+
+void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self) {
+    struct sheet_state *at = sheet_state(d, page);
+    page->fill(d, self);
+    const int lines = self->row;
+    if (self->shrinks && self->outer.rows > lines + 2) self->outer.rows = lines + 2;
+    const int rows = self->outer.rows - 2;
+    const bool at_end = self->follows && (at->top_max == NOT_DRAWN || at->top >= at->top_max);
+    at->top_max = rows > 0 && lines > rows ? lines - rows : 0;
+    if (at_end || at->top > at->top_max) at->top = at->top_max;
+    if (self->note.at[0] == '\0' && at->top_max > 0)
+        self->note = short_format("%d–%d of %d", at->top + 1, at->top + rows, lines);
+    self->cells = &d->cells;
+    self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.at);
+    self->row = -at->top;
+    page->fill(d, self);
+}
