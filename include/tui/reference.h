@@ -4,8 +4,8 @@
 #include "io/manual.h"
 
 /* The i-th word of --view; NULL: no more. */
-const char *view_name(int i);
+const char *reference_view_name(int i);
 /* Lists the keys of every page. */
-void keys_list(struct manual *out);
+void reference_keys(struct manual *out);
 /* Lists the statements of a script for --keys. */
 void reference_script(struct manual *out);

@@ -9,6 +9,6 @@
 int tui_main(const struct options *options);
 /* `snapshot TRACE`: one screen of a recorded run, without a terminal; what went wrong on `errors`.
  */
-int snapshot_main(const struct options *options, FILE *out, FILE *errors);
+int tui_snapshot(const struct options *options, FILE *out, FILE *errors);
 /* Restore the terminal, if the dashboard has it.  Async-signal-safe. */
 void tui_restore_terminal(void);

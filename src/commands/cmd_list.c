@@ -114,7 +114,7 @@ static const struct list {
     { "systems", "real systems for ringleader -- NAME, and how to install them",
       .print = list_systems },
     { "themes", "looks of the dashboard, for --theme NAME and :theme", list_themes, .width = 26 },
-    { "keys", "keys of the dashboard", keys_list, .width = 13 },
+    { "keys", "keys of the dashboard", reference_keys, .width = 13 },
     { "properties", "what is judged in every run", .print = list_properties },
     { "protocol", "the rules of the protocol by number, in words", .print = list_protocol },
     { "rules", "rules that --break NAME breaks, and who catches it", .print = list_rules },

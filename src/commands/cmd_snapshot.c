@@ -10,12 +10,12 @@
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "ansi", "svg"),
     AT_OPTION,
-    { "view", "PAGE", NULL, TAKES_WORD, .word = view_name },
+    { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
     { 0 },
 };
 
 static int print_snapshot(const struct options *line) {
-    return snapshot_main(line, stdout, stderr);
+    return tui_snapshot(line, stdout, stderr);
 }
 
 const struct subcommand cmd_snapshot = {

@@ -23,7 +23,7 @@ static const struct option_row options[] = {
     { "at", "DUR", "begin at this cluster time, paused", .type = TAKES_DURATION },
     { "node", "X", "begin with this node selected", TAKES_WORD,
       .words = WORD_LIST("A", "B", "C", "D", "E", "F", "G", "H", "I", "J") },
-    { "view", "PAGE", NULL, TAKES_WORD, .word = view_name },
+    { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
     { "mark", "MARK", .help = "written by :link, to notice a run that differs" },
     { "strict", "", .help = "exit 1 after a violation" },
     { "notes", "FILE",

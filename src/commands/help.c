@@ -123,7 +123,7 @@ void help_reference(struct manual *out) {
     manual_head(out, "POLICY, whose votes a leader needs");
     help_policies(out);
     fputs("\n# KEYS\n", out->out);
-    keys_list(out);
+    reference_keys(out);
     fputs("\n# EXIT STATUS\n", out->out);
     put_exit_codes(out);
 }

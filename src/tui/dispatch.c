@@ -65,17 +65,17 @@ static void click_at(struct dashboard *d, int row, int col) {
     if (click.on == CLICK_NODE) d->selected = (uint8_t)click.number;
     if (click.on == CLICK_TIME) timeline_go(d, click.number);
     if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells.rows - 1))
-        press(d, key_find(d, code), code);
+        press_key(d, keymap_find(d, code), code);
 }
 
 /* Are PgUp and PgDn a presenter's clicker now? */
 static bool playlist_has_clicker(const struct dashboard *d) {
     const struct page *top = page_on_top(d);
-    const bool presents = place_of(d).lecture || (d->projector && is_reading(d));
+    const bool presents = playlist_place(d).lecture || (d->projector && dashboard_shows_lesson(d));
     return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
 }
 
-void key_press(struct dashboard *d, const struct term_key *pressed) {
+void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
     if (code != CODE_RESIZE) d->first_start = d->actions.borrowed = false;
@@ -85,17 +85,18 @@ void key_press(struct dashboard *d, const struct term_key *pressed) {
 
     const bool is_clicker =
         (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && playlist_has_clicker(d);
-    const struct key *key = is_clicker ? find(d, &main_page, true, code) : key_find(d, code);
+    const struct key *key =
+        is_clicker ? keymap_find_on(d, &main_page, true, code) : keymap_find(d, code);
     if (key == NULL || key->press != key_redraw) answer_begin(d, false);
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {
-        press(d, key, code);
+        press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
-        if (find(d, d->page, true, code) != NULL)
+        if (keymap_find_on(d, d->page, true, code) != NULL)
             answer_refuse(d, "Esc first, then %s", code_name(code));
         else if (!subject_info[d->view->header.subject].takes_faults)
-            answer_refuse(d, "%s", why_no_branch(d));
+            answer_refuse(d, "%s", dashboard_why_no_branch(d));
         else answer_refuse(d, "no such key: ? lists them");
     }
 }

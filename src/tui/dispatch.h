@@ -5,4 +5,4 @@
 #include "tui/terminal/display.h"
 
 /* One key or click from the terminal or from a script. */
-void key_press(struct dashboard *d, const struct term_key *pressed);
+void dispatch_key(struct dashboard *d, const struct term_key *pressed);

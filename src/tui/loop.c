@@ -53,7 +53,7 @@ static struct {
     struct cast *cast;  /* NULL: nothing is recorded */
     bool unpainted;     /* the terminal was not ready for the last frame */
     bool searching;     /* see wrong_continue() */
-    int64_t opening_us; /* see dashboard_run(); -1 once the recording is there, or after a key */
+    int64_t opening_us; /* see loop_run(); -1 once the recording is there, or after a key */
 } loop;
 
 /* ---- events ----------------------------------------------------------------------------- */
@@ -79,11 +79,11 @@ static void take_keys(struct dashboard *d) {
     int count = 0;
     for (; count < KEYS_PER_TURN; count++) {
         keys[count] = display_read();
-        if (keys[count].code == CODE_LOST) end_by_signal(d, SIGHUP);
+        if (keys[count].code == CODE_LOST) dashboard_end_by_signal(d, SIGHUP);
         if (keys[count].code == CODE_NONE || d->over) break;
         loop.opening_us = -1;
     }
-    for (int i = 0; i < count && !d->over; i++) key_press(d, &keys[i]);
+    for (int i = 0; i < count && !d->over; i++) dispatch_key(d, &keys[i]);
 }
 
 /* ---- frames ----------------------------------------------------------------------------- */
@@ -101,11 +101,11 @@ static void find_size(struct dashboard *d) {
 static void draw(struct dashboard *d) {
     if ((!d->changed && !loop.unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US) return;
     find_size(d);
-    const bool caught_up = worlds_follow(d);
+    const bool caught_up = intake_second_world(d);
     screen_draw(d);
     loop.unpainted = !display_draw(&d->cells, d->theme);
     d->drawn_us = clock_now_us();
-    if (loop.cast != NULL) cast_frame(loop.cast, &d->cells, d->theme, d->drawn_us);
+    if (loop.cast != NULL) ansi_cast_frame(loop.cast, &d->cells, d->theme, d->drawn_us);
     d->changed = !caught_up;
 }
 
@@ -137,22 +137,22 @@ static void turn(struct dashboard *d) {
     d->real_us = clock_now_us();
 
     const struct display_signals signals = display_take_signals();
-    if (signals.ending != 0) end_by_signal(d, signals.ending);
-    else if (signals.stop) suspend(d);
+    if (signals.ending != 0) dashboard_end_by_signal(d, signals.ending);
+    else if (signals.stop) suspend_process(d);
     else if (signals.continued) display_resume();
     d->changed |= signals.resized || signals.continued;
     if (d->over) return;
 
     if (d->reading) {
-        take_events(d);
+        intake_events(d);
         go_to_opening(d);
-        show_moment(d);
+        dashboard_update_view(d);
     } else if (d->seek.active) {
         seek_continue(d);
     } else if (!d->playhead->recorded) {
-        take_events(d);
+        intake_events(d);
     }
-    play_past(d);
+    playback_advance(d);
     if (keys) take_keys(d);
     playlist_follow(d);
 
@@ -164,7 +164,7 @@ static void turn(struct dashboard *d) {
 
 /* ---- open, run, close ------------------------------------------------------------------- */
 
-bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next) {
+bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
     const struct options *options = &next->options;
     memset(d, 0, offsetof(struct dashboard, cells));
     memset(&loop, 0, sizeof loop);
@@ -186,7 +186,7 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     d->reading = !d->live;
     d->past_speed_permille = (uint32_t)options_speed_permille(options, "speed", 1000);
     d->branch->speed_permille = d->past_speed_permille;
-    pages_reset(d);
+    page_reset_all(d);
 
     d->branch->recorder = calloc(1, sizeof *d->branch->recorder);
     if (d->branch->recorder == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
@@ -195,12 +195,12 @@ bool dashboard_open(struct dashboard *d, struct session *session, struct next_ru
     }
     d->playhead->history.bytes_max = (size_t)options_bytes(options, "memory", HISTORY_BYTES_MAX);
     playhead_follow(d->playhead, session);
-    pace_apply(d);
-    show_moment(d);
+    speed_apply(d);
+    dashboard_update_view(d);
     return true;
 }
 
-void dashboard_close(struct dashboard *d) {
+void loop_close(struct dashboard *d) {
     page_home(d);
     worlds_close(d);
     branches_drop(d, 0);
@@ -210,9 +210,9 @@ void dashboard_close(struct dashboard *d) {
 static void open_logs(struct dashboard *d, int64_t at_us) {
     const int64_t incident_us = d->session->header.logs.incident_us;
     const bool asked = options_has(d->next->given, "at");
-    while (d->reading) take_events(d);
+    while (d->reading) intake_events(d);
     playhead_to(d->playhead, asked ? time_max(at_us, 1) : incident_us);
-    show_moment(d);
+    dashboard_update_view(d);
     if (asked) return;
     if (incident_us == TIME_NEVER)
         answer_with(d, "no incident: this is the end of the logs; , steps back");
@@ -222,15 +222,15 @@ static void open_logs(struct dashboard *d, int64_t at_us) {
 /* Reads a trace for a moment before it is shown. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
-    while (d->reading && clock_now_us() < until_us) take_events(d);
+    while (d->reading && clock_now_us() < until_us) intake_events(d);
     loop.opening_us = at_us;
     playhead_to(d->playhead, 0);
     go_to_opening(d);
     d->playhead->playing = loop.opening_us == 0; /* until something goes wrong */
-    show_moment(d);
+    dashboard_update_view(d);
 }
 
-int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
+int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };
     if (!d->live && d->session->header.subject == SUBJECT_LOGS) open_logs(d, at_us);
@@ -239,7 +239,7 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
     const enum err err = display_open(!options_has(d->next->given, "no-terminal"), &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
-    end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
+    dashboard_end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
 
     d->ascii |= !display_is_unicode();
     find_size(d);
@@ -253,14 +253,14 @@ int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struc
         answer_refuse(d, "%s", warning);
         d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
     }
-    if (d->next->two_worlds) key_worlds(d);
+    if (d->next->two_worlds) worlds_toggle(d);
     actions_begin(d);
     seek_begin(d);
     draw(d);
 
     while (!d->over) turn(d);
     /* A signal may have made a write fail before the loop saw it. */
-    end_by_signal(d, display_take_signals().ending);
+    dashboard_end_by_signal(d, display_take_signals().ending);
     display_close();
     script_report(d);
     return d->code;

@@ -10,10 +10,10 @@
 #include "tui/model/next_run.h"
 
 /* A dashboard without a screen yet.  False: no memory. */
-bool dashboard_open(struct dashboard *d, struct session *session, struct next_run *next);
+bool loop_open(struct dashboard *d, struct session *session, struct next_run *next);
 /* Shows it until it is over, and restores the terminal.  A recording opens at at_us (0: just before
  * things go wrong).  `warning` is shown first, unless it is "".  `cast` records it, unless it is
  * NULL.  Returns the exit code; the caller reports a failed session. */
-int dashboard_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast);
+int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast);
 /* Frees the branches and the second world.  The first session stays the caller's. */
-void dashboard_close(struct dashboard *d);
+void loop_close(struct dashboard *d);

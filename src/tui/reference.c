@@ -8,17 +8,17 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-const char *view_name(int i) {
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+const char *reference_view_name(int i) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         if ((*page)->name != NULL && i-- == 0) return (*page)->name;
     }
     return NULL;
 }
 
-void keys_list(struct manual *out) {
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+void reference_keys(struct manual *out) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        const int count = keys_in_help(NULL, *page, keys);
+        const int count = keymap_in_help(NULL, *page, keys);
         if (count > 0) manual_head(out, (*page)->title);
         for (int i = 0; i < count; i++) manual_row(out, keys[i]->label, keys[i]->help);
     }

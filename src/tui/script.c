@@ -301,7 +301,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     case TIMEOUT: return true;
     default: key.code = codes[step.pressed++];
     }
-    if (key.code != CODE_NONE) key_press(d, &key);
+    if (key.code != CODE_NONE) dispatch_key(d, &key);
     return true;
 }
 

@@ -56,25 +56,25 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
     if (text_equal(word, "back")) {
         int64_t t_us = 0;
         size_t count = 0;
-        if (!read_moment(d, in, &t_us, &count)) return false;
-        look_back(d, t_us, count);
+        if (!actions_read_moment(d, in, &t_us, &count)) return false;
+        past_go_to_event(d, t_us, count);
     } else if (text_equal(word, "view")) {
-        for (int i = 0; ring_pages[i] != NULL; i++) {
-            if (ring_pages[i]->kind == PAGE_FULL && reader_word(in, ring_pages[i]->name))
-                return page_open_named(d, ring_pages[i]->name);
+        for (int i = 0; pages_of_ring[i] != NULL; i++) {
+            if (pages_of_ring[i]->kind == PAGE_FULL && reader_word(in, pages_of_ring[i]->name))
+                return page_open_named(d, pages_of_ring[i]->name);
         }
         return reader_fail(in);
     } else if (text_equal(word, "branch")) {
         int64_t number;
         if (d->session->player.detour || !reader_int(in, "a branch", 1, d->branches.count, &number))
             return reader_fail_with(in, "there is no such branch");
-        branch_choose(d, (int)number - 1);
+        branches_choose(d, (int)number - 1);
     } else if (text_equal(word, "press")) {
         const char *name = "";
         const size_t length = reader_any(in, &name);
         const int code = code_by_name(name, length);
         reader_node(in, &d->selected);
-        if (code == CODE_NONE || !key_press_again(d, code))
+        if (code == CODE_NONE || !press_again(d, code))
             return reader_fail_with(in, "no lesson waits for this key");
     } else if (text_equal(word, "return")) {
         page_home(d);
@@ -135,7 +135,7 @@ static bool do_line(struct dashboard *d, struct reader *in) {
         return submit_batch(d, in) && reader_word(in, words[i]) && do_word(d, words[i], in) &&
                reader_end(in);
     }
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         for (const char *const *word = (*page)->link_words; word != NULL && *word != NULL; word++) {
             if (!reader_is(in, *word)) continue;
             return submit_batch(d, in) && reader_word(in, *word) &&
@@ -174,10 +174,10 @@ static void apply_view(struct dashboard *d) {
 
 void seek_stop(struct dashboard *d, bool pause) {
     d->seek.to_us = 0;
-    take_events(d); /* the rest of this instant */
+    intake_events(d); /* the rest of this instant */
     d->seek.active = false;
-    pace_apply(d);
-    set_paused(d, pause || d->playhead->past || d->lesson.holds);
+    speed_apply(d);
+    speed_set_paused(d, pause || d->playhead->past || d->lesson.holds);
     answer_begin(d, false);
     apply_view(d);
 }
@@ -204,7 +204,7 @@ static void do_instant(struct dashboard *d) {
 static void step(struct dashboard *d) {
     const struct options *given = d->next->given;
     if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(d->playhead);
-    take_events(d);
+    intake_events(d);
     playlist_follow(d);
     if (d->ended) seek_stop(d, true);
     if (d->ended || !d->up_to_date) return;
@@ -216,7 +216,8 @@ static void step(struct dashboard *d) {
     } else if (at_us > d->present_us) {
         d->seek.to_us = at_us;
     } else {
-        if (at_us != d->now_us) look_back(d, at_us, history_until(&d->playhead->history, at_us));
+        if (at_us != d->now_us)
+            past_go_to_event(d, at_us, history_until(&d->playhead->history, at_us));
         seek_stop(d, options_has(given, "at"));
         if (!options_has(given, "mark") || text_equal(options_text(given, "mark"), link_mark(d).at))
             return;
@@ -236,7 +237,7 @@ void seek_begin(struct dashboard *d) {
     const struct options *given = d->next->given;
     const bool first = d->next->number == 1;
     if (!first || !options_name_moment(given)) {
-        if (d->live) take_events(d);
+        if (d->live) intake_events(d);
         if (first) apply_view(d);
         return;
     }

@@ -135,9 +135,9 @@ static int show_session(const char *warning) {
     if (code == EXIT_HOLDS) code = open_outputs(options);
     if (code != EXIT_HOLDS) return code;
 
-    if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
-    code = dashboard_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
-    dashboard_close(&dashboard);
+    if (!loop_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    code = loop_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
+    loop_close(&dashboard);
     return code;
 }
 
@@ -212,14 +212,14 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
     const enum err err = options_moment(options, "at", &session.header, &at_us, &session.info);
     if (err != ERR_NONE) return err;
     d->playhead->history.bytes_max = SIZE_MAX;
-    while (d->reading) take_events(d);
+    while (d->reading) intake_events(d);
     if (session.err != ERR_NONE) return session.err;
     if (d->playhead->folds.no_memory) return err_say(&session.info, ERR_NO_MEMORY, "out of memory");
     if (session.info.text[0] != '\0') print(errors, "ringleader: %s\n", session.info.text);
 
     const int64_t last_us = d->playhead->last_us;
     if (at_us == TIME_NEVER) at_us = last_us;
-    go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
+    past_go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
     answer_begin(d, false);
     const struct option_size size = options_size(options, "size", (struct option_size){ 80, 24 });
@@ -233,14 +233,14 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
     return ERR_NONE;
 }
 
-int snapshot_main(const struct options *options, FILE *out, FILE *errors) {
+int tui_snapshot(const struct options *options, FILE *out, FILE *errors) {
     const struct recording_source source = options_recording_source(options);
     const struct session_options opening = { .recording = &source, .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
-    if (!dashboard_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
+    if (!loop_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
     const enum err err = write_snapshot(&dashboard, options, out, errors);
-    dashboard_close(&dashboard);
+    loop_close(&dashboard);
     session_close(&session);
     return setup_fail(err, &session.info);
 }

@@ -106,12 +106,12 @@ static bool is_called_for(const struct dashboard *d, int code) {
 
 /* A key has a row for each word that it may be called: the useful one counts. */
 static struct shown button_for(const struct dashboard *d, int code, const char *word) {
-    const struct key *keys[KEYS_MAX], *key = key_find(d, code);
-    const int count = keys_of(d, page_on_top(d), keys);
+    const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
+    const int count = keymap_of_page(d, page_on_top(d), keys);
     bool useful = false;
     if (key == NULL) return (struct shown){ code, "", false };
     for (int i = 0; i < count && !useful; i++) {
-        if (strcmp(keys[i]->label, key->label) != 0 || key_if_useful(d, keys[i]) == CODE_NONE)
+        if (strcmp(keys[i]->label, key->label) != 0 || keymap_if_useful(d, keys[i]) == CODE_NONE)
             continue;
         key = keys[i];
         useful = true;
@@ -141,9 +141,9 @@ static void place_buttons(const struct dashboard *d, struct shown shown[PLACES])
 /* The key whose word begins what a lesson asks for, as r for "revive A". */
 static struct shown button_for_request(const struct dashboard *d, const char *request) {
     const struct key *keys[KEYS_MAX];
-    const int count = keys_of(d, page_on_top(d), keys);
+    const int count = keymap_of_page(d, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
-        const int code = key_if_useful(d, keys[i]);
+        const int code = keymap_if_useful(d, keys[i]);
         if (code != CODE_NONE && keys[i]->word != NULL && text_starts(request, keys[i]->word))
             return (struct shown){ code, keys[i]->word, true };
     }
@@ -154,7 +154,7 @@ static struct shown button_for_request(const struct dashboard *d, const char *re
 static void follow_lesson(const struct dashboard *d, struct shown shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
-    if (d->on_top_count > 0 || !(is_reading(d) || playlist_waits(d))) return;
+    if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d))) return;
     shown[PLACES - 1] = (struct shown){ CODE_ENTER, "go on", true };
     if (!player_page(&d->session->player, d->present_us, &page)) return;
     if (lesson_off_track(d, &off_track)) return;
@@ -178,19 +178,19 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
         key_notes,
     };
     if (key->word == NULL && key->help == NULL) return false;
-    if (key->press == key_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
+    if (key->press == press_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
         key == &input_keys[0] || key == &input_keys[1])
         return false;
     for (size_t i = 0; i < COUNT_OF(of_lessons); i++) {
         if (key->press == of_lessons[i] && d->session->player.count == 0) return false;
     }
-    if (key_if_useful(d, key) != CODE_NONE) return true;
+    if (keymap_if_useful(d, key) != CODE_NONE) return true;
     /* In the past a footer names only the keys of time.  But a finger has no other way to a fault
      * there, and so to a branch: they are asked for as if this moment were the present. */
     const bool acts = (key->flags & KEY_ACTS) != 0 || key == &prompt_page.key;
-    if (!d->playhead->past || !acts || why_not_act(d) != NULL) return false;
+    if (!d->playhead->past || !acts || dashboard_why_not_act(d) != NULL) return false;
     d->playhead->past = false;
-    const bool useful = key_if_useful(d, key) != CODE_NONE;
+    const bool useful = keymap_if_useful(d, key) != CODE_NONE;
     d->playhead->past = true;
     return useful;
 }
@@ -198,7 +198,7 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown shown[PLACES];
     const struct key *keys[KEYS_MAX];
-    const int count = keys_of(d, page_on_top(d), keys);
+    const int count = keymap_of_page(d, page_on_top(d), keys);
     place_buttons(d, shown);
     follow_lesson(d, shown);
     writer_begin(json, "buttons", '[');
@@ -279,9 +279,9 @@ static void say_node(const struct dashboard *d, uint8_t node, struct text *out) 
 static void say_opened(const struct dashboard *d, struct text *out) {
     const struct page *page = page_on_top(d);
     struct layout layout;
-    layout_of(d, &layout);
+    screen_layout(d, &layout);
     if (layout.too_small) return;
-    if (is_searched(d, &menu_page)) page = &menu_page;
+    if (search_lies_on(d, &menu_page)) page = &menu_page;
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
@@ -318,20 +318,21 @@ static void write_story(const struct story *story, const char *before, struct wr
 static void write_lesson(const struct dashboard *d, struct writer *json) {
     struct player_page page;
     struct text words = text_local(SHEET_BYTES), wants = text_local(ANSWER_BYTES);
-    if (!is_reading(d) || !player_page(&d->session->player, d->present_us, &page)) return;
+    if (!dashboard_shows_lesson(d) || !player_page(&d->session->player, d->present_us, &page))
+        return;
     for (int i = 0; i < page.line_count; i++) text_addf(&words, "%s ", page.line[i]);
     for (int i = 0; i < page.choice_count; i++)
         text_addf(&words, "Answer %d: %s. ", i + 1, page.choice[i]);
     writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.at);
-    const bool off_track = lesson_say_request(d, &page, &wants);
+    const bool off_track = lesson_pane_say_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
     if (off_track || !by_itself) writer_put(json, NULL, wants.at);
 }
 
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
-    const struct story story = story_shown(d);
+    const struct story story = incident_story(d);
     if (keyed) {
         struct text text = text_in(opened, sizeof opened);
         say_opened(d, &text);

@@ -84,7 +84,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     const struct page *page = page_on_top(d);
     struct writer json = { .out = out, .json = true };
     struct layout layout;
-    layout_of(d, &layout);
+    screen_layout(d, &layout);
     writer_begin(&json, NULL, '{');
     writer_begin(&json, "lines", '[');
     for (int row = 0; row < cells->rows; row++) {
@@ -122,7 +122,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
     writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
     writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
-    writer_bool(&json, "scrolls", key_find(d, CODE_WHEEL_UP) != NULL, NULL);
+    writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL, NULL);
     writer_put(&json, "projector", d->projector);
     buttons_write(d, &json);
     spoken_write(d, keyed, &json);
@@ -193,7 +193,7 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
 /* A hash that changes with every event but the passing of time and heartbeats. */
 static uint32_t news_hash(const struct dashboard *d) {
     uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
-    hash = mix(mix(hash, (uint32_t)strlen(d->answer)), time_is_stopped(d));
+    hash = mix(mix(hash, (uint32_t)strlen(d->answer)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
     if (d->second == NULL) return hash;
     return mix_view(hash, second_view(d->second, d->now_us), second_time_us(d->second, d->now_us));
@@ -207,7 +207,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     } sent = { .theme = THEME_COUNT };
     struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
     const uint32_t news = news_hash(d);
-    const bool only_moves = !keyed && !time_is_stopped(d) && news == sent.news;
+    const bool only_moves = !keyed && !dashboard_time_is_stopped(d) && news == sent.news;
     if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;
     follow_theme(d);
 

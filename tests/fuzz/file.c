@@ -16,7 +16,7 @@
 static FILE *nowhere;
 
 static int snapshot(const struct options *options) {
-    return snapshot_main(options, nowhere, nowhere);
+    return tui_snapshot(options, nowhere, nowhere);
 }
 
 static int play(int (*command)(const struct options *), char **words) {

@@ -33,9 +33,9 @@ static unsigned pick(unsigned below) {
 
 /* Every code of every page but those that quit. */
 static void collect_codes(void) {
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int k = keys_of(NULL, *page, keys); k-- > 0;) {
+        for (int k = keymap_of_page(NULL, *page, keys); k-- > 0;) {
             int each[KEY_CODES_MAX];
             for (int n = key_codes(keys[k], each); n-- > 0;) {
                 bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;

@@ -232,7 +232,7 @@ static const char *next_frame(void) {
     memset(bytes, 0, sizeof bytes);
 
     cast.file = fmemopen(bytes, sizeof bytes, "w");
-    cast_frame(&cast, &cells, THEME_MONO, 0);
+    ansi_cast_frame(&cast, &cells, THEME_MONO, 0);
     assert_int_equal(fclose(cast.file), 0);
     return bytes;
 }

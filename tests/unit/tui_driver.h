@@ -33,7 +33,7 @@ static bool ring_is_open;
 
 static inline void close_ring(void) {
     if (!ring_is_open) return;
-    dashboard_close(&d);
+    loop_close(&d);
     (void)session_close(&session);
     ring_is_open = false;
 }
@@ -71,8 +71,8 @@ static inline void pass(int64_t us) {
     for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
         clock_pass(STEP_US);
         d.real_us = clock_now_us();
-        take_events(&d);
-        play_past(&d);
+        intake_events(&d);
+        playback_advance(&d);
     }
 }
 
@@ -96,7 +96,7 @@ static inline void open_ring(const char *settings) {
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
-    assert_true(dashboard_open(&d, &session, &next));
+    assert_true(loop_open(&d, &session, &next));
     ring_is_open = true;
     actions_begin(&d);
     d.projector = d.rehearsal = false; /* they outlast a run, and random keys may have set them */
@@ -110,7 +110,7 @@ static inline void open_with_leader(const char *settings) {
 }
 
 static inline void press(int code) {
-    key_press(&d, &(struct term_key){ .code = code });
+    dispatch_key(&d, &(struct term_key){ .code = code });
 }
 
 /* Characters; '\n' is Enter. */
@@ -119,5 +119,5 @@ static inline void type(const char *keys) {
 }
 
 static inline void click(int row, int col) {
-    key_press(&d, &(struct term_key){ .code = CODE_MOUSE, .row = row, .col = col });
+    dispatch_key(&d, &(struct term_key){ .code = CODE_MOUSE, .row = row, .col = col });
 }

@@ -52,9 +52,10 @@ enum { WAYS = COUNT_OF(ways) };
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     const struct key *keys[KEYS_MAX];
     int count = 0;
-    for (int i = keys_of(NULL, page, keys); i-- > 0;) {
+    for (int i = keymap_of_page(NULL, page, keys); i-- > 0;) {
         key_function *function = keys[i]->press;
-        if (function == key_quit || function == key_save || function == key_picture) continue;
+        if (function == key_quit || function == save_by_key || function == save_screen_by_key)
+            continue;
         if (keys[i]->label[0] != '^') count += key_codes(keys[i], out + count);
     }
     return count;
@@ -65,9 +66,9 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
         open_with_leader("");
         type(way->type);
         assert_ptr_equal(page_on_top(&d), way->page);
-        assert_true(key_find(&d, CODE_F10)->press == key_quit);
+        assert_true(keymap_find(&d, CODE_F10)->press == key_quit);
         for (int code = ' '; way->page->kind == PAGE_INPUT && code <= '~'; code++)
-            assert_null(key_find(&d, code)); /* it is text there */
+            assert_null(keymap_find(&d, code)); /* it is text there */
         press(CODE_ESC);
         assert_true(page_on_top(&d) != way->page || way->page == &main_page);
     }
@@ -75,10 +76,10 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
 
 TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
         if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0) continue;
-        const struct key *key = key_find(&d, codes[0]);
+        const struct key *key = keymap_find(&d, codes[0]);
         if (key != &(*page)->key && (key->press != key_page || key->help != NULL))
             fail_msg("%s: %s is taken", (*page)->title, key->label);
     }
@@ -86,9 +87,9 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
 
 /* A misspelt name would be a key that does nothing. */
 TEST(every_name_in_a_table_is_a_key) {
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int i = keys_of(NULL, *page, keys); i-- > 0;) {
+        for (int i = keymap_of_page(NULL, *page, keys); i-- > 0;) {
             char names[200];
             int codes[KEY_CODES_MAX];
             snprintf(names, sizeof names, "%s %s", keys[i]->label,
@@ -163,9 +164,9 @@ static void is_in_help(const char *text) {
 
 TEST(the_help_finds_every_key_word_and_statement) {
     open_ring("");
-    for (const struct page *const *page = ring_pages; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int i = keys_of(&d, *page, keys); i-- > 0;) {
+        for (int i = keymap_of_page(&d, *page, keys); i-- > 0;) {
             if (keys[i]->help != NULL) is_in_help(keys[i]->help);
             if (keys[i]->help != NULL && keys[i]->word != NULL) is_in_help(keys[i]->word);
         }
@@ -188,7 +189,7 @@ TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
     open_with_leader("");
     type("3");
     for (int i = 0; i < STORY_STEPS_MAX; i++) type("kr");
-    story_pick(&d, STORY_STEPS_MAX / 2);
+    incident_pick(&d, STORY_STEPS_MAX / 2);
     const uint64_t first = story_cursor.story.step[story_cursor.at].first;
     type("krkr");
     draw_at(30, 100);

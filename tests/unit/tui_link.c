@@ -60,14 +60,14 @@ static void begin_run(void) {
     next.begins = false;
     assert_int_equal(next.wrong.exit, EXIT_HOLDS);
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
-    assert_true(dashboard_open(&d, &session, &next));
+    assert_true(loop_open(&d, &session, &next));
     ring_is_open = true;
     d.branch->speed_permille = d.past_speed_permille =
         (uint32_t)options_speed_permille(&options, "speed", 0);
-    pace_apply(&d);
+    speed_apply(&d);
     d.rows = ROWS;
     d.cols = COLS;
-    if (next.two_worlds) key_worlds(&d);
+    if (next.two_worlds) worlds_toggle(&d);
     actions_begin(&d);
     seek_begin(&d);
     while (d.seek.active) seek_continue(&d);
@@ -102,11 +102,11 @@ static void frames(uint32_t count) {
     for (uint32_t i = 0; i < count; i++) {
         clock_pass(1 + below(90000));
         d.real_us = clock_now_us();
-        take_events(&d);
-        play_past(&d);
+        intake_events(&d);
+        playback_advance(&d);
         playlist_follow(&d);
     }
-    while (!worlds_follow(&d)) continue;
+    while (!intake_second_world(&d)) continue;
     screen_draw(&d);
 }
 
@@ -184,7 +184,7 @@ static const char *const rare_keys[] = {
 static void play(int count) {
     for (int i = 0; i < count; i++) {
         frames(below(4) == 0 ? 0 : below(25));
-        const bool reads = is_reading(&d) && below(3) > 0;
+        const bool reads = dashboard_shows_lesson(&d) && below(3) > 0;
         keys(reads ? ONE_OF(lesson_keys) : below(60) == 0 ? ONE_OF(rare_keys) : ONE_OF(any_keys));
     }
     frames(below(10));
@@ -207,8 +207,8 @@ static void look(struct seen *out) {
     d.playhead->playing = story_cursor.picked = false;
     d.past_speed_permille = d.branch->speed_permille;
     d.answer[0] = '\0';
-    while (!worlds_follow(&d)) continue;
-    pace_apply(&d);
+    while (!intake_second_world(&d)) continue;
+    speed_apply(&d);
     text_copy(out->screen, sizeof out->screen, screen());
     out->count = d.playhead->history.count;
     out->events = calloc(out->count, sizeof *out->events);
@@ -248,7 +248,7 @@ static void try_from(const char *start, int rounds, int count) {
         for (int links = 0; links < 3; links++) {
             play(count);
             follow_link();
-            if (!d.lesson.holds) set_paused(&d, false);
+            if (!d.lesson.holds) speed_set_paused(&d, false);
         }
         close_line();
     }

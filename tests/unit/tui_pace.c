@@ -246,14 +246,14 @@ TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
 
 TEST(a_late_frame_finds_the_election_at_its_beginning) {
     open_with_leader("");
-    set_speed(&d, 0);
+    speed_set(&d, 0);
     type("K");
     while (d.pace.change_us == TIME_NEVER || d.present_us < d.pace.change_us - 50000) pass(0);
     const int64_t change_us = d.pace.change_us;
     assert_true(d.present_us < change_us);
     clock_pass(240000);
     d.real_us = clock_now_us();
-    take_events(&d);
+    intake_events(&d);
     assert_in_range(d.present_us, change_us, change_us + 24000);
     assert_int_equal(speed_now(&d), 100);
 }

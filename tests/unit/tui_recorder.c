@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "election/quorum.h"
+#include "ring/ring.h"
 #include "run/session.h"
 #include "run/setup.h"
 #include "scenario/scenario.h"
@@ -32,7 +33,7 @@ static const char *written(void) {
     size_t length = 0;
     free(text);
     FILE *out = open_memstream(&text, &length);
-    recorder_write(d.branch->recorder, present_view(&d)->state, &session.header, "mine", out);
+    recorder_write(d.branch->recorder, dashboard_present(&d)->state, &session.header, "mine", out);
     fclose(out);
     return text;
 }
@@ -163,7 +164,7 @@ static void decide(const char *line, struct text *out) {
     struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
     text_copy(event.statement, sizeof event.statement, line);
     open_ring("nodes 3");
-    recorder_event(d.branch->recorder, &event, present_view(&d));
+    recorder_event(d.branch->recorder, &event, dashboard_present(&d));
     (void)parsed();
     const char *at = strstr(written(), "3s expect");
     while (at[-1] != '\n') at--;
@@ -179,9 +180,10 @@ TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
 
 TEST(a_full_record_says_that_more_was_done) {
     open_ring("nodes 3\n");
-    const struct event event = { .kind = EVENT_COMMAND, .command = command_of(COMMAND_HEAL) };
+    const struct event event = { .kind = EVENT_COMMAND,
+                                 .command = command_for(COMMAND_HEAL, SET_EMPTY) };
     for (int i = 0; i < RECORDED_MAX + 1; i++)
-        recorder_event(d.branch->recorder, &event, present_view(&d));
+        recorder_event(d.branch->recorder, &event, dashboard_present(&d));
     EXPECT_TEXT(written(), "[...]\n# more was done[...]");
     assert_int_equal(parsed()->count, RECORDED_MAX + 1);
 }
@@ -197,7 +199,7 @@ static void undo_all(const char *keys, struct text *out) {
         text_addf(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(fault, ";"), fault);
     }
     EXPECT_TEXT(d.answer, "nothing to undo[...]");
-    const struct state *ring = present_view(&d)->state;
+    const struct state *ring = dashboard_present(&d)->state;
     assert_true(set_equal(state_awake(ring), set_all(5)) && !cuts_any(&ring->cuts));
     STORY(act, "0 => +0s expect agreement within [...]"); /* so links and clocks are sound */
 }
@@ -216,7 +218,7 @@ TEST(z_undoes_the_last_fault_that_is_still_in_effect) {
 /* ---- breakpoints ---- */
 
 static void assert_expectation_met_at(int64_t t_us) {
-    const struct view *view = present_view(&d);
+    const struct view *view = dashboard_present(&d);
     int back = 0;
     while (view_log_at(view, back)->event.kind != EVENT_EXPECT)
         assert_true(++back < view_log_count(view));
@@ -247,7 +249,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     assert_int_equal(session.player.done_us, true_us);
     if (can_be_expected) assert_expectation_met_at(true_us);
 
-    go_to(&d, from_us); /* the past is played in steps of a millisecond */
+    past_go_to(&d, from_us); /* the past is played in steps of a millisecond */
     type(text_temp(":until %s\n ", condition));
     for (int i = 0; i < 3000 && d.breakpoint.active; i++) pass(0);
     assert_false(d.breakpoint.active);

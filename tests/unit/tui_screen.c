@@ -42,11 +42,11 @@ static int below(int bound) {
 static int any_code(void) {
     const struct key *keys[KEYS_MAX];
     int codes[KEY_CODES_MAX];
-    const int at = below(keys_of(&d, page_on_top(&d), keys));
+    const int at = below(keymap_of_page(&d, page_on_top(&d), keys));
     const struct key *key = keys[at];
     const int count = key_codes(key, codes);
     const bool quits_or_writes =
-        key->press == key_quit || key->press == key_save || key->press == key_picture;
+        key->press == key_quit || key->press == save_by_key || key->press == save_screen_by_key;
     return quits_or_writes || count == 0 ? 'x' : codes[below(count)];
 }
 
@@ -91,16 +91,16 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
             assert_sound();
-            for (int p = 0; ring_pages[p] != NULL; p++)
-                seen |= (unsigned)(ring_pages[p] == page_on_top(&d)) << p;
+            for (int p = 0; pages_of_ring[p] != NULL; p++)
+                seen |= (unsigned)(pages_of_ring[p] == page_on_top(&d)) << p;
             if (below(12) == 0) any_statement();
             else if (below(12) == 0) click(below(60), below(200));
             else press(any_code());
             if (below(4) == 0) pass(below(200) * US_PER_MS);
         }
     }
-    for (int p = 0; ring_pages[p] != NULL; p++) /* only programs have output */
-        assert_true((seen >> p & 1) != 0 || ring_pages[p] == &output_page);
+    for (int p = 0; pages_of_ring[p] != NULL; p++) /* only programs have output */
+        assert_true((seen >> p & 1) != 0 || pages_of_ring[p] == &output_page);
 }
 
 /* ---- what is drawn where ------------------------------------------------------------------- */
@@ -109,7 +109,7 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
 static struct stage *stage_now(void) {
     static struct stage stage;
     struct layout layout;
-    layout_of(&d, &layout);
+    screen_layout(&d, &layout);
     stage_compute(d.view->nodes, layout.body.cols - 2, layout.body.rows, &stage);
     for (int i = 0; i < stage.nodes; i++) {
         stage.panel[i].row += layout.body.row;
@@ -283,7 +283,7 @@ TEST(a_newcomer_sees_what_to_try_until_a_key_is_pressed) {
 static const char *logged(void) {
     static char bytes[8000];
     struct text out = text_in(bytes, sizeof bytes);
-    const struct view *view = present_view(&d);
+    const struct view *view = dashboard_present(&d);
     for (int back = view_log_count(view); back-- > 0;) {
         const struct view_line *line = view_log_at(view, back);
         const bool is_command = line->event.kind == EVENT_COMMAND;
@@ -299,9 +299,9 @@ TEST(heartbeats_add_no_lines_and_a_vote_is_not_repeated_as_following) {
     open_with_leader("");
     pass(100 * US_PER_MS);
     const char *before_heartbeats = text_temp("%s", logged());
-    const uint64_t events = present_view(&d)->state->events;
+    const uint64_t events = dashboard_present(&d)->state->events;
     pass(10 * US_PER_S);
-    assert_true(present_view(&d)->state->events > events + 100);
+    assert_true(dashboard_present(&d)->state->events > events + 100);
     EXPECT_TEXT(logged(), before_heartbeats);
     assert_null(strstr(logged(), "follow"));
 }
@@ -338,7 +338,7 @@ static void violate(int ms, enum property property, bool expected) {
 
 TEST(the_first_violation_is_kept_and_expected_ones_do_not_count) {
     open_ring("");
-    const struct view *view = present_view(&d);
+    const struct view *view = dashboard_present(&d);
     violate(1, PROPERTY_S2, true);
     assert_int_equal(view->violations, 0);
     violate(2, PROPERTY_S2, false);
@@ -367,7 +367,7 @@ TEST(after_a_day_the_times_in_the_log_are_not_cut) {
 
 /* Brought up to date, as before each frame. */
 static const struct view *second(void) {
-    while (!worlds_follow(&d)) continue;
+    while (!intake_second_world(&d)) continue;
     assert_non_null(d.second);
     if (!d.playhead->past) assert_int_equal(d.second->session.now_us, d.now_us);
     return second_view(d.second, d.now_us);
@@ -406,7 +406,7 @@ TEST(two_worlds_with_the_same_settings_are_the_same_now_and_in_the_past) {
     type("zz");
     pass_and_compare(2 * US_PER_S);
     for (int64_t t_us = d.present_us; t_us > 0; t_us -= 97 * US_PER_MS + 1) {
-        go_to(&d, t_us);
+        past_go_to(&d, t_us);
         assert_same();
     }
 }
@@ -418,7 +418,7 @@ TEST(a_branch_has_a_second_world_of_its_own) {
     type("K");
     pass(2 * US_PER_S);
     assert_same();
-    go_to(&d, 500 * US_PER_MS);
+    past_go_to(&d, 500 * US_PER_MS);
     type(":kill C\n ");
     assert_int_equal(d.branches.count, 2);
     pass_and_compare(2 * US_PER_S);

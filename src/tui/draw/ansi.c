@@ -140,7 +140,8 @@ static void write_event(const struct cast *self, int64_t now_us, char kind, cons
     fputs("]\n", self->file);
 }
 
-void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, int64_t now_us) {
+void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
+                     int64_t now_us) {
     static char bytes[FRAME_BYTES];
     struct text text = text_in(bytes, sizeof bytes);
     const bool resized = self->rows != cells->rows || self->cols != cells->cols;

@@ -25,4 +25,5 @@ struct cast {
 };
 
 /* Records what has changed.  `now_us` never decreases. */
-void cast_frame(struct cast *self, const struct cells *cells, enum theme theme, int64_t now_us);
+void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
+                     int64_t now_us);

@@ -9,7 +9,7 @@
 #include "trace/state.h"
 #include "tui/draw/style.h"
 
-const struct look status_looks[STATUS_COUNT] = {
+const struct look look_of_status[STATUS_COUNT] = {
     [STATUS_DOWN] = { STYLE_DOWN, "✖", U'·' },
     [STATUS_STALLED] = { STYLE_STALLED, "‖", U'‖' },
     [STATUS_LEADER] = { STYLE_LEADER, "★", U'█' },
@@ -19,14 +19,14 @@ const struct look status_looks[STATUS_COUNT] = {
     [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●", U'│' },
 };
 
-const struct look token_looks[MESSAGE_COUNT] = {
+const struct look look_of_token[MESSAGE_COUNT] = {
     [MESSAGE_ELECTION] = { STYLE_TOKEN_ELECTION, "◇", U'╌' },
     [MESSAGE_LEADER] = { STYLE_TOKEN_LEADER, "◉", U'─' },
     [MESSAGE_RELEASE] = { STYLE_FOLLOWER, "○", U'─' },
     [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
 };
 
-struct sign sign_of(const struct event *event) {
+struct sign look_of_event(const struct event *event) {
     static const struct sign signs[EVENT_COUNT] = {
         [EVENT_STOP] = { STYLE_BAD, "✖", 9, "killed" },
         [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },

@@ -13,7 +13,7 @@ extern const struct look {
     enum style style;
     const char *glyph;
     uint32_t line; /* in the space-time diagram */
-} status_looks[STATUS_COUNT], token_looks[MESSAGE_COUNT];
+} look_of_status[STATUS_COUNT], look_of_token[MESSAGE_COUNT];
 
 /* How an event looks in the list of events and in the space-time diagram. */
 enum { SIGN_WEIGHT_MAX = 9 };
@@ -24,4 +24,4 @@ struct sign {
     const char *word; /* beside the lane; may be NULL */
 };
 /* An event without a look of its own is a dim dot. */
-struct sign sign_of(const struct event *event);
+struct sign look_of_event(const struct event *event);

@@ -19,13 +19,12 @@
 #include "why/words.h"
 
 static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
-    struct command command = command_of(kind);
-    command.who = set_of(node);
+    struct command command = command_for(kind, set_of(node));
     act_on_ring(d, &command, 1);
 }
 
 void key_kill_or_stall(struct dashboard *d) {
-    const struct state_node *node = selected_node(d);
+    const struct state_node *node = dashboard_selected(d);
     if (!node->live)
         answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
                       d->key == 'k' ? " already" : "");
@@ -34,8 +33,8 @@ void key_kill_or_stall(struct dashboard *d) {
 }
 
 void key_revive(struct dashboard *d) {
-    if (!selected_node(d)->live) act_on_node(d, COMMAND_REVIVE, d->selected);
-    else if (selected_node(d)->frozen)
+    if (!dashboard_selected(d)->live) act_on_node(d, COMMAND_REVIVE, d->selected);
+    else if (dashboard_selected(d)->frozen)
         answer_refuse(d, "%s is stalled, not down: s wakes it", node_name(d->selected));
     else answer_refuse(d, "%s is not down", node_name(d->selected));
 }
@@ -55,9 +54,8 @@ void key_end_leader(struct dashboard *d) {
 }
 
 void key_toggle_disk(struct dashboard *d) {
-    struct statement disk = { .command = command_of(COMMAND_DISK) };
+    struct statement disk = { .command = command_for(COMMAND_DISK, set_of(d->selected)) };
     struct statement_error error;
-    disk.command.who = set_of(d->selected);
     disk.command.hangs = !set_has(d->view->state->hung_disks, d->selected);
     if (statement_suits(&disk, &d->view->header, &error)) act_on_ring(d, &disk.command, 1);
     else answer_refuse(d, "%s", error.message);
@@ -79,7 +77,7 @@ void key_isolate(struct dashboard *d) {
 }
 
 void key_heal(struct dashboard *d) {
-    const struct command command = command_of(COMMAND_HEAL);
+    const struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
     if (cuts_any(&d->view->state->cuts)) act_on_ring(d, &command, 1);
     else if (set_is_empty(d->view->state->hung_disks)) answer_refuse(d, "no link is cut");
     else answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
@@ -88,7 +86,7 @@ void key_heal(struct dashboard *d) {
 void key_undo(struct dashboard *d) {
     static struct command repairs[RECORDER_REPAIRS_MAX];
     int fault;
-    if (!may_act(d)) return;
+    if (!dashboard_may_act(d)) return;
     const int count =
         recorder_repair(d->branch->recorder, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
@@ -100,7 +98,7 @@ void key_undo(struct dashboard *d) {
     if (!act_on_ring(d, repairs, count) || branches) return;
 
     /* Undoing a fault does not bring the old leader back: say so. */
-    const struct state *state = present_view(d)->state;
+    const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
     struct text answer = answer_begin(d, false);
     text_add(&answer, "undone: ");

@@ -10,32 +10,32 @@
 #include "tui/terminal/display.h"
 
 void key_playlist(struct dashboard *d) {
-    const struct place place = place_of(d);
-    if (d->key == ']') begin_at(d, place.at + 1);
-    else if (d->key == CODE_HOME) begin_at(d, 0);
-    else begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
+    const struct playlist_place place = playlist_place(d);
+    if (d->key == ']') playlist_begin_at(d, place.at + 1);
+    else if (d->key == CODE_HOME) playlist_begin_at(d, 0);
+    else playlist_begin_at(d, place.at == 0 || place.aside ? place.at : place.at - 1);
 }
 
 void key_act_again(struct dashboard *d) {
-    const struct place place = place_of(d);
+    const struct playlist_place place = playlist_place(d);
     const struct player *player = &d->session->player;
     const struct scenario *scenario = d->session->scenario;
     struct player_page page;
     bool under_way = player->page_lines > 0 || scenario == NULL || scenario->count != player->count;
     if (player_page(player, d->present_us, &page)) under_way = page.line_count > 0 && page.step > 1;
 
-    if (place.count > 0 && under_way) begin_at(d, place.at);
-    else if (place.count > 0 || !is_reading(d)) key_playlist(d);
+    if (place.count > 0 && under_way) playlist_begin_at(d, place.at);
+    else if (place.count > 0 || !dashboard_shows_lesson(d)) key_playlist(d);
     else next_again(d, NULL);
 }
 
 void key_read_on(struct dashboard *d) {
     if (playlist_waits(d)) {
-        begin_at(d, place_of(d).at + 1);
+        playlist_begin_at(d, playlist_place(d).at + 1);
         return;
     }
-    answer_refuse(d, is_reading(d) ? "the lesson continues once this step is done"
-                                   : "nothing waits for Enter");
+    answer_refuse(d, dashboard_shows_lesson(d) ? "the lesson continues once this step is done"
+                                               : "nothing waits for Enter");
     d->answer_echo = true; /* it may not be true for long */
 }
 

@@ -26,8 +26,8 @@ void key_speed(struct dashboard *d) {
         if (speeds[i] > now && faster == 0) faster = speeds[i];
     }
     const uint32_t next = d->key == '+' ? faster : slower;
-    if (d->key == '=') set_speed(d, 0);
-    else if (next != 0) set_speed(d, next);
+    if (d->key == '=') speed_set(d, 0);
+    else if (next != 0) speed_set(d, next);
     else
         answer_refuse(d,
                       d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
@@ -37,8 +37,8 @@ void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
     const bool forward = d->key == '.' || d->key == '>' || d->key == CODE_RIGHT;
     const char *what = to == JUMP_MARK ? "mark" : "event";
-    if (playhead_jump(d->playhead, to, forward, d->present_us)) show_moment(d);
-    else if (!forward) refuse_earlier(d, text_temp("no earlier %s", what));
+    if (playhead_jump(d->playhead, to, forward, d->present_us)) dashboard_update_view(d);
+    else if (!forward) answer_none_earlier(d, text_temp("no earlier %s", what));
     else if (!d->playhead->past) answer_refuse(d, "this is the present; , goes back in time");
     else if (d->live) answer_refuse(d, "no later %s yet; n returns to now", what);
     else answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
@@ -50,11 +50,11 @@ void key_pause(struct dashboard *d) {
         head->playing = !head->playing;
         if (head->playing && head->recorded && head->t_us >= head->last_us) playhead_to(head, 0);
         d->played_us = d->real_us;
-        show_moment(d);
+        dashboard_update_view(d);
     } else if (d->lesson.holds) {
         answer_refuse(d, HELD_BY_LESSON);
-    } else if (session_follows(d->session) || may_act(d)) {
-        set_paused(d, !d->branch->paused);
+    } else if (session_follows(d->session) || dashboard_may_act(d)) {
+        speed_set_paused(d, !d->branch->paused);
         if (d->branch->paused && subject_info[d->session->header.subject].runs_in_real_time)
             answer_with(d, "all members are frozen, but their clocks run on: time-outs may pass");
     }
@@ -67,8 +67,8 @@ void key_step(struct dashboard *d) {
         answer_refuse(d, "a real system has steps only in its past: , goes back");
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
-    } else if (may_act(d)) {
-        if (d->branch->paused) engine_run_for(&d->session->engine, step_us(d));
+    } else if (dashboard_may_act(d)) {
+        if (d->branch->paused) engine_run_for(&d->session->engine, speed_step_us(d));
         else answer_refuse(d, "the clock runs: Space stops it, then . steps");
     }
 }

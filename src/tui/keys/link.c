@@ -24,7 +24,7 @@ enum { LINK_BYTES = 4 * ACTIONS_BYTES };
 enum { LINK_VERSION = 1 }; /* raise it when the same words come to mean something else */
 
 struct short_text link_mark(const struct dashboard *d) {
-    const uint32_t digest = digest_add(d->branch->recorder->digest, d->now_us);
+    const uint32_t digest = recorder_digest_add(d->branch->recorder->digest, d->now_us);
     return short_format("%d-%04x", LINK_VERSION, (unsigned)(digest >> 16));
 }
 
@@ -40,7 +40,7 @@ static void add_do(const struct dashboard *d, struct text *out) {
     text_add(&lines, d->actions.bytes);
     actions_add_now(d, &lines);
     const size_t timed = lines.length;
-    add_world(d, &lines);
+    actions_add_world(d, &lines);
     if (d->page->write_link != NULL) d->page->write_link(d, &lines);
     if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL)
         d->on_top[0]->write_link(d, &lines);
@@ -96,7 +96,7 @@ bool link_to_page(const struct dashboard *d) {
     return true;
 }
 
-void key_link(struct dashboard *d) {
+void link_show(struct dashboard *d) {
     struct text text = text_in(link_line, sizeof link_line);
     const char *why_not = link_write(d, &text);
     const bool exact = d->branches.branch[0].session->header.engine == ENGINE_SIM;

@@ -13,7 +13,7 @@ const char *link_write(const struct dashboard *d, struct text *out);
  * given. */
 bool link_to_page(const struct dashboard *d);
 /* `:link`.  A terminal keeps the command line for link_print(). */
-void key_link(struct dashboard *d);
+void link_show(struct dashboard *d);
 /* Prints the command line that `:link` kept last, if any. */
 void link_print(FILE *out);
 /* For --mark, "1-3fa2": a version, and a digest of the run and of the moment that is shown. */

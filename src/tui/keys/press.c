@@ -25,7 +25,7 @@
 static bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
     struct text line = text_local(32);
-    if (!scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
+    if (!dashboard_scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
         return false;
     text_addf(&line, "press %s", code_name(*code));
     *code = CODE_NONE;
@@ -52,12 +52,12 @@ bool lesson_key(struct dashboard *d, int *code) {
         d->branch->played.scenario = NULL;
         if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
         else actions_truncate(d, d->actions.before_detour);
-        branch_show(d, lesson->detour.home);
+        branches_show(d, lesson->detour.home);
         branches_drop(d, lesson->detour.branches);
         lesson->detour.branches = 0;
     }
-    restore_look(d);
-    if (lesson_page(d, &page) && is_blocked(d, &page)) set_paused(d, false);
+    lesson_restore_look(d);
+    if (dashboard_lesson_page(d, &page) && lesson_is_blocked(d, &page)) speed_set_paused(d, false);
     d->lesson.asked = SET_EMPTY;
     d->lesson.keyed = false;
     *code = CODE_NONE;
@@ -70,35 +70,36 @@ static void lesson_keyed(struct dashboard *d) {
         lesson->look.page = d->page;
         lesson->look.past = d->playhead->past;
         lesson->look.paused = d->branch->paused && !lesson->holds;
-        adopt_worlds(lesson, d->second);
+        lesson_adopt_worlds(lesson, d->second);
     }
-    take_events(d); /* the next key must find the scenario a step further */
+    intake_events(d); /* the next key must find the scenario a step further */
     lesson->keyed = false;
 }
 
 static void call(struct dashboard *d, const struct key *key, int code) {
     d->key = code;
-    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || may_act(d))) key->press(d);
+    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || dashboard_may_act(d))) key->press(d);
 }
 
-void press(struct dashboard *d, const struct key *key, int code) {
+void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
     if (code == CODE_ENTER && playlist_enter(d)) return;
     const bool taken = lesson_key(d, &code);
-    if (taken) key = key_find(d, code);
+    if (taken) key = keymap_find(d, code);
     /* A scenario is untrusted: it must not turn Enter into a key that writes a file. */
-    const bool writes = key != NULL && (key->press == key_save || key->press == key_picture);
+    const bool writes =
+        key != NULL && (key->press == save_by_key || key->press == save_screen_by_key);
     if (!writes || code == pressed) call(d, key, code);
     if (taken) lesson_keyed(d);
 }
 
-bool key_press_again(struct dashboard *d, int code) {
+bool press_again(struct dashboard *d, int code) {
     page_home(d);
     if (!lesson_takes(d, &code)) return false;
-    const struct key *key = key_find(d, code);
+    const struct key *key = keymap_find(d, code);
     bool replays = key != NULL && (key->flags & (KEY_ACTS | KEY_REPLAYS)) != 0;
-    for (int i = 0; ring_pages[i] != NULL; i++)
-        replays |= key == &ring_pages[i]->key && ring_pages[i]->kind == PAGE_FULL;
+    for (int i = 0; pages_of_ring[i] != NULL; i++)
+        replays |= key == &pages_of_ring[i]->key && pages_of_ring[i]->kind == PAGE_FULL;
     if (replays) call(d, key, code);
     lesson_keyed(d);
     page_home(d);
@@ -106,8 +107,8 @@ bool key_press_again(struct dashboard *d, int code) {
 }
 
 /* Like Enter, but only ever for the lesson. */
-void key_continue(struct dashboard *d) {
+void press_continue(struct dashboard *d) {
     if (d->lesson.keyed) return; /* the lesson asked for this very key */
     page_home(d);
-    press(d, &(struct key){ .press = key_read_on }, CODE_ENTER);
+    press_key(d, &(struct key){ .press = key_read_on }, CODE_ENTER);
 }

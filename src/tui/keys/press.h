@@ -8,10 +8,10 @@
 
 /* Presses `key` (NULL: none) by this code.  If a lesson takes Enter, it may press another key
  * instead. */
-void press(struct dashboard *d, const struct key *key, int code);
+void press_key(struct dashboard *d, const struct key *key, int code);
 /* A key that a lesson waits for, replayed from a link.  False: no lesson waits for it. */
-bool key_press_again(struct dashboard *d, int code);
+bool press_again(struct dashboard *d, int code);
 /* PgDn: acts as Enter does, but only ever for the lesson. */
-void key_continue(struct dashboard *d);
+void press_continue(struct dashboard *d);
 /* True: the lesson takes the key, and *code becomes the key that is still to be handled. */
 bool lesson_key(struct dashboard *d, int *code);

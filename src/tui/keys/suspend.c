@@ -6,19 +6,19 @@
 #include "tui/model/speed.h"
 #include "tui/terminal/display.h"
 
-void suspend(struct dashboard *d) {
+void suspend_process(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->branch->paused; /* they would run on */
-    if (pauses) set_paused(d, true);
+    if (pauses) speed_set_paused(d, true);
     display_suspend();
-    if (pauses) set_paused(d, false);
+    if (pauses) speed_set_paused(d, false);
 
     const int signal = display_take_signals().ending;
-    end_by_signal(d, signal);
+    dashboard_end_by_signal(d, signal);
     if (signal == 0) display_resume(); /* else the terminal is no longer ours */
     d->changed = true;
 }
 
-void key_suspend(struct dashboard *d) {
-    if (display_has_terminal()) suspend(d);
+void suspend_by_key(struct dashboard *d) {
+    if (display_has_terminal()) suspend_process(d);
     else answer_refuse(d, "--no-terminal: there is none to give back");
 }

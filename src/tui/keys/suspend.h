@@ -5,6 +5,6 @@
 
 /* Stops the process, and returns when the shell continues it.  Nodes with clocks of their own are
  * paused meanwhile. */
-void suspend(struct dashboard *d);
+void suspend_process(struct dashboard *d);
 /* ^Z: suspends the process, or refuses if there is no terminal. */
-void key_suspend(struct dashboard *d);
+void suspend_by_key(struct dashboard *d);

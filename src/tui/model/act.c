@@ -14,14 +14,14 @@
 
 bool act_on_ring(struct dashboard *d, const struct command *commands, int count) {
     const size_t noted = d->actions.text.length;
-    const bool reading = is_reading(d), forks = !reading && d->playhead->past;
+    const bool reading = dashboard_shows_lesson(d), forks = !reading && d->playhead->past;
     for (int i = 0; i < count && !d->lesson.keyed; i++) { /* a lesson has noted its key already */
         struct text line = text_local(ACTION_BYTES);
         command_print(&commands[i], &line);
         if (i == 0) actions_note(d, line.at);
         else actions_add(&d->actions.text, line.at);
     }
-    if (reading ? !lesson_before_act(d, commands, count) : forks && !branch_here(d, commands)) {
+    if (reading ? !lesson_before_act(d, commands, count) : forks && !branches_fork(d, commands)) {
         actions_truncate(d, noted);
         return false;
     }
@@ -36,6 +36,6 @@ bool act_on_ring(struct dashboard *d, const struct command *commands, int count)
         answer_with(d, "%s", command.at);
         d->answer_echo = true;
     }
-    take_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
+    intake_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
     return true;
 }

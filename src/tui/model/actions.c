@@ -36,7 +36,8 @@ void actions_add(struct text *out, const char *line) {
 
 void actions_add_now(const struct dashboard *d, struct text *out) {
     actions_add(out, text_temp("%s ", actions_time(d->present_us).at));
-    if (d->playhead->past) text_addf(out, "back %s", moment(d, d->now_us, shown_events(d)).at);
+    if (d->playhead->past)
+        text_addf(out, "back %s", moment(d, d->now_us, dashboard_shown_events(d)).at);
 }
 
 /* As --beside takes them. */
@@ -50,7 +51,7 @@ static void add_settings(struct text *out, const struct settings *over) {
     }
 }
 
-void add_world(const struct dashboard *d, struct text *out) {
+void actions_add_world(const struct dashboard *d, struct text *out) {
     const struct scenario *scenario = d->branches.branch[0].session->scenario;
     struct text world = text_local(BESIDE_BYTES);
     if (d->second != NULL) add_settings(&world, &d->second->over);
@@ -83,7 +84,7 @@ void actions_note_look(struct dashboard *d) {
     if (d->second == NULL) add_settings(&chosen, &d->next->second); /* which `W` would open */
     if (chosen.length > 0) actions_add(text, text_temp("beside %s", chosen.at));
     d->actions.looked |= text->length > timed;
-    add_world(d, text);
+    actions_add_world(d, text);
     if (text->length > timed) d->actions.looked = true;
     else actions_truncate(d, before);
 }
@@ -97,10 +98,11 @@ void actions_truncate(struct dashboard *d, size_t length) {
 
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out) {
     if (history_has(&d->playhead->history, number))
-        text_addf(out, " %s", moment(d, event_at(d, number).t_us, number + 1).at);
+        text_addf(out, " %s", moment(d, dashboard_event(d, number).t_us, number + 1).at);
 }
 
-bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us, size_t *count) {
+bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us,
+                         size_t *count) {
     const struct history *history = &d->playhead->history;
     int64_t less = 0;
     if (!reader_duration(in, t_us)) return reader_fail(in);
@@ -117,7 +119,7 @@ bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us, si
 bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *number) {
     int64_t t_us;
     size_t count = 0;
-    if (!read_moment(d, in, &t_us, &count)) return false;
+    if (!actions_read_moment(d, in, &t_us, &count)) return false;
     *number = count - 1;
     return true;
 }

@@ -44,13 +44,14 @@ void actions_add(struct text *out, const char *line);
 /* Adds the lines that go to the moment that is shown. */
 void actions_add_now(const struct dashboard *d, struct text *out);
 /* Adds a line that opens or closes the second world, unless that is sure to be as the run began. */
-void add_world(const struct dashboard *d, struct text *out);
+void actions_add_world(const struct dashboard *d, struct text *out);
 /* A time as the lines have it: "1.25s". */
 struct short_text actions_time(int64_t t_us);
 /* Adds the moment just after an event to the last line; nothing if the event is forgotten. */
 void actions_add_event(const struct dashboard *d, size_t number, struct text *out);
 /* Reads "2.5s" or "2.5s -3" at the end of a line: a time, and the number of events up to it.
  * False: the reader has failed. */
-bool read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us, size_t *count);
+bool actions_read_moment(const struct dashboard *d, struct reader *in, int64_t *t_us,
+                         size_t *count);
 /* Reads what actions_add_event() wrote.  False: the reader has failed. */
 bool actions_read_event(const struct dashboard *d, struct reader *in, size_t *number);

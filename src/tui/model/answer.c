@@ -34,11 +34,11 @@ bool answer_refuse(struct dashboard *d, const char *format, ...) {
     return false;
 }
 
-bool refuse_earlier(struct dashboard *d, const char *words) {
+bool answer_none_earlier(struct dashboard *d, const char *words) {
     return answer_refuse(d, "%s", playhead_none_before(d->playhead, words));
 }
 
-void say_forgotten(struct dashboard *d, int64_t t_us) {
+void answer_if_forgotten(struct dashboard *d, int64_t t_us) {
     if (d->playhead->past && t_us < history_from_us(&d->playhead->history))
         answer_with(d, "that moment is forgotten; this is the oldest that --memory keeps");
 }

@@ -19,6 +19,6 @@ bool answer_refuse(struct dashboard *d, const char *format, ...)
 struct text answer_begin(struct dashboard *d, bool bad);
 /* Refuses with `words`, which say that there is nothing earlier, or says that what was earlier is
  * forgotten.  Returns false. */
-bool refuse_earlier(struct dashboard *d, const char *words);
+bool answer_none_earlier(struct dashboard *d, const char *words);
 /* Answers if the playhead could not go to t_us because that is forgotten. */
-void say_forgotten(struct dashboard *d, int64_t t_us);
+void answer_if_forgotten(struct dashboard *d, int64_t t_us);

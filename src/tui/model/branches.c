@@ -18,7 +18,7 @@
 #include "tui/model/speed.h"
 #include "tui/pages/incident.h"
 
-void branch_show(struct dashboard *d, int to) {
+void branches_show(struct dashboard *d, int to) {
     REQUIRE(to >= 0 && to < d->branches.count);
     if (to == d->branches.at) return;
     engine_pause(&d->session->engine, true);
@@ -34,9 +34,9 @@ void branch_show(struct dashboard *d, int to) {
     d->reading = !d->live && !d->session->ended;
     if (d->playhead->past) story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
-    pace_apply(d);
+    speed_apply(d);
     engine_pause(&d->session->engine, d->branch->paused);
-    show_moment(d);
+    dashboard_update_view(d);
 }
 
 void branches_drop(struct dashboard *d, int count) {
@@ -53,11 +53,12 @@ void branches_drop(struct dashboard *d, int count) {
     }
 }
 
-bool branch_here(struct dashboard *d, const struct command *did) {
+bool branches_fork(struct dashboard *d, const struct command *did) {
     const struct playhead *from = d->playhead;
-    const size_t count = shown_events(d);
+    const size_t count = dashboard_shown_events(d);
     const int to = d->branches.count;
-    if (why_no_branch(d) != NULL) return answer_refuse(d, "%s", why_no_branch(d));
+    if (dashboard_why_no_branch(d) != NULL)
+        return answer_refuse(d, "%s", dashboard_why_no_branch(d));
     if (to == BRANCHES_MAX) return answer_refuse(d, "no more than %d branches", to);
 
     struct session *session = calloc(1, sizeof *session);
@@ -85,12 +86,12 @@ bool branch_here(struct dashboard *d, const struct command *did) {
         recorder_event(branch->recorder, &event, history_newest(&branch->playhead.history));
     }
     playhead_follow(&branch->playhead, session);
-    branch_show(d, to);
+    branches_show(d, to);
     return true;
 }
 
-void branch_choose(struct dashboard *d, int to) {
+void branches_choose(struct dashboard *d, int to) {
     if (to == d->branches.at) return;
     actions_note(d, text_temp("branch %d", to + 1));
-    branch_show(d, to);
+    branches_show(d, to);
 }

@@ -37,10 +37,10 @@ struct branches {
 
 /* Forks at the moment that is shown, and shows the new branch.  `did` is the first command there.
  * False: the answer says why not. */
-bool branch_here(struct dashboard *d, const struct command *did);
+bool branches_fork(struct dashboard *d, const struct command *did);
 /* Shows the branch of this index, and pauses the one that was shown. */
-void branch_show(struct dashboard *d, int to);
+void branches_show(struct dashboard *d, int to);
 /* Shows the branch of this index, and notes that as an action of the user. */
-void branch_choose(struct dashboard *d, int to);
+void branches_choose(struct dashboard *d, int to);
 /* Closes all but the first `count`.  Unless that is 0, one of those must be shown. */
 void branches_drop(struct dashboard *d, int count);

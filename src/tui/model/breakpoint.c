@@ -39,7 +39,7 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
     return true;
 }
 
-bool is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
+bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
     if (!self->active) return false;
     if (now_us < self->checked_us) { /* the user went back */
         arm(self, state, now_us);
@@ -56,7 +56,7 @@ bool is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) 
     return !self->active;
 }
 
-struct text say_hit(struct dashboard *d) {
+struct text breakpoint_answer_hit(struct dashboard *d) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "until ");
     condition_print(&d->breakpoint.condition, &answer);
@@ -65,9 +65,11 @@ struct text say_hit(struct dashboard *d) {
 }
 
 bool breakpoint_check(struct dashboard *d, int64_t now_us) {
-    if (d->playhead->past || !is_hit(&d->breakpoint, present_view(d)->state, now_us)) return false;
-    struct text answer = say_hit(d);
-    set_paused(d, true);
+    if (d->playhead->past ||
+        !breakpoint_is_hit(&d->breakpoint, dashboard_present(d)->state, now_us))
+        return false;
+    struct text answer = breakpoint_answer_hit(d);
+    speed_set_paused(d, true);
     const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.true_us;
     if (late_us >= US_PER_MS)
         text_addf(&answer, "; the clock is %s further", short_time(late_us).at);

@@ -27,6 +27,6 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
 bool breakpoint_check(struct dashboard *d, int64_t now_us);
 /* Has the condition become true by now_us?  Time alone can do that after the last event.  A hit
  * disarms the breakpoint. */
-bool is_hit(struct breakpoint *self, const struct state *state, int64_t now_us);
+bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us);
 /* Answers that the breakpoint was hit, and returns the answer for the caller to add to. */
-struct text say_hit(struct dashboard *d);
+struct text breakpoint_answer_hit(struct dashboard *d);

@@ -56,8 +56,8 @@ void config_read(struct options *line, char wrong[ANSWER_BYTES]) {
     static struct small_file file;
     struct text message = text_in(wrong, ANSWER_BYTES);
     struct choices choices = { .theme = THEME_DARK };
-    find_file(&file, "XDG_CONFIG_HOME", "/.config", "config");
-    const char *unreadable = read_file(&file), *at = file.bytes;
+    small_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
+    const char *unreadable = small_file_read(&file), *at = file.bytes;
     if (unreadable != NULL) text_addf(&message, "cannot read %s: %s", file.path, unreadable);
     for (size_t number = 1, length; at < file.end; number++) {
         struct statement_error error;

@@ -2,10 +2,8 @@
 #include "tui/model/dashboard.h"
 
 #include "base/error.h"
-#include "base/node.h"
 #include "scenario/player.h"
 #include "threads/sys.h"
-#include "trace/command.h"
 #include "trace/header.h"
 #include "trace/subject.h"
 #include "tui/draw/layout.h"
@@ -13,11 +11,7 @@
 #include "tui/model/playhead.h"
 #include "tui/pages/screen.h"
 
-struct command command_of(enum command_kind kind) {
-    return (struct command){ .kind = kind, .from = NODE_NONE, .to = NODE_NONE };
-}
-
-const char *why_no_branch(const struct dashboard *d) {
+const char *dashboard_why_no_branch(const struct dashboard *d) {
     if (!subject_info[d->session->header.subject].takes_faults)
         return "logs can only be looked at: ? lists their keys";
     if (!d->live && !d->playhead->past) return "this is a picture";
@@ -30,47 +24,47 @@ const char *why_no_branch(const struct dashboard *d) {
     return NULL;
 }
 
-const char *why_not_act(const struct dashboard *d) {
+const char *dashboard_why_not_act(const struct dashboard *d) {
     if (d->readonly) return "--readonly: keys that act on the cluster do nothing";
-    if (d->playhead->past || d->session->recorded) return why_no_branch(d);
+    if (d->playhead->past || d->session->recorded) return dashboard_why_no_branch(d);
     if (!d->ended) return NULL;
     return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q leaves";
 }
 
-bool may_act(struct dashboard *d) {
+bool dashboard_may_act(struct dashboard *d) {
     struct layout layout;
     if (d->seek.active) return true; /* it was allowed when the link was made */
-    layout_of(d, &layout);
+    screen_layout(d, &layout);
     /* refuse what the user could not see */
-    const char *why_not = layout.too_small ? "not done: too small" : why_not_act(d);
+    const char *why_not = layout.too_small ? "not done: too small" : dashboard_why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
 
-int64_t newest_us(const struct dashboard *d) {
+int64_t dashboard_newest_us(const struct dashboard *d) {
     const int64_t newest = d->playhead->recorded ? d->playhead->last_us : d->present_us;
     return newest > d->now_us ? newest : d->now_us;
 }
 
-size_t shown_events(const struct dashboard *d) {
+size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
     return playhead->past || playhead->recorded ? playhead->folded : playhead->history.count;
 }
 
-void show_moment(struct dashboard *d) {
-    d->view = d->playhead->past ? playhead_view(d->playhead) : present_view(d);
+void dashboard_update_view(struct dashboard *d) {
+    d->view = d->playhead->past ? playhead_view(d->playhead) : dashboard_present(d);
     d->now_us = d->playhead->past ? d->playhead->t_us : d->present_us;
 }
 
-bool lesson_page(const struct dashboard *d, struct player_page *out) {
-    return scenario_step(d, out) && out->line_count > 0;
+bool dashboard_lesson_page(const struct dashboard *d, struct player_page *out) {
+    return dashboard_scenario_step(d, out) && out->line_count > 0;
 }
 
-bool is_reading(const struct dashboard *d) {
+bool dashboard_shows_lesson(const struct dashboard *d) {
     struct player_page page;
-    return lesson_page(d, &page);
+    return dashboard_lesson_page(d, &page);
 }
 
-void end_by_signal(struct dashboard *d, int signal) {
+void dashboard_end_by_signal(struct dashboard *d, int signal) {
     if (signal == 0) return;
     d->over = true;
     d->code = EXIT_SIGNAL_BASE + signal;

@@ -14,7 +14,6 @@
 #include "run/session.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
-#include "trace/command.h"
 #include "trace/event.h"
 #include "trace/state.h"
 #include "tui/draw/cells.h"
@@ -108,63 +107,61 @@ struct dashboard {
 };
 
 /* The present, even while the screen shows the past. */
-static inline const struct view *present_view(const struct dashboard *d) {
+static inline const struct view *dashboard_present(const struct dashboard *d) {
     return history_newest(&d->playhead->history);
 }
 
-static inline const struct state_node *selected_node(const struct dashboard *d) {
+static inline const struct state_node *dashboard_selected(const struct dashboard *d) {
     return &d->view->state->node[d->selected];
 }
 
 /* Requires: the history has it. */
-static inline struct event event_at(const struct dashboard *d, size_t number) {
+static inline struct event dashboard_event(const struct dashboard *d, size_t number) {
     struct event event;
     return *history_get(&d->playhead->history, number, &event);
 }
 
 /* The current step of the scenario.  False: none plays.  out may be NULL. */
-static inline bool scenario_step(const struct dashboard *d, struct player_page *out) {
+static inline bool dashboard_scenario_step(const struct dashboard *d, struct player_page *out) {
     struct player_page unused;
     return player_page(&d->session->player, d->present_us, out != NULL ? out : &unused);
 }
 
 /* The one of `:play`, or else the run's own; NULL: none. */
-static inline const struct scenario *current_scenario(const struct dashboard *d) {
+static inline const struct scenario *dashboard_scenario(const struct dashboard *d) {
     return d->branch->played.scenario != NULL ? d->branch->played.scenario : d->session->scenario;
 }
 
 /* True if only a key would move the time that is shown. */
-static inline bool time_is_stopped(const struct dashboard *d) {
+static inline bool dashboard_time_is_stopped(const struct dashboard *d) {
     return d->playhead->past ? !d->playhead->playing : !d->live || d->branch->paused || d->ended;
 }
 
 /* Is a page of a lesson on the screen?  If so, *out is that page. */
-bool lesson_page(const struct dashboard *d, struct player_page *out);
+bool dashboard_lesson_page(const struct dashboard *d, struct player_page *out);
 /* Is a page of a lesson on the screen? */
-bool is_reading(const struct dashboard *d);
+bool dashboard_shows_lesson(const struct dashboard *d);
 
 /* May a key act on the ring?  If not, the answer says why. */
-bool may_act(struct dashboard *d);
-/* A command of this kind that names no node yet. */
-struct command command_of(enum command_kind kind);
+bool dashboard_may_act(struct dashboard *d);
 /* Why no key can act on the ring here; NULL: it can.  In the past, acting needs a branch. */
-const char *why_not_act(const struct dashboard *d);
+const char *dashboard_why_not_act(const struct dashboard *d);
 /* Why the run cannot fork at the moment that is shown; NULL: it can. */
-const char *why_no_branch(const struct dashboard *d);
+const char *dashboard_why_no_branch(const struct dashboard *d);
 
 /* Updates `view` and `now_us` after the playhead or the present has moved. */
-void show_moment(struct dashboard *d);
+void dashboard_update_view(struct dashboard *d);
 /* Cluster time of the newest event, or of the present. */
-int64_t newest_us(const struct dashboard *d);
+int64_t dashboard_newest_us(const struct dashboard *d);
 /* The number of events up to the time that is shown. */
-size_t shown_events(const struct dashboard *d);
+size_t dashboard_shown_events(const struct dashboard *d);
 
 /* Ends the dashboard with the exit code of this signal; 0 does nothing. */
-void end_by_signal(struct dashboard *d, int signal);
+void dashboard_end_by_signal(struct dashboard *d, int signal);
 
 /* Walks over the events up to the time that is shown, but not over messages and renewals of leases.
  * Begin with *at = 0.  False: there are no more.  (run/history.h has other searches.) */
-static inline bool next_event(const struct dashboard *d, size_t *at, struct event *out) {
+static inline bool dashboard_next_event(const struct dashboard *d, size_t *at, struct event *out) {
     *at = history_find(&d->playhead->history, HISTORY_TURNS, *at, true, out) + 1;
-    return *at <= shown_events(d);
+    return *at <= dashboard_shown_events(d);
 }

@@ -26,10 +26,10 @@ static bool take_event(struct dashboard *d) {
     struct event event;
     const int64_t shown_us = d->playhead->t_us;
     const enum engine_answer answer = session_next(d->session, false, &event);
-    if (d->playhead->t_us != shown_us) say_forgotten(d, shown_us);
+    if (d->playhead->t_us != shown_us) answer_if_forgotten(d, shown_us);
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
-        recorder_event(d->branch->recorder, &event, present_view(d));
+        recorder_event(d->branch->recorder, &event, dashboard_present(d));
         d->changed = true;
         if (event.kind == EVENT_EXPECT && !d->reading) {
             if (!event.met) answer_refuse(d, "not met: %s", event.statement);
@@ -50,9 +50,9 @@ static bool take_event(struct dashboard *d) {
     return false;
 }
 
-void take_events(struct dashboard *d) {
+void intake_events(struct dashboard *d) {
     d->taken_us = d->real_us;
-    if (session_follows(d->session)) follow_logs(d);
+    if (session_follows(d->session)) reread_logs(d);
     if (d->seek.active) engine_jump(&d->session->engine, d->seek.to_us);
     for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++) continue;
 
@@ -60,16 +60,16 @@ void take_events(struct dashboard *d) {
     const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
         d->changed |= d->branch->paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
-                      view_any_travels(present_view(d), d->present_us);
-    d->present_us = time_max(now_us, present_view(d)->state->now_us);
+                      view_any_travels(dashboard_present(d), d->present_us);
+    d->present_us = time_max(now_us, dashboard_present(d)->state->now_us);
 
     lesson_follow(d);
-    if (!d->ended && !d->playhead->recorded) pace_update(d);
-    show_moment(d);
+    if (!d->ended && !d->playhead->recorded) speed_update(d);
+    dashboard_update_view(d);
     if (!d->ended) breakpoint_check(d, d->present_us);
 }
 
-bool worlds_follow(struct dashboard *d) {
+bool intake_second_world(struct dashboard *d) {
     struct second_run *second = worlds_second(d);
     const int64_t to_us = d->up_to_date ? d->present_us : d->playhead->last_us;
     struct err_info why;

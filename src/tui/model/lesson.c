@@ -28,7 +28,7 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
     struct lesson *lesson = &d->lesson;
     struct branch *from = d->branch;
     const int home = d->branches.at, count = d->branches.count;
-    if (!branch_here(d, did)) return false;
+    if (!branches_fork(d, did)) return false;
     if (lesson->detour.branches == 0) {
         lesson->detour.home = home;
         lesson->detour.branches = count;
@@ -38,7 +38,7 @@ static bool begin_detour(struct dashboard *d, const struct command *did) {
     d->branch->played = from->played;
     from->played.scenario = NULL;
     session_detour(d->session, from->session);
-    if (lesson->holds) set_paused(d, false);
+    if (lesson->holds) speed_set_paused(d, false);
     lesson->holds = false;
     return true;
 }
@@ -56,7 +56,7 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
 
 /* ---- the screen that the lesson expects ------------------------------------------------- */
 
-void adopt_worlds(struct lesson *lesson, const struct second_run *second) {
+void lesson_adopt_worlds(struct lesson *lesson, const struct second_run *second) {
     struct text label = text_in(lesson->look.label, sizeof lesson->look.label);
     lesson->look.two_worlds = second != NULL;
     if (second == NULL) return;
@@ -74,10 +74,10 @@ static bool has_other_worlds(const struct dashboard *d) {
 }
 
 void lesson_lose_world(struct dashboard *d) {
-    if (!has_other_worlds(d)) adopt_worlds(&d->lesson, NULL);
+    if (!has_other_worlds(d)) lesson_adopt_worlds(&d->lesson, NULL);
 }
 
-bool is_blocked(const struct dashboard *d, const struct player_page *page) {
+bool lesson_is_blocked(const struct dashboard *d, const struct player_page *page) {
     const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
     return d->branch->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
@@ -85,7 +85,7 @@ bool is_blocked(const struct dashboard *d, const struct player_page *page) {
 bool lesson_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
-    if (!lesson_page(d, &page)) return false;
+    if (!dashboard_lesson_page(d, &page)) return false;
     if (d->session->player.detour && page.wants == PAGE_RIDDLE) {
         text_add(out, "not solved yet; go on, or Enter for the ring as it was");
     } else if (d->session->player.detour) {
@@ -95,27 +95,27 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
         text_add(out, "this is the past: Enter returns to the lesson");
     } else if (d->page != lesson->look.page || has_other_worlds(d)) {
         text_add(out, "the lesson is about another view: Enter returns to it");
-    } else if (is_blocked(d, &page)) {
+    } else if (lesson_is_blocked(d, &page)) {
         text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
     return out->at[0] != '\0';
 }
 
-void restore_look(struct dashboard *d) {
+void lesson_restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
-    if (d->playhead->past && !lesson->look.past) key_now(d);
+    if (d->playhead->past && !lesson->look.past) past_leave(d);
     d->page = lesson->look.page;
     story_cursor.picked = false;
     if (!has_other_worlds(d)) return;
     if (!lesson->look.two_worlds) worlds_close(d);
-    else if (!worlds_open(d, &lesson->look.second)) adopt_worlds(lesson, d->second);
+    else if (!worlds_open(d, &lesson->look.second)) lesson_adopt_worlds(lesson, d->second);
 }
 
 /* ---- following the pages ---------------------------------------------------------------- */
 
 static void hold_clock(struct dashboard *d, bool holds) {
     if (holds ? !d->branch->paused : d->lesson.holds) {
-        set_paused(d, holds);
+        speed_set_paused(d, holds);
         d->changed = true;
     }
     d->lesson.holds = holds;
@@ -129,7 +129,7 @@ static void select_asked(struct dashboard *d) {
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         asked[0].who = set_of(node);
-        if (set_has(who, node) && !state_reflects(present_view(d)->state, &asked[0]))
+        if (set_has(who, node) && !state_reflects(dashboard_present(d)->state, &asked[0]))
             left = set_with(left, node);
     }
     if (!set_is_empty(left) && !set_equal(left, d->lesson.asked)) d->selected = set_first(left);
@@ -148,7 +148,7 @@ void lesson_follow(struct dashboard *d) {
         }
         lesson->detour.branches = 0;
     }
-    if (!lesson_page(d, &page)) {
+    if (!dashboard_lesson_page(d, &page)) {
         hold_clock(d, false);
         lesson->page = NULL;
         return;
@@ -156,15 +156,15 @@ void lesson_follow(struct dashboard *d) {
 
     if (lesson->page == NULL) {
         *lesson = (struct lesson){ .look = { .page = d->page, .paused = d->branch->paused } };
-        adopt_worlds(lesson, d->second);
+        lesson_adopt_worlds(lesson, d->second);
     } else if (lesson->page != &player->line[player->page]) {
         /* What a key has opened for the lesson stays for one more page. */
         if (!lesson->keyed && (lesson->look.page != &main_page || lesson->look.past)) {
             lesson->look.page = &main_page;
             lesson->look.past = false;
-            restore_look(d);
+            lesson_restore_look(d);
         }
-        if (d->branch->paused && !lesson->look.paused && !lesson->holds) set_paused(d, false);
+        if (d->branch->paused && !lesson->look.paused && !lesson->holds) speed_set_paused(d, false);
     }
     lesson->page = &player->line[player->page];
     hold_clock(

@@ -49,8 +49,8 @@ bool lesson_off_track(const struct dashboard *d, struct text *out);
 /* The second run has failed: a lesson that uses it goes on without. */
 void lesson_lose_world(struct dashboard *d);
 /* From now on the lesson expects this second world; NULL: one world. */
-void adopt_worlds(struct lesson *lesson, const struct second_run *second);
+void lesson_adopt_worlds(struct lesson *lesson, const struct second_run *second);
 /* Does the page wait for something that cannot happen while the clock is paused? */
-bool is_blocked(const struct dashboard *d, const struct player_page *page);
+bool lesson_is_blocked(const struct dashboard *d, const struct player_page *page);
 /* Shows the screen that the lesson expects. */
-void restore_look(struct dashboard *d);
+void lesson_restore_look(struct dashboard *d);

@@ -26,7 +26,7 @@ bool library_check_name(struct dashboard *d, const char *name) {
 
 bool library_play(struct dashboard *d, const char *name) {
     struct complaints wrong;
-    if (!may_act(d)) return false;
+    if (!dashboard_may_act(d)) return false;
     playhead_now(d->playhead);
     if (!library_check_name(d, name)) return false;
     struct scenario *scenario = setup_load(name, &wrong);
@@ -41,12 +41,12 @@ bool library_play(struct dashboard *d, const char *name) {
     text_copy(d->branch->played.name, sizeof d->branch->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
     d->answer_echo = true;
-    take_events(d); /* the next key must find its first page */
+    intake_events(d); /* the next key must find its first page */
     return true;
 }
 
 void library_stop(struct dashboard *d) {
-    if (!scenario_step(d, NULL)) {
+    if (!dashboard_scenario_step(d, NULL)) {
         answer_refuse(d, "no scenario is playing; L lists them");
         return;
     }

@@ -200,7 +200,7 @@ int next_first(struct next_run *self, const struct options *given) {
 
     if (given->operand_count == 1 && text_equal(given->operands[0], COURSE_WORD) &&
         !setup_is_file(COURSE_WORD)) {
-        const int lesson = playlist_next_lesson();
+        const int lesson = progress_next_lesson();
         choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
     }
     if (!prepare(self)) return setup_say(&self->wrong);
@@ -248,7 +248,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 static bool may_begin(struct dashboard *d) {
     if (!text_equal(d->next->given->command, "tui"))
         return answer_refuse(d, "this is a recording: ringleader tui SCENARIO");
-    return !d->readonly || may_act(d);
+    return !d->readonly || dashboard_may_act(d);
 }
 
 bool next_open(struct dashboard *d, const char *name) {
@@ -267,7 +267,7 @@ bool next_act(struct dashboard *d, int act) {
 
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
-    const bool plays = d->branch->played.scenario != NULL && scenario_step(d, NULL);
+    const bool plays = d->branch->played.scenario != NULL && dashboard_scenario_step(d, NULL);
     if (!may_begin(d)) return false;
     if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
         return answer_refuse(d, "the scenario came from stdin: it cannot be read again");

@@ -34,7 +34,7 @@ static int page_from(const struct scenario *scenario, int line) {
 
 static struct pages find_pages(const struct dashboard *d) {
     const struct player *player = &d->session->player;
-    const struct scenario *it = current_scenario(d);
+    const struct scenario *it = dashboard_scenario(d);
     struct pages at = { .scenario = it };
     if (it == NULL) return at;
     at.first = page_from(it, 0);
@@ -77,7 +77,7 @@ int notes_open(const struct options *options) {
                         "in another terminal");
 }
 
-void write_notes(struct dashboard *d, const struct player_page *shown) {
+void notes_write(struct dashboard *d, const struct player_page *shown) {
     if (notes_fd < 0) return;
 
     const struct pages at = find_pages(d);
@@ -89,7 +89,7 @@ void write_notes(struct dashboard *d, const struct player_page *shown) {
     struct text text = text_local(NOTES_BYTES);
     text_add(&text, OUTPUT_NOTES_BEGIN);
     playlist_say_place(d, &text);
-    text_addf(&text, "%s%s", place_of(d).count > 0 ? ", " : "", at.scenario->header.name);
+    text_addf(&text, "%s%s", playlist_place(d).count > 0 ? ", " : "", at.scenario->header.name);
     if (shown != NULL && at.current < at.scenario->count)
         text_addf(&text, ", page %d of %d", shown->step, shown->steps);
     text_add(&text, "\n");

@@ -15,4 +15,4 @@ int notes_open(const struct options *options);
 void notes_say(const struct dashboard *d, struct text *out);
 /* Writes the notes to the file of --notes, once for each page.  It never blocks: what the file does
  * not take at once is lost. */
-void write_notes(struct dashboard *d, const struct player_page *shown);
+void notes_write(struct dashboard *d, const struct player_page *shown);

@@ -7,8 +7,8 @@
 struct dashboard;
 
 /* Holds the past at this time, or as near to it as the history reaches. */
-void go_to(struct dashboard *d, int64_t t_us);
+void past_go_to(struct dashboard *d, int64_t t_us);
 /* Holds the past at this time, after `count` events.  The time may lie after the last event. */
-void look_back(struct dashboard *d, int64_t t_us, size_t count);
+void past_go_to_event(struct dashboard *d, int64_t t_us, size_t count);
 /* Returns to the present; in a recording, goes to its end.  In the present it refuses. */
-void key_now(struct dashboard *d);
+void past_leave(struct dashboard *d);

@@ -33,7 +33,7 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
     folds_skip(d);
 }
 
-void play_past(struct dashboard *d) {
+void playback_advance(struct dashboard *d) {
     int64_t real_us = time_min(d->real_us - d->played_us, PLAY_TURN_MAX_US);
     d->played_us = d->real_us;
     while (real_us > 0 && d->playhead->past && d->playhead->playing) {
@@ -47,9 +47,9 @@ void play_past(struct dashboard *d) {
 
         advance_playhead(d, turn_us * permille / 1000);
         d->changed = true;
-        show_moment(d);
-        if (!is_hit(&d->breakpoint, d->view->state, d->now_us)) continue;
-        go_to(d, d->breakpoint.true_us);
-        say_hit(d);
+        dashboard_update_view(d);
+        if (!breakpoint_is_hit(&d->breakpoint, d->view->state, d->now_us)) continue;
+        past_go_to(d, d->breakpoint.true_us);
+        breakpoint_answer_hit(d);
     }
 }

@@ -4,4 +4,4 @@
 struct dashboard;
 
 /* Moves the playhead by the real time that has passed, if it plays. */
-void play_past(struct dashboard *d);
+void playback_advance(struct dashboard *d);

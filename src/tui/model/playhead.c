@@ -62,7 +62,7 @@ static int64_t bin_from(const struct marks *self, int64_t t_us) {
     return t_us <= 0 ? 0 : time_min((t_us - 1) / self->bin_us + 1, MARKS_BINS);
 }
 
-enum mark marks_find(const struct marks *self, int64_t from_us, int64_t to_us) {
+enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us) {
     unsigned found = 1u << MARK_COUNT;
     const int64_t end = bin_from(self, to_us);
     for (int64_t bin = bin_from(self, from_us); bin < end; bin++) found |= self->kinds[bin];
@@ -123,7 +123,7 @@ void playhead_to(struct playhead *self, int64_t t_us) {
 
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     const struct marks *marks = &self->marks;
-    const enum mark kind = marks_find(marks, from_us, to_us);
+    const enum mark kind = playhead_find_mark(marks, from_us, to_us);
     playhead_to(self, folds_real_us(&self->folds, from_us));
     if (kind == MARK_COUNT) return;
 

@@ -37,7 +37,7 @@ struct marks {
 };
 
 /* The first kind in the bins that begin in [from_us, to_us); MARK_COUNT: none. */
-enum mark marks_find(const struct marks *self, int64_t from_us, int64_t to_us);
+enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us);
 
 struct playhead {
     struct event_sink sink;

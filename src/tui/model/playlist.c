@@ -15,8 +15,8 @@
 
 /* ---- where we are ----------------------------------------------------------------------- */
 
-struct place place_of(const struct dashboard *d) {
-    struct place place = { .word = "lesson" };
+struct playlist_place playlist_place(const struct dashboard *d) {
+    struct playlist_place place = { .word = "lesson" };
     const struct next_run *next = d->next;
     if (next == NULL || d->session->recorded || next_source(next) == NULL) return place;
     place.builtin = builtin_find(next_source(next));
@@ -34,7 +34,7 @@ struct place place_of(const struct dashboard *d) {
 }
 
 void playlist_say_place(const struct dashboard *d, struct text *out) {
-    const struct place place = place_of(d);
+    const struct playlist_place place = playlist_place(d);
     if (place.count == 0) return;
     text_addf(out, "%s%s %d of %d", place.aside ? "aside from " : "", place.word, place.at + 1,
               place.count);
@@ -52,24 +52,26 @@ static bool is_through(const struct player *player) {
 
 static bool is_on_last_page(const struct dashboard *d) {
     struct text ignored = text_local(ANSWER_BYTES);
-    return place_of(d).count > 0 && d->branch->played.scenario == NULL && is_reading(d) &&
-           is_through(&d->session->player) && !lesson_off_track(d, &ignored);
+    return playlist_place(d).count > 0 && d->branch->played.scenario == NULL &&
+           dashboard_shows_lesson(d) && is_through(&d->session->player) &&
+           !lesson_off_track(d, &ignored);
 }
 
 bool playlist_waits(const struct dashboard *d) {
-    const struct place place = place_of(d);
-    return place.at + 1 < place.count && (place.lecture || d->finished) && !scenario_step(d, NULL);
+    const struct playlist_place place = playlist_place(d);
+    return place.at + 1 < place.count && (place.lecture || d->finished) &&
+           !dashboard_scenario_step(d, NULL);
 }
 
 static void say_end(bool lecture, struct text *out) {
-    const int missing = playlist_next_lesson();
+    const int missing = progress_next_lesson();
     if (lecture) text_add(out, "the end of the lecture");
     else if (missing < 0) text_add(out, "you have finished the course");
     else text_addf(out, "the last lesson; %s is not done yet", builtins[missing].name);
 }
 
 bool playlist_say_last_page(const struct dashboard *d, struct text *out) {
-    const struct place place = place_of(d);
+    const struct playlist_place place = playlist_place(d);
     if (!is_on_last_page(d)) return false;
     if (place.at + 1 == place.count) {
         say_end(place.lecture, out);
@@ -84,8 +86,8 @@ bool playlist_say_last_page(const struct dashboard *d, struct text *out) {
 
 /* ---- moving on -------------------------------------------------------------------------- */
 
-bool begin_at(struct dashboard *d, int at) {
-    const struct place place = place_of(d);
+bool playlist_begin_at(struct dashboard *d, int at) {
+    const struct playlist_place place = playlist_place(d);
     if (place.count == 0)
         return answer_refuse(d, "no lecture and no course is open; L has the course");
     if (at == place.count) return answer_refuse(d, "this is the last %s", place.word);
@@ -93,10 +95,10 @@ bool begin_at(struct dashboard *d, int at) {
 }
 
 bool playlist_enter(struct dashboard *d) {
-    const struct place place = place_of(d);
+    const struct playlist_place place = playlist_place(d);
     if (d->on_top_count > 0 || !is_on_last_page(d)) return false;
     playlist_follow(d);
-    if (place.at + 1 < place.count) return begin_at(d, place.at + 1);
+    if (place.at + 1 < place.count) return playlist_begin_at(d, place.at + 1);
     struct text answer = answer_begin(d, false);
     say_end(place.lecture, &answer);
     text_add(&answer, place.lecture ? "; Home: its beginning" : "; L has more to try");
@@ -108,12 +110,12 @@ void playlist_follow(struct dashboard *d) {
     struct player_page page;
     if (d->next->begins) return; /* d->next describes the next run already */
     const bool plays = player_page(player, d->present_us, &page);
-    if (!d->seek.active) write_notes(d, plays ? &page : NULL);
+    if (!d->seek.active) notes_write(d, plays ? &page : NULL);
     if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps)) return;
 
     const bool own = d->branch->played.scenario == NULL;
     const struct builtin *builtin =
-        own ? place_of(d).builtin : builtin_find(d->branch->played.name);
+        own ? playlist_place(d).builtin : builtin_find(d->branch->played.name);
     if (builtin != NULL && !d->actions.borrowed) progress_add(builtin);
     d->finished |= own;
 }

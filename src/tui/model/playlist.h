@@ -9,7 +9,7 @@
 
 struct dashboard;
 
-struct place {
+struct playlist_place {
     const struct builtin *builtin; /* that this ring was opened with; NULL: none */
     int count, at;                 /* count 0: there is no playlist */
     bool lecture;
@@ -18,7 +18,7 @@ struct place {
 };
 
 /* Where in the playlist the run that is shown stands. */
-struct place place_of(const struct dashboard *d);
+struct playlist_place playlist_place(const struct dashboard *d);
 /* "act 2 of 3", "lesson 2 of 9", or nothing. */
 void playlist_say_place(const struct dashboard *d, struct text *out);
 /* What Enter does on the last page.  False: this is another page. */
@@ -26,7 +26,7 @@ bool playlist_say_last_page(const struct dashboard *d, struct text *out);
 /* Does nothing play, so that Enter would begin the next one? */
 bool playlist_waits(const struct dashboard *d);
 /* Replaces the run by the act or lesson of this index.  False: the answer says why not. */
-bool begin_at(struct dashboard *d, int at);
+bool playlist_begin_at(struct dashboard *d, int at);
 /* Enter was pressed.  True: it has begun the next one. */
 bool playlist_enter(struct dashboard *d);
 /* After anything that may turn a page: notes lessons as done, and writes the speaker's notes. */

@@ -25,9 +25,9 @@ static struct small_file progress;
 static bool done[SCENARIOS_MAX]; /* by index in builtins */
 
 /* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others, unless
- * that is NULL.  Returns as read_file(). */
+ * that is NULL.  Returns as small_file_read(). */
 static const char *read_progress(struct text *others) {
-    const char *wrong = read_file(&progress);
+    const char *wrong = small_file_read(&progress);
     for (const char *at = progress.bytes; at < progress.end;) {
         struct text name = text_local(NAME_BYTES);
         size_t length;
@@ -47,7 +47,7 @@ void progress_read(const struct options *options) {
     REQUIRE(builtin_count <= SCENARIOS_MAX);
     if (given != NULL) text_copy(progress.path, sizeof progress.path, given);
     else if (!options_has(options, "keys"))
-        find_file(&progress, "XDG_STATE_HOME", "/.local/state", "done");
+        small_file_find(&progress, "XDG_STATE_HOME", "/.local/state", "done");
     read_progress(NULL);
 }
 
@@ -55,7 +55,7 @@ bool progress_has(const struct builtin *scenario) {
     return done[scenario - builtins];
 }
 
-int playlist_next_lesson(void) {
+int progress_next_lesson(void) {
     for (int i = 0; i < course_count; i++) {
         if (!progress_has(&builtins[i])) return i;
     }
@@ -81,7 +81,7 @@ static const char *write_progress(char *path, int how, const struct text *text) 
 void progress_add(const struct builtin *scenario) {
     if (progress_has(scenario)) return;
     done[scenario - builtins] = true;
-    if (progress.path[0] == '\0' || read_file(&progress) != NULL) return;
+    if (progress.path[0] == '\0' || small_file_read(&progress) != NULL) return;
     struct text line = text_local(NAME_BYTES + 2);
     if (progress.end > progress.bytes && progress.end[-1] != '\n') text_add(&line, "\n");
     text_addf(&line, "%s\n", scenario->name);

@@ -17,7 +17,7 @@ void progress_read(const struct options *options);
 /* Was this scenario played to its last page? */
 bool progress_has(const struct builtin *scenario);
 /* The index in `builtins` of the first lesson that is not done; -1: all are. */
-int playlist_next_lesson(void);
+int progress_next_lesson(void);
 /* Notes the scenario as done.  A failure to write the file is not reported. */
 void progress_add(const struct builtin *scenario);
 /* Forgets all progress, and says so in the answer. */

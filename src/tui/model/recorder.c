@@ -14,6 +14,7 @@
 #include "election/quorum.h"
 #include "election/timers.h"
 #include "io/print.h"
+#include "ring/ring.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
@@ -23,7 +24,6 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-#include "tui/model/dashboard.h"
 #include "view/story.h"
 #include "view/view.h"
 
@@ -77,7 +77,7 @@ static void add_story(struct recorder *self, const struct story *story, const st
     }
 }
 
-uint32_t digest_add(uint32_t digest, int64_t value) {
+uint32_t recorder_digest_add(uint32_t digest, int64_t value) {
     return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
 }
 
@@ -87,8 +87,8 @@ void recorder_event(struct recorder *self, const struct event *event, const stru
         add_story(self, &after->story, state); /* a system does not repeat */
     self->events = state->events;
     if (event->kind != EVENT_CLOCK) /* that depends on real time */
-        self->digest = digest_add(digest_add(self->digest, event->t_us),
-                                  (int64_t)event->kind * 256 + event->node);
+        self->digest = recorder_digest_add(recorder_digest_add(self->digest, event->t_us),
+                                           (int64_t)event->kind * 256 + event->node);
 
     if (event->kind == EVENT_COMMAND) {
         add_row(self, event->t_us, RECORDED_COMMAND, "");
@@ -142,7 +142,7 @@ static int heal(const struct recorder *self, int fault, const struct state *stat
                 struct command *out) {
     const struct cuts before = cuts_before(self, fault, state->elect.nodes), *now = &state->cuts;
     int count = 0;
-    out[0] = command_of(COMMAND_HEAL);
+    out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
     if (!cuts_any(&before)) return cuts_any(now);
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
@@ -162,7 +162,7 @@ static int repair(const struct recorder *self, int fault, int end, const struct 
 
     if (was->kind == COMMAND_KILL || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
         const bool stall = was->kind == COMMAND_STALL;
-        *out = command_of(stall ? COMMAND_WAKE : COMMAND_REVIVE);
+        *out = command_for(stall ? COMMAND_WAKE : COMMAND_REVIVE, SET_EMPTY);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             const struct state_node *node = &state->node[i];
             if (set_has(was->who, i) && (stall ? node->live && node->frozen : !node->live))

@@ -36,7 +36,7 @@ struct recorder {
 };
 
 /* Returns the digest with one more value mixed in. */
-uint32_t digest_add(uint32_t digest, int64_t value);
+uint32_t recorder_digest_add(uint32_t digest, int64_t value);
 /* Takes the next event.  after: the view with this event in it. */
 void recorder_event(struct recorder *self, const struct event *event, const struct view *after);
 /* The commands that undo the last fault still in force at now_us; returns their number.

@@ -54,7 +54,7 @@ static void restore_view(struct dashboard *d, const struct old *old) {
         named++;
     if (named < header->elect.nodes && d->selected < NODES_MAX) d->selected = named;
     else if (d->selected >= header->elect.nodes) d->selected = 0;
-    for (const struct page *const *page = logs_pages; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_logs; *page != NULL; page++) {
         if ((*page)->event != NULL) (void)find_event(d, old, (*page)->event);
     }
     if (!was->past) return;
@@ -74,7 +74,7 @@ static void reach_present(struct dashboard *d) {
     folds_reach(&d->playhead->folds, now_us, false);
 }
 
-void follow_logs(struct dashboard *d) {
+void reread_logs(struct dashboard *d) {
     static struct old old;
     static struct event event;
     struct session *session = d->session;

@@ -5,4 +5,4 @@ struct dashboard;
 
 /* Takes their new lines, which rebuilds the whole history.  Without memory for that, the dashboard
  * ends. */
-void follow_logs(struct dashboard *d);
+void reread_logs(struct dashboard *d);

@@ -10,7 +10,8 @@
 
 #include "base/text.h"
 
-void find_file(struct small_file *self, const char *variable, const char *usual, const char *name) {
+void small_file_find(struct small_file *self, const char *variable, const char *usual,
+                     const char *name) {
     const char *folder = getenv(variable);
     struct text path = text_in(self->path, sizeof self->path);
     if (folder != NULL && *folder == '/') usual = ""; /* XDG: ignore a relative path */
@@ -21,7 +22,7 @@ void find_file(struct small_file *self, const char *variable, const char *usual,
     if (path.cut) self->path[0] = '\0';
 }
 
-const char *read_file(struct small_file *self) {
+const char *small_file_read(struct small_file *self) {
     struct stat status;
     self->end = self->bytes;
     if (stat(self->path, &status) != 0)

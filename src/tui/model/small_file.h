@@ -13,7 +13,8 @@ struct small_file {
 
 /* Sets the path to ringleader/`name` in the XDG folder of the environment's `variable`, which by
  * default is `usual` at home. */
-void find_file(struct small_file *self, const char *variable, const char *usual, const char *name);
+void small_file_find(struct small_file *self, const char *variable, const char *usual,
+                     const char *name);
 /* Returns NULL, or why the file cannot be read.  A missing file is empty, and a pipe does not
  * block. */
-const char *read_file(struct small_file *self);
+const char *small_file_read(struct small_file *self);

@@ -19,7 +19,7 @@
 #include "tui/model/past.h"
 #include "tui/model/worlds.h"
 
-enum { SOON_US = 500000 }; /* see pace_update() */
+enum { SOON_US = 500000 }; /* see speed_update() */
 
 static bool runs_in_real_time(const struct dashboard *d) {
     return !subject_info[d->session->header.subject].can_be_simulated;
@@ -28,7 +28,7 @@ static bool runs_in_real_time(const struct dashboard *d) {
 /* The highest speed that the page of a lesson allows. */
 static uint32_t lesson_permille(const struct dashboard *d) {
     const int slower = d->session->player.this_page.slower;
-    return slower > 0 && is_reading(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
+    return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
@@ -45,7 +45,7 @@ static struct pace wanted_pace(const struct dashboard *d) {
 
     const bool simulated = d->session->header.engine == ENGINE_SIM;
     const bool adapts = !d->session->engine.own_clocks;
-    if (adapts) pace = automatic_pace(d, present_view(d)->state, d->present_us, simulated);
+    if (adapts) pace = automatic_pace(d, dashboard_present(d)->state, d->present_us, simulated);
     if (adapts && d->second != NULL) { /* of two worlds the slower one counts */
         const struct state *state = history_newest(&d->second->history)->state;
         const struct pace other = automatic_pace(d, state, d->present_us, simulated);
@@ -59,14 +59,14 @@ static struct pace wanted_pace(const struct dashboard *d) {
     return pace;
 }
 
-void pace_apply(struct dashboard *d) {
+void speed_apply(struct dashboard *d) {
     d->pace = wanted_pace(d);
     engine_speed(&d->session->engine, d->pace.permille, d->pace.change_us, d->pace.then);
 }
 
 /* Setting the speed wakes every node's thread, so a planned change that has moved to a later time
  * is corrected only when it is near. */
-void pace_update(struct dashboard *d) {
+void speed_update(struct dashboard *d) {
     struct pace *set = &d->pace;
     if (set->change_us <= d->present_us) *set = (struct pace){ set->then, TIME_NEVER, set->then };
     const struct pace pace = wanted_pace(d);
@@ -74,11 +74,11 @@ void pace_update(struct dashboard *d) {
     d->changed |= pace.permille != set->permille;
     if (pace.permille != set->permille || pace.change_us < set->change_us ||
         (soon && pace.change_us != set->change_us))
-        pace_apply(d);
+        speed_apply(d);
 }
 
-void set_speed(struct dashboard *d, uint32_t permille) {
-    if (!d->playhead->past && !may_act(d)) return; /* even --readonly may play the past */
+void speed_set(struct dashboard *d, uint32_t permille) {
+    if (!d->playhead->past && !dashboard_may_act(d)) return; /* even --readonly may play the past */
     if (subject_info[d->session->header.subject].runs_in_real_time &&
         (permille == 0 || !d->playhead->past)) {
         answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
@@ -88,7 +88,7 @@ void set_speed(struct dashboard *d, uint32_t permille) {
         d->past_speed_permille = permille;
     } else {
         d->branch->speed_permille = permille;
-        pace_apply(d);
+        speed_apply(d);
     }
     if (permille == 0 && !runs_in_real_time(d))
         answer_with(d, "the clock follows the story: slow while a leader is elected");
@@ -110,9 +110,9 @@ void speed_say(const struct dashboard *d, struct text *out) {
 
 /* ---- pausing and stepping --------------------------------------------------------------- */
 
-void set_paused(struct dashboard *d, bool paused) {
+void speed_set_paused(struct dashboard *d, bool paused) {
     if (session_follows(d->session)) { /* logs cannot be paused, but the picture can */
-        go_to(d, d->present_us);
+        past_go_to(d, d->present_us);
         return;
     }
     d->branch->paused = paused;
@@ -122,7 +122,7 @@ void set_paused(struct dashboard *d, bool paused) {
 
 /* One hop, unless nothing would be seen in it: without a leader, a step ends shortly before the
  * next candidacy, and in a lesson half a hop after the next heartbeat. */
-int64_t step_us(const struct dashboard *d) {
+int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const int64_t hop_us = state->elect.timers.hop_us;
     const struct pace pace = automatic_pace(d, state, d->now_us, true);

@@ -11,17 +11,17 @@ struct dashboard;
 
 /* Sets the speed of the clock, or in the past that of the playback; 0: automatic.  A refusal goes
  * into the answer. */
-void set_speed(struct dashboard *d, uint32_t permille);
+void speed_set(struct dashboard *d, uint32_t permille);
 /* The speed at which the time on the screen passes while it is not stopped. */
 uint32_t speed_now(const struct dashboard *d);
 /* "slow 0.1×", "1×", "fast 2×" */
 void speed_say(const struct dashboard *d, struct text *out);
 /* Gives the engine the speed that is wanted now. */
-void pace_apply(struct dashboard *d);
+void speed_apply(struct dashboard *d);
 /* Gives the engine the speed that is wanted now, but only if that has changed. */
-void pace_update(struct dashboard *d);
+void speed_update(struct dashboard *d);
 /* Stops or starts the clocks of both worlds.  Logs that grow cannot be paused: the screen then
  * stays at this moment. */
-void set_paused(struct dashboard *d, bool paused);
+void speed_set_paused(struct dashboard *d, bool paused);
 /* The cluster time that one step of the paused clock lets pass. */
-int64_t step_us(const struct dashboard *d);
+int64_t speed_step_us(const struct dashboard *d);

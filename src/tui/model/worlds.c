@@ -64,7 +64,7 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
            over->quorum == first->elect.policy;
 }
 
-void key_worlds(struct dashboard *d) {
+void worlds_toggle(struct dashboard *d) {
     const struct trace_header *first = &d->session->header;
     const struct subject_info *subject = &subject_info[first->subject];
     struct second_run *shown = d->second;
@@ -79,7 +79,7 @@ void key_worlds(struct dashboard *d) {
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         worlds_open(d, &d->next->second);
     } else if (first->subject == SUBJECT_SYSTEM) {
-        key_worlds_choose(d);
+        menu_worlds(d);
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
         settings_init(&over);

@@ -18,6 +18,6 @@ bool worlds_choose(struct dashboard *d, const struct settings *over);
 /* Ends the second run, shown or hidden, if there is one. */
 void worlds_close(struct dashboard *d);
 /* Shows the second world, or returns to one world. */
-void key_worlds(struct dashboard *d);
+void worlds_toggle(struct dashboard *d);
 /* The i-th election or real system; NULL: no more. */
 const char *worlds_name(int i);

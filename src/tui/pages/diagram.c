@@ -56,7 +56,7 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
                      size_t number) {
     const uint8_t node =
         !is_across(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
-    struct sign sign = sign_of(event);
+    struct sign sign = look_of_event(event);
     if (!is_across(event) && sign.weight == 0) return;
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
         sign.weight = 1; /* a renewal */
@@ -112,7 +112,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 /* A message is picked where it is sent, and again where it is dropped. */
 static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
-        return is_across(event) || (event->node == node && sign_of(event).weight > 0);
+        return is_across(event) || (event->node == node && look_of_event(event).weight > 0);
     if ((event->message == MESSAGE_HOPACK || event->routine) && !acks) return false;
     const bool arrived = event->kind == EVENT_DROP && drop_table[event->reason].arrived;
     return node == (arrived ? event->node : event->from);

@@ -15,7 +15,7 @@
 #include "why/situation.h"
 #include "why/words.h"
 
-struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers) {
+struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers) {
     const bool reports_roles = subject_info[state->subject].reports_roles;
     const struct node_set leaders = beliefs_leaders(state, now_us);
     *lingers =
@@ -57,7 +57,7 @@ static enum style say_best_candidate(const struct scene *self, struct text *out)
     else
         text_addf(out, "◆ %s asks for votes\n%s, %u needed\n", node_name(best),
                   figure_votes(state, state_signers(state, best)).at, self->need);
-    return status_looks[self->status[best]].style;
+    return look_of_status[self->status[best]].style;
 }
 
 /* Why the built-in election has no candidate. */
@@ -80,10 +80,10 @@ static void say_obstacle(const struct scene *self, struct text *out) {
     }
 }
 
-enum style scene_say_leaders(const struct scene *self, struct text *out) {
+enum style headline_say(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     bool lingers;
-    const struct node_set leaders = leaders_shown(state, self->now_us, &lingers);
+    const struct node_set leaders = headline_leaders(state, self->now_us, &lingers);
     struct short_text since = figure_time(self->now_us - self->availability.since_us);
     if (set_is_empty(leaders)) {
         const enum style style = (self->programs ? say_candidates : say_best_candidate)(self, out);

@@ -12,6 +12,6 @@
 #pragma once
 
 /* Who leads.  *lingers: several do, but only because an old leader has not heard of the new one. */
-struct node_set leaders_shown(const struct state *state, int64_t now_us, bool *lingers);
+struct node_set headline_leaders(const struct state *state, int64_t now_us, bool *lingers);
 /* Adds the lines of the headline, each with a newline.  Returns the style of the first. */
-enum style scene_say_leaders(const struct scene *self, struct text *out);
+enum style headline_say(const struct scene *self, struct text *out);

@@ -13,7 +13,7 @@ struct story_cursor story_cursor;
 
 /* Two worlds show their clients' writes, so refused writes to the shared resource are left out:
  * they would be mistaken for those. */
-struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
+struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;
     story_time(&story, view->state, now_us);
     const int count = story.count;
@@ -34,7 +34,7 @@ static struct story logs_story(const struct dashboard *d) {
     static size_t end;   /* up to so many of its events */
     const struct history *history = &d->playhead->history;
     const struct story *begun = &d->view->story;
-    const size_t shown = shown_events(d);
+    const size_t shown = dashboard_shown_events(d);
     if (begun->count == 0) return *begun;
     if (run == history->run && whole.step[0].first == begun->step[0].first && shown <= end)
         return whole;
@@ -49,20 +49,21 @@ static struct story logs_story(const struct dashboard *d) {
     return whole;
 }
 
-struct story story_shown(const struct dashboard *d) {
+struct story incident_story(const struct dashboard *d) {
     if (story_cursor.picked) return story_cursor.story;
-    return subject_info[d->view->header.subject].has_log_events ? logs_story(d)
-                                                                : story_of(d, d->view, d->now_us);
+    return subject_info[d->view->header.subject].has_log_events
+               ? logs_story(d)
+               : incident_story_of(d, d->view, d->now_us);
 }
 
-int story_step_in_row(const struct story *story, int picked, int rows, int row) {
+int incident_step_in_row(const struct story *story, int picked, int rows, int row) {
     int first = story->count > rows ? story->count - rows + 1 : 1;
     if (picked > 0 && picked < first) first = picked;
     return row == 0 ? 0 : first + row - 1;
 }
 
-void story_pick(struct dashboard *d, int at) {
-    story_cursor.story = story_shown(d);
+void incident_pick(struct dashboard *d, int at) {
+    story_cursor.story = incident_story(d);
     story_cursor.picked = story_cursor.story.count > 0;
     if (story_cursor.picked) story_cursor.at = clamp(at, 0, story_cursor.story.count - 1);
     else answer_refuse(d, "nothing has happened yet");

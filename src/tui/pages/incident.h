@@ -15,10 +15,10 @@ extern struct story_cursor {
 } story_cursor;
 
 /* The story of a view up to this time, whatever the cursor has picked. */
-struct story story_of(const struct dashboard *d, const struct view *view, int64_t now_us);
+struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us);
 /* The story of the last incident, up to the moment shown. */
-struct story story_shown(const struct dashboard *d);
+struct story incident_story(const struct dashboard *d);
 /* Which step goes into a row.  The first, the newest and the `picked` one (or -1) always show. */
-int story_step_in_row(const struct story *story, int picked, int rows, int row);
+int incident_step_in_row(const struct story *story, int picked, int rows, int row);
 /* Puts the cursor on this step, or on the nearest one.  Refuses if the story is empty. */
-void story_pick(struct dashboard *d, int at);
+void incident_pick(struct dashboard *d, int at);

@@ -53,11 +53,11 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
     return pen.row;
 }
 
-int lesson_rows(const struct dashboard *d) {
+int lesson_pane_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
     struct player_page page;
-    if (!lesson_page(d, &page)) return 0;
+    if (!dashboard_lesson_page(d, &page)) return 0;
     const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
     int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
     /* A phone has rows to spare for the request and the remark to wrap. */
@@ -66,8 +66,8 @@ int lesson_rows(const struct dashboard *d) {
     return 2 + (needed > usual ? needed : usual);
 }
 
-bool lesson_say_request(const struct dashboard *d, const struct player_page *page,
-                        struct text *out) {
+bool lesson_pane_say_request(const struct dashboard *d, const struct player_page *page,
+                             struct text *out) {
     if (lesson_off_track(d, out)) return true;
     if (playlist_say_last_page(d, out)) return false;
     switch (page->wants) {
@@ -97,7 +97,7 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
                          struct cells *cells, struct rect rect, int spare) {
     const struct player *player = &d->session->player;
     struct text text = text_local(TEXT_BYTES);
-    const bool off_track = lesson_say_request(d, page, &text);
+    const bool off_track = lesson_pane_say_request(d, page, &text);
     const enum style style = off_track ? STYLE_WARN : STYLE_KEY;
     const int rows = spare > 0 && text_columns(text.at) > rect.cols - 4 ? 2 : 1;
     const int row = rect.rows - rows, col = 6 + text_columns(text.at);
@@ -122,11 +122,11 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct rect rect = layout->lesson;
     struct player_page page;
-    if (rect.rows == 0 || !scenario_step(d, &page)) return;
-    if (rect.rows == lesson_rows(d)) { /* else the text needs this row */
+    if (rect.rows == 0 || !dashboard_scenario_step(d, &page)) return;
+    if (rect.rows == lesson_pane_rows(d)) { /* else the text needs this row */
         struct text title = text_local(TEXT_BYTES);
         if (d->branch->played.scenario == NULL && rect.cols >= 60) playlist_say_place(d, &title);
-        text_addf(&title, "%s%s", title.length > 0 ? ": " : "", current_scenario(d)->header.name);
+        text_addf(&title, "%s%s", title.length > 0 ? ": " : "", dashboard_scenario(d)->header.name);
         rect = draw_frame(cells, rect, false, STYLE_FRAME, title.at,
                           text_temp("%d of %d, Esc ends it", page.step, page.steps));
     }
@@ -145,7 +145,7 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
 }
 
 /* For rehearsing: it covers the top of the page, and all keys keep working. */
-void notes_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct text notes = text_local(NOTES_BYTES);
     if (!d->rehearsal) return;
     notes_say(d, &notes);

@@ -21,7 +21,7 @@ struct names logs_names(const struct dashboard *d) {
     return names;
 }
 
-const struct member_look member_looks[MEMBER_COUNT] = {
+const struct member_look logs_member_looks[MEMBER_COUNT] = {
     [MEMBER_UNKNOWN] = { STYLE_DIM, "┊" },       [MEMBER_WATCHER] = { STYLE_DIM, "│" },
     [MEMBER_STARTED] = { STYLE_DIM, "│" },       [MEMBER_FOLLOWER] = { STYLE_FOLLOWER, "│" },
     [MEMBER_CANDIDATE] = { STYLE_ELECTED, "┃" }, [MEMBER_ELECTED] = { STYLE_ELECTED, "┃" },

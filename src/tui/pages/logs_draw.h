@@ -18,7 +18,7 @@
 extern const struct member_look {
     enum style style;
     const char *lane; /* its glyph in the space-time diagram */
-} member_looks[MEMBER_COUNT];
+} logs_member_looks[MEMBER_COUNT];
 
 /* The members' names, shortened to the length used on this screen. */
 struct names logs_names(const struct dashboard *d);

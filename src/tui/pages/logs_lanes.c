@@ -65,13 +65,13 @@ static size_t cursor_of(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
     if (shown.picked && history_has(history, shown.pick)) return shown.pick;
-    const size_t last = neighbour(d, shown_events(d), false, &event);
+    const size_t last = neighbour(d, dashboard_shown_events(d), false, &event);
     return last < history->count ? last : neighbour(d, history->first, true, &event);
 }
 
 /* SIZE_MAX: the list is empty. */
 static size_t picked_in_list(const struct dashboard *d) {
-    const struct sheet_state *at = sheet_state(d, &events_page);
+    const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     return at->top < list->count ? (size_t)list->line[at->top]->event.seq - 1 : SIZE_MAX;
 }
@@ -79,7 +79,7 @@ static size_t picked_in_list(const struct dashboard *d) {
 size_t logs_pointed_at(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
-    size_t number = logs_last_event(d, shown_events(d), &event);
+    size_t number = logs_last_event(d, dashboard_shown_events(d), &event);
     if (page_on_top(d) == &events_page) number = picked_in_list(d);
     else if (d->page == &logs_lanes_page) number = cursor_of(d);
     else if (d->page == &logs_main_page && story_cursor.picked)
@@ -115,8 +115,9 @@ static void draw_lanes(const struct lanes *lanes, const struct state *state, int
     for (int node = 0; node < state->elect.nodes; node++) {
         const struct logged_member *member = &state->logs.member[node];
         const int col = col_of(lanes, node);
-        (void)cells_text(lanes->cells, lanes->rect, row, col, member_looks[member->status].style,
-                         member_looks[member->status].lane);
+        (void)cells_text(lanes->cells, lanes->rect, row, col,
+                         logs_member_looks[member->status].style,
+                         logs_member_looks[member->status].lane);
         if (member_status_info[member->status].inferred || member->cut_off)
             cells_put(lanes->cells, lanes->rect, row, col + 1, '?', STYLE_DIM);
     }
@@ -166,11 +167,12 @@ static void draw_event(const struct lanes *lanes, const struct state *after,
         node < nodes && (of_other || after->logs.member[node].since_us == event->t_us);
     if (changes && !event->logged.watcher && logged_weight(event) >= WEIGHT_STORY)
         (void)cells_text(lanes->cells, rect, row, col_of(lanes, node),
-                         member_looks[after->logs.member[node].status].style, logged_sign(event));
+                         logs_member_looks[after->logs.member[node].status].style,
+                         logged_sign(event));
     if (event->logged.caused && event->node < nodes && event->from < nodes &&
         event->from != event->node)
         draw_arrow(lanes, event, row);
-    logs_draw_event(lanes->d, event, number >= shown_events(lanes->d),
+    logs_draw_event(lanes->d, event, number >= dashboard_shown_events(lanes->d),
                     (struct rect){ rect.row + row, rect.col + lanes->words_col, 1,
                                    rect.cols - lanes->words_col },
                     lanes->cells);
@@ -318,7 +320,7 @@ static void key_go_there(struct dashboard *d) {
     static struct event event;
     if (!is_picked(d)) return;
     d->page = &logs_main_page;
-    go_to(d, history_get(&d->playhead->history, shown.pick, &event)->t_us);
+    past_go_to(d, history_get(&d->playhead->history, shown.pick, &event)->t_us);
 }
 
 static const struct key keys[] = {

@@ -63,7 +63,7 @@ struct show {
 static int draw_head(const struct show *show, uint8_t node, struct rect rect, int sign_col) {
     const struct logged_member *member = &show->view->state->logs.member[node];
     const bool selected = show->d->selected == node;
-    const enum style style = member_looks[member->status].style;
+    const enum style style = logs_member_looks[member->status].style;
     const int cols = text_columns(show->names.of[node]);
     struct text words = text_local(WORDS_BYTES);
     if (sign_col < cols + 2) sign_col = cols + 2;
@@ -195,7 +195,7 @@ static void draw_headline(const struct show *show, struct rect rect) {
 static void draw_story(const struct show *show, struct rect rect) {
     static struct event event;
     const struct dashboard *d = show->d;
-    const struct story story = story_shown(d);
+    const struct story story = incident_story(d);
     const int picked = story_cursor.picked ? story_cursor.at : -1;
     if (story.count > 0 && rect.rows > 1 &&
         !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
@@ -205,10 +205,11 @@ static void draw_story(const struct show *show, struct rect rect) {
         rect = below(rect, 1);
     }
     int reached = 0;
-    while (reached < story.count && story.step[reached].first < shown_events(d)) reached++;
+    while (reached < story.count && story.step[reached].first < dashboard_shown_events(d))
+        reached++;
     const int first = reached - rect.rows * 2 / 3 > 1 ? reached - rect.rows * 2 / 3 : 1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
-        const int at = story_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
+        const int at = incident_step_in_row(&story, picked > 0 ? picked : first, rect.rows, row);
         struct rect line = { rect.row + row, rect.col, 1, TIME_COLS };
         if (!history_has(&d->playhead->history, story.step[at].first)) continue;
         history_get(&d->playhead->history, story.step[at].first, &event);
@@ -236,7 +237,7 @@ static bool draw_on_ring(const struct show *show, struct rect rect) {
     if (!stage->fits || stage->story.cols < STORY_COLS || stage->story.rows < STORY_ROWS ||
         stage->panel[0].rows < PANEL_ROWS || names_cols(&show->names) > STORY_COLS / 3)
         return false;
-    scene_draw_links(&scene);
+    main_ring_draw_links(&scene);
     for (uint8_t node = 0; node < show->view->nodes; node++) {
         draw_panel(show, node, scene_rect(&scene, stage->panel[node]));
     }
@@ -405,7 +406,7 @@ static void draw_message(const struct dashboard *d, struct rect rect, struct cel
         draw_text_cut(cells, rect, 0, 1, rect.cols - 2, STYLE_WARN, words.at);
         return;
     }
-    if (logs_last_event(d, shown_events(d), &event) == d->playhead->history.count) return;
+    if (logs_last_event(d, dashboard_shown_events(d), &event) == d->playhead->history.count) return;
     if (!logs_same_day(&d->view->header.logs, event.t_us, d->now_us)) {
         logs_add_date(&d->view->header.logs, event.t_us, &words);
         text_add_char(&words, ' ');

@@ -39,7 +39,7 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
     text_add(&heading, "at ");
     logs_add_time(logs, d->now_us, 1, &heading);
     text_add(&heading, ", when you asked");
-    sheet_state(d, &logs_why_page)->top = state.of_member.count = state.of_event.count = 0;
+    page_sheet_state(d, &logs_why_page)->top = state.of_member.count = state.of_event.count = 0;
     if (node < d->view->nodes) {
         d->selected = node;
         why_node(d->view, node, d->now_us, &state.of_member);
@@ -51,7 +51,7 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
         text_add(&heading, playhead_none_before(d->playhead, none_yet));
         return;
     }
-    const struct event event = event_at(d, number);
+    const struct event event = dashboard_event(d, number);
     why_look(&d->playhead->history, number, &state.of_event);
     text_addf(&heading, "event %" PRIu64 ", ", event.seq);
     logs_add_moment(logs, event.t_us, &heading);
@@ -60,17 +60,17 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
 static bool open_why(struct dashboard *d) {
     const size_t number = logs_pointed_at(d);
     ask(d, number,
-        history_has(&d->playhead->history, number) ? event_at(d, number).node : d->selected);
+        history_has(&d->playhead->history, number) ? dashboard_event(d, number).node : d->selected);
     return true;
 }
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = "what do the logs say?";
-    sheet_add_why(d, sheet, NULL, &state.of_event);
+    why_add_to_sheet(d, sheet, NULL, &state.of_event);
     sheet_line(sheet, STYLE_DIM, state.event_heading);
     if (state.of_member.count == 0) return;
     sheet->row++;
-    sheet_add_why(d, sheet, state.member_heading, &state.of_member);
+    why_add_to_sheet(d, sheet, state.member_heading, &state.of_member);
 }
 
 /* Enter goes to the event; the other keys ask about the one before or after it. */
@@ -80,21 +80,21 @@ static void move(struct dashboard *d) {
     const enum why_steps steps =
         d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
     if (!history_has(history, state.number)) {
-        refuse_earlier(d, none_yet);
+        answer_none_earlier(d, none_yet);
     } else if (d->key == CODE_ENTER) {
         page_home(d);
-        go_to(d, event_at(d, state.number).t_us);
+        past_go_to(d, dashboard_event(d, state.number).t_us);
     } else {
         const size_t found =
             why_find(history, state.number + forward, history->count, NODE_NONE, forward, steps);
-        if (found < history->count) ask(d, found, event_at(d, found).node);
+        if (found < history->count) ask(d, found, dashboard_event(d, found).node);
         else answer_refuse(d, forward ? "nothing later" : "nothing earlier");
     }
 }
 
 /* With the last thing that happened to it. */
 static void other_member(struct dashboard *d) {
-    const size_t end = shown_events(d);
+    const size_t end = dashboard_shown_events(d);
     uint8_t node = d->selected;
     if (!key_to_node(d, &node)) return;
     const size_t last =

@@ -258,7 +258,7 @@ static void put_line(const struct panel *panel, int line) {
 static void put_head(const struct panel *panel, struct rect outer, enum style frame) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
-    const enum style style = status_looks[panel->status].style;
+    const enum style style = look_of_status[panel->status].style;
     const bool selected = scene->d->selected == scene->in_first[panel->node];
     const char *role = status_word(panel->status);
     if (panel->status == STATUS_LAPSED) role = "no lease";
@@ -271,7 +271,7 @@ static void put_head(const struct panel *panel, struct rect outer, enum style fr
         name = header_name(&scene->view->header, panel->node);
 
     const char *const words[] = { node_name(panel->node), name.at,
-                                  status_looks[panel->status].glyph, role };
+                                  look_of_status[panel->status].glyph, role };
     const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
     for (int i = 0, col = 2; i < 4; i++) {
@@ -311,7 +311,7 @@ static enum style frame_style(const struct panel *panel, int side) {
     return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
-void scene_draw_panel(const struct scene *self, uint8_t node) {
+void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
     struct panel panel = panel_of(self, node);
     int side = 0;
@@ -343,7 +343,7 @@ void scene_draw_panel(const struct scene *self, uint8_t node) {
     cells_end(self->cells);
 }
 
-void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
+void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     enum { HEAD = 16, TERM = 16, VOTE = 24, QUOTE = 25, GAP = 2 }; /* columns */
     struct panel panel = panel_of(self, node);
     const int end = rect.col + rect.cols - 1;

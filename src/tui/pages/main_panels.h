@@ -7,6 +7,6 @@
 #include "tui/pages/scene.h"
 
 /* Draws a node as a panel at its place on the stage. */
-void scene_draw_panel(const struct scene *self, uint8_t node);
+void main_panels_draw_node(const struct scene *self, uint8_t node);
 /* Draws a node in one row, for screens that are too small for the stage. */
-void scene_draw_row(const struct scene *self, uint8_t node, struct rect rect);
+void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect rect);

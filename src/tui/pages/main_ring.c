@@ -56,7 +56,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
               U"→↓←↑"[blocked], STYLE_CUT);
 }
 
-void scene_draw_links(const struct scene *self) {
+void main_ring_draw_links(const struct scene *self) {
     const struct stage *stage = &self->stage;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
@@ -111,7 +111,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const int64_t whole_us = flight->due_us - flight->sent_us;
     const int64_t gone_us = self->now_us - flight->sent_us;
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
-    const bool too_fast = !time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
+    const bool too_fast =
+        !dashboard_time_is_stopped(self->d) && hop_us * 1000 / READABLE_US < speed;
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes) return false;
     if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
         return false;
@@ -133,8 +134,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     out->dead = out->at >= stop && (stop < end || reason != DROP_COUNT || held);
     if (out->routine) out->style = STYLE_DIM;
     else if (out->dead) out->style = STYLE_BAD;
-    else if (!self->programs) out->style = token_looks[flight->message].style;
-    else out->style = status_looks[self->status[flight->from]].style;
+    else if (!self->programs) out->style = look_of_token[flight->message].style;
+    else out->style = look_of_status[self->status[flight->from]].style;
     if (!out->dead) {
         /* A token may arrive although both ways round are cut; it is hidden between the cuts. */
         return self->programs || stop < end || out->at < route->first_cut ||
@@ -223,7 +224,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
 
     const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
     const uint8_t votes = set_count(flight->signatures);
-    const char *sign = self->programs ? "•" : token_looks[flight->message].glyph;
+    const char *sign = self->programs ? "•" : look_of_token[flight->message].glyph;
     if (heartbeat) sign = "♥";
     if (message.dead) sign = "✗";
     if (news) draw_trail(self, &message);
@@ -244,7 +245,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
 
 /* Who gets the room where labels meet: news before routine; then the oldest that still travels,
  * then the last that died. */
-void scene_draw_messages(const struct scene *self) {
+void main_ring_draw_messages(const struct scene *self) {
     const struct view *view = self->view;
     for (int routine = 0; routine <= 1; routine++) {
         for (int i = 0; i < self->state->flight_count; i++)

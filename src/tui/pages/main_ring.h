@@ -4,6 +4,6 @@
 #include "tui/pages/scene.h"
 
 /* Draws the ring with its cuts. */
-void scene_draw_links(const struct scene *self);
+void main_ring_draw_links(const struct scene *self);
 /* Call it after the texts are drawn, which messages avoid, and before the panels. */
-void scene_draw_messages(const struct scene *self);
+void main_ring_draw_messages(const struct scene *self);

@@ -45,10 +45,10 @@ static void add_branch(const struct dashboard *d, struct menu *menu, int i) {
 }
 
 static void on_choice(struct dashboard *d, const struct menu *menu) {
-    branch_choose(d, menu->at);
+    branches_choose(d, menu->at);
 }
 
-void key_branches(struct dashboard *d) {
+void menu_branches(struct dashboard *d) {
     const struct branches *branches = &d->branches;
     if (d->session->player.detour) {
         answer_refuse(d, "this is a detour: Enter returns to the lesson, Esc ends it");
@@ -59,7 +59,7 @@ void key_branches(struct dashboard *d) {
     menu->at = branches->at;
     if (branches->count > 1) return;
     /* with a single branch, explain how to get more */
-    const char *why_not = why_no_branch(d);
+    const char *why_not = dashboard_why_no_branch(d);
     if (why_not == NULL) why_not = "go back with , and act there: the run branches";
     menu_add(menu, "", why_not)->kind = MENU_NOTE;
 }

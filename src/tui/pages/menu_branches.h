@@ -4,4 +4,4 @@
 #include "tui/model/dashboard.h"
 
 /* Opens the menu; on a detour from a lesson it refuses. */
-void key_branches(struct dashboard *d);
+void menu_branches(struct dashboard *d);

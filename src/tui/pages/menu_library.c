@@ -63,7 +63,7 @@ static void add_own_files(struct menu *menu, const char *search) {
 /* The cursor starts on the first scenario that is not done. */
 static void fill(struct menu *menu, const char *search) {
     const char *section = "";
-    const int next = playlist_next_lesson();
+    const int next = progress_next_lesson();
     int at = 0;
     for (int i = 0; i < builtin_count; i++) {
         const bool done = progress_has(&builtins[i]);
@@ -77,7 +77,7 @@ static void fill(struct menu *menu, const char *search) {
     menu->at = at > 0 ? at : menu->count > 1;
 }
 
-void key_library(struct dashboard *d) {
+void menu_library(struct dashboard *d) {
     menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
@@ -90,7 +90,7 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     next_again(d, &over);
 }
 
-void key_elections(struct dashboard *d) {
+void menu_elections(struct dashboard *d) {
     struct menu *menu = menu_open(d, "who elects? the same ring again, with another algorithm",
                                   choose_election, NULL);
     menu_add(menu, "ringleader",

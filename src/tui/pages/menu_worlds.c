@@ -24,7 +24,7 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
     else if (second_parse(&over, menu->row[menu->at].name, &error)) worlds_choose(d, &over);
 }
 
-void key_worlds_choose(struct dashboard *d) {
+void menu_worlds(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "which world beside this one? It gets the same faults", on_choice, NULL);
     if (d->session->header.subject == SUBJECT_SYSTEM) {

@@ -4,4 +4,4 @@
 #include "tui/model/dashboard.h"
 
 /* Opens the menu: of real systems beside a real system, and else of quorums and elections. */
-void key_worlds_choose(struct dashboard *d);
+void menu_worlds(struct dashboard *d);

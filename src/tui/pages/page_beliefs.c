@@ -142,7 +142,7 @@ static void draw_row(const struct dashboard *d, const struct columns *t, uint8_t
                      struct cells *cells) {
     const struct rect rect = { t->rect.row + 1 + node, t->rect.col, 1, t->rect.cols };
     const enum node_status status = state_status(d->view->state, node, d->now_us);
-    const struct look look = status_looks[status];
+    const struct look look = look_of_status[status];
     const bool here = node == d->selected;
     if (here) cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
@@ -187,7 +187,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     /* the link under the cursor, and the legend */
     if (from != beliefs_cursor) {
         beliefs_link(state, from, beliefs_cursor, &link);
-        if (!d->playhead->past && why_not_act(d) == NULL)
+        if (!d->playhead->past && dashboard_why_not_act(d) == NULL)
             text_addf(&link, "; Enter %s %s > %s",
                       state_reaches(state, from, beliefs_cursor) ? "cuts" : "restores",
                       node_name(from), node_name(beliefs_cursor));
@@ -201,7 +201,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     /* why each node leads, or does not; if not all fit, from the selected one on */
     if (row + nodes < rect.rows) row++;
     for (uint8_t i = row + nodes <= rect.rows ? 0 : from; i < nodes; i++, row++) {
-        const struct look look = status_looks[state_status(state, i, d->now_us)];
+        const struct look look = look_of_status[state_status(state, i, d->now_us)];
         why_node(d->view, i, d->now_us, &why);
         cells_text(cells, rect, row, 1, look.style, look.glyph);
         draw_text_cut(cells, rect, row, 3, rect.cols - 4, i == from ? STYLE_TITLE : STYLE_PLAIN,

@@ -88,7 +88,7 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                       int row, struct cells *cells) {
     const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
                                 rect.cols - TEXT_COL + 1 };
-    const struct sign sign = sign_of(&line->event);
+    const struct sign sign = look_of_event(&line->event);
     const bool whole = sign.style == STYLE_BAD || sign.style == STYLE_TITLE ||
                        sign.style == STYLE_LEADER ||
                        sign.style == STYLE_DIM; /* these also colour the words */
@@ -126,7 +126,7 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
 /* This sheet counts its `top` from the end: the lines that are scrolled out below.  For logs it is
  * a cursor. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    struct sheet_state *at = sheet_state(d, &events_page);
+    struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
@@ -157,13 +157,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? "no line contains this; Esc shows all again"
                                : "nothing has happened yet");
-    if (is_searched(d, &events_page))
+    if (search_lies_on(d, &events_page))
         line_draw(&at->search, '/', TYPED_BYTES, layout->message, cells);
 }
 
 /* The lowest line. */
 static void speak(const struct dashboard *d, struct text *out) {
-    const struct sheet_state *at = sheet_state(d, &events_page);
+    const struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     if (at->top >= list->count) return;
     text_addf(out, "%s: ", short_time(list->line[at->top]->event.t_us).at);
@@ -174,18 +174,18 @@ static void speak(const struct dashboard *d, struct text *out) {
 static bool open_events(struct dashboard *d) {
     seen = d->view->notable_count;
     for (int i = view_log_count(d->view); i-- > 0;) {
-        if (is_in_picked_step(view_log_at(d->view, i))) sheet_state(d, &events_page)->top = i;
+        if (is_in_picked_step(view_log_at(d->view, i))) page_sheet_state(d, &events_page)->top = i;
     }
     return true;
 }
 
 static void scroll(struct dashboard *d) {
-    struct sheet_state *at = sheet_state(d, &events_page);
+    struct sheet_state *at = page_sheet_state(d, &events_page);
     at->top = clamp(at->top - key_lines(d), 0, INT16_MAX);
 }
 
 static const struct key keys[] = {
-    { "/", key_search, "filter", .help = "show only lines that contain a text" },
+    { "/", search_open, "filter", .help = "show only lines that contain a text" },
     { "y", key_page, "log line", .flags = KEY_LOGS },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .also = KEYS_SCROLL_ALSO },

@@ -29,9 +29,9 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     if (state.status < 0) state.status = exec_job_status(state.job);
     exec_job_output(state.job, &path);
     sheet->title = state.title;
-    tail_add(sheet, path.at, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
-             state.status < 0 ? "running; Esc stops it"
-                              : text_temp("exit status %d", state.status));
+    output_add_tail(sheet, path.at, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
+                    state.status < 0 ? "running; Esc stops it"
+                                     : text_temp("exit status %d", state.status));
 }
 
 static void stop(void) {
@@ -48,7 +48,7 @@ static const struct page exec_page = {
 
 bool exec_command(struct dashboard *d, const char *line) {
     const uint8_t node = (uint8_t)((line[0] & ~32) - 'A');
-    const char *command = line + strcspn(line, " "), *why_not = why_not_act(d);
+    const char *command = line + strcspn(line, " "), *why_not = dashboard_why_not_act(d);
     const bool named = command == line + 1 && node < d->view->nodes;
     struct err_info info;
     command += strspn(command, " ");

@@ -102,7 +102,7 @@ static void add_syntax(struct help *help, const char *word, const char *syntax, 
 static void add_keys_of(const struct dashboard *d, struct help *help, const struct page *page) {
     const struct key *keys[KEYS_MAX];
     help->heading = page->title;
-    for (int i = 0, count = keys_in_help(d, page, keys); i < count; i++)
+    for (int i = 0, count = keymap_in_help(d, page, keys); i < count; i++)
         add(help, keys[i]->label, STYLE_KEY, keys[i]->help, keys[i]->word ? keys[i]->word : "");
 }
 
@@ -194,7 +194,7 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
 
 /* A search leaves out the first screen, which says nothing that the others do not. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
-    const int section = sheet_state(d, &help_page)->section;
+    const int section = page_sheet_state(d, &help_page)->section;
     struct help help = { .sheet = sheet };
     for (int i = 0; i < section_count(d); i++) {
         if (sheet->highlight != NULL ? i != FIRST_SCREEN : i == section) add_section(d, &help, i);
@@ -209,8 +209,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
 /* It covers everything but the footer. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    const struct line *search = &sheet_state(d, &help_page)->search;
-    const int section = sheet_state(d, &help_page)->section;
+    const struct line *search = &page_sheet_state(d, &help_page)->search;
+    const int section = page_sheet_state(d, &help_page)->section;
     const bool typing = page_on_top(d) == &search_page, searching = search->length > 0;
     const char *prompt = typing ? "search the help /" : "help /";
     struct sheet sheet = { .outer = { 0, 0, layout->footer.row, cells->cols }, .margin = 2 };
@@ -231,8 +231,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* Shows it from its top. */
 static void search_for(struct dashboard *d, const char *text) {
-    line_set(&sheet_state(d, &help_page)->search, text);
-    sheet_state(d, &help_page)->top = 0;
+    line_set(&page_sheet_state(d, &help_page)->search, text);
+    page_sheet_state(d, &help_page)->top = 0;
 }
 
 bool help_open(struct dashboard *d, const char *search) {
@@ -242,20 +242,20 @@ bool help_open(struct dashboard *d, const char *search) {
 }
 
 static void turn_section(struct dashboard *d) {
-    struct sheet_state *at = sheet_state(d, &help_page);
+    struct sheet_state *at = page_sheet_state(d, &help_page);
     at->section = (at->section + section_count(d) + key_lines(d)) % section_count(d);
     search_for(d, "");
 }
 
 /* Esc ends the search first. */
 static void leave(struct dashboard *d) {
-    if (sheet_state(d, &help_page)->search.length == 0 || d->key == CODE_ENTER) page_close(d);
+    if (page_sheet_state(d, &help_page)->search.length == 0 || d->key == CODE_ENTER) page_close(d);
     else search_for(d, "");
 }
 
 static const struct key keys[] = {
     { "Left Right", turn_section, "more", "the previous or next section", .also = "Tab S-Tab" },
-    { "/", key_search, "search", "show only lines that contain a text", .rank = 1 },
+    { "/", search_open, "search", "show only lines that contain a text", .rank = 1 },
     { "Esc", leave, "close", .also = "^G Enter", .rank = 9, KEY_PINNED },
     { "?", key_page, .also = "F1" },
     { 0 },

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "election/config.h"
 #include "election/quorum.h"
+#include "ring/ring.h"
 #include "scenario/player.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
@@ -59,7 +60,7 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
         return toggle_commands(state, d->selected, cut.other, cut.direction == TO_OTHER, out);
     if (page_on_top(d) != &partition_page) return 0;
 
-    out[0] = command_of(COMMAND_PARTITION);
+    out[0] = command_for(COMMAND_PARTITION, SET_EMPTY);
     for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
         struct node_set *members = &out[0].group[out[0].group_count++];
         for (uint8_t node = 0; node < d->view->nodes; node++) {
@@ -69,7 +70,7 @@ int links_commands(const struct dashboard *d, struct command out[LINK_COMMANDS_M
         left = set_minus(left, *members);
     }
     if (out[0].group_count > 1) return 1;
-    out[0] = command_of(COMMAND_HEAL);
+    out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
     return cuts_any(&state->cuts) ? 1 : 0;
 }
 
@@ -78,7 +79,7 @@ static void apply(struct dashboard *d) {
     const int count = links_commands(d, commands);
     page_close(d);
     if (count == 0) answer_refuse(d, "all nodes are in one group: nothing to cut");
-    else if (may_act(d)) act_on_ring(d, commands, count);
+    else if (dashboard_may_act(d)) act_on_ring(d, commands, count);
 }
 
 /* The statement and what it means, in the row of answers unless a refusal is shown there. */

@@ -50,10 +50,10 @@ static void draw_story(const struct scene *self, struct rect rect) {
     enum { SIGN_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
     const bool first = self->view == self->d->view; /* only the first world can be gone back in */
     const struct story story =
-        first ? story_shown(self->d) : story_of(self->d, self->view, self->now_us);
+        first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
     const int picked = first && story_cursor.picked ? story_cursor.at : -1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
-        const int at = story_step_in_row(&story, picked, rect.rows, row);
+        const int at = incident_step_in_row(&story, picked, rect.rows, row);
         const struct story_step *step = &story.step[at];
         const bool ahead = step->t_us > self->now_us;
         const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
@@ -105,7 +105,7 @@ static void draw_list(const struct scene *self, char *headline, enum style style
     }
     int row = spare > 0 ? 1 : 0;
     for (uint8_t node = 0; node < self->view->nodes; node++)
-        scene_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
+        main_panels_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
     if (spare >= 4)
         draw_story(self, scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
@@ -116,12 +116,12 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
     const bool system = self->view->header.subject == SUBJECT_SYSTEM;
-    const enum style style = (system ? system_say_headline : scene_say_leaders)(self, &headline);
+    const enum style style = (system ? system_say_headline : headline_say)(self, &headline);
     if (!stage->fits) {
         draw_list(self, headline.at, style);
         return;
     }
-    scene_draw_links(self);
+    main_ring_draw_links(self);
     for (int i = 0; i < HEADLINE_LINES && headline.at != NULL; i++) {
         const char *line = strsep(&headline.at, "\n");
         const struct rect place =
@@ -132,8 +132,9 @@ static void draw_scene(const struct scene *self, struct rect rect) {
     if (!draw_first_steps(self, story)) draw_story(self, story);
     if (stage->events.rows > 0 && !d->projector)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
-    if (!IN_BROWSER || !display_is_calm() || time_is_stopped(d)) scene_draw_messages(self);
-    for (uint8_t node = 0; node < self->view->nodes; node++) scene_draw_panel(self, node);
+    if (!IN_BROWSER || !display_is_calm() || dashboard_time_is_stopped(d))
+        main_ring_draw_messages(self);
+    for (uint8_t node = 0; node < self->view->nodes; node++) main_panels_draw_node(self, node);
     rect.row += self->rect.rows;
     rect.rows -= self->rect.rows;
     system_draw_writes(self, rect);
@@ -201,7 +202,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         const int costs = rect.rows >= nodes + clients + 3 ? clients + 1 : 1; /* nodes come first */
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
         scene_compute(&scene, d, second, ring, cells);
-        scene_draw_status(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
+        status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
         draw_scene(&scene, ring);
         draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols });
     }
@@ -219,7 +220,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     /* In the present, a story goes on under the cursor, and may lose some of its early steps. */
     struct story_cursor *cursor = &story_cursor;
     if (cursor->picked && !d->playhead->past) {
-        const struct story now = story_of(d, d->view, d->now_us);
+        const struct story now = incident_story_of(d, d->view, d->now_us);
         const uint64_t event = cursor->story.step[cursor->at].first;
         cursor->picked = now.count > cursor->at && now.began_us == cursor->story.began_us;
         cursor->story = now;
@@ -236,26 +237,26 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
 }
 
 static void key_move(struct dashboard *d) {
-    const int from = story_cursor.picked ? story_cursor.at : story_shown(d).count;
-    story_pick(d, from + (d->key == CODE_UP ? -1 : 1));
+    const int from = story_cursor.picked ? story_cursor.at : incident_story(d).count;
+    incident_pick(d, from + (d->key == CODE_UP ? -1 : 1));
 }
 
 static void key_go(struct dashboard *d) {
-    if (story_cursor.picked) go_to(d, story_cursor.story.step[story_cursor.at].t_us);
+    if (story_cursor.picked) past_go_to(d, story_cursor.story.step[story_cursor.at].t_us);
     else key_read_on(d);
 }
 
 /* Leaves what was begun last. */
 static void key_leave(struct dashboard *d) {
-    if (d->playhead->past && d->live) key_now(d);
+    if (d->playhead->past && d->live) past_leave(d);
     else if (story_cursor.picked) story_cursor.picked = false;
-    else if (scenario_step(d, NULL)) library_stop(d);
+    else if (dashboard_scenario_step(d, NULL)) library_stop(d);
     else answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
 }
 
 bool main_click(struct dashboard *d, struct click click) {
     if (click.on != CLICK_STEP) return false;
-    story_pick(d, (int)click.number);
+    incident_pick(d, (int)click.number);
     key_go(d);
     return true;
 }

@@ -104,7 +104,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         [MENU_CHOICE] = STYLE_PLAIN, [MENU_NOTE] = STYLE_DIM, [MENU_HEADING] = STYLE_TITLE
     };
     const struct menu_layout at = lay_out(layout);
-    const bool typing = is_searched(d, &menu_page);
+    const bool typing = search_lies_on(d, &menu_page);
     /* show the cursor and a few rows below it */
     const int ahead = menu->at + at.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;

@@ -61,7 +61,7 @@ static const char *read_tail(const char *path) {
     return cut && newline != NULL ? newline + 1 : tail;
 }
 
-bool tail_add(struct sheet *sheet, const char *path, enum style style, const char *status) {
+bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
     static char line[TAIL_BYTES];
     const char *const tail = read_tail(path);
     sheet->follows = true;
@@ -85,8 +85,9 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = text_format(title, sizeof title, "%s of %s",
                                subject_info[d->view->header.subject].has_sandbox ? "log" : "stderr",
                                node_name(d->selected));
-    if (path.length == 0) tail_add(sheet, "", STYLE_DIM, "it is kept only while the programs run");
-    else if (!tail_add(sheet, path.at, STYLE_DIM, path.at))
+    if (path.length == 0)
+        output_add_tail(sheet, "", STYLE_DIM, "it is kept only while the programs run");
+    else if (!output_add_tail(sheet, path.at, STYLE_DIM, path.at))
         sheet_line(sheet, STYLE_DIM, "it has written nothing there");
 }
 

@@ -78,7 +78,7 @@ static bool run_beside(struct dashboard *d, const char *rest) {
     struct settings over;
     struct statement_error error;
     if (text_equal(rest, "off")) worlds_close(d);
-    else if (*rest == '\0') key_worlds_choose(d);
+    else if (*rest == '\0') menu_worlds(d);
     else if (second_parse(&over, rest, &error)) return worlds_choose(d, &over);
     else return refuse(d, &error);
     return true;
@@ -101,14 +101,14 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
         return refuse(d, &error);
     d->theme = choices.theme;
-    if (choices.speed_permille != UINT32_MAX) set_speed(d, choices.speed_permille);
+    if (choices.speed_permille != UINT32_MAX) speed_set(d, choices.speed_permille);
     else d->theme_chosen = true;
     return true;
 }
 
 static void toggle_projector(struct dashboard *d) {
     d->projector = !d->projector;
-    pace_apply(d);
+    speed_apply(d);
 }
 
 const struct prompt_word prompt_words[] = {
@@ -129,7 +129,7 @@ const struct prompt_word prompt_words[] = {
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
-    { "link", "link", "the command line that shows this very moment", .action = key_link },
+    { "link", "link", "the command line that shows this very moment", .action = link_show },
     { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
       save_screen, .for_logs = true },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
@@ -282,7 +282,7 @@ bool prompt_expect(struct dashboard *d, const struct statement *statement) {
     answer_with(d, "watching...");
     statement_print(statement, &printed);
     actions_note(d, printed.at);
-    take_events(d); /* before the next key */
+    intake_events(d); /* before the next key */
     return true;
 }
 
@@ -296,7 +296,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return answer_refuse(d, "only a scenario waits; `until` stops the clock when this is true");
     if (statement->kind >= STATEMENT_SAY)
         return answer_refuse(d, "only a scenario talks to its reader, and ends; quit leaves");
-    if (!may_act(d)) return false;
+    if (!dashboard_may_act(d)) return false;
     add_to_history();
     if (statement->kind == STATEMENT_EXPECT) {
         prompt_expect(d, statement);
@@ -342,7 +342,7 @@ static bool run_line(struct dashboard *d) {
     prompt.error_at = 0;
     if (*text == '\0') return true;
     if (!subject_info[d->view->header.subject].takes_faults && (own == NULL || !own->for_logs))
-        return answer_refuse(d, "%s", why_no_branch(d));
+        return answer_refuse(d, "%s", dashboard_why_no_branch(d));
 
     if (own != NULL) {
         const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");

@@ -16,17 +16,17 @@ static void scroll_to_top(struct dashboard *d) {
     searched->top = 0;
 }
 
-void key_search(struct dashboard *d) {
-    searched = sheet_state(d, page_on_top(d));
+void search_open(struct dashboard *d) {
+    searched = page_sheet_state(d, page_on_top(d));
     input_open(d, &search_page, &searched->search, scroll_to_top);
 }
 
-bool is_searched(const struct dashboard *d, const struct page *page) {
+bool search_lies_on(const struct dashboard *d, const struct page *page) {
     return page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == page;
 }
 
 static bool is_on_menu(const struct dashboard *d) {
-    return is_searched(d, &menu_page);
+    return search_lies_on(d, &menu_page);
 }
 
 /* The key goes to the sheet below.  But Enter goes only to a menu; elsewhere it ends the typing. */
@@ -35,7 +35,7 @@ static void pass_down(struct dashboard *d) {
     page_close(d);
     if (ends) return;
     const struct page *sheet = page_on_top(d);
-    key_find(d, d->key)->press(d);
+    keymap_find(d, d->key)->press(d);
     if (page_on_top(d) == sheet) page_open(d, &search_page);
 }
 

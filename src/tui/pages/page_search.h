@@ -7,6 +7,6 @@
 #include "tui/widgets/page.h"
 
 /* Opens the dialog, which edits the `search` of the sheet on top. */
-void key_search(struct dashboard *d);
+void search_open(struct dashboard *d);
 /* Is this sheet right below the search dialog? */
-bool is_searched(const struct dashboard *d, const struct page *page);
+bool search_lies_on(const struct dashboard *d, const struct page *page);

@@ -117,7 +117,7 @@ static struct canvas lay_out(const struct dashboard *d) {
     if (!history_has(history, state.pick)) state.picked = false;
     state.run = history->run;
 
-    layout_of(d, &layout);
+    screen_layout(d, &layout);
     const int box = layout.boxed && layout.body.rows > 2;
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
@@ -189,12 +189,12 @@ static void draw_lane(const struct canvas *c, int lane) {
         const char *word = c->spacing >= 11 ? status_word(status) : "";
         if (selected) cells_text(c->cells, c->head, 0, col - 1, STYLE_KEY, "▸");
         cells_text(c->cells, c->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE, node_name(node));
-        cells_text(c->cells, c->head, 0, col + 1, status_looks[status].style,
-                   text_temp("%s%s", status_looks[status].glyph, word));
+        cells_text(c->cells, c->head, 0, col + 1, look_of_status[status].style,
+                   text_temp("%s%s", look_of_status[status].glyph, word));
     }
     for (int row = 0; row < c->rect.rows && row <= row_at(c, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
-        put(c, row, col, status_looks[cell->status].line, status_looks[cell->status].style);
+        put(c, row, col, look_of_status[cell->status].line, look_of_status[cell->status].style);
         if (cell->promised) put(c, row, col + 1, U'┊', STYLE_BAR);
     }
 }
@@ -218,7 +218,7 @@ static struct stroke stroke_of(const struct canvas *c, const struct arrow *arrow
     else if (from == 0 && view->nodes - to < to) from = view->nodes;
     struct stroke s = { arrow, lane_col(c, from), lane_col(c, to), .step = to >= from ? 1 : -1 };
     s.until_us = arrow->fate == FATE_UNDER_WAY ? c->d->now_us : arrow->end_us;
-    s.look = token_looks[sent->message];
+    s.look = look_of_token[sent->message];
     if (sent->word[0] == '\0') return s;
     const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
     s.look = (struct look){ routine ? STYLE_DIM : STYLE_TOKEN_LEADER, "•", U'─' };
@@ -346,7 +346,7 @@ static void draw_arrows(const struct canvas *c, const struct arrow *picked) {
 /* Across all lanes: what was done to the ring, or what broke. */
 static void draw_across(const struct canvas *c, const struct diagram_mark *mark) {
     const int row = row_at(c, mark->t_us), end = lane_col(c, c->d->view->nodes);
-    const struct event event = event_at(c->d, mark->number);
+    const struct event event = dashboard_event(c->d, mark->number);
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
@@ -427,8 +427,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.now_us = d->now_us;
     diagram.rows = c.rect.rows;
     diagram.acks = state.acks;
-    diagram_fill(&diagram, &d->playhead->history, shown_events(d), &cache);
-    const struct event event = state.picked ? event_at(d, state.pick) : (struct event){ 0 };
+    diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), &cache);
+    const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(c.row_us).at);
@@ -499,7 +499,7 @@ static void zoom(struct dashboard *d) {
         return;
     }
     state.zoom = wanted;
-    if (state.picked) middle_us = event_at(d, state.pick).t_us;
+    if (state.picked) middle_us = dashboard_event(d, state.pick).t_us;
     c = lay_out(d);
     if (state.held) hold(&c, middle_us - c.rect.rows * c.row_us / 2, false);
 }
@@ -507,7 +507,7 @@ static void zoom(struct dashboard *d) {
 /* Picks the event and holds the window, which moves only to keep the event two rows from its ends.
  * After a click it does not move. */
 static void pick(struct dashboard *d, size_t number, bool clicked) {
-    const int64_t t_us = event_at(d, number).t_us;
+    const int64_t t_us = dashboard_event(d, number).t_us;
     const struct canvas c = lay_out(d);
     state.top_us = c.top_us;
     state.picked = state.held = true;
@@ -524,19 +524,19 @@ static void pick_next(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const struct canvas c = lay_out(d);
     const bool forward = d->key == CODE_DOWN;
-    const size_t end = shown_events(d);
+    const size_t end = dashboard_shown_events(d);
     size_t at = history_until(history, c.top_us - 1 + (forward ? 0 : c.rect.rows * c.row_us));
     if (forward && at > history->first) at--;
     if (at > end) at = end;
     if (state.picked && state.pick < end) at = state.pick;
     if (diagram_step(history, end, d->selected, state.acks, forward, &at)) pick(d, at, false);
     else if (forward) answer_refuse(d, "nothing later on this node's lane; End follows");
-    else refuse_earlier(d, "nothing earlier on this node's lane");
+    else answer_none_earlier(d, "nothing earlier on this node's lane");
 }
 
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_EVENT || !history_has(&d->playhead->history, what.number)) return false;
-    const struct event event = event_at(d, what.number);
+    const struct event event = dashboard_event(d, what.number);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
     if (node < d->view->nodes) d->selected = node;
     pick(d, what.number, true);
@@ -554,7 +554,7 @@ static void go_there(struct dashboard *d) {
         return;
     }
     page_open(d, &main_page);
-    go_to(d, event_at(d, state.pick).t_us);
+    past_go_to(d, dashboard_event(d, state.pick).t_us);
 }
 
 static void write_link(const struct dashboard *d, struct text *out) {

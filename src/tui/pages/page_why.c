@@ -48,7 +48,7 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     state.shown_us = d->now_us;
     state.split = false;
     state.number = SIZE_MAX;
-    sheet_state(d, &why_page)->top = state.of_event.count = 0;
+    page_sheet_state(d, &why_page)->top = state.of_event.count = 0;
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
@@ -58,11 +58,11 @@ static void ask_status(struct dashboard *d, uint8_t node) {
 }
 
 static void ask_event(struct dashboard *d, size_t number) {
-    const struct event event = event_at(d, number);
+    const struct event event = dashboard_event(d, number);
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
     struct text heading = text_in(state.event_heading, sizeof state.event_heading);
     why_look(&d->playhead->history, number, &state.of_event);
-    sheet_state(d, &why_page)->top = 0;
+    page_sheet_state(d, &why_page)->top = 0;
     state.number = number;
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
               words_moment(event.t_us).at);
@@ -72,7 +72,7 @@ static void ask_event(struct dashboard *d, size_t number) {
 
 /* With the last thing that happened to it. */
 static void ask_node(struct dashboard *d, uint8_t node) {
-    const size_t end = shown_events(d);
+    const size_t end = dashboard_shown_events(d);
     ask_status(d, node);
     if (end == 0) return;
     const size_t last = why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
@@ -81,7 +81,7 @@ static void ask_node(struct dashboard *d, uint8_t node) {
 
 /* Two leaders: about the one with the later term, and the violation that it caused. */
 static void ask_split(struct dashboard *d, struct node_set leaders) {
-    const size_t end = shown_events(d);
+    const size_t end = dashboard_shown_events(d);
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
                 words_names(leaders).at);
@@ -90,7 +90,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     do {
         at = why_find(&d->playhead->history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
         if (at == end) return;
-    } while (event_at(d, at).kind != EVENT_VIOLATION);
+    } while (dashboard_event(d, at).kind != EVENT_VIOLATION);
     ask_event(d, at);
 }
 
@@ -99,7 +99,8 @@ static bool open_why(struct dashboard *d) {
     if (set_count(leaders) > 1 && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
     /* why a dead node does not lead is obvious; the question is why its successor does */
-    else if (set_count(leaders) == 1 && !selected_node(d)->live) ask_node(d, set_first(leaders));
+    else if (set_count(leaders) == 1 && !dashboard_selected(d)->live)
+        ask_node(d, set_first(leaders));
     else ask_node(d, d->selected);
     return true;
 }
@@ -125,8 +126,8 @@ static bool read_link(struct dashboard *d, const char *word, struct reader *in) 
     return true;
 }
 
-void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *heading,
-                   const struct why *why) {
+void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char *heading,
+                      const struct why *why) {
     static const enum style styles[WHY_IS_COUNT] = {
         [WHY_IS_HELD] = STYLE_GOOD,    [WHY_IS_FAILED] = STYLE_BAD, [WHY_IS_BROKEN] = STYLE_BAD,
         [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
@@ -148,15 +149,15 @@ void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *h
 
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     sheet->title = state.question;
-    sheet_add_why(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).at),
-                  &state.of_node);
+    why_add_to_sheet(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).at),
+                     &state.of_node);
     sheet->row++;
-    sheet_add_why(d, sheet, state.event_heading, &state.of_event);
+    why_add_to_sheet(d, sheet, state.event_heading, &state.of_event);
 }
 
 /* False: there is none, and the answer says so. */
 static bool has_event(struct dashboard *d) {
-    return history_has(&d->playhead->history, state.number) || refuse_earlier(d, none_yet);
+    return history_has(&d->playhead->history, state.number) || answer_none_earlier(d, none_yet);
 }
 
 static void other_event(struct dashboard *d) {
@@ -169,7 +170,7 @@ static void other_event(struct dashboard *d) {
         why_find(history, state.number + forward, history->count, state.node, forward, steps);
     if (found < history->count) ask_event(d, found);
     else if (forward) answer_refuse(d, "nothing later happened to this node");
-    else refuse_earlier(d, "nothing earlier happened to this node");
+    else answer_none_earlier(d, "nothing earlier happened to this node");
 }
 
 static void other_node(struct dashboard *d) {
@@ -180,7 +181,7 @@ static void other_node(struct dashboard *d) {
 static void go_there(struct dashboard *d) {
     if (!has_event(d)) return;
     page_home(d);
-    go_to(d, event_at(d, state.number).t_us);
+    past_go_to(d, dashboard_event(d, state.number).t_us);
 }
 
 static const struct key keys[] = {

@@ -6,5 +6,5 @@
 #include "why/why.h"
 
 /* Adds an answer below a heading, which may be NULL. */
-void sheet_add_why(const struct dashboard *d, struct sheet *sheet, const char *heading,
-                   const struct why *why);
+void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char *heading,
+                      const struct why *why);

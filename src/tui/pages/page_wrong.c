@@ -6,6 +6,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "ring/ring.h"
 #include "run/engine.h"
 #include "run/fault_search.h"
 #include "run/history.h"
@@ -48,20 +49,21 @@ static bool open_wrong(struct dashboard *d) {
         return answer_refuse(d, "a real system cannot be rewound: try `ringleader survey`");
     if (d->session->header.engine == ENGINE_CHECK)
         return answer_refuse(d, "a trace from `check` cannot branch: ask `check` again");
-    if (why_no_branch(d) != NULL) return answer_refuse(d, "%s", why_no_branch(d));
-    if (!may_act(d)) return false;
+    if (dashboard_why_no_branch(d) != NULL)
+        return answer_refuse(d, "%s", dashboard_why_no_branch(d));
+    if (!dashboard_may_act(d)) return false;
     struct ways *ways = calloc(1, sizeof *ways);
     if (ways == NULL) return answer_refuse(d, "no search: out of memory");
     ways->parent = d->session;
     ways->past = &d->playhead->history;
-    ways->count = shown_events(d);
+    ways->count = dashboard_shown_events(d);
     ways->t_us = d->now_us;
     struct event last = { .kind = EVENT_START }; /* a kill that does not show yet is left out */
     if (ways->count > ways->past->first) (void)history_get(ways->past, ways->count - 1, &last);
     if (last.kind == EVENT_COMMAND && !set_is_empty(last.command.who))
         ways->count -= !state_reflects(d->view->state, &last.command);
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        const int64_t first_us = present_view(d)->property[i].first_us;
+        const int64_t first_us = dashboard_present(d)->property[i].first_us;
         if (first_us != TIME_PAST && first_us <= d->now_us) ways->ignored |= 1u << i;
     }
     state = (struct search){ .ways = ways, .began_us = d->real_us };
@@ -77,18 +79,18 @@ static void close_wrong(void) {
 /* Acts as a user would, so that links, undo and lessons know of it.  A note names the branch. */
 static void make_branch(struct dashboard *d, const struct ways *ways) {
     struct text way = text_in(state.way, sizeof state.way);
-    struct command note = command_of(COMMAND_NOTE);
+    struct command note = command_for(COMMAND_NOTE, SET_EMPTY);
     ways_say(ways, &way);
     text_format(note.note, sizeof note.note, "what if: %.150s%s", way.at,
                 way.length > 150 ? "..." : "");
-    look_back(d, ways->t_us, ways->count);
+    past_go_to_event(d, ways->t_us, ways->count);
     if (!act_on_ring(d, &note, 1)) return;
-    if (!is_reading(d)) library_stop(d);
-    set_paused(d, true);
+    if (!dashboard_shows_lesson(d)) library_stop(d);
+    speed_set_paused(d, true);
     for (int i = 0; i <= ways->best.count; i++) {
         const struct fault *next = i < ways->best.count ? &ways->best.fault[i] : NULL;
         engine_jump(&d->session->engine, next ? ways->t_us + next->at_us + i + 1 : ways->broken_us);
-        do take_events(d);
+        do intake_events(d);
         while (!d->up_to_date && !d->ended);
         if (next != NULL) act_on_ring(d, &next->command, 1);
     }

@@ -12,7 +12,7 @@
  *     static void fill(const struct dashboard *d, struct sheet *sheet) {
  *         struct event event;
  *         sheet_line(sheet, STYLE_TITLE, text_temp("now: %s", short_time(d->now_us).at));
- *         for (size_t at = 0; next_event(d, &at, &event);) {
+ *         for (size_t at = 0; dashboard_next_event(d, &at, &event);) {
  *             if (event.kind != EVENT_ROLE || event.role != ROLE_LEADER) continue;
  *             sheet_add(sheet, STYLE_DIM, short_time(event.t_us).at, STYLE_LEADER,
  *                       text_temp("%s wins %s", node_name(event.node), short_term(event.term).at));
@@ -63,7 +63,7 @@ PAGES(X)
 #undef X
 
 /* The pages of PAGES, and those that replace them when log files are shown.  Both end with NULL. */
-extern const struct page *const ring_pages[], *const logs_pages[];
+extern const struct page *const pages_of_ring[], *const pages_of_logs[];
 extern const struct page logs_main_page, logs_lanes_page, logs_members_page, logs_why_page;
 
 /* The pages of the list, or those for log files; ends with NULL. */

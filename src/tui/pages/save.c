@@ -48,7 +48,8 @@ bool save_scenario(struct dashboard *d, const char *path) {
 
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
-    if (out != NULL) recorder_write(d->branch->recorder, present_view(d)->state, header, name, out);
+    if (out != NULL)
+        recorder_write(d->branch->recorder, dashboard_present(d)->state, header, name, out);
     if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
@@ -58,7 +59,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     return true;
 }
 
-void key_save(struct dashboard *d) {
+void save_by_key(struct dashboard *d) {
     if (!link_to_page(d)) save_scenario(d, "");
 }
 
@@ -77,6 +78,6 @@ bool save_screen(struct dashboard *d, const char *path) {
     return true;
 }
 
-void key_picture(struct dashboard *d) {
+void save_screen_by_key(struct dashboard *d) {
     save_screen(d, "");
 }

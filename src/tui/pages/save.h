@@ -11,6 +11,6 @@ bool save_scenario(struct dashboard *d, const char *path);
 /* Saves the screen.  The extension chooses the format: .svg, .ans or .txt. */
 bool save_screen(struct dashboard *d, const char *path);
 /* w: in a browser makes a link, and else saves a scenario under a new name. */
-void key_save(struct dashboard *d);
+void save_by_key(struct dashboard *d);
 /* S: saves the screen as an .svg under a new name. */
-void key_picture(struct dashboard *d);
+void save_screen_by_key(struct dashboard *d);

@@ -47,7 +47,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     enum { GAP = 2 };
     const struct key *keys[KEYS_MAX];
     int codes[KEYS_MAX], cols = 0;
-    const int count = keys_of(d, page_on_top(d), keys);
+    const int count = keymap_of_page(d, page_on_top(d), keys);
     const bool few = d->projector && page_on_top(d) == pages_of(d)[0];
     for (int pinned = 1; pinned >= 0; pinned--) {
         bool full = cols > rect.cols;
@@ -55,7 +55,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
             const struct key *key = keys[i];
             if (((key->flags & KEY_PINNED) != 0) != pinned) continue;
             const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
-            codes[i] = wanted && !full ? key_if_useful(d, key) : CODE_NONE;
+            codes[i] = wanted && !full ? keymap_if_useful(d, key) : CODE_NONE;
             if (codes[i] == CODE_NONE) continue;
             cols += text_columns(key->label) + 1 + text_columns(key->word) + GAP;
             full = cols > rect.cols;
@@ -84,8 +84,8 @@ static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
     }
 }
 
-void layout_of(const struct dashboard *d, struct layout *out) {
-    layout_compute(d->rows, d->cols, d->view->nodes, lesson_rows(d), out);
+void screen_layout(const struct dashboard *d, struct layout *out) {
+    layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
     if (IN_BROWSER) out->message.rows += out->footer.rows; /* it has buttons instead */
     if (!d->projector) return;
     out->body.rows += out->timeline.rows;
@@ -98,7 +98,7 @@ void screen_draw(struct dashboard *d) {
     struct cells *cells = &d->cells;
     REQUIRE(d->selected < d->view->nodes);
     cells_clear(cells, d->rows, d->cols);
-    layout_of(d, &layout);
+    screen_layout(d, &layout);
     if (layout.too_small) {
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
@@ -110,12 +110,12 @@ void screen_draw(struct dashboard *d) {
         if (d->view->header.subject == SUBJECT_LOGS) {
             logs_status_draw(d, &layout, cells);
         } else {
-            title_draw(d, &layout, cells);
+            status_draw_title(d, &layout, cells);
             status_draw(d, &layout, cells);
             lesson_pane_draw(d, &layout, cells);
         }
         d->page->draw(d, &layout, cells);
-        notes_draw(d, &layout, cells);
+        lesson_pane_draw_notes(d, &layout, cells);
         timeline_draw(d, &layout, cells);
         if (!IN_BROWSER) draw_footer(d, layout.footer, cells); /* a browser has buttons */
         for (int i = 0; i < d->on_top_count; i++) {

@@ -15,7 +15,7 @@
 #include "tui/pages/save.h"
 #include "tui/widgets/key.h"
 
-const struct key full_keys[] = {
+const struct key shared_keys_full[] = {
     /* what repairs the cluster or lets time go on comes even before a page's own keys */
     { "h", key_heal, "heal", "restore all links", .rank = -1, KEY_ACTS, IF_CUT },
     { "r", key_revive, "revive", "restart the selected node from stable storage", .rank = -1,
@@ -29,7 +29,7 @@ const struct key full_keys[] = {
     { ",", key_jump, "back", .rank = -1, KEY_REPLAYS, IF_PAST },
     { ".", key_step, "on", "one event forward; with the clock stopped: let one hop's time pass",
       .rank = -1, .when = IF_PAST },
-    { "n", key_now, "now", "back to the present; in a recording: to its end", .rank = -1,
+    { "n", past_leave, "now", "back to the present; in a recording: to its end", .rank = -1,
       KEY_REPLAYS, IF_PAST },
 
     { "K", key_end_leader, "kill leader", "kill the leader", .rank = 1, KEY_ACTS, IF_LEADER },
@@ -37,7 +37,7 @@ const struct key full_keys[] = {
       .rank = 2, KEY_ACTS },
     { "o", key_page, "log", .rank = 2, .when = IF_SYSTEM },
     { ",", key_jump, "back", "step back in time by one event", .rank = 2, .when = IF_PRESENT },
-    { "L", key_library, "library", "lessons and failures, each on a fresh ring", "P", .rank = 3,
+    { "L", menu_library, "library", "lessons and failures, each on a fresh ring", "P", .rank = 3,
       .when = IF_PRESENT },
     { "Space", key_pause, "pause", "stop the clock, or let it run; in the past: play or hold it",
       .rank = 4, .when = IF_CAN_PAUSE },
@@ -57,19 +57,19 @@ const struct key full_keys[] = {
       KEY_REPLAYS, IF_PAST },
     { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, KEY_REPLAYS,
       IF_PAST },
-    { "w", key_save, "save", "save what was done so far as a scenario (:save NAME)", .rank = 6,
+    { "w", save_by_key, "save", "save what was done so far as a scenario (:save NAME)", .rank = 6,
       KEY_TERMINAL, IF_PRESENT },
-    { "w", key_save, "link", "copy a link to this very moment (:save NAME downloads a scenario)",
+    { "w", save_by_key, "link", "copy a link to this very moment (:save NAME downloads a scenario)",
       .rank = 6, KEY_BROWSER, IF_PRESENT },
-    { "W", key_worlds, "two worlds",
+    { "W", worlds_toggle, "two worlds",
       "a second world with the same faults (at first: no quorum), or back to one", .rank = 6,
       KEY_REPLAYS, IF_BUILTIN },
-    { "V", key_worlds_choose,
-      .help = "choose the second world: another quorum, algorithm or system", .rank = 6 },
-    { "A", key_elections,
+    { "V", menu_worlds, .help = "choose the second world: another quorum, algorithm or system",
+      .rank = 6 },
+    { "A", menu_elections,
       .help = "the same ring with another algorithm: the gallery's, or the built-in one", .rank = 6,
       .when = IF_PRESENT },
-    { "B", key_branches, "branches", "the branches of the run", .rank = 6, .when = IF_CAN_BRANCH },
+    { "B", menu_branches, "branches", "the branches of the run", .rank = 6, .when = IF_CAN_BRANCH },
     { "+", key_speed, .help = "faster, up to 10 times", .rank = 7, KEY_REPLAYS },
     { "-", key_speed, .help = "slower, down to a hundredth", "_", .rank = 7, KEY_REPLAYS },
     { "=", key_speed, .help = "automatic speed: slow while a leader is elected", .rank = 7,
@@ -77,7 +77,7 @@ const struct key full_keys[] = {
     { "1-9 0", key_select, .help = "select a node (0: the tenth); so does a click", .rank = 7 },
     { "Tab S-Tab", key_select, .help = "select the next or the previous node", .rank = 7 },
     { "Enter", key_read_on, .help = "lesson: continue", .rank = 8 },
-    { "PgDn", key_continue, .help = "lesson: continue, as Enter does; for a presenter's clicker",
+    { "PgDn", press_continue, .help = "lesson: continue, as Enter does; for a presenter's clicker",
       .rank = 8 },
     { "PgUp", key_act_again, .help = "restart this act or lesson; at its start: the one before it",
       .rank = 8 },
@@ -88,13 +88,13 @@ const struct key full_keys[] = {
     { 0 },
 };
 
-const struct key logs_keys[] = {
+const struct key shared_keys_logs[] = {
     { "Space", key_pause, "play", "play or pause; long quiet periods are skipped", .rank = -1,
       .when = IF_PAST_HELD },
     { "Space", key_pause, "hold", .rank = -1, .when = IF_PAST_PLAYING },
     { ",", key_jump, "back", "step back in time by one event", .rank = -1 },
     { ".", key_step, "on", "one event forward", .rank = -1, .when = IF_PAST },
-    { "n", key_now, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
+    { "n", past_leave, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
     { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
     { "t", key_page, "time", "space-time diagram: one row an event, votes as arrows", .rank = 3 },
     { "b", key_page, "members", "what each member says, and how its clock differs", .rank = 3 },
@@ -105,7 +105,7 @@ const struct key logs_keys[] = {
       "back to the last mark of the timeline: a leader, a fault, a violation", .rank = 6,
       .when = IF_PAST },
     { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, .when = IF_PAST },
-    { "n", key_now, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
+    { "n", past_leave, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
     { ":", key_page, .help = "theme, speed, save-screen and other dashboard commands", .rank = 7 },
     { "+", key_speed, .help = "faster, up to 10 times", .rank = 7 },
     { "-", key_speed, .help = "slower, down to a hundredth", "_", .rank = 7 },
@@ -115,8 +115,9 @@ const struct key logs_keys[] = {
     { 0 },
 };
 
-const struct key global_keys[] = {
-    { "S", key_picture, .help = "write what is on the screen as a new .svg picture", .rank = 8 },
+const struct key shared_keys_global[] = {
+    { "S", save_screen_by_key, .help = "write what is on the screen as a new .svg picture",
+      .rank = 8 },
     { "click",
       .help = "select the node, pick the message, press the key, go to the time under the mouse",
       .rank = 8 },
@@ -127,6 +128,6 @@ const struct key global_keys[] = {
       KEY_PINNED | KEY_TERMINAL },
     { "F10", key_quit, .flags = KEY_TERMINAL },
     { "^L", key_redraw, .help = "redraw the whole screen", "Resize", .rank = 9 },
-    { "^Z", key_suspend, .help = "suspend the program; fg comes back", .rank = 9, KEY_TERMINAL },
+    { "^Z", suspend_by_key, .help = "suspend the program; fg comes back", .rank = 9, KEY_TERMINAL },
     { 0 },
 };

@@ -4,8 +4,8 @@
 #include "tui/widgets/key.h"
 
 /* On every full page.  A key has one row for each word that the footer may call it. */
-extern const struct key full_keys[];
+extern const struct key shared_keys_full[];
 /* On every full page when log files are shown. */
-extern const struct key logs_keys[];
+extern const struct key shared_keys_logs[];
 /* On every page; where text is typed, only those that are no characters. */
-extern const struct key global_keys[];
+extern const struct key shared_keys_global[];

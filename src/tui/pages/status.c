@@ -53,16 +53,17 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     const bool past = d->playhead->past;
     if (past && d->live) {
         strip_add(strip, 19, STYLE_WARN, "%s PAST %s back, n now", sign,
-                  words_duration(newest_us(d) - d->now_us).at);
+                  words_duration(dashboard_newest_us(d) - d->now_us).at);
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", sign,
-                  exact_time(d->now_us, false).at, exact_time(newest_us(d), true).at);
+                  exact_time(d->now_us, false).at, exact_time(dashboard_newest_us(d), true).at);
     } else if (d->ended || d->branch->paused) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ PAUSED");
     }
     struct text text = strip_begin(strip, 5, style);
     speed_say(d, &text);
-    if (past && why_not_act(d) == NULL) strip_add(strip, 1, style, "a fault here makes a branch");
+    if (past && dashboard_why_not_act(d) == NULL)
+        strip_add(strip, 1, style, "a fault here makes a branch");
     if (past && !d->live) return;
     const bool exact = past || (d->branch->paused && !d->ended);
     strip_add(strip, 6, style, "%s",
@@ -91,7 +92,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     condition_print(&d->breakpoint.condition, &text);
 }
 
-void title_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
     const bool details = !subject_info[header->subject].runs_in_real_time && !d->projector;
@@ -131,7 +132,7 @@ void title_draw(struct dashboard *d, const struct layout *layout, struct cells *
 static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     bool lingers;
-    const struct node_set leaders = leaders_shown(state, d->now_us, &lingers);
+    const struct node_set leaders = headline_leaders(state, d->now_us, &lingers);
     const struct short_text names = words_names(leaders);
     if (!writes_ready(&state->writes)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
@@ -217,7 +218,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     }
 }
 
-void scene_draw_status(const struct scene *self, struct rect rect) {
+void status_draw_world(const struct scene *self, struct rect rect) {
     enum { NARROW_COLS = 30 }; /* below this, the world's name matters most */
     const struct dashboard *d = self->d;
     const bool second = self->view != d->view;

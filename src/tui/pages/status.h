@@ -7,8 +7,8 @@
 #include "tui/pages/scene.h"
 
 /* Draws the title row, if the layout has one. */
-void title_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
+void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells);
 /* Draws the status row and the row of the answer. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
 /* Draws in one row which of two worlds this is, and whether it is safe. */
-void scene_draw_status(const struct scene *self, struct rect rect);
+void status_draw_world(const struct scene *self, struct rect rect);

@@ -28,9 +28,9 @@ enum style system_say_headline(const struct scene *self, struct text *out) {
         return STYLE_WARN;
     }
     if (stopped_us == 0 || set_count(self->availability.leaders) > 1)
-        return scene_say_leaders(self, out);
+        return headline_say(self, out);
     text_addf(out, "NO WRITE CONFIRMED\nfor %ld s\n", (long)(stopped_us / US_PER_S));
-    scene_say_leaders(self, out);
+    headline_say(self, out);
     return STYLE_BAD;
 }
 

@@ -12,7 +12,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
 
-/* As scene_say_leaders(), but writes matter more than who leads. */
+/* As headline_say(), but writes matter more than who leads. */
 enum style system_say_headline(const struct scene *self, struct text *out);
 /* Below one of two worlds: how many writes were confirmed, and how many are gone. */
 void system_draw_costs(const struct scene *self, struct rect rect);

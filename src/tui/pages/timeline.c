@@ -68,7 +68,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     const struct folds *folds = &d->playhead->folds;
     const int64_t first_us = folds_shown_us(folds, history_from_us(&d->playhead->history));
     const int64_t now_us = folds_shown_us(folds, d->now_us);
-    const int64_t end_us = folds_shown_us(folds, newest_us(d));
+    const int64_t end_us = folds_shown_us(folds, dashboard_newest_us(d));
     const struct rect rect = { layout->timeline.row, 1, 1, layout->timeline.cols - 1 - LABEL_COLS };
     int forgotten = 0, playhead = 0;
     line.rect = rect;
@@ -76,7 +76,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
         const enum mark mark =
-            marks_find(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
+            playhead_find_mark(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
         if (to_us <= first_us) cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
@@ -105,6 +105,6 @@ void timeline_go(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
     d->playhead->playing = false;
     playhead_to_mark(d->playhead, timeline_us((int)column), to_us);
-    say_forgotten(d, folds_real_us(&d->playhead->folds, to_us) - 1);
-    show_moment(d);
+    answer_if_forgotten(d, folds_real_us(&d->playhead->folds, to_us) - 1);
+    dashboard_update_view(d);
 }

@@ -13,7 +13,7 @@ enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
 typedef void key_function(struct dashboard *d);
 
 enum key_flags {
-    KEY_ACTS = 1 << 0,     /* changes the cluster: refused unless may_act() */
+    KEY_ACTS = 1 << 0,     /* changes the cluster: refused unless dashboard_may_act() */
     KEY_REPLAYS = 1 << 1,  /* a link may press it, like those that act: it writes no file */
     KEY_PINNED = 1 << 2,   /* stays in the footer however narrow the screen is */
     KEY_TERMINAL = 1 << 3, /* exists only in a terminal */

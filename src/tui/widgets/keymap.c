@@ -22,7 +22,7 @@
 #include "tui/widgets/page.h"
 
 static void scroll(struct dashboard *d) {
-    struct sheet_state *self = sheet_state(d, page_on_top(d));
+    struct sheet_state *self = page_sheet_state(d, page_on_top(d));
     self->top = clamp(self->top + key_lines(d), 0, self->top_max);
 }
 
@@ -53,14 +53,14 @@ static int collect(const struct dashboard *d, const struct page *page, bool shar
     const bool logs = d != NULL && d->view->header.subject == SUBJECT_LOGS;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
     const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
-    const struct key *const of_full_pages = logs ? logs_keys : full_keys;
+    const struct key *const of_full_pages = logs ? shared_keys_logs : shared_keys_full;
     const struct key *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
         typing ? input_keys : NULL,
         page->kind == PAGE_DIALOG ? dialog_keys : NULL,
         full ? of_full_pages : NULL,
-        shared ? global_keys : NULL,
+        shared ? shared_keys_global : NULL,
     };
     int count = 0;
     for (size_t i = 0; i < COUNT_OF(tables); i++) {
@@ -70,14 +70,15 @@ static int collect(const struct dashboard *d, const struct page *page, bool shar
             out[count++] = key;
         }
     }
-    for (int i = 0; full && !logs && ring_pages[i] != NULL; i++) {
+    for (int i = 0; full && !logs && pages_of_ring[i] != NULL; i++) {
         REQUIRE(count < KEYS_MAX);
-        if (ring_pages[i]->key.help != NULL) out[count++] = &ring_pages[i]->key;
+        if (pages_of_ring[i]->key.help != NULL) out[count++] = &pages_of_ring[i]->key;
     }
     return count;
 }
 
-int keys_of(const struct dashboard *d, const struct page *page, const struct key *out[KEYS_MAX]) {
+int keymap_of_page(const struct dashboard *d, const struct page *page,
+                   const struct key *out[KEYS_MAX]) {
     const int count = collect(d, page, true, out);
     for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
         const struct key *key = out[i];
@@ -89,9 +90,10 @@ int keys_of(const struct dashboard *d, const struct page *page, const struct key
 }
 
 /* Shared keys are listed once, for the first page. */
-int keys_in_help(const struct dashboard *d, const struct page *page,
-                 const struct key *out[KEYS_MAX]) {
-    const int all = page == pages_of(d)[0] ? keys_of(d, page, out) : collect(d, page, false, out);
+int keymap_in_help(const struct dashboard *d, const struct page *page,
+                   const struct key *out[KEYS_MAX]) {
+    const int all =
+        page == pages_of(d)[0] ? keymap_of_page(d, page, out) : collect(d, page, false, out);
     int count = 0;
     for (int i = 0; i < all; i++) {
         if (out[i]->help != NULL) out[count++] = out[i];
@@ -99,7 +101,8 @@ int keys_in_help(const struct dashboard *d, const struct page *page,
     return count;
 }
 
-const struct key *find(const struct dashboard *d, const struct page *page, bool shared, int code) {
+const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
+                                 int code) {
     const struct key *keys[KEYS_MAX];
     const int count = collect(d, page, shared, keys);
     for (int i = 0; i < count; i++) {
@@ -108,17 +111,17 @@ const struct key *find(const struct dashboard *d, const struct page *page, bool 
     return NULL;
 }
 
-const struct key *key_find(const struct dashboard *d, int code) {
+const struct key *keymap_find(const struct dashboard *d, int code) {
     const struct page *page = page_on_top(d);
-    const struct key *key = find(d, page, true, code);
+    const struct key *key = keymap_find_on(d, page, true, code);
     const bool closes = page->kind == PAGE_SHEET && page->key.label != NULL;
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
 static bool holds(const struct dashboard *d, enum key_when when) {
     const struct state *state = d->view->state;
-    const struct state_node *node = selected_node(d);
-    const bool past = d->playhead->past, has_clock = !past && why_not_act(d) == NULL;
+    const struct state_node *node = dashboard_selected(d);
+    const bool past = d->playhead->past, has_clock = !past && dashboard_why_not_act(d) == NULL;
     switch (when) {
     case IF_ALWAYS: return true;
     case IF_PRESENT: return !past;
@@ -136,7 +139,7 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return has_clock && !subject_info[state->subject].runs_in_real_time &&
                (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
                                 : d->branch->paused);
-    case IF_CAN_BRANCH: return why_no_branch(d) == NULL;
+    case IF_CAN_BRANCH: return dashboard_why_no_branch(d) == NULL;
     case IF_CAN_RESIGN:
         return state_leader(state, d->now_us) != NODE_NONE &&
                !subject_info[state->subject].has_sandbox;
@@ -153,18 +156,19 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     UNREACHABLE();
 }
 
-int key_if_useful(const struct dashboard *d, const struct key *key) {
+int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
     if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d))) return CODE_NONE;
     if ((key->flags & KEY_ACTS) != 0) {
         /* in the past, the shared faults leave the footer to the keys of time */
-        if (why_not_act(d) != NULL || (d->playhead->past && key->rank != 0)) return CODE_NONE;
+        if (dashboard_why_not_act(d) != NULL || (d->playhead->past && key->rank != 0))
+            return CODE_NONE;
     }
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
         /* a page's own key hides others with its code, unless it is only one of its words */
-        const struct key *own = find(d, page, false, codes[i]);
+        const struct key *own = keymap_find_on(d, page, false, codes[i]);
         if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
             return codes[i];
     }

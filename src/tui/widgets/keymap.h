@@ -8,13 +8,15 @@
 #include "tui/widgets/page.h"
 
 /* What the key does on the page on top; NULL: nothing. */
-const struct key *key_find(const struct dashboard *d, int code);
+const struct key *keymap_find(const struct dashboard *d, int code);
 /* What the key does on this page; NULL: nothing.  shared: the keys that pages share count, too. */
-const struct key *find(const struct dashboard *d, const struct page *page, bool shared, int code);
+const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
+                                 int code);
 /* All keys of this page, by rank.  d NULL: in a terminal, of a ring.  Returns their number. */
-int keys_of(const struct dashboard *d, const struct page *page, const struct key *out[KEYS_MAX]);
+int keymap_of_page(const struct dashboard *d, const struct page *page,
+                   const struct key *out[KEYS_MAX]);
 /* The keys that the help lists under the page's title.  Returns their number. */
-int keys_in_help(const struct dashboard *d, const struct page *page,
-                 const struct key *out[KEYS_MAX]);
+int keymap_in_help(const struct dashboard *d, const struct page *page,
+                   const struct key *out[KEYS_MAX]);
 /* A code that presses it on the page on top; CODE_NONE: it is of no use there now. */
-int key_if_useful(const struct dashboard *d, const struct key *key);
+int keymap_if_useful(const struct dashboard *d, const struct key *key);

@@ -9,13 +9,13 @@
 
 static struct sheet_state sheets[ON_TOP_MAX + 1];
 
-struct sheet_state *sheet_state(const struct dashboard *d, const struct page *page) {
+struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page) {
     int level = 0;
     while (level < d->on_top_count && d->on_top[level] != page) level++;
     return &sheets[level];
 }
 
-void pages_reset(struct dashboard *d) {
+void page_reset_all(struct dashboard *d) {
     memset(sheets, 0, sizeof sheets);
     for (const struct page *const *page = pages_of(d); *page != NULL; page++) {
         if ((*page)->state != NULL) memset((*page)->state, 0, (*page)->state_bytes);
@@ -34,7 +34,7 @@ void page_open(struct dashboard *d, const struct page *page) {
     }
     REQUIRE(d->on_top_count < ON_TOP_MAX);
     d->on_top[d->on_top_count++] = page;
-    sheet_state(d, page)->top_max = NOT_DRAWN;
+    page_sheet_state(d, page)->top_max = NOT_DRAWN;
 }
 
 void page_close(struct dashboard *d) {

@@ -60,7 +60,7 @@ struct sheet_state {
 };
 
 /* Zeroes the state of every page and shows the first. */
-void pages_reset(struct dashboard *d);
+void page_reset_all(struct dashboard *d);
 /* The page that gets the keys: the topmost sheet or dialog, or else the full page. */
 const struct page *page_on_top(const struct dashboard *d);
 /* Shows a full page, or lays another kind on top. */
@@ -72,4 +72,4 @@ void page_close(struct dashboard *d);
 /* Takes away all sheets and dialogs. */
 void page_home(struct dashboard *d);
 /* The state of this sheet.  One that is not open gets the state that it will have. */
-struct sheet_state *sheet_state(const struct dashboard *d, const struct page *page);
+struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page);

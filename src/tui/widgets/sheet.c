@@ -31,7 +31,7 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
 }
 
 void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self) {
-    struct sheet_state *at = sheet_state(d, page);
+    struct sheet_state *at = page_sheet_state(d, page);
     page->fill(d, self);
     const int lines = self->row;
     if (self->shrinks && self->outer.rows > lines + 2) self->outer.rows = lines + 2;
