@@ -113,6 +113,8 @@ static inline bool text_is_continuation(char c) {
  * failure or overflow *out is untouched. */
 bool text_parse_uint(const char *string, size_t length, uint64_t *out); /* decimal or 0x... */
 bool text_parse_int(const char *string, size_t length, int64_t *out);   /* the same with a sign */
-bool text_parse_duration(const char *string, size_t length, int64_t *out_us);     /* "1.5s", "0" */
+bool text_parse_duration(const char *string, size_t length, int64_t *out_us); /* "1.5s", "0" */
+/* What it accepts, for help and error messages. */
+#define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"
 bool text_parse_counted(const char *string, size_t length, struct duration *out); /* also "2P" */
 bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm); /* "12.5", "12%" */

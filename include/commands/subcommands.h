@@ -47,8 +47,8 @@
 #include <stdint.h>
 
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "io/manual.h"
-#include "run/options.h"
 
 /* In the order of --help.  The first one is the default. */
 #define SUBCOMMANDS(X)                                                                             \

@@ -4,8 +4,8 @@
 #include <stdbool.h>
 
 #include "base/error.h"
+#include "commands/options.h"
 #include "run/history.h"
-#include "run/options.h"
 #include "run/recording.h"
 #include "trace/event.h"
 

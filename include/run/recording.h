@@ -58,3 +58,8 @@ void recording_add_time(const struct trace_header *header, int64_t t_us, struct 
 /* at_us, or with a note on `out` last_us if the recording ends earlier. */
 int64_t recording_until(const struct trace_header *header, int64_t last_us, int64_t at_us,
                         const char *command, FILE *out);
+
+/* If `text` is a time of day, sets *us to that time of the recording, at least 0.  For any other
+ * text, and for NULL, *us stays.  ERR_USAGE, which names the option: these are no logs. */
+enum err recording_moment(const struct trace_header *header, const char *option, const char *text,
+                          int64_t *us, struct err_info *info);

@@ -3,12 +3,14 @@
 
 #include <stdio.h>
 
-#include "run/options.h"
+#include "tui/themes.h"
+#include "tui/tui_options.h"
 
 /* `tui` and `replay`. */
-int tui_main(const struct options *options);
+int tui_main(const struct tui_options *options);
 /* `snapshot TRACE`: one screen of a recorded run, without a terminal; what went wrong on `errors`.
  */
-int tui_snapshot(const struct options *options, FILE *out, FILE *errors);
+int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
+                 FILE *errors);
 /* Restore the terminal, if the dashboard has it.  Async-signal-safe. */
 void tui_restore_terminal(void);

@@ -5,10 +5,10 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "check/check.h"
+#include "commands/options.h"
 #include "explore/config.h"
 #include "explore/search.h"
 #include "io/interrupt.h"
-#include "run/options.h"
 #include "scenario/setting.h"
 #include "trace/property.h"
 

@@ -3,7 +3,7 @@
 
 #include "base/error.h"
 #include "check/check.h"
-#include "run/options.h"
+#include "commands/options.h"
 
 #define DEFAULT_MEMORY_GIB 4
 

@@ -4,8 +4,8 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "systems/member.h"
 

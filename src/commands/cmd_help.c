@@ -4,10 +4,10 @@
 
 #include "base/error.h"
 #include "commands/help.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
 #include "io/print.h"
-#include "run/options.h"
 #include "run/setup.h"
 
 /* The pages of the manual, then the commands. */

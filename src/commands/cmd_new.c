@@ -6,11 +6,11 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
 #include "io/output.h"
 #include "io/print.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "trace/header.h"
 

@@ -4,13 +4,14 @@
 #include "base/error.h"
 #include "commands/narrator.h"
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
 #include "commands/trace_input.h"
-#include "run/options.h"
 #include "run/programs.h"
 #include "run/setup.h"
 #include "trace/event.h"
 #include "tui/tui_main.h"
+#include "tui/tui_options.h"
 
 static const struct option_row options[] = {
     AT_OPTION,
@@ -48,7 +49,10 @@ static int check_follow(const struct options *line) {
 static int replay_main(const struct options *line) {
     if (options_has(line, "follow") && check_follow(line) != EXIT_HOLDS) return EXIT_USAGE;
     programs_instead(line->settings.programs.command);
-    return options_has(line, "headless") ? print_events(line) : tui_main(line);
+    if (options_has(line, "headless")) return print_events(line);
+
+    const struct tui_options asked = options_tui(line);
+    return tui_main(&asked);
 }
 
 const struct subcommand cmd_replay = {

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "commands/narrator.h"
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/outcome.h"
 #include "commands/report.h"
 #include "commands/scenario_job.h"
@@ -17,7 +18,6 @@
 #include "io/interrupt.h"
 #include "io/output.h"
 #include "run/log_folder.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "scenario/exercise.h"
 

@@ -2,10 +2,12 @@
 #include <stdio.h>
 
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
-#include "run/options.h"
 #include "tui/reference.h"
+#include "tui/themes.h"
 #include "tui/tui_main.h"
+#include "tui/tui_options.h"
 
 static const struct option_row options[] = {
     FORMAT_OPTION("text", "ansi", "svg"),
@@ -15,7 +17,10 @@ static const struct option_row options[] = {
 };
 
 static int print_snapshot(const struct options *line) {
-    return tui_snapshot(line, stdout, stderr);
+    const struct tui_options asked = options_tui(line);
+    const enum picture_format format =
+        (enum picture_format)options_word_index(line, "format", PICTURE_TEXT);
+    return tui_snapshot(&asked, format, stdout, stderr);
 }
 
 const struct subcommand cmd_snapshot = {

@@ -7,13 +7,14 @@
 #include "base/macros.h"
 #include "base/text.h"
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "scenario/setting.h"
 #include "tui/reference.h"
 #include "tui/tui_main.h"
+#include "tui/tui_options.h"
 
 static const struct option_row options[] = {
     TRACE_OPTION,
@@ -74,13 +75,15 @@ static int run_demo(const struct options *line) {
 }
 
 static int dashboard_main(const struct options *line) {
-    if (line->command_given) return tui_main(line);
+    const struct tui_options asked = options_tui(line);
+    if (line->command_given) return tui_main(&asked);
     if (line->operand_count > 0)
-        return check_first_operand(line) != EXIT_HOLDS ? EXIT_USAGE : tui_main(line);
+        return check_first_operand(line) != EXIT_HOLDS ? EXIT_USAGE : tui_main(&asked);
+
     const bool wants_screen = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0 ||
-                              options_has(line, "no-terminal") || options_has(line, "beside") ||
-                              options_has(line, "scenario") || options_name_moment(line);
-    return wants_screen ? tui_main(line) : run_demo(line);
+                              asked.no_terminal || asked.beside != NULL ||
+                              asked.scenario_text != NULL || tui_options_name_moment(&asked);
+    return wants_screen ? tui_main(&asked) : run_demo(line);
 }
 
 const struct subcommand cmd_tui = {

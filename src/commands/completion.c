@@ -8,10 +8,10 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
 #include "io/builtin.h"
 #include "io/print.h"
-#include "run/options.h"
 #include "scenario/completion.h"
 
 /* Prints prefix + word if it continues what has been typed. */

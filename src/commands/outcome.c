@@ -2,9 +2,9 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "commands/options.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "trace/property.h"
 #include "trace/state.h"

@@ -5,9 +5,9 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "commands/options.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
-#include "run/options.h"
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/state.h"

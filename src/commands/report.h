@@ -4,10 +4,10 @@
 #include <stdio.h>
 
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "commands/outcome.h"
 #include "io/writer.h"
 #include "judge/unjudged.h"
-#include "run/options.h"
 
 enum report_format { REPORT_TEXT, REPORT_JSON, REPORT_TAP, REPORT_JUNIT }; /* as in --format */
 

@@ -4,8 +4,8 @@
 #include <limits.h>
 
 #include "commands/narrator.h"
+#include "commands/options.h"
 #include "commands/outcome.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "scenario/scenario.h"
 #include "trace/header.h"

@@ -9,10 +9,10 @@
 #include "base/text.h"
 #include "commands/help.h"
 #include "commands/option_row.h"
+#include "commands/options.h"
 #include "io/output.h"
 #include "io/print.h"
 #include "io/version.h"
-#include "run/options.h"
 #include "run/programs.h"
 #include "scenario/setting.h"
 

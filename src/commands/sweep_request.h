@@ -1,7 +1,7 @@
 /* From the options of `sweep` to what is swept; `grade` needs that, too. */
 #pragma once
 
-#include "run/options.h"
+#include "commands/options.h"
 #include "run/sweep.h"
 
 #define DEFAULT_PROGRAM_FAULTS_S 3

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "commands/options.h"
 #include "run/history.h"
-#include "run/options.h"
 #include "run/recording.h"
 #include "run/recording_source.h"
 #include "run/setup.h"

@@ -267,3 +267,13 @@ int64_t recording_until(const struct trace_header *header, int64_t last_us, int6
           header->subject == SUBJECT_LOGS ? "logs end" : "trace ends", time.at);
     return last_us;
 }
+
+enum err recording_moment(const struct trace_header *header, const char *option, const char *text,
+                          int64_t *us, struct err_info *info) {
+    if (text == NULL || !logs_parse_time(&header->logs, text, us)) return ERR_NONE;
+    if (*us < 0) *us = 0;
+
+    if (subject_info[header->subject].has_wall_clock) return ERR_NONE;
+    return err_say(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
+                   option, text, DURATION_SYNTAX);
+}

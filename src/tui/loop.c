@@ -9,7 +9,6 @@
 #include "base/time.h"
 #include "io/interrupt.h"
 #include "run/history.h"
-#include "run/options.h"
 #include "run/session.h"
 #include "run/setup.h"
 #include "threads/sys.h"
@@ -34,6 +33,7 @@
 #include "tui/seek.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
+#include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
 /* Real time. */
@@ -91,11 +91,12 @@ static void take_keys(struct dashboard *d) {
 /* A script's `resize` goes before --size, and that before the display's own. */
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
-    const struct option_size own = { (uint64_t)d->cols, (uint64_t)d->rows };
-    const struct option_size size = options_size(d->next->given, "size", own);
 
-    d->rows = d->resized.row > 0 ? d->resized.row : (int)size.rows;
-    d->cols = d->resized.col > 0 ? d->resized.col : (int)size.columns;
+    if (d->next->given->rows > 0) d->rows = d->next->given->rows;
+    if (d->next->given->cols > 0) d->cols = d->next->given->cols;
+
+    if (d->resized.row > 0) d->rows = d->resized.row;
+    if (d->resized.col > 0) d->cols = d->resized.col;
 }
 
 static void draw(struct dashboard *d) {
@@ -165,7 +166,7 @@ static void turn(struct dashboard *d) {
 /* ---- open, run, close ------------------------------------------------------------------- */
 
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
-    const struct options *options = &next->options;
+    const struct tui_options *options = &next->options;
     memset(d, 0, offsetof(struct dashboard, cells));
     memset(&loop, 0, sizeof loop);
     d->branch = &d->branches.branch[0];
@@ -174,17 +175,17 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->branches.count = 1;
     d->next = next;
     if (next->number == 1) {
-        d->theme = (enum theme)options_word_index(options, "theme", THEME_DARK);
-        if (options_has(options, "no-color")) d->theme = THEME_MONO;
-        d->theme_chosen = options_has(options, "theme") || d->theme == THEME_MONO;
-        d->projector = options_has(options, "projector");
+        d->theme = options->has_theme ? options->theme : THEME_DARK;
+        if (options->no_color) d->theme = THEME_MONO;
+        d->theme_chosen = options->has_theme || d->theme == THEME_MONO;
+        d->projector = options->projector;
     }
-    d->ascii = options_has(options, "ascii");
-    d->readonly = options_has(options, "readonly");
-    d->scripted = options_has(options, "keys");
+    d->ascii = options->ascii;
+    d->readonly = options->readonly;
+    d->scripted = options->keys != NULL;
     d->live = !session->recorded || session_follows(session);
     d->reading = !d->live;
-    d->past_speed_permille = (uint32_t)options_speed_permille(options, "speed", 1000);
+    d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
     d->branch->speed_permille = d->past_speed_permille;
     page_reset_all(d);
 
@@ -193,7 +194,8 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
         free(d->branch->recorder);
         return false;
     }
-    d->playhead->history.bytes_max = (size_t)options_bytes(options, "memory", HISTORY_BYTES_MAX);
+    d->playhead->history.bytes_max =
+        options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
     playhead_follow(d->playhead, session);
     speed_apply(d);
     dashboard_update_view(d);
@@ -209,7 +211,7 @@ void loop_close(struct dashboard *d) {
 /* Reads logs to their end, and goes to --at or to the first incident. */
 static void open_logs(struct dashboard *d, int64_t at_us) {
     const int64_t incident_us = d->session->header.logs.incident_us;
-    const bool asked = options_has(d->next->given, "at");
+    const bool asked = d->next->given->at_text != NULL;
     while (d->reading) intake_events(d);
     playhead_to(d->playhead, asked ? time_max(at_us, 1) : incident_us);
     dashboard_update_view(d);
@@ -237,7 +239,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     else if (!d->live) open_trace(d, at_us);
     if (d->session->err != ERR_NONE) return EXIT_HOLDS;
     if (signals_pending() != 0) return EXIT_SIGNAL_BASE + signals_pending();
-    const enum err err = display_open(!options_has(d->next->given, "no-terminal"), &info);
+    const enum err err = display_open(!d->next->given->no_terminal, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
     dashboard_end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
 

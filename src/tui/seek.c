@@ -10,7 +10,6 @@
 #include "base/time.h"
 #include "election/timers.h"
 #include "run/history.h"
-#include "run/options.h"
 #include "run/second_run.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
@@ -37,6 +36,7 @@
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
+#include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
 enum {
@@ -164,12 +164,13 @@ static bool must_wait(struct dashboard *d, struct reader *in) {
 
 /* --node and --view.  A link names the node unless it is A. */
 static void apply_view(struct dashboard *d) {
-    const struct options *given = d->next->given;
-    const uint64_t node =
-        options_word_index(given, "node", options_has(given, "mark") ? 0 : d->selected);
-    if (node < d->view->nodes) d->selected = (uint8_t)node;
-    else answer_refuse(d, "--node: there is no node %s", node_name((uint8_t)node));
-    if (options_has(given, "view")) page_open_named(d, options_text(given, "view"));
+    const struct tui_options *given = d->next->given;
+    uint8_t node = given->mark != NULL ? 0 : d->selected;
+    if (given->has_node) node = given->node;
+
+    if (node < d->view->nodes) d->selected = node;
+    else answer_refuse(d, "--node: there is no node %s", node_name(node));
+    if (given->view != NULL) page_open_named(d, given->view);
 }
 
 void seek_stop(struct dashboard *d, bool pause) {
@@ -202,14 +203,14 @@ static void do_instant(struct dashboard *d) {
 }
 
 static void step(struct dashboard *d) {
-    const struct options *given = d->next->given;
+    const struct tui_options *given = d->next->given;
     if (d->seek.timed || d->seek.to_us > d->present_us) playhead_now(d->playhead);
     intake_events(d);
     playlist_follow(d);
     if (d->ended) seek_stop(d, true);
     if (d->ended || !d->up_to_date) return;
 
-    const int64_t at_us = options_us(given, "at", d->now_us);
+    const int64_t at_us = given->at_text != NULL ? given->at_us : d->now_us;
     d->seek.to_us = 0; /* stay at the present, of whichever branch */
     if (*d->seek.rest != '\0') {
         do_instant(d);
@@ -218,9 +219,8 @@ static void step(struct dashboard *d) {
     } else {
         if (at_us != d->now_us)
             past_go_to_event(d, at_us, history_until(&d->playhead->history, at_us));
-        seek_stop(d, options_has(given, "at"));
-        if (!options_has(given, "mark") || text_equal(options_text(given, "mark"), link_mark(d).at))
-            return;
+        seek_stop(d, given->at_text != NULL);
+        if (given->mark == NULL || text_equal(given->mark, link_mark(d).at)) return;
         answer_refuse(d, "not what its author saw: the link is cut, changed or of another version");
         d->answered_us += ERROR_US;
     }
@@ -234,14 +234,14 @@ void seek_continue(struct dashboard *d) {
 }
 
 void seek_begin(struct dashboard *d) {
-    const struct options *given = d->next->given;
+    const struct tui_options *given = d->next->given;
     const bool first = d->next->number == 1;
-    if (!first || !options_name_moment(given)) {
+    if (!first || !tui_options_name_moment(given)) {
         if (d->live) intake_events(d);
         if (first) apply_view(d);
         return;
     }
-    const char *lines = options_has(given, "do") ? options_text(given, "do") : "";
+    const char *lines = given->do_lines != NULL ? given->do_lines : "";
     d->seek = (struct seek){ .active = true, .rest = lines, .end = scenario_line_end(lines) };
     d->actions.borrowed = true;
     d->first_start = false;

@@ -1,4 +1,4 @@
-/* From the command line of `tui` or `replay` to one run after another on the screen; `snapshot`. */
+/* From the options of `tui` or `replay` to one run after another on the screen; `snapshot`. */
 #include "tui/tui_main.h"
 
 #include <stdio.h>
@@ -12,9 +12,7 @@
 #include "io/output.h"
 #include "io/print.h"
 #include "run/engine.h"
-#include "run/options.h"
 #include "run/recording.h"
-#include "run/recording_source.h"
 #include "run/second_run.h"
 #include "run/session.h"
 #include "run/setup.h"
@@ -39,6 +37,7 @@
 #include "tui/script.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
+#include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
 static struct dashboard dashboard;
@@ -46,35 +45,30 @@ static struct session session;
 static struct next_run next;
 static struct cast cast;
 
-static bool is_replay(const struct options *options) {
-    return text_equal(options->command, "replay");
-}
-
-static bool reads_stdin(const struct options *options) {
-    for (int i = 0; is_replay(options) && i < options->operand_count; i++) {
-        const char *path = options->operands[i];
+static bool reads_stdin(const struct tui_options *options) {
+    for (int i = 0; options->recorded && i < options->source_count; i++) {
+        const char *path = options->sources[i];
         if (text_equal(path, "-") || text_equal(path, "/dev/stdin")) return true;
     }
     return false;
 }
 
 /* Says what to do instead.  A recording that cannot be read is the more important error. */
-static int refuse_without_terminal(const struct options *options, const char *stream) {
+static int refuse_without_terminal(const struct tui_options *options, const char *stream) {
     static struct recording recording;
     struct err_info info = { "" };
     struct text instead = text_local(220);
-    if (options_has(options, "follow")) {
+    if (options->recording.follow) {
         err_info_say(&info, "--follow needs a terminal, but %s is not one", stream);
         return setup_fail(ERR_NO_TERMINAL, &info);
     }
-    if (is_replay(options)) {
-        const struct recording_source source = options_recording_source(options);
-        const enum err err = recording_take(&recording, &source, &info);
+    if (options->recorded) {
+        const enum err err = recording_take(&recording, &options->recording, &info);
         if (err != ERR_NONE) return setup_fail(err, &info);
         recording_close(&recording);
         text_add(&instead, "replay --headless");
-        for (int i = 0; i < options->operand_count; i++)
-            text_addf(&instead, " %s", options->operands[i]);
+        for (int i = 0; i < options->source_count; i++)
+            text_addf(&instead, " %s", options->sources[i]);
     } else {
         text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
     }
@@ -88,9 +82,9 @@ static int refuse_without_terminal(const struct options *options, const char *st
 /* For the first run; a later one reports this on the screen. */
 static int check_beside(const struct trace_header *first) {
     struct err_info why;
-    if (next.number > 1 || !options_has(next.given, "beside")) return EXIT_HOLDS;
+    if (next.number > 1 || next.given->beside == NULL) return EXIT_HOLDS;
     if (first->subject == SUBJECT_LOGS) return setup_refuse("--beside: logs cannot be simulated");
-    if (!subject_info[first->subject].can_be_simulated && is_replay(next.given))
+    if (!subject_info[first->subject].can_be_simulated && next.given->recorded)
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
     struct second_run *trial = second_open(first, &next.second, &why);
     if (trial == NULL) return setup_refuse("--beside: %s", why.text);
@@ -99,39 +93,40 @@ static int check_beside(const struct trace_header *first) {
 }
 
 /* Creates neither file unless both may be written. */
-static int open_outputs(const struct options *options) {
-    const char *trace = options_text(options, "trace");
-    const char *record = cast.file == NULL ? options_text(options, "record") : NULL;
+static int open_outputs(const struct tui_options *options) {
+    const char *trace = options->trace;
+    const char *record = cast.file == NULL ? options->record : NULL;
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
         return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
     if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
         return setup_refuse("--record writes an asciicast; name it NAME.cast");
-    if ((trace != NULL &&
-         output_check(options_overwrite_policy(options), trace, OUTPUT_TRACE, &info) != ERR_NONE) ||
-        (record != NULL && output_check(options_overwrite_policy(options), record, OUTPUT_RECORDING,
-                                        &info) != ERR_NONE))
+    if ((trace != NULL && output_check(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE,
+                                       &info) != ERR_NONE) ||
+        (record != NULL && output_check(tui_options_overwrite_policy(options), record,
+                                        OUTPUT_RECORDING, &info) != ERR_NONE))
         return setup_fail(ERR_USAGE, &info);
 
     if (trace != NULL) {
-        FILE *file = output_open(options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
+        FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL) return setup_fail(ERR_WRITE, &info);
         session_write(&session, file);
     }
     if (record == NULL) return EXIT_HOLDS;
-    cast.file = output_open(options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
+    cast.file = output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
     return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
 }
 
 static int show_session(const char *warning) {
-    const struct options *options = &next.options;
+    const struct tui_options *options = &next.options;
     struct err_info info;
-    int64_t at_us = 0;
-    if (reads_stdin(options) && !options_has(options, "no-terminal"))
+    int64_t at_us = options->at_us;
+    if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
     int code = check_beside(&session.header);
     if (code == EXIT_HOLDS)
-        code = setup_fail(options_moment(options, "at", &session.header, &at_us, &info), &info);
+        code = setup_fail(recording_moment(&session.header, "at", options->at_text, &at_us, &info),
+                          &info);
     if (code == EXIT_HOLDS) code = open_outputs(options);
     if (code != EXIT_HOLDS) return code;
 
@@ -143,19 +138,17 @@ static int show_session(const char *warning) {
 
 /* Opens the run in `next`, shows it and closes it.  By then `next` may describe another. */
 static int show_run(const struct scenario *scenario, const char *warning) {
-    const struct options *given = next.given;
-    const bool replay = is_replay(given), follows = options_has(given, "follow");
-    const struct recording_source source = options_recording_source(given);
+    const struct tui_options *given = next.given;
+    const bool replay = given->recorded, follows = given->recording.follow;
     const struct session_options opening = { .header = &next.header,
-                                             .recording = replay ? &source : NULL,
+                                             .recording = replay ? &given->recording : NULL,
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
     setup_say(&next.wrong); /* only warnings are left */
     if (!replay || follows) signals_install();
     /* Without a terminal only threads and growing logs need real time. */
-    if (options_has(given, "no-terminal") && !follows &&
-        (replay || next.header.engine == ENGINE_SIM))
+    if (given->no_terminal && !follows && (replay || next.header.engine == ENGINE_SIM))
         clock_still();
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
 
@@ -163,29 +156,28 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = setup_fail(session_close(&session), &session.info);
     if (shown != EXIT_HOLDS) return shown;
-    return options_has(given, "strict") && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED
-                                                                                  : closed;
+    return given->strict && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED : closed;
 }
 
-int tui_main(const struct options *options) {
+int tui_main(const struct tui_options *options) {
     const bool out = isatty(STDOUT_FILENO) != 0;
     const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
-    const bool no_terminal = options_has(options, "no-terminal");
-    const char *keys = options_text(options, "keys");
+    const bool no_terminal = options->no_terminal;
+    const char *keys = options->keys;
     if (!no_terminal && (!in || !out))
         return refuse_without_terminal(options, !in ? "stdin" : "stdout");
     if (no_terminal && keys == NULL)
         return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
     int code = keys != NULL ? script_load(keys, !no_terminal) : EXIT_HOLDS;
 
-    static struct options line;
+    static struct tui_options with_config;
     char warning[ANSWER_BYTES] = "";
-    line = *options;
-    if (keys == NULL) config_read(&line, warning); /* a script must always do the same */
-    progress_read(&line);
+    with_config = *options;
+    if (keys == NULL) config_read(&with_config, warning); /* a script must always do the same */
+    progress_read(&with_config);
 
-    if (code == EXIT_HOLDS) code = next_first(&next, &line);
-    if (code == EXIT_HOLDS) code = notes_open(&line);
+    if (code == EXIT_HOLDS) code = next_first(&next, &with_config);
+    if (code == EXIT_HOLDS) code = notes_open(&with_config);
     for (bool goes_on = code == EXIT_HOLDS; goes_on;) {
         struct scenario *scenario = next.scenario;
         next.scenario = NULL;
@@ -199,17 +191,18 @@ int tui_main(const struct options *options) {
     link_print(stdout);
     if (cast.file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
-        const enum err err = output_close(cast.file, options_text(options, "record"), &info);
+        const enum err err = output_close(cast.file, options->record, &info);
         code = exit_code_worse(code, setup_fail(err, &info));
     }
     return no_terminal ? output_end(code) : code;
 }
 
 /* Reads the whole trace and shows the moment of --at as if it were the present. */
-static enum err write_snapshot(struct dashboard *d, const struct options *options, FILE *out,
-                               FILE *errors) {
-    int64_t at_us = TIME_NEVER;
-    const enum err err = options_moment(options, "at", &session.header, &at_us, &session.info);
+static enum err write_snapshot(struct dashboard *d, const struct tui_options *options,
+                               enum picture_format format, FILE *out, FILE *errors) {
+    int64_t at_us = options->at_text != NULL ? options->at_us : TIME_NEVER;
+    const enum err err =
+        recording_moment(&session.header, "at", options->at_text, &at_us, &session.info);
     if (err != ERR_NONE) return err;
     d->playhead->history.bytes_max = SIZE_MAX;
     while (d->reading) intake_events(d);
@@ -222,24 +215,22 @@ static enum err write_snapshot(struct dashboard *d, const struct options *option
     past_go_to(d, recording_until(&session.header, last_us, at_us, "snapshot", errors));
     d->playhead->past = false;
     answer_begin(d, false);
-    const struct option_size size = options_size(options, "size", (struct option_size){ 80, 24 });
-    d->rows = (int)size.rows;
-    d->cols = (int)size.columns;
-    if (options_has(options, "view")) page_open_named(d, options_text(options, "view"));
+    d->rows = options->rows > 0 ? options->rows : 24;
+    d->cols = options->cols > 0 ? options->cols : 80;
+    if (options->view != NULL) page_open_named(d, options->view);
     screen_draw(d);
-    picture_write(&d->cells,
-                  (enum picture_format)options_word_index(options, "format", PICTURE_TEXT),
-                  d->theme, out);
+    picture_write(&d->cells, format, d->theme, out);
     return ERR_NONE;
 }
 
-int tui_snapshot(const struct options *options, FILE *out, FILE *errors) {
-    const struct recording_source source = options_recording_source(options);
-    const struct session_options opening = { .recording = &source, .interactive = true };
+int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
+                 FILE *errors) {
+    const struct session_options opening = { .recording = &options->recording,
+                                             .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
     if (!loop_open(&dashboard, &session, &next)) return setup_fail(ERR_NO_MEMORY, NULL);
-    const enum err err = write_snapshot(&dashboard, options, out, errors);
+    const enum err err = write_snapshot(&dashboard, options, format, out, errors);
     loop_close(&dashboard);
     session_close(&session);
     return setup_fail(err, &session.info);

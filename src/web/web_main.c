@@ -5,18 +5,19 @@
 #include "base/macros.h"
 #include "base/require.h"
 #include "base/text.h"
+#include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/subcommands.h"
 #include "io/output.h"
 #include "io/print.h"
 #include "io/version.h"
-#include "run/options.h"
 #include "run/programs.h"
 #include "run/setup.h"
 #include "scenario/setting.h"
 #include "threads/sys.h"
 #include "trace/header.h"
 #include "tui/tui_main.h"
+#include "tui/tui_options.h"
 
 static void on_require_failed(const char *text) {
     print(stderr, "ringleader " VERSION ": this is a bug; please report it with the link: %s\n",
@@ -45,7 +46,9 @@ int main(int argc, char **argv) {
         options.settings.given |= 1u << SETTING_ENGINE;
     }
     if (command == &cmd_replay) programs_instead(options.settings.programs.command);
+    if (command != &cmd_tui && command != &cmd_replay) return output_end(command->main(&options));
+
     /* The dashboard waits, so it must not be called through a pointer: see page.h. */
-    if (command == &cmd_tui || command == &cmd_replay) return tui_main(&options);
-    return output_end(command->main(&options));
+    const struct tui_options asked = options_tui(&options);
+    return tui_main(&asked);
 }

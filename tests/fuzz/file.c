@@ -6,17 +6,22 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/subcommands.h"
-#include "run/options.h"
+#include "tui/themes.h"
 #include "tui/tui_main.h"
+#include "tui/tui_options.h"
 
 #include "fuzz/fuzz.h"
 
 static FILE *nowhere;
 
 static int snapshot(const struct options *options) {
-    return tui_snapshot(options, nowhere, nowhere);
+    const struct tui_options asked = options_tui(options);
+    const enum picture_format format =
+        (enum picture_format)options_word_index(options, "format", PICTURE_TEXT);
+    return tui_snapshot(&asked, format, nowhere, nowhere);
 }
 
 static int play(int (*command)(const struct options *), char **words) {

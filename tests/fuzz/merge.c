@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "commands/options.h"
 #include "commands/subcommands.h"
-#include "run/options.h"
 
 #include "fuzz/fuzz.h"
 

@@ -6,7 +6,6 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "run/engine.h"
-#include "run/options.h"
 #include "run/session.h"
 #include "run/setup.h"
 #include "scenario/scenario.h"
@@ -24,6 +23,7 @@
 #include "tui/model/playback.h"
 #include "tui/pages/screen.h"
 #include "tui/terminal/display.h"
+#include "tui/tui_options.h"
 
 #include "unit/test.h"
 
@@ -82,10 +82,10 @@ static inline void open_ring(const char *settings) {
     struct statement_error error;
     struct settings none;
     struct trace_header header;
-    static const struct options line = { .command = "snapshot" };
+    static const struct tui_options options = { .recorded = true };
     static struct next_run next;
     close_ring();
-    next = (struct next_run){ .given = &line, .options = line, .number = 1 };
+    next = (struct next_run){ .given = &options, .options = options, .number = 1 };
     char text[200];
     snprintf(text, sizeof text, "engine sim\nseed 7\nhop 40ms\n%s", settings);
     clock_still();

@@ -7,11 +7,11 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "commands/options.h"
 #include "commands/parse.h"
 #include "io/builtin.h"
 #include "run/engine.h"
 #include "run/history.h"
-#include "run/options.h"
 #include "run/session.h"
 #include "scenario/scenario.h"
 #include "threads/sys.h"
@@ -33,6 +33,7 @@
 #include "tui/pages/screen.h"
 #include "tui/seek.h"
 #include "tui/terminal/display.h"
+#include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
 #include "unit/tui_driver.h"
@@ -42,6 +43,7 @@ enum { ROWS = 36, COLS = 120, LINE_BYTES = 1 << 16 };
 static struct chooser chance;
 static wordexp_t words;
 static struct options options;
+static struct tui_options asked;
 static struct next_run next;
 static struct scenario *scenario;
 
@@ -62,8 +64,7 @@ static void begin_run(void) {
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
     assert_true(loop_open(&d, &session, &next));
     ring_is_open = true;
-    d.branch->speed_permille = d.past_speed_permille =
-        (uint32_t)options_speed_permille(&options, "speed", 0);
+    d.branch->speed_permille = d.past_speed_permille = asked.speed_permille;
     speed_apply(&d);
     d.rows = ROWS;
     d.cols = COLS;
@@ -87,7 +88,8 @@ static void open_line(const char *line) {
     assert_int_equal(wordexp(all.at, &words, WRDE_NOCMD), 0);
     if (options_parse(&options, (int)words.we_wordc, words.we_wordv, &info) != ERR_NONE)
         fail_msg("%s: %s", line, info.text);
-    assert_int_equal(next_first(&next, &options), EXIT_HOLDS);
+    asked = options_tui(&options);
+    assert_int_equal(next_first(&next, &asked), EXIT_HOLDS);
     begin_run();
 }
 

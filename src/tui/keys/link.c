@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "io/print.h"
-#include "run/options.h"
 #include "scenario/setting.h"
 #include "threads/sys.h"
 #include "trace/header.h"
@@ -53,7 +52,7 @@ static void add_do(const struct dashboard *d, struct text *out) {
 }
 
 const char *link_write(const struct dashboard *d, struct text *out) {
-    const char *source = next_source(d->next), *written = options_text(d->next->given, "scenario");
+    const char *source = next_source(d->next), *written = d->next->given->scenario_text;
     if (d->branches.branch[0].session->recorded)
         return "no link: this is a recording; ringleader replay --at shows a moment of it";
     if (subject_info[d->session->header.subject].runs_in_real_time)

@@ -7,11 +7,11 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
-#include "run/options.h"
 #include "tui/model/limits.h"
 #include "tui/model/pace.h"
 #include "tui/model/small_file.h"
 #include "tui/themes.h"
+#include "tui/tui_options.h"
 
 /* "0.5", "2x" or "auto". */
 static void read_speed(struct reader *in, uint32_t *permille) {
@@ -52,7 +52,7 @@ bool config_parse(const char *line, size_t length, struct choices *out,
     return true;
 }
 
-void config_read(struct options *line, char wrong[ANSWER_BYTES]) {
+void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
     static struct small_file file;
     struct text message = text_in(wrong, ANSWER_BYTES);
     struct choices choices = { .theme = THEME_DARK };
@@ -65,9 +65,13 @@ void config_read(struct options *line, char wrong[ANSWER_BYTES]) {
         if (!config_parse(text, length, &choices, &error) && message.length == 0)
             text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
     }
-    if (!options_has(line, "theme") && choices.theme != THEME_DARK) /* else a browser's applies */
-        options_set(line, (struct option_value){ "theme", .word_index = choices.theme });
-    if (!options_has(line, "speed"))
-        options_set(line,
-                    (struct option_value){ "speed", .speed_permille = choices.speed_permille });
+
+    if (!options->has_theme && choices.theme != THEME_DARK) { /* else a browser's applies */
+        options->has_theme = true;
+        options->theme = choices.theme;
+    }
+    if (!options->has_speed) {
+        options->has_speed = true;
+        options->speed_permille = choices.speed_permille;
+    }
 }

@@ -8,9 +8,9 @@
 #include <sys/stat.h>
 
 #include "base/reader.h"
-#include "run/options.h"
 #include "tui/model/limits.h"
 #include "tui/themes.h"
+#include "tui/tui_options.h"
 
 #pragma once
 
@@ -24,4 +24,4 @@ bool config_parse(const char *line, size_t length, struct choices *out,
                   struct statement_error *error);
 /* Fills in the options that are not given from every valid line.  `wrong` gets the first mistake as
  * "FILE:LINE:COLUMN: ...", or "". */
-void config_read(struct options *line, char wrong[ANSWER_BYTES]);
+void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]);

@@ -16,7 +16,6 @@
 #include "io/builtin.h"
 #include "io/output.h"
 #include "run/log_folder.h"
-#include "run/options.h"
 #include "run/second_run.h"
 #include "run/setup.h"
 #include "run/systems.h"
@@ -29,6 +28,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/library.h"
 #include "tui/model/progress.h"
+#include "tui/tui_options.h"
 
 /* The settings that say what the nodes run. */
 #define SETTINGS_OF_NODES (1u << SETTING_PROGRAM | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)
@@ -90,13 +90,13 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
 
 const char *next_source(const struct next_run *self) {
     if (self->typed[0] != '\0') return self->typed;
-    return self->given->operand_count > 0 ? self->given->operands[self->act] : NULL;
+    return self->given->source_count > 0 ? self->given->sources[self->act] : NULL;
 }
 
 /* Loads the scenario and makes the header.  False: see self->wrong. */
 static bool prepare(struct next_run *self) {
     struct complaints *wrong = &self->wrong;
-    const char *source = next_source(self), *written = options_text(self->given, "scenario");
+    const char *source = next_source(self), *written = self->given->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
     if (builtin != NULL && self->from_library) scenario = setup_load_builtin(source, wrong);
@@ -112,7 +112,7 @@ static bool prepare(struct next_run *self) {
     if (!setup_header(&settings, scenario, source, &self->header, wrong)) return false;
 
     /* Only the simulator comes to the same moment again. */
-    if (self->number == 1 && options_name_moment(self->given)) {
+    if (self->number == 1 && tui_options_name_moment(self->given)) {
         self->header.engine = ENGINE_SIM;
         if (!subject_info[self->header.subject].can_be_simulated ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
@@ -138,7 +138,7 @@ static bool prepare(struct next_run *self) {
 
 /* Chooses a scenario of the command line.  False: *error is about --beside. */
 static bool choose_act(struct next_run *self, int act, struct statement_error *error) {
-    const char *second = options_text(self->given, "beside");
+    const char *second = self->given->beside;
     self->options = *self->given;
     self->act = act;
     self->typed[0] = '\0';
@@ -151,8 +151,8 @@ static bool choose_act(struct next_run *self, int act, struct statement_error *e
 static void choose_name(struct next_run *self, const char *name) {
     text_copy(self->typed, sizeof self->typed, name);
     self->operand = self->typed;
-    self->options.operands = &self->operand;
-    self->options.operand_count = 1;
+    self->options.sources = &self->operand;
+    self->options.source_count = 1;
 }
 
 static void choose_from_library(struct next_run *self, const char *name) {
@@ -167,10 +167,16 @@ static void choose_from_library(struct next_run *self, const char *name) {
     choose_name(self, name);
 }
 
+/* Errors as log_folder_open(). */
+static enum err open_log_folder(struct next_run *self, struct err_info *info) {
+    const struct log_folder logs = { self->options.log_folder, self->options.force };
+    return log_folder_open(logs, NULL, &self->header, info);
+}
+
 /* Checks every act of a lecture now, so that no mistake shows up in front of the audience. */
 static int check_acts(struct next_run *self) {
     int code = EXIT_HOLDS;
-    for (int i = 0; i < self->given->operand_count; i++) {
+    for (int i = 0; i < self->given->source_count; i++) {
         struct next_run act = *self;
         act.act = i;
         if (text_equal(next_source(&act), "-"))
@@ -185,40 +191,40 @@ static int check_acts(struct next_run *self) {
     return code;
 }
 
-int next_first(struct next_run *self, const struct options *given) {
+int next_first(struct next_run *self, const struct tui_options *given) {
     struct statement_error error;
     struct err_info info;
     *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
     if (!choose_act(self, 0, &error))
-        return setup_refuse("--beside `%.100s`: %s", options_text(given, "beside"), error.message);
-    if (!text_equal(given->command, "tui")) return EXIT_HOLDS;
-    if (given->operand_count > 0 && options_has(given, "scenario"))
+        return setup_refuse("--beside `%.100s`: %s", given->beside, error.message);
+    if (given->recorded) return EXIT_HOLDS;
+    if (given->source_count > 0 && given->scenario_text != NULL)
         return setup_refuse("give either --scenario or `%.100s`; --do adds commands to a scenario",
-                            given->operands[0]);
-    const int code = given->operand_count > 1 ? check_acts(self) : EXIT_HOLDS;
+                            given->sources[0]);
+    const int code = given->source_count > 1 ? check_acts(self) : EXIT_HOLDS;
     if (code != EXIT_HOLDS) return code;
 
-    if (given->operand_count == 1 && text_equal(given->operands[0], COURSE_WORD) &&
+    if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
         !setup_is_file(COURSE_WORD)) {
         const int lesson = progress_next_lesson();
         choose_from_library(self, builtins[lesson < 0 ? 0 : lesson].name);
     }
     if (!prepare(self)) return setup_say(&self->wrong);
-    return setup_fail(
-        log_folder_open(options_log_folder(&self->options), NULL, &self->header, &info), &info);
+    return setup_fail(open_log_folder(self, &info), &info);
 }
 
 /* ---- replacing the run ------------------------------------------------------------------ */
 
-/* The output of this option gets the run's number: NAME-2. */
-static void number_output(struct next_run *self, const char *option, struct text path) {
-    const char *name = options_text(self->given, option);
-    if (name == NULL) return;
+/* Writes the name of an output with the run's number into `path`, and returns that: NAME-2.  NULL
+ * stays NULL. */
+static const char *number_output(const struct next_run *self, const char *name, struct text path) {
+    if (name == NULL) return NULL;
+
     size_t length = strlen(name);
     while (length > 1 && name[length - 1] == '/') length--;
     text_add_n(&path, name, length);
     text_addf(&path, "-%d", self->number);
-    options_set(&self->options, (struct option_value){ option, .text = path.at });
+    return path.at;
 }
 
 /* Tries everything that can fail, then ends the run that is shown; or restores *before. */
@@ -226,17 +232,18 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next;
     struct err_info why;
     next->number++;
-    number_output(next, "trace", text_in(next->trace, sizeof next->trace));
-    number_output(next, "logs", text_in(next->logs, sizeof next->logs));
+    next->options.trace =
+        number_output(next, next->given->trace, text_in(next->trace, sizeof next->trace));
+    next->options.log_folder =
+        number_output(next, next->given->log_folder, text_in(next->logs, sizeof next->logs));
 
     bool good = prepare(next);
     why = next->wrong.first;
     if (good && subject_info[next->header.subject].has_sandbox)
-        good = log_folder_open(options_log_folder(&next->options), NULL, &next->header, &why) ==
-               ERR_NONE;
-    if (good && options_has(&next->options, "trace")) {
-        FILE *file =
-            output_open(options_overwrite_policy(&next->options), next->trace, OUTPUT_TRACE, &why);
+        good = open_log_folder(next, &why) == ERR_NONE;
+    if (good && next->options.trace != NULL) {
+        FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace,
+                                 OUTPUT_TRACE, &why);
         good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
     }
     if (good) return next->begins = d->over = true;
@@ -246,7 +253,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 }
 
 static bool may_begin(struct dashboard *d) {
-    if (!text_equal(d->next->given->command, "tui"))
+    if (d->next->given->recorded)
         return answer_refuse(d, "this is a recording: ringleader tui SCENARIO");
     return !d->readonly || dashboard_may_act(d);
 }

@@ -4,27 +4,27 @@
 
 #include <stdbool.h>
 
-#include "run/options.h"
 #include "run/setup.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
 #include "tui/model/limits.h"
+#include "tui/tui_options.h"
 
 struct dashboard;
 
 struct next_run {
-    const struct options *given;  /* the command line */
-    struct options options;       /* `given` with this run's scenario, settings and outputs */
-    char typed[TYPED_BYTES];      /* the scenario, unless it is one of the command line */
-    char *operand;                /* points to it */
-    char trace[4096], logs[4096]; /* NAME-2 for the second run, and so on */
-    int act;                      /* the last scenario of the command line that was shown */
-    int number;                   /* from 1 */
-    bool begins;                  /* the dashboard closes, and this run begins */
-    bool again;                   /* a restart */
-    bool from_library;            /* its file's settings beat the command line's */
-    struct settings chosen;       /* the command line's, with the program chosen last */
+    const struct tui_options *given; /* the command line */
+    struct tui_options options;      /* `given` with this run's scenario, settings and outputs */
+    char typed[TYPED_BYTES];         /* the scenario, unless it is one of the command line */
+    char *operand;                   /* points to it */
+    char trace[4096], logs[4096];    /* NAME-2 for the second run, and so on */
+    int act;                         /* the last scenario of the command line that was shown */
+    int number;                      /* from 1 */
+    bool begins;                     /* the dashboard closes, and this run begins */
+    bool again;                      /* a restart */
+    bool from_library;               /* its file's settings beat the command line's */
+    struct settings chosen;          /* the command line's, with the program chosen last */
     bool two_worlds;
     struct settings second; /* of the second world, or the one chosen last; or none is given */
 
@@ -35,7 +35,7 @@ struct next_run {
 };
 
 /* The run that the command line asks for.  Returns an exit code, and prints errors on stderr. */
-int next_first(struct next_run *self, const struct options *given);
+int next_first(struct next_run *self, const struct tui_options *given);
 /* Its scenario's file or name; NULL: none, or that of --scenario. */
 const char *next_source(const struct next_run *self);
 /* Replaces the run by a scenario; only seed, engine and the user's program are kept. */

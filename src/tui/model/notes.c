@@ -10,7 +10,6 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "io/output.h"
-#include "run/options.h"
 #include "run/setup.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
@@ -18,6 +17,7 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playlist.h"
+#include "tui/tui_options.h"
 
 static int notes_fd = -1;
 
@@ -53,12 +53,12 @@ void notes_say(const struct dashboard *d, struct text *out) {
     }
 }
 
-int notes_open(const struct options *options) {
-    const char *path = options_text(options, "notes");
+int notes_open(const struct tui_options *options) {
+    const char *path = options->notes;
     struct err_info info;
     struct stat ours, its;
     if (path == NULL) return EXIT_HOLDS;
-    if (output_check(options_overwrite_policy(options), path, OUTPUT_NOTES, &info) != ERR_NONE)
+    if (output_check(tui_options_overwrite_policy(options), path, OUTPUT_NOTES, &info) != ERR_NONE)
         return setup_fail(ERR_USAGE, &info);
 
     bool visible = text_equal(path, "-");

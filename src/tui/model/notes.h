@@ -2,15 +2,15 @@
 #pragma once
 
 #include "base/text.h"
-#include "run/options.h"
 #include "scenario/player.h"
+#include "tui/tui_options.h"
 
 struct dashboard;
 
 enum { NOTES_BYTES = 4096 };
 
 /* Opens the file of --notes, if given, for the rest of the program.  Returns an exit code. */
-int notes_open(const struct options *options);
+int notes_open(const struct tui_options *options);
 /* The `speaker` lines of the current page. */
 void notes_say(const struct dashboard *d, struct text *out);
 /* Writes the notes to the file of --notes, once for each page.  It never blocks: what the file does

@@ -20,8 +20,8 @@ struct playlist_place playlist_place(const struct dashboard *d) {
     const struct next_run *next = d->next;
     if (next == NULL || d->session->recorded || next_source(next) == NULL) return place;
     place.builtin = builtin_find(next_source(next));
-    if (next->given->operand_count > 1) {
-        place.count = next->given->operand_count;
+    if (next->given->source_count > 1) {
+        place.count = next->given->source_count;
         place.at = next->act;
         place.lecture = true;
         place.aside = next->typed[0] != '\0';

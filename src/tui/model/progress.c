@@ -13,11 +13,11 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "io/builtin.h"
-#include "run/options.h"
 #include "trace/header.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/small_file.h"
+#include "tui/tui_options.h"
 
 enum { SCENARIOS_MAX = 96 };
 
@@ -42,11 +42,11 @@ static const char *read_progress(struct text *others) {
     return wrong;
 }
 
-void progress_read(const struct options *options) {
-    const char *given = options_text(options, "progress");
+void progress_read(const struct tui_options *options) {
+    const char *given = options->progress;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
     if (given != NULL) text_copy(progress.path, sizeof progress.path, given);
-    else if (!options_has(options, "keys"))
+    else if (options->keys == NULL)
         small_file_find(&progress, "XDG_STATE_HOME", "/.local/state", "done");
     read_progress(NULL);
 }

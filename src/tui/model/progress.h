@@ -8,12 +8,12 @@
 #include <stdbool.h>
 
 #include "io/builtin.h"
-#include "run/options.h"
+#include "tui/tui_options.h"
 
 struct dashboard;
 
 /* Finds and reads the file.  Call it before the other functions. */
-void progress_read(const struct options *options);
+void progress_read(const struct tui_options *options);
 /* Was this scenario played to its last page? */
 bool progress_has(const struct builtin *scenario);
 /* The index in `builtins` of the first lesson that is not done; -1: all are. */

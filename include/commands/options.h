@@ -1,5 +1,5 @@
 /* A parsed command line.  Options are looked up by their long name; each command declares its
- * own (commands.h).  One that the command does not have counts as not given. */
+ * own (commands/subcommands.h).  One that the command does not have counts as not given. */
 #pragma once
 
 #include <stdbool.h>
@@ -12,8 +12,7 @@
 #include "run/sweep.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
-
-#define DURATION_SYNTAX "a number and a unit: us, ms, s or m (250us, 1.5s)"
+#include "tui/tui_options.h"
 
 enum { OPTIONS_MAX = 64, OPTIONS_REPEATED_MAX = 16 };
 
@@ -91,8 +90,6 @@ enum err options_moment(const struct options *self, const char *name,
 bool options_json(const struct options *self);
 /* The number of threads: --jobs, or one per core, but at most `max`. */
 int options_jobs(const struct options *self, int max);
-/* Does the dashboard begin at a moment that the simulator has to reach first? */
-bool options_name_moment(const struct options *self);
 
 /* ==== What the lower layers are told.  The results borrow from the command line. */
 
@@ -104,3 +101,5 @@ struct log_folder options_log_folder(const struct options *self);
 struct recording_source options_recording_source(const struct options *self);
 /* From --jobs, --keep-going, --quiet, --out and --force. */
 struct sweep_options options_sweep(const struct options *self);
+/* From the operands and options of `tui`, `replay` or `snapshot`. */
+struct tui_options options_tui(const struct options *self);

@@ -1,5 +1,5 @@
 /* Reading a parsed command line; commands/parse.c fills it in. */
-#include "run/options.h"
+#include "commands/options.h"
 
 #include <sched.h>
 #include <string.h>
@@ -10,11 +10,12 @@
 #include "base/text.h"
 #include "io/output.h"
 #include "run/log_folder.h"
+#include "run/recording.h"
 #include "run/recording_source.h"
 #include "run/sweep.h"
 #include "trace/header.h"
-#include "trace/logged.h"
-#include "trace/subject.h"
+#include "tui/themes.h"
+#include "tui/tui_options.h"
 
 /* value_count if it was not given. */
 static int find(const struct options *self, const char *name) {
@@ -79,13 +80,8 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
 
 enum err options_moment(const struct options *self, const char *name,
                         const struct trace_header *header, int64_t *us, struct err_info *info) {
-    const char *text = options_text(self, name);
     *us = options_us(self, name, *us);
-    if (text == NULL || !logs_parse_time(&header->logs, text, us)) return ERR_NONE;
-    if (*us < 0) *us = 0;
-    if (subject_info[header->subject].has_wall_clock) return ERR_NONE;
-    return err_say(info, ERR_USAGE, "--%s: `%.60s`: only logs have a time of day; expected %s",
-                   name, text, DURATION_SYNTAX);
+    return recording_moment(header, name, options_text(self, name), us, info);
 }
 
 bool options_json(const struct options *self) {
@@ -100,11 +96,6 @@ int options_jobs(const struct options *self, int max) {
 #endif
     const uint64_t jobs = options_number(self, "jobs", cores < 1 ? 1 : (uint64_t)cores);
     return jobs > (uint64_t)max ? max : (int)jobs;
-}
-
-bool options_name_moment(const struct options *self) {
-    if (text_equal(self->command, "replay")) return false; /* its --at is a time of the trace */
-    return options_has(self, "do") || options_has(self, "at") || options_has(self, "mark");
 }
 
 struct overwrite_policy options_overwrite_policy(const struct options *self) {
@@ -148,5 +139,49 @@ struct sweep_options options_sweep(const struct options *self) {
         .quiet = options_has(self, "quiet"),
         .out_folder = options_text(self, "out"),
         .overwrite = options_overwrite_policy(self),
+    };
+}
+
+struct tui_options options_tui(const struct options *self) {
+    const struct option_size size = options_size(self, "size", (struct option_size){ 0, 0 });
+    return (struct tui_options){
+        .sources = self->operands,
+        .source_count = self->operand_count,
+        .recorded = !text_equal(self->command, "tui"),
+        .recording = options_recording_source(self),
+        .scenario_text = options_text(self, "scenario"),
+        .settings = self->settings,
+        .beside = options_text(self, "beside"),
+
+        .do_lines = options_text(self, "do"),
+        .at_text = options_text(self, "at"),
+        .at_us = options_us(self, "at", 0),
+        .mark = options_text(self, "mark"),
+        .view = options_text(self, "view"),
+        .has_node = options_has(self, "node"),
+        .node = (uint8_t)options_word_index(self, "node", 0),
+
+        .cols = (int)size.columns,
+        .rows = (int)size.rows,
+        .has_theme = options_has(self, "theme"),
+        .theme = (enum theme)options_word_index(self, "theme", THEME_DARK),
+        .no_color = options_has(self, "no-color"),
+        .ascii = options_has(self, "ascii"),
+        .projector = options_has(self, "projector"),
+
+        .has_speed = options_has(self, "speed"),
+        .speed_permille = (uint32_t)options_speed_permille(self, "speed", 0),
+        .history_bytes = (size_t)options_bytes(self, "memory", 0),
+        .readonly = options_has(self, "readonly"),
+        .strict = options_has(self, "strict"),
+        .keys = options_text(self, "keys"),
+        .no_terminal = options_has(self, "no-terminal"),
+
+        .trace = options_text(self, "trace"),
+        .log_folder = options_text(self, "logs"),
+        .record = options_text(self, "record"),
+        .notes = options_text(self, "notes"),
+        .progress = options_text(self, "progress"),
+        .force = options_has(self, "force"),
     };
 }

@@ -1,0 +1,72 @@
+/* What the dashboard is asked to show, and how.  All pointers are borrowed; NULL: not asked for. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "io/output.h"
+#include "run/recording_source.h"
+#include "scenario/setting.h"
+#include "tui/themes.h"
+
+struct tui_options {
+    /* What is shown. */
+    char *const
+        *sources; /* the names or files of scenarios, one for each act; or the recording's */
+    int source_count;
+    bool recorded;                     /* it is `recording`, and no new run */
+    struct recording_source recording; /* only if `recorded` */
+    const char *scenario_text;         /* the lines of a scenario that has no file */
+    struct settings settings;          /* they override the scenario's */
+    const char *beside;                /* a second world, as second_parse() reads it */
+
+    /* Where it begins. */
+    const char *do_lines; /* commands with their times, which have happened by then */
+    const char *at_text;  /* a moment as it was typed: see recording_moment() */
+    int64_t at_us;        /* that moment, if it is a duration */
+    const char *mark;     /* of a link: what link_mark() must say at that moment */
+    const char *view;     /* the name of the page that is open */
+    bool has_node;
+    uint8_t node; /* that is selected */
+
+    /* How it looks. */
+    int cols, rows; /* 0: those of the terminal */
+    bool has_theme;
+    enum theme theme;
+    bool no_color, ascii, projector;
+
+    /* How it behaves. */
+    bool has_speed;
+    uint32_t speed_permille; /* 0: the dashboard chooses, moment by moment */
+    size_t history_bytes;    /* memory for the past; 0: HISTORY_BYTES_MAX */
+    bool readonly;           /* keys that act on the cluster do nothing */
+    bool strict;             /* a violation makes the exit code 1 */
+    const char *keys;        /* a file of keys to play */
+    bool no_terminal;        /* they are played without a terminal */
+
+    /* What it writes. */
+    const char *trace;
+    const char *log_folder; /* for the members of a real system */
+    const char *record;     /* an asciicast of the screen */
+    const char *notes;      /* the speaker's notes */
+    const char *progress;   /* which lessons are done, in place of the usual file */
+    bool force;             /* files of another kind may be replaced */
+};
+
+/* Does a new run begin at a moment that the simulator has to reach first? */
+static inline bool tui_options_name_moment(const struct tui_options *self) {
+    if (self->recorded) return false; /* its moment is one of the recording */
+    return self->do_lines != NULL || self->at_text != NULL || self->mark != NULL;
+}
+
+/* Which files the dashboard's outputs may replace. */
+static inline struct overwrite_policy tui_options_overwrite_policy(const struct tui_options *self) {
+    return (struct overwrite_policy){
+        .force = self->force,
+        .inputs = self->sources,
+        .input_count = self->source_count,
+        .keys = self->keys,
+        .trace = self->trace,
+    };
+}
