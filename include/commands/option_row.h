@@ -1,5 +1,5 @@
 /* Options.  A command reads them by their names: options_has(), options_text() and
- * options_number(line, name, default). */
+ * options_number(options, name, default). */
 #pragma once
 
 #include <stddef.h>

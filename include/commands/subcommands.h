@@ -8,16 +8,16 @@
  *     #include "commands/trace_input.h"
  *     #include "io/writer.h"
  *
- *     static const struct option_row options[] = {
+ *     static const struct option_row head_options[] = {
  *         { "limit", "N", "at most so many events (default 10)", TAKES_NUMBER, .max = 1000 },
  *         FORMAT_OPTION("text", "json"),
  *         { 0 },
  *     };
  *
- *     static int head_main(const struct options *line) {
- *         struct writer out = { .out = stdout, .json = options_json(line) };
- *         uint64_t left = options_number(line, "limit", 10);
- *         struct trace_input *input = trace_input_open(line);
+ *     static int head_main(const struct options *options) {
+ *         struct writer out = { .out = stdout, .json = options_json(options) };
+ *         uint64_t left = options_number(options, "limit", 10);
+ *         struct trace_input *input = trace_input_open(options);
  *         if (trace_input_failed(input)) return trace_input_close(input);
  *         writer_begin(&out, NULL, '[');
  *         while (left-- > 0 && trace_input_next(input)) {
@@ -34,7 +34,7 @@
  *         .name = "head",
  *         .operands = "TRACE",
  *         .summary = "the first events of a trace",
- *         .options = { options },
+ *         .options = { head_options },
  *         .main = head_main,
  *     };
  *
@@ -84,7 +84,7 @@ struct subcommand {
     /* Prints more tables for --help.  May be NULL. */
     void (*more_help)(struct manual *out);
     /* Returns the exit code. */
-    int (*main)(const struct options *line);
+    int (*main)(const struct options *options);
 };
 
 #define X(name) extern const struct subcommand cmd_##name;
@@ -104,4 +104,4 @@ const struct option_row *subcommand_option(const struct subcommand *self, const 
 const char *subcommand_suggest(const struct subcommand *self, const char *word);
 
 /* Answers --help or --version, or runs the command.  Returns the exit code. */
-int subcommand_run(const struct options *line);
+int subcommand_run(const struct options *options);

@@ -18,7 +18,7 @@ struct trace_input {
 };
 
 /* There is one input at a time.  After an error it has no more events. */
-struct trace_input *trace_input_open(const struct options *line);
+struct trace_input *trace_input_open(const struct options *options);
 /* Reads the next event into self->event.  False: there is none. */
 bool trace_input_next(struct trace_input *self);
 /* The same, and adds it to self->history. */

@@ -9,5 +9,5 @@
 
 /* Fills in the defaults, which differ for programs.  *self borrows from the command line.
  * ERR_USAGE: the nodes are programs, and an option is only about the built-in election. */
-enum err check_request_read(struct check_request *self, const struct options *line,
+enum err check_request_read(struct check_request *self, const struct options *options,
                             struct err_info *info);

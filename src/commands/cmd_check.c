@@ -20,7 +20,7 @@
 
 #define DEFAULT_TERMS_TEXT TEXT_OF(EXPLORE_TERMS_MAX) ", the most"
 
-static const struct option_row options[] = {
+static const struct option_row check_options[] = {
     { "nodes", "N", "number of nodes, 2 to 5 (default 3)", TAKES_NUMBER, 'n', .min = NODES_MIN,
       .max = EXPLORE_NODES_MAX },
 /* clang-format off */
@@ -63,21 +63,21 @@ static const struct option_row options[] = {
     { 0 },
 };
 
-static int check_main(const struct options *line) {
+static int check_main(const struct options *options) {
     static struct check check; /* large */
     struct check_request request;
     struct err_info info = { "" };
 
-    const char *trace = options_text(line, "trace");
+    const char *trace = options_text(options, "trace");
     enum err err = ERR_NONE;
     if (trace != NULL)
-        err = output_check(options_overwrite_policy(line), trace, OUTPUT_TRACE, &info);
-    if (err == ERR_NONE) err = check_request_read(&request, line, &info);
+        err = output_check(options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
+    if (err == ERR_NONE) err = check_request_read(&request, options, &info);
     if (err != ERR_NONE) return setup_fail(err, &info);
 
     /* A trace on stdout has it to itself. */
     FILE *out = trace != NULL && text_equal(trace, "-") ? stderr : stdout;
-    struct writer writer = { .out = out, .json = options_json(line) };
+    struct writer writer = { .out = out, .json = options_json(options) };
     err = check_run(&check, &request, writer.json ? NULL : out, &info);
     const int code = setup_fail(err, &info);
     if (!check.searched) return code;
@@ -86,7 +86,7 @@ static int check_main(const struct options *line) {
     check_report(&check, &writer);
     if (check.fails) return EXIT_VIOLATED;
     const bool sure = check.complete && check.election.liveness.unsure == 0 &&
-                      !unjudged_any(&check.unjudged, options_word_bits(line, "judge", 0));
+                      !unjudged_any(&check.unjudged, options_word_bits(options, "judge", 0));
     return sure ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
 }
 
@@ -94,7 +94,7 @@ const struct subcommand cmd_check = {
     .name = "check",
     .operands = "",
     .summary = "explore every behaviour of a small ring",
-    .options = { options },
+    .options = { check_options },
     .settings = SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) |
                 SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS),
     .takes_program = true,

@@ -30,7 +30,7 @@
 #include "trace/state.h"
 #include "trace/writes.h"
 
-static const struct option_row options[] = {
+static const struct option_row compare_options[] = {
     { "with", "SETTINGS", "settings to compare (repeatable; default: the three policies)",
       .type = TAKES_TEXTS },
     { "seeds", "A..B", "every seed from A to B", TAKES_RANGE, .max = UINT64_MAX - 1 },
@@ -103,7 +103,7 @@ struct comparison {
 
 /* ---- playing --------------------------------------------------------------------------------- */
 
-static int play(const struct options *line, const struct scenario *scenario,
+static int play(const struct options *options, const struct scenario *scenario,
                 struct trace_header header, struct trial_result *run) {
     static struct session session; /* large, both */
     static struct event event;
@@ -112,7 +112,7 @@ static int play(const struct options *line, const struct scenario *scenario,
     int64_t *figure = run->figure;
     const struct session_options opening = { .header = &header,
                                              .scenario = scenario,
-                                             .for_us = options_us(line, "for", 0) };
+                                             .for_us = options_us(options, "for", 0) };
     header.seed = run->seed;
     figure[LEADER] = TIME_NEVER;
     if (session_open(&session, &opening) != ERR_NONE) return setup_fail(session.err, &session.info);
@@ -259,29 +259,30 @@ static void put_runs(struct writer *out, const struct comparison *self) {
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-static int read_worlds(struct comparison *self, const struct options *line) {
+static int read_worlds(struct comparison *self, const struct options *options) {
 #define X(symbol, name, help) "quorum=" name,
     static const char *const policies[] = { QUORUM_POLICIES(X) };
 #undef X
-    const struct option_range given = options_range(line, "seeds", (struct option_range){ 0, 0 });
+    const struct option_range given =
+        options_range(options, "seeds", (struct option_range){ 0, 0 });
     const uint64_t span = given.last - given.first;
-    if (options_has(line, "seeds") && settings_have(&line->settings, SETTING_SEED))
+    if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED))
         return setup_refuse("compare: --seed and --seeds: give one of them");
     if (span >= SEEDS_MAX)
         return setup_refuse("compare: --seeds: `%.60s`; at most %d seeds",
-                            options_text(line, "seeds"), SEEDS_MAX);
-    if (line->repeated_count == 0 && settings_have(&line->settings, SETTING_QUORUM))
+                            options_text(options, "seeds"), SEEDS_MAX);
+    if (options->repeated_count == 0 && settings_have(&options->settings, SETTING_QUORUM))
         return setup_refuse("compare: --quorum with nothing to compare: the worlds are the three "
                             "policies; say --with SETTINGS");
     self->run_count = (int)span + 1;
-    self->world_count = line->repeated_count > 0 ? line->repeated_count : QUORUM_COUNT;
+    self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
     for (int i = 0; i < self->world_count; i++) {
-        const char *text = line->repeated_count > 0 ? line->repeated[i] : policies[i];
+        const char *text = options->repeated_count > 0 ? options->repeated[i] : policies[i];
         struct settings *settings = &self->world[i].settings;
         struct statement_error error;
         if (!settings_parse(settings, text_equal(text, "as-is") ? "" : text, &error))
             return setup_refuse("compare: --with `%.100s`: %s", text, error.message);
-        if (options_has(line, "seeds") && settings_have(settings, SETTING_SEED))
+        if (options_has(options, "seeds") && settings_have(settings, SETTING_SEED))
             return setup_refuse(
                 "compare: --with `%.100s`: with --seeds it cannot have a seed of its own", text);
         text_copy(self->world[i].label, sizeof self->world[i].label,
@@ -292,9 +293,9 @@ static int read_worlds(struct comparison *self, const struct options *line) {
 
 /* The world's settings override the options, which override the scenario's.  If none of them names
  * an engine or a seed, the simulator and seed 1 give figures that can be compared. */
-static int make_header(const struct options *line, const struct scenario *scenario,
+static int make_header(const struct options *options, const struct scenario *scenario,
                        struct variant *world) {
-    struct settings all = line->settings;
+    struct settings all = options->settings;
     struct complaints wrong;
     settings_override(&all, &world->settings);
     const uint32_t given = all.given | scenario->header.given;
@@ -302,20 +303,20 @@ static int make_header(const struct options *line, const struct scenario *scenar
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : ENGINE_SIM;
     if ((given & SETTING_BIT(SEED)) == 0) all.seed = 1;
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
-    (void)setup_header(&all, scenario, line->operands[0], &world->header, &wrong);
+    (void)setup_header(&all, scenario, options->operands[0], &world->header, &wrong);
     if (setup_say(&wrong) == EXIT_HOLDS) return EXIT_HOLDS;
     return setup_refuse("compare: the settings of `%s` are refused; nothing was run", world->label);
 }
 
-static int compare_main(const struct options *line) {
+static int compare_main(const struct options *options) {
     static struct comparison self; /* large */
     struct complaints wrong;
-    if (read_worlds(&self, line) != EXIT_HOLDS) return EXIT_USAGE;
-    struct scenario *scenario = setup_load(line->operands[0], &wrong);
+    if (read_worlds(&self, options) != EXIT_HOLDS) return EXIT_USAGE;
+    struct scenario *scenario = setup_load(options->operands[0], &wrong);
     int code = setup_say(&wrong);
     if (scenario == NULL) return code;
     for (int i = 0; i < self.world_count; i++) {
-        code = exit_code_worse(code, make_header(line, scenario, &self.world[i]));
+        code = exit_code_worse(code, make_header(options, scenario, &self.world[i]));
         self.clients |= self.world[i].header.has_clients;
     }
 
@@ -329,14 +330,14 @@ static int compare_main(const struct options *line) {
         const int nth = i % self.run_count;
         world->runs = &runs[i - nth];
         const struct option_range own = { world->header.seed, world->header.seed };
-        runs[i].seed = options_range(line, "seeds", own).first + (uint64_t)nth;
-        code = play(line, scenario, world->header, &runs[i]);
+        runs[i].seed = options_range(options, "seeds", own).first + (uint64_t)nth;
+        code = play(options, scenario, world->header, &runs[i]);
         all_hold &= runs[i].holds;
     }
     if (code == EXIT_HOLDS) {
-        if (options_word_index(line, "format", 0) == 0) print_table(&self);
-        else put_runs(&(struct writer){ .out = stdout, .json = options_json(line) }, &self);
-        if (!all_hold && options_has(line, "strict")) code = EXIT_VIOLATED;
+        if (options_word_index(options, "format", 0) == 0) print_table(&self);
+        else put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, &self);
+        if (!all_hold && options_has(options, "strict")) code = EXIT_VIOLATED;
     }
     free(runs);
     free(scenario);
@@ -347,7 +348,7 @@ const struct subcommand cmd_compare = {
     .name = "compare",
     .operands = "SCENARIO",
     .summary = "a scenario in several worlds, side by side",
-    .options = { options },
+    .options = { compare_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,
     .has_verdict = true,

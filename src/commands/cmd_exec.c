@@ -9,23 +9,23 @@
 #include "run/setup.h"
 #include "systems/member.h"
 
-static const struct option_row options[] = {
+static const struct option_row exec_options[] = {
     { "run", "PID", "which ringleader process, if there are several", TAKES_NUMBER, .min = 1,
       .max = INT32_MAX },
     { 0 },
 };
 
 /* The exit code is the command's. */
-static int exec_main(const struct options *line) {
-    const char *name = line->operands[0];
+static int exec_main(const struct options *options) {
+    const char *name = options->operands[0];
     const uint8_t node = (uint8_t)((name[0] & ~32) - 'A');
     struct err_info info;
     int status = 0;
-    if (node >= NODES_MAX || name[1] != '\0' || line->operand_count < 2)
+    if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
         return setup_refuse(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
-    const enum err err =
-        member_exec((long)options_number(line, "run", 0), node, line->operands + 1, &status, &info);
+    const enum err err = member_exec((long)options_number(options, "run", 0), node,
+                                     options->operands + 1, &status, &info);
     /* We are halfway in a sandbox, so exit handlers must not run: LeakSanitizer's would hang. */
     _exit(err == ERR_NONE ? status : setup_fail(err, &info));
 }
@@ -34,6 +34,6 @@ const struct subcommand cmd_exec = {
     .name = "exec",
     .operands = "NODE CMD...",
     .summary = "run a command in a real system: exec B -- redis-cli info",
-    .options = { options },
+    .options = { exec_options },
     .main = exec_main,
 };

@@ -37,7 +37,7 @@
 #include "why/why_logs.h"
 #include "why/words.h"
 
-static const struct option_row options[] = {
+static const struct option_row export_options[] = {
     FORMAT_OPTION("mermaid", "perfetto"),
     { "from", "DUR",
       "the cluster time to begin at (mermaid: default the last incident); for logs also 22:03",
@@ -724,20 +724,21 @@ static void export_perfetto(void) {
 
 /* ==== The command */
 
-static enum err read_window(const struct options *line, struct err_info *info) {
-    window = (struct window){ 0, TIME_NEVER, options_has(line, "from") || options_has(line, "to") };
-    enum err err = options_moment(line, "from", header, &window.from_us, info);
-    if (err == ERR_NONE) err = options_moment(line, "to", header, &window.to_us, info);
+static enum err read_window(const struct options *options, struct err_info *info) {
+    window = (struct window){ 0, TIME_NEVER,
+                              options_has(options, "from") || options_has(options, "to") };
+    enum err err = options_moment(options, "from", header, &window.from_us, info);
+    if (err == ERR_NONE) err = options_moment(options, "to", header, &window.to_us, info);
     if (err != ERR_NONE || window.from_us <= window.to_us) return err;
     return err_say(info, ERR_USAGE, "export: --from %s is later than --to %s",
-                   options_text(line, "from"), options_text(line, "to"));
+                   options_text(options, "from"), options_text(options, "to"));
 }
 
-static int export_main(const struct options *line) {
-    const bool is_mermaid = options_word_index(line, "format", 0) == 0;
-    input = trace_input_open(line);
+static int export_main(const struct options *options) {
+    const bool is_mermaid = options_word_index(options, "format", 0) == 0;
+    input = trace_input_open(options);
     header = &input->recording.header;
-    if (!trace_input_failed(input)) input->err = read_window(line, &input->info);
+    if (!trace_input_failed(input)) input->err = read_window(options, &input->info);
     if (trace_input_failed(input)) return trace_input_close(input);
     subject = &subject_info[header->subject];
     if (subject->has_member_names) names_fit(&names, header, is_mermaid ? 24 : NAME_BYTES);
@@ -750,6 +751,6 @@ const struct subcommand cmd_export = {
     .name = "export",
     .operands = "TRACE|LOG...",
     .summary = "a trace for Mermaid (GitHub issues) or for Perfetto",
-    .options = { options, log_options },
+    .options = { export_options, log_options },
     .main = export_main,
 };

@@ -57,7 +57,7 @@ struct finding {
     char command[6000]; /* for a shell */
 };
 
-static const struct option_row options[] = {
+static const struct option_row grade_options[] = {
     { "timeout", "DUR",
       "give up without points after this much real time (default " TEXT_OF(DEFAULT_TIMEOUT_S) "s)",
       TAKES_DURATION, .min = 1 },
@@ -163,7 +163,7 @@ struct mark {
 enum { MARK_OF_STEP = CRITERION_COUNT, MARK_COUNT = MARK_OF_STEP + 1 + STEPS_MAX };
 
 struct grading {
-    const struct options *line;
+    const struct options *options;
     const struct scenario *scenario;
     struct mark mark[MARK_COUNT]; /* by enum criterion; then MARK_OF_STEP + step */
     struct finding searched[SEARCH_COUNT][PROPERTY_COUNT]; /* an empty command: not searched yet */
@@ -179,7 +179,7 @@ struct grading {
  * result is valid until the next call; NULL: the grading is over.  `operand` may be NULL. */
 static const struct options *begin_line(const struct grading *self, const char *words,
                                         const char *operand, struct finding *out) {
-    static struct options line;
+    static struct options options;
     static char buffer[300], *argv[32];
     struct err_info info;
     int count = 0;
@@ -188,11 +188,11 @@ static const struct options *begin_line(const struct grading *self, const char *
     char *rest =
         text_format(buffer, sizeof buffer, "ringleader %s%s", words, operand != NULL ? " -" : "");
     while ((argv[count] = strsep(&rest, " ")) != NULL) ENSURE(++count < (int)COUNT_OF(argv));
-    ENSURE(options_parse(&line, count, argv, &info) == ERR_NONE);
-    settings_override(&line.settings, &self->line->settings);
+    ENSURE(options_parse(&options, count, argv, &info) == ERR_NONE);
+    settings_override(&options.settings, &self->options->settings);
     const uint64_t jobs =
-        options_number(&line, "jobs", (uint64_t)options_jobs(self->line, JOBS_MAX));
-    options_set(&line, (struct option_value){ "jobs", .number = jobs });
+        options_number(&options, "jobs", (uint64_t)options_jobs(self->options, JOBS_MAX));
+    options_set(&options, (struct option_value){ "jobs", .number = jobs });
 
     struct text command = text_in(out->command, sizeof out->command);
     text_addf(&command, "ringleader %s", words);
@@ -200,8 +200,8 @@ static const struct options *begin_line(const struct grading *self, const char *
         text_add_char(&command, ' ');
         text_add_shell_word(&command, operand);
     }
-    settings_print_program(&self->line->settings, &command);
-    return &line;
+    settings_print_program(&self->options->settings, &command);
+    return &options;
 }
 
 /* What a clock or a signal has decided must not cost a point: it ends the grading instead. */
@@ -220,9 +220,9 @@ static void end_line(struct grading *self, const struct finding *found) {
 static bool try_run(struct grading *self, const char *words, const struct scenario *scenario,
                     const char *source, struct finding *out) {
     static struct outcome outcome; /* large */
-    const struct options *line = begin_line(self, words, source, out);
-    if (line == NULL) return false;
-    const int code = scenario_job_run_silently(line, scenario, source, &outcome);
+    const struct options *options = begin_line(self, words, source, out);
+    if (options == NULL) return false;
+    const int code = scenario_job_run_silently(options, scenario, source, &outcome);
     out->holds = code == EXIT_HOLDS;
     if (code == EXIT_USAGE || code == EXIT_ENVIRONMENT) self->exit = code;
     /* a program that misbehaves explains whatever else has failed */
@@ -261,10 +261,10 @@ static void try_sweep(struct grading *self, struct finding *out) {
     settings.given &= SETTING_BIT(HOP) | SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER);
     text_add(&words, "sweep -q --no-shorten" SWEEP_SEEDS);
     settings_print_options(&settings, &words);
-    const struct options *line = begin_line(self, words.at, NULL, out);
-    if (line == NULL) return;
-    sweep_request_read(&sum.request, line);
-    const struct sweep_options how = options_sweep(line);
+    const struct options *options = begin_line(self, words.at, NULL, out);
+    if (options == NULL) return;
+    sweep_request_read(&sum.request, options);
+    const struct sweep_options how = options_sweep(options);
     self->exit = setup_fail(sweep_run(&sum, &how, &info), &info);
     out->holds = sum.counts.failed == 0;
     if (sum.described > 0) {
@@ -278,11 +278,11 @@ static void try_sweep(struct grading *self, struct finding *out) {
 }
 
 /* Searches as `check` would.  *out keeps its command, and is unchanged after an error. */
-static enum err check_silently(const struct options *line, struct finding *out,
+static enum err check_silently(const struct options *options, struct finding *out,
                                struct err_info *info) {
     static struct check check; /* large */
     struct check_request request;
-    enum err err = check_request_read(&request, line, info);
+    enum err err = check_request_read(&request, options, info);
     if (err == ERR_NONE) err = check_run(&check, &request, NULL, info);
     if (err != ERR_NONE) return err;
 
@@ -298,9 +298,9 @@ static enum err check_silently(const struct options *line, struct finding *out,
 
 static void try_check(struct grading *self, const char *words, struct finding *out) {
     struct err_info info = { "" };
-    const struct options *line = begin_line(self, words, NULL, out);
-    if (line == NULL) return;
-    const enum err err = check_silently(line, out, &info);
+    const struct options *options = begin_line(self, words, NULL, out);
+    if (options == NULL) return;
+    const enum err err = check_silently(options, out, &info);
     if (err == ERR_USAGE || err == ERR_BUDGET) text_copy(out->seen, sizeof out->seen, info.text);
     else self->exit = setup_fail(err, &info);
     end_line(self, out);
@@ -417,7 +417,7 @@ static const struct mark *mark_step(struct grading *self, int step) {
         text_addf(&words, "run -q --engine sim --seed %" PRIu64,
                   seeded ? scenario->header.seed : i);
         if (step > 0) text_addf(&words, " --step %d", step);
-        (void)try_run(self, words.at, scenario, self->line->operands[0], found);
+        (void)try_run(self, words.at, scenario, self->options->operands[0], found);
         end_line(self, found);
         if (found->holds) continue;
         mark->result = MARK_FAILS;
@@ -576,12 +576,12 @@ static int put_points(struct writer *out, const struct grading *self) {
 }
 
 static int put_report(const struct grading *self) {
-    struct writer out = { .out = stdout, .json = options_json(self->line) };
+    struct writer out = { .out = stdout, .json = options_json(self->options) };
     int code = self->exit;
     if (code != EXIT_HOLDS && code != EXIT_INCONCLUSIVE) return code;
     writer_begin(&out, NULL, '{');
     writer_put(&out, "exercise", self->scenario->header.name);
-    writer_put(&out, "program", self->line->settings.programs.command);
+    writer_put(&out, "program", self->options->settings.programs.command);
     if (code == EXIT_HOLDS) {
         code = put_points(&out, self);
     } else {
@@ -602,24 +602,24 @@ static int put_report(const struct grading *self) {
     return code;
 }
 
-static int grade_main(const struct options *line) {
+static int grade_main(const struct options *options) {
     static struct grading self; /* large */
     struct trace_header header;
     struct complaints wrong;
-    const char *source = line->operands[0];
-    if (!settings_run_program(&line->settings))
+    const char *source = options->operands[0];
+    if (!settings_run_program(&options->settings))
         return setup_refuse("grade: which program? ringleader grade SCENARIO -- python3 node.py");
     if (text_equal(source, "-"))
         return setup_refuse("grade: the commands that it prints need a file, not stdin");
     struct scenario *scenario = setup_load(source, &wrong);
-    if (scenario != NULL) (void)setup_header(&line->settings, scenario, source, &header, &wrong);
+    if (scenario != NULL) (void)setup_header(&options->settings, scenario, source, &header, &wrong);
     int code = setup_say(&wrong);
     if (scenario != NULL && code == EXIT_HOLDS) {
-        self.line = line;
+        self.options = options;
         self.first_term = 1;
         self.scenario = scenario;
         signals_install();
-        signals_interrupt_after(options_us(line, "timeout", DEFAULT_TIMEOUT_S * US_PER_S));
+        signals_interrupt_after(options_us(options, "timeout", DEFAULT_TIMEOUT_S * US_PER_S));
         programs_launcher.gives_up = signals_interrupt;
         mark_all(&self);
         code = put_report(&self);
@@ -638,7 +638,7 @@ const struct subcommand cmd_grade = {
     .name = "grade",
     .operands = "SCENARIO",
     .summary = "points for a program, by an exercise",
-    .options = { options },
+    .options = { grade_options },
     .takes_program = true,
     .needs_virtual_time = true,
     .more_help = list_criteria,

@@ -24,11 +24,11 @@ static bool topic(int nth, const char **word, const char **help) {
     return true;
 }
 
-static int help_main(const struct options *line) {
-    const char *name = line->operand_count > 0 ? line->operands[0] : "";
+static int help_main(const struct options *options) {
+    const char *name = options->operand_count > 0 ? options->operands[0] : "";
     const struct builtin *page = manual_page_find(name);
     const struct subcommand *command = subcommand_find(name);
-    if (page == NULL && command == NULL && line->operand_count > 0)
+    if (page == NULL && command == NULL && options->operand_count > 0)
         return setup_refuse(
             "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", name,
             subcommand_suggest(&cmd_help, name));

@@ -139,13 +139,13 @@ static bool list_name(int nth, const char **word, const char **help) {
     return *word != NULL;
 }
 
-static int list_main(const struct options *line) {
+static int list_main(const struct options *options) {
     const struct list *list = lists;
-    if (line->operand_count == 0) {
+    if (options->operand_count == 0) {
         for (; list->name != NULL; list++) print(stdout, "%-26s %s\n", list->name, list->help);
         return EXIT_HOLDS;
     }
-    const char *name = line->operands[0];
+    const char *name = options->operands[0];
     while (list->name != NULL && !text_equal(list->name, name)) list++;
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",

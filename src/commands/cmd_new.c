@@ -26,14 +26,14 @@ static void print_template(FILE *out, const char *path) {
     print_lines(out, whole.at);
 }
 
-static int new_main(const struct options *line) {
-    const char *path = line->operands[0], *slash = strrchr(path, '/');
+static int new_main(const struct options *options) {
+    const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');
-    const struct builtin *original = system_find(line->settings.programs.command);
+    const struct builtin *original = system_find(options->settings.programs.command);
     const bool is_scenario = original == NULL && dot != NULL && text_equal(dot, ".ring");
     struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
     struct err_info info;
-    if (line->program != NULL && original == NULL)
+    if (options->program != NULL && original == NULL)
         return setup_refuse("new: after -- comes the system to copy (ringleader list systems)");
     if (is_scenario) {
         text_add_n(&name, base, (size_t)(dot - base));

@@ -13,7 +13,7 @@
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 
-static const struct option_row options[] = {
+static const struct option_row replay_options[] = {
     AT_OPTION,
     { "follow", "", "live: each LOG is a file that grows, or a command that prints one",
       .letter = 'f' },
@@ -21,8 +21,8 @@ static const struct option_row options[] = {
     { 0 },
 };
 
-static int print_events(const struct options *line) {
-    struct trace_input *input = trace_input_open(line);
+static int print_events(const struct options *options) {
+    struct trace_input *input = trace_input_open(options);
     struct narrator narrator;
     bool violated = false;
     if (trace_input_failed(input)) return trace_input_close(input);
@@ -36,22 +36,22 @@ static int print_events(const struct options *line) {
 }
 
 /* Refuses what does not go with --follow.  Returns an exit code. */
-static int check_follow(const struct options *line) {
-    if (options_has(line, "headless"))
+static int check_follow(const struct options *options) {
+    if (options_has(options, "headless"))
         return setup_refuse(
             "--follow needs the dashboard: later lines may change what earlier ones "
             "meant, and --headless cannot take back what it has printed");
-    if (options_has(line, "at"))
+    if (options_has(options, "at"))
         return setup_refuse("--follow starts in the present and cannot be used with --at");
     return EXIT_HOLDS;
 }
 
-static int replay_main(const struct options *line) {
-    if (options_has(line, "follow") && check_follow(line) != EXIT_HOLDS) return EXIT_USAGE;
-    programs_instead(line->settings.programs.command);
-    if (options_has(line, "headless")) return print_events(line);
+static int replay_main(const struct options *options) {
+    if (options_has(options, "follow") && check_follow(options) != EXIT_HOLDS) return EXIT_USAGE;
+    programs_instead(options->settings.programs.command);
+    if (options_has(options, "headless")) return print_events(options);
 
-    const struct tui_options asked = options_tui(line);
+    const struct tui_options asked = options_tui(options);
     return tui_main(&asked);
 }
 
@@ -59,7 +59,7 @@ const struct subcommand cmd_replay = {
     .name = "replay",
     .operands = "TRACE|LOG...",
     .summary = "a trace or logs in the dashboard; --headless prints it",
-    .options = { options, log_options, dashboard_options, screen_options },
+    .options = { replay_options, log_options, dashboard_options, screen_options },
     .settings = SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(OVERLAP) |
                 SETTING_BIT(RECOVER),
     .takes_program = true,

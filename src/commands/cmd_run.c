@@ -21,7 +21,7 @@
 #include "run/setup.h"
 #include "scenario/exercise.h"
 
-static const struct option_row options[] = {
+static const struct option_row run_options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     { "step", "N", "play only this step of an exercise", TAKES_NUMBER, .min = 1, .max = STEPS_MAX },
     SPEED_OPTION,
@@ -33,11 +33,11 @@ static const struct option_row options[] = {
 };
 
 /* Checks every trace file and log folder, and only then makes the folders. */
-static int prepare_outputs(const struct options *line, struct scenario_job *jobs, int count) {
-    const bool traces = options_has(line, "trace");
+static int prepare_outputs(const struct options *options, struct scenario_job *jobs, int count) {
+    const bool traces = options_has(options, "trace");
     struct err_info info;
     enum err err = ERR_NONE;
-    if (!traces && !options_has(line, "logs")) return EXIT_HOLDS;
+    if (!traces && !options_has(options, "logs")) return EXIT_HOLDS;
     for (struct scenario_job *job = jobs; err == ERR_NONE && job < jobs + count; job++) {
         for (const struct scenario_job *other = jobs; other < job; other++) {
             if (!text_equal(job->header.scenario, other->header.scenario)) continue;
@@ -48,33 +48,33 @@ static int prepare_outputs(const struct options *line, struct scenario_job *jobs
                 traces ? "trace" : "folder");
         }
         if (traces)
-            err = output_check(options_overwrite_policy(line), job->trace, OUTPUT_TRACE, &info);
+            err = output_check(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &info);
         if (err == ERR_NONE)
-            err = log_folder_check(options_log_folder(line),
+            err = log_folder_check(options_log_folder(options),
                                    count > 1 ? job->header.scenario : NULL, &job->header, &info);
     }
     for (struct scenario_job *job = jobs; err == ERR_NONE && job < jobs + count; job++)
-        err = log_folder_open(options_log_folder(line), count > 1 ? job->header.scenario : NULL,
+        err = log_folder_open(options_log_folder(options), count > 1 ? job->header.scenario : NULL,
                               &job->header, &info);
     return setup_fail(err, &info);
 }
 
-static int play_all(const struct options *line, const struct scenario_job *jobs, int count) {
+static int play_all(const struct options *options, const struct scenario_job *jobs, int count) {
     static struct outcome outcome; /* large */
     struct report report;
     struct narrator narrator;
     FILE *out = text_equal(jobs[0].trace, "-") ? stderr : stdout;
-    enum narration level = options_has(line, "verbose") ? NARRATE_VERBOSE : NARRATE_NORMAL;
-    if (options_has(line, "quiet")) level = NARRATE_SILENT;
+    enum narration level = options_has(options, "verbose") ? NARRATE_VERBOSE : NARRATE_NORMAL;
+    if (options_has(options, "quiet")) level = NARRATE_SILENT;
     int code = EXIT_HOLDS;
 
     signals_install();
-    report_begin(&report, out, line, count);
+    report_begin(&report, out, options, count);
     const bool is_text = report.format == REPORT_TEXT;
     if (!is_text) level = NARRATE_QUIET;
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
         narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
-        scenario_job_play(line, &jobs[i], &narrator, &outcome);
+        scenario_job_play(options, &jobs[i], &narrator, &outcome);
         code = exit_code_worse(code, outcome.verdict.exit);
         /* our reader has gone, so the run was stopped: it has neither passed nor failed */
         if (ferror(stdout) && outcome.verdict.exit == EXIT_HOLDS) break;
@@ -85,12 +85,13 @@ static int play_all(const struct options *line, const struct scenario_job *jobs,
 }
 
 /* Everything is read and checked before anything is run. */
-static int run_main(const struct options *line) {
-    const int count = line->operand_count;
+static int run_main(const struct options *options) {
+    const int count = options->operand_count;
     int code = EXIT_HOLDS, from_stdin = 0;
-    for (int i = 0; i < count; i++) from_stdin += text_equal(line->operands[i], "-");
+    for (int i = 0; i < count; i++) from_stdin += text_equal(options->operands[i], "-");
     if (from_stdin > 1) return setup_refuse("run: - is stdin, and that can be read only once");
-    if (count > 1 && options_has(line, "trace") && strchr(options_text(line, "trace"), '%') == NULL)
+    if (count > 1 && options_has(options, "trace") &&
+        strchr(options_text(options, "trace"), '%') == NULL)
         return setup_refuse("--trace: with several scenarios FILE must contain %%, which becomes "
                             "the scenario's name");
     REQUIRE(count > 0);
@@ -99,15 +100,16 @@ static int run_main(const struct options *line) {
 
     for (int i = 0; i < count; i++) {
         struct complaints wrong;
-        jobs[i].source = line->operands[i];
+        jobs[i].source = options->operands[i];
         jobs[i].scenario = setup_load(jobs[i].source, &wrong);
-        const int prepared = jobs[i].scenario != NULL ? scenario_job_prepare(line, &jobs[i], &wrong)
-                                                      : setup_say(&wrong);
+        const int prepared = jobs[i].scenario != NULL
+                                 ? scenario_job_prepare(options, &jobs[i], &wrong)
+                                 : setup_say(&wrong);
         if (prepared == EXIT_HOLDS) (void)setup_say(&wrong); /* warnings */
         code = exit_code_worse(code, prepared);
     }
-    if (code == EXIT_HOLDS) code = prepare_outputs(line, jobs, count);
-    if (code == EXIT_HOLDS) code = play_all(line, jobs, count);
+    if (code == EXIT_HOLDS) code = prepare_outputs(options, jobs, count);
+    if (code == EXIT_HOLDS) code = play_all(options, jobs, count);
     for (int i = 0; i < count; i++) free(jobs[i].scenario);
     free(jobs);
     return code;
@@ -117,7 +119,7 @@ const struct subcommand cmd_run = {
     .name = "run",
     .operands = "SCENARIO...",
     .summary = "play scenarios headless, judge them; - is stdin",
-    .options = { options, report_options },
+    .options = { run_options, report_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,
     .has_verdict = true,

@@ -9,17 +9,17 @@
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 
-static const struct option_row options[] = {
+static const struct option_row snapshot_options[] = {
     FORMAT_OPTION("text", "ansi", "svg"),
     AT_OPTION,
     { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
     { 0 },
 };
 
-static int print_snapshot(const struct options *line) {
-    const struct tui_options asked = options_tui(line);
+static int print_snapshot(const struct options *options) {
+    const struct tui_options asked = options_tui(options);
     const enum picture_format format =
-        (enum picture_format)options_word_index(line, "format", PICTURE_TEXT);
+        (enum picture_format)options_word_index(options, "format", PICTURE_TEXT);
     return tui_snapshot(&asked, format, stdout, stderr);
 }
 
@@ -27,6 +27,6 @@ const struct subcommand cmd_snapshot = {
     .name = "snapshot",
     .operands = "TRACE|LOG...",
     .summary = "one screen of the dashboard, as text, ansi or svg",
-    .options = { options, log_options, screen_options },
+    .options = { snapshot_options, log_options, screen_options },
     .main = print_snapshot,
 };

@@ -41,7 +41,7 @@
 #define DEFAULT_FAULTS_TEXT                                                                        \
     TEXT_OF(PLAN_DEFAULT_RECOVERIES) " recoveries; programs " TEXT_OF(DEFAULT_PROGRAM_FAULTS_S) "s"
 
-static const struct option_row options[] = {
+static const struct option_row sweep_options[] = {
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from (default 2..10)", TAKES_RANGE, 'n',
       .min = NODES_MIN, .max = NODES_MAX },
     { "seeds", "A..B", "every seed from A to B (default 1..1000)", TAKES_RANGE,
@@ -230,11 +230,11 @@ static void put_junit(struct writer *out, const struct sweep_totals *sum) {
     writer_text(out, "</system-out>\n</testsuite>\n");
 }
 
-static void put_sum(const struct sweep_totals *sum, const struct options *line) {
+static void put_sum(const struct sweep_totals *sum, const struct options *options) {
     const struct sweep_counts *counts = &sum->counts;
     const struct sweep_request *request = &sum->request;
-    struct writer writer = { .out = stdout, .json = options_json(line) }, *out = &writer;
-    if (options_has(line, "format") && text_equal(options_text(line, "format"), "junit")) {
+    struct writer writer = { .out = stdout, .json = options_json(options) }, *out = &writer;
+    if (options_has(options, "format") && text_equal(options_text(options, "format"), "junit")) {
         put_junit(out, sum);
         return;
     }
@@ -260,7 +260,7 @@ static void put_sum(const struct sweep_totals *sum, const struct options *line) 
     if (counts->failed > sum->described)
         writer_text(out, "... and %" PRIu64 " more failing seeds\n",
                     counts->failed - sum->described);
-    if (out->json || !options_has(line, "quiet")) put_statistics(out, sum);
+    if (out->json || !options_has(options, "quiet")) put_statistics(out, sum);
     put_verdict(out, sum);
     writer_put(out, "recovery_permille_max", counts->recovery.value);
     writer_seed(out, "recovery_seed", counts->recovery.seed, NULL);
@@ -326,7 +326,7 @@ static void read_request(const char *object, struct sweep_request *out, struct e
     enum { FIXED = 2 + COUNT_OF(keys), WORDS = FIXED + RULE_COUNT };
     char words[WORDS][80] = { "ringleader", "sweep" }, *argv[WORDS + 1] = { words[0], words[1] };
     struct json_member rule;
-    struct options line;
+    struct options options;
     int count = 2;
     for (char value[64]; count < FIXED; count++) {
         read_text(object, keys[count - 2], value, sizeof value, info);
@@ -338,8 +338,8 @@ static void read_request(const char *object, struct sweep_request *out, struct e
         if (json_type_of(rule.value) == JSON_STRING) json_string(rule.value, &name);
         argv[count] = text_format(words[count], sizeof words[0], "--break=%s", name.at);
     }
-    if (info->text[0] == '\0' && options_parse(&line, count, argv, info) == ERR_NONE)
-        sweep_request_read(out, &line);
+    if (info->text[0] == '\0' && options_parse(&options, count, argv, info) == ERR_NONE)
+        sweep_request_read(out, &options);
     read_text(object, "options", out->options, sizeof out->options, info);
 }
 
@@ -534,25 +534,25 @@ static enum err merge(struct sweep_totals *sum, struct err_info *info) {
 /* ---- the command ----------------------------------------------------------------------------- */
 
 /* Checks --tell, and the timers on every size of ring; makes the folder of --out. */
-static int prepare(const struct options *line) {
-    const char *folder = options_text(line, "out");
-    struct settings settings = line->settings;
+static int prepare(const struct options *options) {
+    const char *folder = options_text(options, "out");
+    struct settings settings = options->settings;
     struct trace_header header;
     struct complaints wrong;
     struct stat status;
-    if (line->repeated_count > 0 && !settings_run_program(&settings))
+    if (options->repeated_count > 0 && !settings_run_program(&settings))
         return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
-    for (int i = 0; i < line->repeated_count; i++) {
+    for (int i = 0; i < options->repeated_count; i++) {
         struct reader reader;
         char body[NOTE_BYTES];
-        reader_init(&reader, line->repeated[i], strlen(line->repeated[i]), NODES_MAX);
+        reader_init(&reader, options->repeated[i], strlen(options->repeated[i]), NODES_MAX);
         if (!reader_object(&reader, body, sizeof body) && !reader_fail(&reader))
             return setup_refuse("--tell: %s", reader.error.message);
     }
 
     settings.given |= SETTING_BIT(NODES);
     const struct option_range nodes =
-        options_range(line, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
+        options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
     settings.nodes = (uint8_t)nodes.first;
     for (; !settings.unsafe && settings.nodes <= nodes.last; settings.nodes++) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
@@ -570,29 +570,29 @@ static int prepare(const struct options *line) {
     return EXIT_ENVIRONMENT;
 }
 
-static int sweep_main(const struct options *line) {
+static int sweep_main(const struct options *options) {
     static struct sweep_totals sum; /* large */
     struct err_info info = { "" };
-    const bool merges = options_has(line, "merge");
-    int code = merges ? EXIT_HOLDS : prepare(line);
+    const bool merges = options_has(options, "merge");
+    int code = merges ? EXIT_HOLDS : prepare(options);
     if (code != EXIT_HOLDS) return code;
     memset(&sum, 0, sizeof sum);
     if (!merges) {
         signals_install();
-        sweep_request_read(&sum.request, line);
+        sweep_request_read(&sum.request, options);
         programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }
-    const struct sweep_options how = options_sweep(line);
+    const struct sweep_options how = options_sweep(options);
     const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, &how, &info);
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
-    if (has_result) put_sum(&sum, line);
+    if (has_result) put_sum(&sum, options);
     free(sum.failures);
     code = setup_fail(err, &info);
     if (has_result && sum.counts.failed > 0) return EXIT_VIOLATED;
     if (code != EXIT_HOLDS) return code;
     const bool is_open = sum.counts.runs < sweep_seed_count(&sum.request) ||
-                         unjudged_any(&sum.counts.unjudged, options_word_bits(line, "judge", 0));
+                         unjudged_any(&sum.counts.unjudged, options_word_bits(options, "judge", 0));
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 
@@ -608,7 +608,7 @@ const struct subcommand cmd_sweep = {
     .name = "sweep",
     .operands = "",
     .summary = "many seeds of random faults in virtual time",
-    .options = { options },
+    .options = { sweep_options },
     .settings = ALL_SETTINGS & ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
                                  SETTING_BIT(RING) | SETTINGS_OF_SYSTEMS),
     .takes_program = true,

@@ -16,7 +16,7 @@
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 
-static const struct option_row options[] = {
+static const struct option_row tui_options[] = {
     TRACE_OPTION,
     LOGS_OPTION,
     { "scenario", "LINES", .help = "a scenario without a file: 'nodes 3; 2s kill leader'" },
@@ -35,13 +35,13 @@ static const struct option_row options[] = {
 };
 
 /* If the operands look like logs, says how to open them.  Returns an exit code. */
-static int refuse_logs_as_scenario(const struct options *line) {
-    const char *word = line->operands[0], *slash = strrchr(word, '/');
+static int refuse_logs_as_scenario(const struct options *options) {
+    const char *word = options->operands[0], *slash = strrchr(word, '/');
     const char *name = slash != NULL ? slash + 1 : word;
-    const char *more = line->operand_count > 1 ? " ..." : "";
+    const char *more = options->operand_count > 1 ? " ..." : "";
     struct stat about;
     const bool is_log = (stat(word, &about) == 0 && S_ISDIR(about.st_mode)) ||
-                        strstr(name, ".log") != NULL || line->operand_count > 1;
+                        strstr(name, ".log") != NULL || options->operand_count > 1;
     if (!is_log || strstr(name, ".ring") != NULL) return EXIT_HOLDS;
     return setup_refuse("logs need a command: `ringleader outage %.100s%s` reports what happened, "
                         "`ringleader replay %.100s%s` shows it",
@@ -49,10 +49,10 @@ static int refuse_logs_as_scenario(const struct options *line) {
 }
 
 /* Without a command the first operand is a scenario.  Catches logs and misspelt commands. */
-static int check_first_operand(const struct options *line) {
-    const char *word = line->operands[0];
+static int check_first_operand(const struct options *options) {
+    const char *word = options->operands[0];
     if (builtin_find(word) != NULL || text_equal(word, COURSE_WORD)) return EXIT_HOLDS;
-    if (access(word, F_OK) == 0) return refuse_logs_as_scenario(line);
+    if (access(word, F_OK) == 0) return refuse_logs_as_scenario(options);
 #define X(name) #name,
     static const char *const names[] = { SUBCOMMANDS(X) };
 #undef X
@@ -63,34 +63,34 @@ static int check_first_operand(const struct options *line) {
 }
 
 /* What a plain `ringleader` does without a terminal. */
-static int run_demo(const struct options *line) {
+static int run_demo(const struct options *options) {
     static char demo[] = "demo", other_ring[] = "first-election", programs[] = "leader-dies";
     /* the demo names the five nodes of the built-in election, and knows which one leads */
-    char *scenario = line->settings.nodes == 5 ? demo : other_ring;
-    if (settings_run_program(&line->settings)) scenario = programs;
-    struct options run = *line;
+    char *scenario = options->settings.nodes == 5 ? demo : other_ring;
+    if (settings_run_program(&options->settings)) scenario = programs;
+    struct options run = *options;
     run.operands = &scenario;
     run.operand_count = 1;
     return cmd_run.main(&run);
 }
 
-static int dashboard_main(const struct options *line) {
-    const struct tui_options asked = options_tui(line);
-    if (line->command_given) return tui_main(&asked);
-    if (line->operand_count > 0)
-        return check_first_operand(line) != EXIT_HOLDS ? EXIT_USAGE : tui_main(&asked);
+static int dashboard_main(const struct options *options) {
+    const struct tui_options asked = options_tui(options);
+    if (options->command_given) return tui_main(&asked);
+    if (options->operand_count > 0)
+        return check_first_operand(options) != EXIT_HOLDS ? EXIT_USAGE : tui_main(&asked);
 
     const bool wants_screen = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0 ||
                               asked.no_terminal || asked.beside != NULL ||
                               asked.scenario_text != NULL || tui_options_name_moment(&asked);
-    return wants_screen ? tui_main(&asked) : run_demo(line);
+    return wants_screen ? tui_main(&asked) : run_demo(options);
 }
 
 const struct subcommand cmd_tui = {
     .name = "tui",
     .operands = "[SCENARIO...]",
     .summary = "the dashboard (the default); to learn: ringleader course",
-    .options = { options, dashboard_options, screen_options },
+    .options = { tui_options, dashboard_options, screen_options },
     .settings = ALL_SETTINGS,
     .takes_program = true,
     .more_help = reference_script,

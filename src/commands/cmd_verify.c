@@ -138,14 +138,14 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
 }
 
 /* Closes the recording. */
-static enum err judge_recording(struct verifier *self, const struct options *line,
+static enum err judge_recording(struct verifier *self, const struct options *options,
                                 struct err_info *info) {
     self->outcome.header = self->recording.header;
     self->sink.put = on_event;
     monitor_init(&self->monitor, &self->recording.header, &self->sink);
-    self->monitor.strict_liveness = options_has(line, "strict-liveness");
+    self->monitor.strict_liveness = options_has(options, "strict-liveness");
     enum err err = judge_events(self, info);
-    outcome_end(&self->outcome, &self->monitor, self->recording.t_us, line);
+    outcome_end(&self->outcome, &self->monitor, self->recording.t_us, options);
     self->outcome.verdict.events = self->events;
     if (err == ERR_NONE) err = check_counts(self, info);
     self->outcome.cut_short = err == ERR_CUT_SHORT;
@@ -154,13 +154,13 @@ static enum err judge_recording(struct verifier *self, const struct options *lin
 }
 
 /* ERR_USAGE: one operand is a trace and another is a log.  ERR_NO_MEMORY. */
-static enum err refuse_trace_with_logs(const struct options *line, struct err_info *info) {
-    const int count = line->operand_count;
+static enum err refuse_trace_with_logs(const struct options *options, struct err_info *info) {
+    const int count = options->operand_count;
     int trace = 0;
     if (count == 1) return ERR_NONE;
-    while (trace < count && !trace_or_logs_is_trace(line->operands[trace])) trace++;
+    while (trace < count && !trace_or_logs_is_trace(options->operands[trace])) trace++;
     for (int i = 0; trace < count && i < count; i++) {
-        const char *path = line->operands[i];
+        const char *path = options->operands[i];
         struct log_reader *reader;
         struct stat about;
         /* A pipe can be read only once.  What is not a log either gets its error as a trace. */
@@ -168,40 +168,40 @@ static enum err refuse_trace_with_logs(const struct options *line, struct err_in
             continue;
         if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode)) continue;
         const enum err err =
-            logs_load(&reader, options_text(line, "rules"), &path, 1, &(struct err_info){ "" });
+            logs_load(&reader, options_text(options, "rules"), &path, 1, &(struct err_info){ "" });
         log_reader_close(reader);
         if (err == ERR_NO_MEMORY) return err;
         if (err != ERR_NONE) continue;
         return err_say(info, ERR_USAGE,
                        "%.150s is a trace and %.150s is not: name either a trace or logs",
-                       line->operands[trace], path);
+                       options->operands[trace], path);
     }
     return ERR_NONE;
 }
 
-static int verify_main(const struct options *line) {
+static int verify_main(const struct options *options) {
     static struct verifier self; /* large */
     struct report report;
     struct err_info info = { "" };
     int code = EXIT_HOLDS;
     memset(&self, 0, sizeof self);
-    enum err err = refuse_trace_with_logs(line, &info);
-    const struct recording_source source = options_recording_source(line);
+    enum err err = refuse_trace_with_logs(options, &info);
+    const struct recording_source source = options_recording_source(options);
     if (err == ERR_NONE) err = recording_take(&self.recording, &source, &info);
     const bool traces = self.recording.of_trace; /* each trace gets a verdict, all logs get one */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces)) return setup_fail(err, &info);
 
-    report_begin(&report, stdout, line, traces ? line->operand_count : 1);
+    report_begin(&report, stdout, options, traces ? options->operand_count : 1);
     for (int i = 0; i < report.total; i++) {
-        const char *path = traces ? line->operands[i] : self.recording.name;
+        const char *path = traces ? options->operands[i] : self.recording.name;
         if (i > 0) {
             memset(&self, 0, sizeof self);
             info.text[0] = '\0';
             err = recording_open(&self.recording, path, &info);
         }
-        self.prints_notes = report.format == REPORT_TEXT && !options_has(line, "quiet");
+        self.prints_notes = report.format == REPORT_TEXT && !options_has(options, "quiet");
         self.outcome.name = self.outcome.source = text_equal(path, "-") ? "stdin" : path;
-        if (err == ERR_NONE) err = judge_recording(&self, line, &info);
+        if (err == ERR_NONE) err = judge_recording(&self, options, &info);
         outcome_error(&self.outcome, err, &info);
         code = exit_code_worse(code, self.outcome.verdict.exit);
         report_outcome(&report, &self.outcome);

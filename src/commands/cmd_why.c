@@ -25,7 +25,7 @@
 #include "why/why.h"
 #include "why/why_node.h"
 
-static const struct option_row options[] = {
+static const struct option_row why_options[] = {
     FORMAT_OPTION("text", "json"),
     AT_OPTION,
     { "seq", "N", "the event with this number (`seq` in the trace)", TAKES_NUMBER, .min = 1,
@@ -130,11 +130,11 @@ static enum err refuse_member(const char *word, struct err_info *info) {
 }
 
 /* ERR_USAGE. */
-static enum err answer(const struct options *line, struct err_info *info) {
+static enum err answer(const struct options *options, struct err_info *info) {
     static struct event event; /* large */
-    struct writer out = { .out = stdout, .json = options_json(line) };
-    if (options_has(line, "seq")) {
-        const uint64_t seq = options_number(line, "seq", 0);
+    struct writer out = { .out = stdout, .json = options_json(options) };
+    if (options_has(options, "seq")) {
+        const uint64_t seq = options_number(options, "seq", 0);
         for (size_t number = 0; number < history->count; number++) {
             if (history_get(history, number, &event)->seq != seq) continue;
             put_event(&out, NULL, number);
@@ -144,7 +144,7 @@ static enum err answer(const struct options *line, struct err_info *info) {
                        "why: --seq %" PRIu64 ": the trace has %zu events and none with that number",
                        seq, history->count);
     }
-    const char *word = options_text(line, "node");
+    const char *word = options_text(options, "node");
     const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
     int64_t at_us = TIME_NEVER;
     if (word != NULL && node == NODE_NONE) {
@@ -152,21 +152,21 @@ static enum err answer(const struct options *line, struct err_info *info) {
         return err_say(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
                        node_name((uint8_t)(header->elect.nodes - 1)));
     }
-    const enum err err = options_moment(line, "at", header, &at_us, info);
+    const enum err err = options_moment(options, "at", header, &at_us, info);
     if (err == ERR_NONE) put_nodes(&out, node, at_us);
     return err;
 }
 
-static int why_main(const struct options *line) {
-    if (options_has(line, "seq") && (options_has(line, "at") || options_has(line, "node")))
+static int why_main(const struct options *options) {
+    if (options_has(options, "seq") && (options_has(options, "at") || options_has(options, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
-    struct trace_input *input = trace_input_open(line);
+    struct trace_input *input = trace_input_open(options);
     while (trace_input_keep_next(input)) continue;
     if (trace_input_failed(input)) return trace_input_close(input);
     (void)setup_fail(input->err, &input->info); /* a trace that is cut short is only a warning */
     header = &input->recording.header;
     history = &input->history;
-    input->err = answer(line, &input->info);
+    input->err = answer(options, &input->info);
     return trace_input_close(input);
 }
 
@@ -174,6 +174,6 @@ const struct subcommand cmd_why = {
     .name = "why",
     .operands = "TRACE|LOG...",
     .summary = "why an event happened, or why a node does not lead",
-    .options = { options, log_options },
+    .options = { why_options, log_options },
     .main = why_main,
 };

@@ -25,7 +25,7 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
 }
 
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
-                 const struct options *line) {
+                 const struct options *options) {
     struct text hint = text_in(self->hint, sizeof self->hint);
     self->verdict = monitor->verdict;
     self->t_us = now_us;
@@ -35,7 +35,7 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->writes = monitor->state.writes;
     (void)monitor_hint(monitor, &hint);
 
-    uint64_t required = options_word_bits(line, "judge", 0);
+    uint64_t required = options_word_bits(options, "judge", 0);
     if (self->header.has_clients || !writes_ready(&self->writes))
         required |= 1u << PROPERTY_W1; /* the verdict depends on it */
     if (unjudged_any(&self->unjudged, required) && self->verdict.exit == EXIT_HOLDS)

@@ -47,4 +47,4 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
 /* Takes the results of a run that has ended at now_us.  It is inconclusive if it holds, but
  * something that --judge names could not be judged. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
-                 const struct options *line);
+                 const struct options *options);

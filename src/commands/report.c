@@ -234,9 +234,9 @@ static void put_junit(struct report *self, const struct outcome *o) {
     fputs("</system-out>\n  </testcase>\n", out);
 }
 
-void report_begin(struct report *self, FILE *out, const struct options *line, int total) {
-    *self = (struct report){ .out = { .out = out, .json = options_json(line) },
-                             .format = (enum report_format)options_word_index(line, "format",
+void report_begin(struct report *self, FILE *out, const struct options *options, int total) {
+    *self = (struct report){ .out = { .out = out, .json = options_json(options) },
+                             .format = (enum report_format)options_word_index(options, "format",
                                                                               REPORT_TEXT),
                              .total = total };
     if (self->format == REPORT_TAP) print(out, "TAP version 13\n1..%d\n", total);

@@ -23,7 +23,7 @@ struct report {
 };
 
 /* Prints what comes before the first of `total` outcomes, in the format that --format names. */
-void report_begin(struct report *self, FILE *out, const struct options *line, int total);
+void report_begin(struct report *self, FILE *out, const struct options *options, int total);
 /* Prints one outcome, counts it, and flushes. */
 void report_outcome(struct report *self, const struct outcome *outcome);
 /* Prints the sum, if the format has one; in text only after several outcomes. */

@@ -74,7 +74,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 }
 
 /* The command that shows the moment at_us: in the trace, or in one made by running it again. */
-static void write_look(const struct options *line, const struct scenario_job *job, int64_t at_us,
+static void write_look(const struct options *options, const struct scenario_job *job, int64_t at_us,
                        struct text *out) {
     const char *trace = job->trace;
     if (trace[0] != '\0' && !text_equal(trace, "-")) {
@@ -83,15 +83,16 @@ static void write_look(const struct options *line, const struct scenario_job *jo
         text_add(out, "to look: run it with --trace FILE, then ");
         trace = "FILE";
     } else {
-        struct settings settings = line->settings;
+        struct settings settings = options->settings;
         settings.given |= SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
         settings.seed = job->header.seed;
         settings.engine = ENGINE_SIM;
         trace = "look.jsonl";
         text_addf(out, "look: ringleader run -q --trace %s", trace);
         settings_print_options(&settings, out);
-        if (options_has(line, "for")) text_addf(out, " --for %s", options_text(line, "for"));
-        if (options_has(line, "step")) text_addf(out, " --step %s", options_text(line, "step"));
+        if (options_has(options, "for")) text_addf(out, " --for %s", options_text(options, "for"));
+        if (options_has(options, "step"))
+            text_addf(out, " --step %s", options_text(options, "step"));
         text_add_char(out, ' ');
         text_add_shell_word(out, job->source);
         settings_print_program(&settings, out);
@@ -122,12 +123,12 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
     }
 }
 
-void scenario_job_play(const struct options *line, const struct scenario_job *job,
+void scenario_job_play(const struct options *options, const struct scenario_job *job,
                        struct narrator *narrator, struct outcome *outcome) {
     static struct session session; /* large */
     const struct session_options opening = { .header = &job->header,
                                              .scenario = job->scenario,
-                                             .for_us = options_us(line, "for", 0) };
+                                             .for_us = options_us(options, "for", 0) };
     struct collector collector = { { on_event }, job, &session.monitor, .outcome = outcome };
     *outcome = (struct outcome){ .name = job->header.scenario,
                                  .source = job->shown,
@@ -137,7 +138,7 @@ void scenario_job_play(const struct options *line, const struct scenario_job *jo
     /* The engine is opened first, so that an earlier trace survives if that fails. */
     if (session_open(&session, &opening) == ERR_NONE && job->trace[0] != '\0') {
         FILE *trace =
-            output_open(options_overwrite_policy(line), job->trace, OUTPUT_TRACE, &session.info);
+            output_open(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &session.info);
         if (trace != NULL) session_write(&session, trace);
         else session.err = ERR_WRITE;
     }
@@ -145,33 +146,33 @@ void scenario_job_play(const struct options *line, const struct scenario_job *jo
         outcome_error(outcome, session_close(&session), &session.info);
         return;
     }
-    if (options_has(line, "speed"))
-        engine_speed(&session.engine, (uint32_t)options_speed_permille(line, "speed", 1000),
+    if (options_has(options, "speed"))
+        engine_speed(&session.engine, (uint32_t)options_speed_permille(options, "speed", 1000),
                      TIME_NEVER, 0);
-    session.monitor.strict_liveness = options_has(line, "strict-liveness");
+    session.monitor.strict_liveness = options_has(options, "strict-liveness");
     session.to = &collector.sink;
     narrate_to_end(&session, job, narrator);
     (void)session_close(&session);
 
-    outcome_end(outcome, &session.monitor, session.now_us, line);
+    outcome_end(outcome, &session.monitor, session.now_us, options);
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&
         job->scenario->suits[0] != '\0')
         outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits), NULL);
     struct text look = text_in(outcome->look, sizeof outcome->look);
-    if (collector.failed_us > 0) write_look(line, job, collector.failed_us, &look);
+    if (collector.failed_us > 0) write_look(options, job, collector.failed_us, &look);
     outcome_error(outcome, session.err, &session.info);
 }
 
-int scenario_job_prepare(const struct options *line, struct scenario_job *job,
+int scenario_job_prepare(const struct options *options, struct scenario_job *job,
                          struct complaints *wrong) {
     struct scenario *scenario = job->scenario;
-    const int step = (int)options_number(line, "step", 0);
+    const int step = (int)options_number(options, "step", 0);
     struct text trace = text_in(job->trace, sizeof job->trace);
     job->shown = text_equal(job->source, "-") ? "stdin" : job->source;
-    if (!setup_header(&line->settings, scenario, job->source, &job->header, wrong))
+    if (!setup_header(&options->settings, scenario, job->source, &job->header, wrong))
         return setup_say(wrong);
-    if (options_has(line, "trace"))
-        output_trace_name(options_text(line, "trace"), job->header.scenario, &trace);
+    if (options_has(options, "trace"))
+        output_trace_name(options_text(options, "trace"), job->header.scenario, &trace);
     if (step == 0) return EXIT_HOLDS;
     if (step > scenario->exercise.step_count)
         return setup_refuse("--step: %s has no step %d", job->shown, step);
@@ -184,16 +185,16 @@ int scenario_job_prepare(const struct options *line, struct scenario_job *job,
     return EXIT_HOLDS;
 }
 
-int scenario_job_run_silently(const struct options *line, const struct scenario *scenario,
+int scenario_job_run_silently(const struct options *options, const struct scenario *scenario,
                               const char *source, struct outcome *out) {
     static struct scenario copy;    /* large */
     static struct scenario_job job; /* *out points into it */
     struct complaints wrong;
     copy = *scenario;
     job = (struct scenario_job){ .source = source, .scenario = &copy };
-    const int code = scenario_job_prepare(line, &job, &wrong);
+    const int code = scenario_job_prepare(options, &job, &wrong);
     if (code != EXIT_HOLDS) return code;
-    scenario_job_play(line, &job, &(struct narrator){ .out = stderr, .level = NARRATE_SILENT },
+    scenario_job_play(options, &job, &(struct narrator){ .out = stderr, .level = NARRATE_SILENT },
                       out);
     return out->verdict.exit;
 }

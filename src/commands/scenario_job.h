@@ -22,15 +22,15 @@ struct scenario_job {
 /* Completes a job whose source and scenario are set, by the options of `run`; --step removes the
  * other steps from the scenario.  Prints errors, leaves warnings in *wrong, and returns the exit
  * code so far. */
-int scenario_job_prepare(const struct options *line, struct scenario_job *job,
+int scenario_job_prepare(const struct options *options, struct scenario_job *job,
                          struct complaints *wrong);
 
 /* Plays a prepared job to its end.  outcome->verdict.exit is its exit code, and *outcome borrows
  * its names from the job. */
-void scenario_job_play(const struct options *line, const struct scenario_job *job,
+void scenario_job_play(const struct options *options, const struct scenario_job *job,
                        struct narrator *narrator, struct outcome *outcome);
 
 /* Prepares and plays a copy of the scenario, and prints only errors.  Returns the exit code.  The
  * names in *out are valid until the next call. */
-int scenario_job_run_silently(const struct options *line, const struct scenario *scenario,
+int scenario_job_run_silently(const struct options *options, const struct scenario *scenario,
                               const char *source, struct outcome *out);

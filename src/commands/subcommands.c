@@ -78,15 +78,15 @@ static void advise_to_flush(void) {
         "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
 }
 
-int subcommand_run(const struct options *line) {
-    const struct subcommand *command = subcommand_find(line->command);
+int subcommand_run(const struct options *options) {
+    const struct subcommand *command = subcommand_find(options->command);
     int code = EXIT_HOLDS;
     /* Only for a person who is waiting, and not across the dashboard. */
     if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
         programs_launcher.slow_init = advise_to_flush;
-    if (options_has(line, "help")) help_print(line->command_given ? command : NULL);
-    else if (options_has(line, "version")) print(stdout, "%s\n", program_version);
-    else code = command->main(line);
+    if (options_has(options, "help")) help_print(options->command_given ? command : NULL);
+    else if (options_has(options, "version")) print(stdout, "%s\n", program_version);
+    else code = command->main(options);
     return output_end(code);
 }
 

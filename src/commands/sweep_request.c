@@ -9,14 +9,14 @@
 #include "scenario/setting.h"
 #include "sim/fault_plan.h"
 
-void sweep_request_read(struct sweep_request *self, const struct options *line) {
+void sweep_request_read(struct sweep_request *self, const struct options *options) {
     const struct option_range nodes =
-        options_range(line, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
+        options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
     const struct option_range seeds =
-        options_range(line, "seeds", (struct option_range){ 1, 1000 });
-    const struct option_part shard = options_part(line, "shard", (struct option_part){ 1, 1 });
+        options_range(options, "seeds", (struct option_range){ 1, 1000 });
+    const struct option_part shard = options_part(options, "shard", (struct option_part){ 1, 1 });
 
-    const struct settings *settings = &line->settings;
+    const struct settings *settings = &options->settings;
     struct plan_options *plan = &self->plan;
     *self = (struct sweep_request){
         .plan = { .nodes_min = (uint8_t)nodes.first,
@@ -25,15 +25,15 @@ void sweep_request_read(struct sweep_request *self, const struct options *line) 
                   .broken = settings->broken,
                   .timers = settings->timers,
                   .max_outage_us = settings->max_outage_us,
-                  .faults_us = options_us(line, "for", 0),
-                  .messages = line->repeated,
-                  .message_count = line->repeated_count },
+                  .faults_us = options_us(options, "for", 0),
+                  .messages = options->repeated,
+                  .message_count = options->repeated_count },
         .programs = settings->programs,
         .first_seed = seeds.first,
         .last_seed = seeds.last,
         .shard = shard.index,
         .shards = shard.count,
-        .as_found = options_has(line, "no-shorten"),
+        .as_found = options_has(options, "no-shorten"),
     };
     if (settings_run_program(settings)) {
         plan->programs = &self->programs;
@@ -47,12 +47,13 @@ void sweep_request_read(struct sweep_request *self, const struct options *line) 
 
     struct text again = text_in(self->options, sizeof self->options);
     settings_print_options(settings, &again);
-    if (options_has(line, "nodes")) text_addf(&again, " --nodes %s", options_text(line, "nodes"));
-    if (options_has(line, "for")) text_addf(&again, " --for %s", options_text(line, "for"));
+    if (options_has(options, "nodes"))
+        text_addf(&again, " --nodes %s", options_text(options, "nodes"));
+    if (options_has(options, "for")) text_addf(&again, " --for %s", options_text(options, "for"));
     if (self->as_found) text_add(&again, " --no-shorten");
-    for (int i = 0; i < line->repeated_count; i++) {
+    for (int i = 0; i < options->repeated_count; i++) {
         text_add(&again, " --tell ");
-        text_add_shell_word(&again, line->repeated[i]);
+        text_add_shell_word(&again, options->repeated[i]);
     }
     settings_print_program(settings, &again);
 }

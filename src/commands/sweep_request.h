@@ -8,4 +8,4 @@
 
 /* Fills in the defaults, which differ for programs.  *self borrows from the command line and points
  * into itself, so it must not move. */
-void sweep_request_read(struct sweep_request *self, const struct options *line);
+void sweep_request_read(struct sweep_request *self, const struct options *options);

@@ -11,10 +11,10 @@
 #include "run/setup.h"
 #include "threads/cluster.h"
 
-struct trace_input *trace_input_open(const struct options *line) {
+struct trace_input *trace_input_open(const struct options *options) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
-    const struct recording_source source = options_recording_source(line);
+    const struct recording_source source = options_recording_source(options);
     self.err = recording_take(&self.recording, &source, &self.info);
     return &self;
 }

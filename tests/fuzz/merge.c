@@ -28,12 +28,12 @@ static void put_in(const void *bytes, size_t size) {
 
 /* What it prints goes to `said`; 0: it was refused. */
 static size_t merge(char *said, size_t bytes) {
-    static const struct options line = {
+    static const struct options options = {
         .value_count = 2, .value = { { .name = "merge" }, { "format", .text = "json" } }
     };
     rewind(out);
     must(ftruncate(STDOUT_FILENO, 0) == 0, "no file");
-    const int code = cmd_sweep.main(&line);
+    const int code = cmd_sweep.main(&options);
     fflush(stdout);
     const ssize_t length = pread(STDOUT_FILENO, said, bytes - 1, 0);
     must(length >= 0 && (length == 0) == (code == EXIT_USAGE), "neither a sum nor refused");
