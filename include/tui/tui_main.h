@@ -6,11 +6,16 @@
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 
+struct dashboard;
+
 /* `tui` and `replay`. */
 int tui_main(const struct tui_options *options);
 /* `snapshot TRACE`: one screen of a recorded run, without a terminal; what went wrong on `errors`.
  */
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors);
-/* Restore the terminal, if the dashboard has it.  Async-signal-safe. */
+
+/* The one dashboard of the program, for a display that shows more than its cells. */
+struct dashboard *tui_dashboard(void);
+/* Restores the terminal, if the dashboard has it.  Async-signal-safe. */
 void tui_restore_terminal(void);

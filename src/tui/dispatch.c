@@ -14,7 +14,7 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/timeline.h"
 #include "tui/seek.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
@@ -48,10 +48,10 @@ static bool paste_takes(struct dashboard *d, int code) {
 }
 
 static void click_at(struct dashboard *d, int row, int col) {
-    struct click click = cells_click(&d->cells, row, col);
+    struct click click = cells_click(d->cells, row, col);
     const int code = (int)click.number;
     for (int off = -1; off <= 1 && click.on == CLICK_NOTHING; off += 2) { /* lines are thin */
-        const struct click near = cells_click(&d->cells, row + off, col);
+        const struct click near = cells_click(d->cells, row + off, col);
         if (near.on == CLICK_EVENT) click = near;
     }
     if (click.on == CLICK_NODE && click.number >= d->view->nodes) {
@@ -59,17 +59,17 @@ static void click_at(struct dashboard *d, int row, int col) {
         return;
     }
     for (int i = d->on_top_count; i >= 0; i--) {
-        const struct page *page = i > 0 ? d->on_top[i - 1] : d->page;
+        const struct page *page = i > 0 ? d->on_top[i - 1] : page_full(d);
         if (page->click != NULL && page->click(d, click)) return;
     }
     if (click.on == CLICK_NODE) d->selected = (uint8_t)click.number;
     if (click.on == CLICK_TIME) timeline_go(d, click.number);
-    if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells.rows - 1))
+    if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells->rows - 1))
         press_key(d, keymap_find(d, code), code);
 }
 
 /* Are PgUp and PgDn a presenter's clicker now? */
-static bool playlist_has_clicker(const struct dashboard *d) {
+static bool has_clicker(const struct dashboard *d) {
     const struct page *top = page_on_top(d);
     const bool presents = playlist_place(d).lecture || (d->projector && dashboard_shows_lesson(d));
     return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
@@ -83,8 +83,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     d->changed = true;
     if (paste_takes(d, code)) return;
 
-    const bool is_clicker =
-        (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && playlist_has_clicker(d);
+    const bool is_clicker = (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && has_clicker(d);
     const struct key *key =
         is_clicker ? keymap_find_on(d, &main_page, true, code) : keymap_find(d, code);
     if (key == NULL || key->press != key_redraw) answer_begin(d, false);
@@ -93,7 +92,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     } else if (key != NULL) {
         press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
-        if (keymap_find_on(d, d->page, true, code) != NULL)
+        if (keymap_find_on(d, page_full(d), true, code) != NULL)
             answer_refuse(d, "Esc first, then %s", code_name(code));
         else if (!subject_info[d->view->header.subject].takes_faults)
             answer_refuse(d, "%s", dashboard_why_no_branch(d));

@@ -15,6 +15,7 @@
 #include "trace/subject.h"
 #include "tui/dispatch.h"
 #include "tui/draw/ansi.h"
+#include "tui/draw/cells.h"
 #include "tui/keys/suspend.h"
 #include "tui/model/actions.h"
 #include "tui/model/answer.h"
@@ -27,10 +28,13 @@
 #include "tui/model/playlist.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
+#include "tui/pages/menu_worlds.h"
 #include "tui/pages/page_wrong.h"
+#include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
 #include "tui/script.h"
 #include "tui/seek.h"
+#include "tui/terminal/codes.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
@@ -95,8 +99,8 @@ static void find_size(struct dashboard *d) {
     if (d->next->given->rows > 0) d->rows = d->next->given->rows;
     if (d->next->given->cols > 0) d->cols = d->next->given->cols;
 
-    if (d->resized.row > 0) d->rows = d->resized.row;
-    if (d->resized.col > 0) d->cols = d->resized.col;
+    if (d->script_rows > 0) d->rows = d->script_rows;
+    if (d->script_cols > 0) d->cols = d->script_cols;
 }
 
 static void draw(struct dashboard *d) {
@@ -104,9 +108,9 @@ static void draw(struct dashboard *d) {
     find_size(d);
     const bool caught_up = intake_second_world(d);
     screen_draw(d);
-    loop.unpainted = !display_draw(&d->cells, d->theme);
+    loop.unpainted = !display_draw(d->cells, d->theme);
     d->drawn_us = clock_now_us();
-    if (loop.cast != NULL) ansi_cast_frame(loop.cast, &d->cells, d->theme, d->drawn_us);
+    if (loop.cast != NULL) ansi_cast_frame(loop.cast, d->cells, d->theme, d->drawn_us);
     d->changed = !caught_up;
 }
 
@@ -166,8 +170,10 @@ static void turn(struct dashboard *d) {
 /* ---- open, run, close ------------------------------------------------------------------- */
 
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
+    static struct cells cells; /* only the part that is in use takes memory */
     const struct tui_options *options = &next->options;
-    memset(d, 0, offsetof(struct dashboard, cells));
+    memset(d, 0, offsetof(struct dashboard, script_rows));
+    d->cells = &cells;
     memset(&loop, 0, sizeof loop);
     d->branch = &d->branches.branch[0];
     d->session = d->branch->session = session;
@@ -187,7 +193,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->reading = !d->live;
     d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
     d->branch->speed_permille = d->past_speed_permille;
-    page_reset_all(d);
+    page_reset_all(d, session->header.subject == SUBJECT_LOGS ? &pages_of_logs : &pages_of_ring);
 
     d->branch->recorder = calloc(1, sizeof *d->branch->recorder);
     if (d->branch->recorder == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
@@ -255,7 +261,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
         answer_refuse(d, "%s", warning);
         d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
     }
-    if (d->next->two_worlds) worlds_toggle(d);
+    if (d->next->two_worlds && !worlds_toggle(d)) menu_worlds(d);
     actions_begin(d);
     seek_begin(d);
     draw(d);

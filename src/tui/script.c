@@ -26,6 +26,7 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/picture.h"
 #include "tui/model/dashboard.h"
+#include "tui/terminal/codes.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
 
@@ -254,7 +255,7 @@ static bool find_on_screen(const struct cells *cells, const char *text, struct t
 
 static bool write_screen(struct dashboard *d, const char *path) {
     if (text_equal(path, "-")) {
-        picture_write(&d->cells, PICTURE_TEXT, d->theme, stdout);
+        picture_write(d->cells, PICTURE_TEXT, d->theme, stdout);
         (void)fflush(stdout);
         output_note(stdout);
         d->over = ferror(stdout) != 0; /* output_end() says why */
@@ -263,7 +264,7 @@ static bool write_screen(struct dashboard *d, const char *path) {
     enum picture_format format = PICTURE_TEXT;
     picture_format(path, &format);
     FILE *file = output_new(path, true, &script.failure);
-    if (file != NULL) picture_write(&d->cells, format, d->theme, file);
+    if (file != NULL) picture_write(d->cells, format, d->theme, file);
     return output_close_new(file, path, &script.failure);
 }
 
@@ -278,7 +279,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         if (d->changed) return false;
         if (step.kind == CLICK) key.code = CODE_MOUSE;
         if (step.text[0] == '\0' ||
-            find_on_screen(&d->cells, step.text, &key) != (step.kind == WAIT_NOT))
+            find_on_screen(d->cells, step.text, &key) != (step.kind == WAIT_NOT))
             break;
         if (real_us < step.timeout_us) return false;
         err_info_say(&script.failure, "\"%.300s\" did not %s within %s", step.text,
@@ -294,7 +295,8 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         return false;
     case SCREEN: return !d->changed && write_screen(d, step.text);
     case RESIZE:
-        d->resized = key;
+        d->script_rows = step.row;
+        d->script_cols = step.col;
         key.code = CODE_RESIZE;
         break;
     case QUIT: d->over = true; return false;
@@ -330,5 +332,5 @@ void script_report(const struct dashboard *d) {
     if (script.failure.text[0] == '\0') return;
     print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,
           step.kind == SCREEN ? "" : "; the screen shows:");
-    if (step.kind != SCREEN) picture_write(&d->cells, PICTURE_TEXT, d->theme, stderr);
+    if (step.kind != SCREEN) picture_write(d->cells, PICTURE_TEXT, d->theme, stderr);
 }

@@ -35,7 +35,7 @@
 #include "tui/model/worlds.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
@@ -59,9 +59,10 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
         if (!actions_read_moment(d, in, &t_us, &count)) return false;
         past_go_to_event(d, t_us, count);
     } else if (text_equal(word, "view")) {
-        for (int i = 0; pages_of_ring[i] != NULL; i++) {
-            if (pages_of_ring[i]->kind == PAGE_FULL && reader_word(in, pages_of_ring[i]->name))
-                return page_open_named(d, pages_of_ring[i]->name);
+        for (int i = 0; pages_of_ring.pages[i] != NULL; i++) {
+            if (pages_of_ring.pages[i]->kind == PAGE_FULL &&
+                reader_word(in, pages_of_ring.pages[i]->name))
+                return page_open_named(d, pages_of_ring.pages[i]->name);
         }
         return reader_fail(in);
     } else if (text_equal(word, "branch")) {
@@ -78,7 +79,7 @@ static bool do_word(struct dashboard *d, const char *word, struct reader *in) {
             return reader_fail_with(in, "no lesson waits for this key");
     } else if (text_equal(word, "return")) {
         page_home(d);
-        if (!d->session->player.detour || !lesson_key(d, &(int){ CODE_ENTER }))
+        if (!press_enter_on_detour(d))
             return reader_fail_with(in, "there is no lesson to return to");
     } else if (text_equal(word, "play")) {
         if (!reader_text(in, rest, TYPED_BYTES)) return reader_fail(in);
@@ -135,7 +136,7 @@ static bool do_line(struct dashboard *d, struct reader *in) {
         return submit_batch(d, in) && reader_word(in, words[i]) && do_word(d, words[i], in) &&
                reader_end(in);
     }
-    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         for (const char *const *word = (*page)->link_words; word != NULL && *word != NULL; word++) {
             if (!reader_is(in, *word)) continue;
             return submit_batch(d, in) && reader_word(in, *word) &&

@@ -36,6 +36,7 @@
 #include "tui/pages/screen.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
+#include "tui/terminal/tty.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
@@ -219,7 +220,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     d->cols = options->cols > 0 ? options->cols : 80;
     if (options->view != NULL) page_open_named(d, options->view);
     screen_draw(d);
-    picture_write(&d->cells, format, d->theme, out);
+    picture_write(d->cells, format, d->theme, out);
     return ERR_NONE;
 }
 
@@ -234,4 +235,12 @@ int tui_snapshot(const struct tui_options *options, enum picture_format format, 
     loop_close(&dashboard);
     session_close(&session);
     return setup_fail(err, &session.info);
+}
+
+void tui_restore_terminal(void) {
+    if (!IN_BROWSER) tty_restore();
+}
+
+struct dashboard *tui_dashboard(void) {
+    return &dashboard;
 }

@@ -25,7 +25,7 @@
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
@@ -107,7 +107,7 @@ static bool is_called_for(const struct dashboard *d, int code) {
 /* A key has a row for each word that it may be called: the useful one counts. */
 static struct shown button_for(const struct dashboard *d, int code, const char *word) {
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
-    const int count = keymap_of_page(d, page_on_top(d), keys);
+    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     bool useful = false;
     if (key == NULL) return (struct shown){ code, "", false };
     for (int i = 0; i < count && !useful; i++) {
@@ -141,7 +141,7 @@ static void place_buttons(const struct dashboard *d, struct shown shown[PLACES])
 /* The key whose word begins what a lesson asks for, as r for "revive A". */
 static struct shown button_for_request(const struct dashboard *d, const char *request) {
     const struct key *keys[KEYS_MAX];
-    const int count = keymap_of_page(d, page_on_top(d), keys);
+    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
         const int code = keymap_if_useful(d, keys[i]);
         if (code != CODE_NONE && keys[i]->word != NULL && text_starts(request, keys[i]->word))
@@ -198,7 +198,7 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown shown[PLACES];
     const struct key *keys[KEYS_MAX];
-    const int count = keymap_of_page(d, page_on_top(d), keys);
+    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     place_buttons(d, shown);
     follow_lesson(d, shown);
     writer_begin(json, "buttons", '[');
@@ -285,9 +285,9 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
-        add_rows(&d->cells, layout.message.row, d->cells.rows, out);
+        add_rows(d->cells, layout.message.row, d->cells->rows, out);
     } else if (page == &help_page) {
-        add_rows(&d->cells, 0, layout.message.row - layout.timeline.rows, out);
+        add_rows(d->cells, 0, layout.message.row - layout.timeline.rows, out);
     } else if (page == &main_page) {
         if (d->playhead->past) text_addf(out, "In the past, at %s. ", short_time(d->now_us).at);
         else if (d->branch->paused) text_add(out, "The clock stands. ");
@@ -300,7 +300,7 @@ static void say_opened(const struct dashboard *d, struct text *out) {
     } else if (page == &prompt_page) {
         text_add(out, prompt_error());
     } else if (page->kind != PAGE_INPUT) {
-        add_rows(&d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
+        add_rows(d->cells, layout.body.row, layout.body.row + layout.body.rows, out);
     }
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/require.h"
 #include "base/text.h"
 #include "io/writer.h"
 #include "run/second_run.h"
@@ -17,8 +18,10 @@
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
+#include "tui/terminal/codes.h"
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
+#include "tui/tui_main.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 #include "view/story.h"
@@ -80,7 +83,7 @@ static int write_piece(struct writer *json, const struct cells *cells, int row, 
  * and what buttons_write() and spoken_write() add.
  * keyed, themed: since the last frame a key was pressed; the theme has changed */
 static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
-    const struct cells *cells = &d->cells;
+    const struct cells *cells = d->cells;
     const struct page *page = page_on_top(d);
     struct writer json = { .out = out, .json = true };
     struct layout layout;
@@ -205,7 +208,8 @@ bool display_draw(const struct cells *cells, enum theme theme) {
         uint32_t news;
         int64_t real_us;
     } sent = { .theme = THEME_COUNT };
-    struct dashboard *d = (void *)((uintptr_t)cells - offsetof(struct dashboard, cells));
+    struct dashboard *d = tui_dashboard();
+    REQUIRE(cells == d->cells);
     const uint32_t news = news_hash(d);
     const bool only_moves = !keyed && !dashboard_time_is_stopped(d) && news == sent.news;
     if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US) return true;

@@ -14,7 +14,7 @@
 
 #include "tui/keys/key_navigation.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 
@@ -33,9 +33,9 @@ static unsigned pick(unsigned below) {
 
 /* Every code of every page but those that quit. */
 static void collect_codes(void) {
-    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int k = keymap_of_page(NULL, *page, keys); k-- > 0;) {
+        for (int k = keymap_of_page(&pages_of_ring, *page, keys); k-- > 0;) {
             int each[KEY_CODES_MAX];
             for (int n = key_codes(keys[k], each); n-- > 0;) {
                 bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;

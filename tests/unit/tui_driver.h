@@ -22,7 +22,7 @@
 #include "tui/model/next_run.h"
 #include "tui/model/playback.h"
 #include "tui/pages/screen.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/tui_options.h"
 
 #include "unit/test.h"
@@ -55,7 +55,7 @@ static inline const char *screen(void) {
     screen_draw(&d);
     for (int row = 0; row < d.rows; row++) {
         bytes[length++] = '\n';
-        length += cells_row_text(&d.cells, row, bytes + length, CELLS_ROW_BYTES - 1);
+        length += cells_row_text(d.cells, row, bytes + length, CELLS_ROW_BYTES - 1);
     }
     return bytes;
 }

@@ -15,7 +15,7 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/save.h"
 #include "tui/script.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
@@ -52,7 +52,7 @@ enum { WAYS = COUNT_OF(ways) };
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     const struct key *keys[KEYS_MAX];
     int count = 0;
-    for (int i = keymap_of_page(NULL, page, keys); i-- > 0;) {
+    for (int i = keymap_of_page(&pages_of_ring, page, keys); i-- > 0;) {
         key_function *function = keys[i]->press;
         if (function == key_quit || function == save_by_key || function == save_screen_by_key)
             continue;
@@ -76,7 +76,7 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
 
 TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
-    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
         if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0) continue;
         const struct key *key = keymap_find(&d, codes[0]);
@@ -87,9 +87,9 @@ TEST(the_key_of_a_page_is_not_taken_by_another) {
 
 /* A misspelt name would be a key that does nothing. */
 TEST(every_name_in_a_table_is_a_key) {
-    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(NULL, *page, keys); i-- > 0;) {
+        for (int i = keymap_of_page(&pages_of_ring, *page, keys); i-- > 0;) {
             char names[200];
             int codes[KEY_CODES_MAX];
             snprintf(names, sizeof names, "%s %s", keys[i]->label,
@@ -111,7 +111,7 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             page_home(&d);
-            d.page = &main_page;
+            page_open(&d, &main_page);
             if (d.playhead->past) press('n');
             type(way->type);
             if (codes[i] != 'S' && codes[i] != 'w') press(codes[i]);
@@ -138,10 +138,10 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
                 press(*code);
             }
             draw_at(rows, 100);
-            before = d.cells;
+            before = *d.cells;
             press(codes[i]);
             draw_at(rows, 100);
-            if (!d.over && memcmp(&before.cell, &d.cells.cell, sizeof before.cell) == 0)
+            if (!d.over && memcmp(&before.cell, &d.cells->cell, sizeof before.cell) == 0)
                 fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]));
         }
     }
@@ -164,9 +164,9 @@ static void is_in_help(const char *text) {
 
 TEST(the_help_finds_every_key_word_and_statement) {
     open_ring("");
-    for (const struct page *const *page = pages_of_ring; *page != NULL; page++) {
+    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(&d, *page, keys); i-- > 0;) {
+        for (int i = keymap_of_page(d.page_set, *page, keys); i-- > 0;) {
             if (keys[i]->help != NULL) is_in_help(keys[i]->help);
             if (keys[i]->help != NULL && keys[i]->word != NULL) is_in_help(keys[i]->word);
         }
@@ -190,12 +190,12 @@ TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {
     type("3");
     for (int i = 0; i < STORY_STEPS_MAX; i++) type("kr");
     incident_pick(&d, STORY_STEPS_MAX / 2);
-    const uint64_t first = story_cursor.story.step[story_cursor.at].first;
+    const uint64_t first = d.story_cursor.story.step[d.story_cursor.at].first;
     type("krkr");
     draw_at(30, 100);
-    assert_true(story_cursor.picked);
-    assert_int_equal(story_cursor.at, STORY_STEPS_MAX / 2 - 4);
-    assert_int_equal(story_cursor.story.step[story_cursor.at].first, first);
+    assert_true(d.story_cursor.picked);
+    assert_int_equal(d.story_cursor.at, STORY_STEPS_MAX / 2 - 4);
+    assert_int_equal(d.story_cursor.story.step[d.story_cursor.at].first, first);
 }
 
 /* A semicolon is a newline. */

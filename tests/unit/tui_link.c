@@ -28,11 +28,10 @@
 #include "tui/model/playlist.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
-#include "tui/pages/incident.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
 #include "tui/seek.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
 
@@ -206,7 +205,7 @@ static void look(struct seen *out) {
     struct text line = text_in(out->line, sizeof out->line);
     assert_null(link_write(&d, &line));
     d.branch->paused = true;
-    d.playhead->playing = story_cursor.picked = false;
+    d.playhead->playing = d.story_cursor.picked = false;
     d.past_speed_permille = d.branch->speed_permille;
     d.answer[0] = '\0';
     while (!intake_second_world(&d)) continue;

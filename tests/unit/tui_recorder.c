@@ -22,7 +22,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
 #include "tui/model/recorder.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "view/view.h"
 
 #include "unit/tui_driver.h"

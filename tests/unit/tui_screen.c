@@ -22,7 +22,7 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/save.h"
 #include "tui/pages/screen.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
@@ -42,7 +42,7 @@ static int below(int bound) {
 static int any_code(void) {
     const struct key *keys[KEYS_MAX];
     int codes[KEY_CODES_MAX];
-    const int at = below(keymap_of_page(&d, page_on_top(&d), keys));
+    const int at = below(keymap_of_page(d.page_set, page_on_top(&d), keys));
     const struct key *key = keys[at];
     const int count = key_codes(key, codes);
     const bool quits_or_writes =
@@ -52,9 +52,9 @@ static int any_code(void) {
 
 /* Every cell can be drawn; in ASCII it is ASCII. */
 static void assert_sound(void) {
-    for (int row = 0; row < d.cells.rows; row++) {
-        for (int col = 0; col < d.cells.cols; col++) {
-            const struct cell *cell = &d.cells.cell[row][col];
+    for (int row = 0; row < d.cells->rows; row++) {
+        for (int col = 0; col < d.cells->cols; col++) {
+            const struct cell *cell = &d.cells->cell[row][col];
             if (cell->rune >= ' ' && cell->rune <= (d.ascii ? '~' : 0xffff) &&
                 cell->style < STYLE_COUNT) {
                 continue;
@@ -91,16 +91,16 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
             assert_sound();
-            for (int p = 0; pages_of_ring[p] != NULL; p++)
-                seen |= (unsigned)(pages_of_ring[p] == page_on_top(&d)) << p;
+            for (int p = 0; pages_of_ring.pages[p] != NULL; p++)
+                seen |= (unsigned)(pages_of_ring.pages[p] == page_on_top(&d)) << p;
             if (below(12) == 0) any_statement();
             else if (below(12) == 0) click(below(60), below(200));
             else press(any_code());
             if (below(4) == 0) pass(below(200) * US_PER_MS);
         }
     }
-    for (int p = 0; pages_of_ring[p] != NULL; p++) /* only programs have output */
-        assert_true((seen >> p & 1) != 0 || pages_of_ring[p] == &output_page);
+    for (int p = 0; pages_of_ring.pages[p] != NULL; p++) /* only programs have output */
+        assert_true((seen >> p & 1) != 0 || pages_of_ring.pages[p] == &output_page);
 }
 
 /* ---- what is drawn where ------------------------------------------------------------------- */
@@ -126,7 +126,7 @@ TEST(a_click_on_a_panel_selects_its_node) {
             const struct stage *stage = stage_now();
             for (int node = 0; node < nodes; node++) {
                 const struct rect panel = stage->panel[node];
-                assert_int_equal(d.cells.cell[panel.row][panel.col + 2].rune, 'A' + node);
+                assert_int_equal(d.cells->cell[panel.row][panel.col + 2].rune, 'A' + node);
                 click(panel.row + panel.rows - 1, panel.col + panel.cols - 1);
                 assert_int_equal(d.selected, node);
             }
@@ -135,10 +135,10 @@ TEST(a_click_on_a_panel_selects_its_node) {
 }
 
 static bool is_whole(struct rect panel) {
-    const struct cell *top = &d.cells.cell[panel.row][panel.col];
-    const struct cell *last = &d.cells.cell[panel.row + panel.rows - 1][panel.col];
+    const struct cell *top = &d.cells->cell[panel.row][panel.col];
+    const struct cell *last = &d.cells->cell[panel.row + panel.rows - 1][panel.col];
     for (int row = 1; row < panel.rows - 1; row++) {
-        const struct cell *cell = &d.cells.cell[panel.row + row][panel.col];
+        const struct cell *cell = &d.cells->cell[panel.row + row][panel.col];
         if (cell->rune != U'│' || cell[panel.cols - 1].rune != U'│') return false;
     }
     return top->rune == U'╭' && top[panel.cols - 1].rune == U'╮' && last->rune == U'╰' &&
@@ -158,7 +158,7 @@ static int count_tokens(void) {
     int count = 0;
     for (int row = 2; row < d.rows - 3; row++) {
         for (int col = 1; col < d.cols - 3; col++) {
-            const struct cell *cell = &d.cells.cell[row][col];
+            const struct cell *cell = &d.cells->cell[row][col];
             const bool sign = cell->rune == U'◇' || cell->rune == U'◉' || cell->rune == U'♥' ||
                               cell->rune == U'✗';
             const enum style style = (enum style)cell->style;
@@ -166,7 +166,7 @@ static int count_tokens(void) {
                 (style == STYLE_TOKEN_LEADER || style == STYLE_BAD)) {
                 assert_true(has_its_sign(cell));
             }
-            count += sign && d.cells.under[row][col].on == CLICK_NOTHING &&
+            count += sign && d.cells->under[row][col].on == CLICK_NOTHING &&
                      (style == STYLE_TOKEN_ELECTION || style == STYLE_TOKEN_LEADER ||
                       style == STYLE_BAD);
         }
@@ -218,13 +218,13 @@ TEST(selecting_another_node_moves_nothing_but_the_highlight) {
     for (int i = 0; i < 3; i++) {
         press('1');
         draw_at(sizes[i][0], sizes[i][1]);
-        before = d.cells;
+        before = *d.cells;
         press('0');
         draw_at(sizes[i][0], sizes[i][1]);
-        assert_memory_not_equal(&before.cell, &d.cells.cell, sizeof before.cell);
+        assert_memory_not_equal(&before.cell, &d.cells->cell, sizeof before.cell);
         for (int row = 0; row < d.rows - 1; row++) { /* the footer may differ */
             for (int col = 0; col < d.cols; col++) {
-                const uint32_t a = before.cell[row][col].rune, b = d.cells.cell[row][col].rune;
+                const uint32_t a = before.cell[row][col].rune, b = d.cells->cell[row][col].rune;
                 assert_true(a == b || (is_highlight(a) && is_highlight(b)));
             }
         }
@@ -238,7 +238,7 @@ TEST(the_event_that_is_picked_stays_visible) {
     pass(300 * US_PER_MS);
     press('t');
     draw_at(40, 100);
-    before = d.cells;
+    before = *d.cells;
     for (int row = 0; row < before.rows; row++) {
         for (int col = 0; col < before.cols; col++) {
             const uint32_t rune = before.cell[row][col].rune;
@@ -436,7 +436,7 @@ TEST(only_the_story_of_the_first_world_is_clicked) {
     draw_at(40, 120);
     for (int row = 0; row < 40; row++) {
         for (int col = 0; col < 120; col++) {
-            steps[col / 60] += cells_click(&d.cells, row, col).on == CLICK_STEP;
+            steps[col / 60] += cells_click(d.cells, row, col).on == CLICK_STEP;
         }
     }
     assert_int_equal(steps[0], 0);

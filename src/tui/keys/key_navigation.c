@@ -4,7 +4,7 @@
 #include "threads/sys.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
+#include "tui/terminal/codes.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -14,18 +14,18 @@ void key_select(struct dashboard *d) {
 }
 
 void key_page(struct dashboard *d) {
-    const struct page *const *at = pages_of(d);
+    const struct page *const *at = d->page_set->pages;
     int codes[KEY_CODES_MAX];
     const int code = d->key == CODE_F1 ? '?' : d->key;
     while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code) at++;
-    if (*at == d->page) d->page = pages_of(d)[0];
+    if (*at == page_full(d)) d->page_name = HOME_PAGE_NAME;
     else if (*at == page_on_top(d)) page_close(d);
     else if ((*at)->open == NULL || (*at)->open(d)) page_open(d, *at);
 }
 
 void key_close(struct dashboard *d) {
     if (d->on_top_count > 0) page_close(d);
-    else d->page = pages_of(d)[0];
+    else d->page_name = HOME_PAGE_NAME;
 }
 
 void key_quit(struct dashboard *d) {

@@ -7,7 +7,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
 #include "tui/model/playlist.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 
 void key_playlist(struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);

@@ -12,7 +12,7 @@
 #include "tui/model/pace.h"
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 
 #define HELD_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
 

@@ -14,7 +14,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
 #include "tui/model/recorder.h"
-#include "tui/pages/pages.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/page.h" /* write_link */
 
@@ -40,7 +39,7 @@ static void add_do(const struct dashboard *d, struct text *out) {
     actions_add_now(d, &lines);
     const size_t timed = lines.length;
     actions_add_world(d, &lines);
-    if (d->page->write_link != NULL) d->page->write_link(d, &lines);
+    if (page_full(d)->write_link != NULL) page_full(d)->write_link(d, &lines);
     if (d->on_top_count > 0 && d->on_top[0]->write_link != NULL)
         d->on_top[0]->write_link(d, &lines);
 
@@ -70,7 +69,7 @@ const char *link_write(const struct dashboard *d, struct text *out) {
     if (source == NULL && written != NULL) add_option(out, "scenario", written);
     if (d->actions.world[0] != '\0') add_option(out, "beside", d->actions.world);
 
-    if (d->page != &main_page || d->actions.looked) add_option(out, "view", d->page->name);
+    if (!dashboard_is_home(d) || d->actions.looked) add_option(out, "view", d->page_name);
     if (d->selected != 0) add_option(out, "node", node_name(d->selected));
     if (d->branch->speed_permille != 0)
         text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).at);

@@ -13,5 +13,5 @@ void press_key(struct dashboard *d, const struct key *key, int code);
 bool press_again(struct dashboard *d, int code);
 /* PgDn: acts as Enter does, but only ever for the lesson. */
 void press_continue(struct dashboard *d);
-/* True: the lesson takes the key, and *code becomes the key that is still to be handled. */
-bool lesson_key(struct dashboard *d, int *code);
+/* Enter on a detour, replayed from a link.  False: there is no lesson to return to. */
+bool press_enter_on_detour(struct dashboard *d);

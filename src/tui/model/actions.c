@@ -8,8 +8,6 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"  /* the page that is shown */
-#include "tui/widgets/page.h" /* its name */
 
 /* ---- lines ------------------------------------------------------------------------------ */
 
@@ -79,8 +77,8 @@ void actions_note_look(struct dashboard *d) {
     const size_t before = text->length;
     actions_note(d, "");
     const size_t timed = text->length;
-    if (d->page != &main_page || d->actions.looked)
-        actions_add(text, text_temp("view %s", d->page->name));
+    if (!dashboard_is_home(d) || d->actions.looked)
+        actions_add(text, text_temp("view %s", d->page_name));
     if (d->second == NULL) add_settings(&chosen, &d->next->second); /* which `W` would open */
     if (chosen.length > 0) actions_add(text, text_temp("beside %s", chosen.at));
     d->actions.looked |= text->length > timed;

@@ -16,7 +16,6 @@
 #include "tui/model/playhead.h"
 #include "tui/model/recorder.h"
 #include "tui/model/speed.h"
-#include "tui/pages/incident.h"
 
 void branches_show(struct dashboard *d, int to) {
     REQUIRE(to >= 0 && to < d->branches.count);
@@ -32,7 +31,8 @@ void branches_show(struct dashboard *d, int to) {
     d->live = !d->playhead->recorded;
     d->ended = d->live && d->session->ended;
     d->reading = !d->live && !d->session->ended;
-    if (d->playhead->past) story_cursor.picked = false; /* it would keep the other branch's story */
+    if (d->playhead->past)
+        d->story_cursor.picked = false; /* it would keep the other branch's story */
     d->present_us = engine_now_us(&d->session->engine);
     speed_apply(d);
     engine_pause(&d->session->engine, d->branch->paused);

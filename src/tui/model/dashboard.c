@@ -6,10 +6,8 @@
 #include "threads/sys.h"
 #include "trace/header.h"
 #include "trace/subject.h"
-#include "tui/draw/layout.h"
 #include "tui/model/answer.h"
 #include "tui/model/playhead.h"
-#include "tui/pages/screen.h"
 
 const char *dashboard_why_no_branch(const struct dashboard *d) {
     if (!subject_info[d->session->header.subject].takes_faults)
@@ -32,11 +30,9 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
 }
 
 bool dashboard_may_act(struct dashboard *d) {
-    struct layout layout;
     if (d->seek.active) return true; /* it was allowed when the link was made */
-    screen_layout(d, &layout);
     /* refuse what the user could not see */
-    const char *why_not = layout.too_small ? "not done: too small" : dashboard_why_not_act(d);
+    const char *why_not = d->too_small ? "not done: too small" : dashboard_why_not_act(d);
     return why_not == NULL || answer_refuse(d, "%s", why_not);
 }
 

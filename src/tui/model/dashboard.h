@@ -9,6 +9,7 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
+#include "base/text.h"
 #include "run/history.h"
 #include "run/second_run.h"
 #include "run/session.h"
@@ -16,7 +17,6 @@
 #include "scenario/scenario.h"
 #include "trace/event.h"
 #include "trace/state.h"
-#include "tui/draw/cells.h"
 #include "tui/model/actions.h"
 #include "tui/model/branches.h"
 #include "tui/model/breakpoint.h"
@@ -25,15 +25,28 @@
 #include "tui/model/next_run.h"
 #include "tui/model/pace.h"
 #include "tui/model/playhead.h"
-#include "tui/terminal/display.h"
 #include "tui/themes.h"
+#include "view/story.h"
 #include "view/view.h"
 
 #pragma once
 
 enum { ON_TOP_MAX = 4 };
 
+/* The name of the first page, of a ring as of logs. */
+#define HOME_PAGE_NAME "dashboard"
+
+/* The model only holds these for the layers above it. */
+struct cells;
 struct page;
+struct page_set;
+
+/* The step of the last incident's story that the user has picked. */
+struct story_cursor {
+    bool picked;
+    int at;
+    struct story story; /* as it was when picked: seen from the past, it would be shorter */
+};
 
 /* How far the lines of --do have been played (see tui/seek.h). */
 struct seek {
@@ -67,10 +80,14 @@ struct dashboard {
     /* ---- what is shown */
     const struct view *view;               /* the present, or the past at the playhead */
     int64_t now_us;                        /* its cluster time */
-    const struct page *page;               /* the full page */
+    const struct page_set *page_set;       /* the pages that this run has */
+    const char *page_name;                 /* of the full page; a string that lasts */
     const struct page *on_top[ON_TOP_MAX]; /* sheets and dialogs, the last one on top */
     int on_top_count;
     uint8_t selected; /* node, always < nodes */
+    struct story_cursor story_cursor;
+    /* Of logs: the numbers of the events that two pages point at.  Rereading corrects them. */
+    size_t picked_in_lanes, picked_in_why;
 
     /* ---- the last key, and for some seconds the answer to it */
     int key;                   /* enum code */
@@ -80,8 +97,10 @@ struct dashboard {
     int64_t answered_us;
 
     /* ---- the screen; times are real time */
+    struct cells *cells; /* as drawn last */
     int rows, cols;
     bool ascii;
+    bool too_small;    /* the last frame could not show the ring */
     bool first_start;  /* no key was pressed yet: suggest some */
     bool changed;      /* the screen must be drawn again */
     int64_t real_us;   /* now */
@@ -98,13 +117,17 @@ struct dashboard {
     bool scripted;                     /* keys come from a file */
 
     /* ---- from here on, members are kept when another run begins */
-    struct cells cells;      /* as drawn last; only the part that is in use takes memory */
-    struct term_key resized; /* rows and columns that a script has asked for; 0: none */
+    int script_rows, script_cols; /* the size that a script has asked for; 0: none */
     enum theme theme;
     bool theme_chosen; /* else a browser's applies */
     bool projector;    /* large and bright, for a lecture hall */
     bool rehearsal;    /* the speaker's notes are on the screen */
 };
+
+/* Is the first page the full page? */
+static inline bool dashboard_is_home(const struct dashboard *d) {
+    return text_equal(d->page_name, HOME_PAGE_NAME);
+}
 
 /* The present, even while the screen shows the past. */
 static inline const struct view *dashboard_present(const struct dashboard *d) {

@@ -12,14 +12,13 @@
 #include "trace/event.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "tui/model/actions.h"
 #include "tui/model/answer.h"
 #include "tui/model/branches.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
-#include "tui/pages/incident.h"
-#include "tui/pages/pages.h"
 
 /* ---- detours ---------------------------------------------------------------------------- */
 
@@ -56,7 +55,8 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
 
 /* ---- the screen that the lesson expects ------------------------------------------------- */
 
-void lesson_adopt_worlds(struct lesson *lesson, const struct second_run *second) {
+/* From now on the lesson expects this second world; NULL: one world. */
+static void adopt_worlds(struct lesson *lesson, const struct second_run *second) {
     struct text label = text_in(lesson->look.label, sizeof lesson->look.label);
     lesson->look.two_worlds = second != NULL;
     if (second == NULL) return;
@@ -74,10 +74,11 @@ static bool has_other_worlds(const struct dashboard *d) {
 }
 
 void lesson_lose_world(struct dashboard *d) {
-    if (!has_other_worlds(d)) lesson_adopt_worlds(&d->lesson, NULL);
+    if (!has_other_worlds(d)) adopt_worlds(&d->lesson, NULL);
 }
 
-bool lesson_is_blocked(const struct dashboard *d, const struct player_page *page) {
+/* Does the page wait for something that cannot happen while the clock is paused? */
+static bool is_blocked(const struct dashboard *d, const struct player_page *page) {
     const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
     return d->branch->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
@@ -93,22 +94,50 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
         command_print(&lesson->detour.first, out);
     } else if (d->playhead->past && !lesson->look.past) {
         text_add(out, "this is the past: Enter returns to the lesson");
-    } else if (d->page != lesson->look.page || has_other_worlds(d)) {
+    } else if (!text_equal(d->page_name, lesson->look.page_name) || has_other_worlds(d)) {
         text_add(out, "the lesson is about another view: Enter returns to it");
-    } else if (lesson_is_blocked(d, &page)) {
+    } else if (is_blocked(d, &page)) {
         text_add(out, "the clock is stopped, and the page waits: Enter lets it run");
     }
     return out->at[0] != '\0';
 }
 
-void lesson_restore_look(struct dashboard *d) {
+/* Shows the screen that the lesson expects. */
+static void restore_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     if (d->playhead->past && !lesson->look.past) past_leave(d);
-    d->page = lesson->look.page;
-    story_cursor.picked = false;
+    d->page_name = lesson->look.page_name;
+    d->story_cursor.picked = false;
     if (!has_other_worlds(d)) return;
     if (!lesson->look.two_worlds) worlds_close(d);
-    else if (!worlds_open(d, &lesson->look.second)) lesson_adopt_worlds(lesson, d->second);
+    else if (!worlds_open(d, &lesson->look.second)) adopt_worlds(lesson, d->second);
+}
+
+void lesson_return(struct dashboard *d) {
+    struct player_page page;
+    if (d->session->player.detour) {
+        struct lesson *lesson = &d->lesson;
+        d->branches.branch[lesson->detour.home].played = d->branch->played;
+        d->branch->played.scenario = NULL;
+        if (lesson->detour.keyed) actions_note(d, "return"); /* the page has had its key */
+        else actions_truncate(d, d->actions.before_detour);
+        branches_show(d, lesson->detour.home);
+        branches_drop(d, lesson->detour.branches);
+        lesson->detour.branches = 0;
+    }
+
+    restore_look(d);
+    if (dashboard_lesson_page(d, &page) && is_blocked(d, &page)) speed_set_paused(d, false);
+    d->lesson.asked = SET_EMPTY;
+    d->lesson.keyed = false;
+}
+
+void lesson_adopt_look(struct dashboard *d) {
+    struct lesson *lesson = &d->lesson;
+    lesson->look.page_name = d->page_name;
+    lesson->look.past = d->playhead->past;
+    lesson->look.paused = d->branch->paused && !lesson->holds;
+    adopt_worlds(lesson, d->second);
 }
 
 /* ---- following the pages ---------------------------------------------------------------- */
@@ -155,14 +184,16 @@ void lesson_follow(struct dashboard *d) {
     }
 
     if (lesson->page == NULL) {
-        *lesson = (struct lesson){ .look = { .page = d->page, .paused = d->branch->paused } };
-        lesson_adopt_worlds(lesson, d->second);
+        *lesson =
+            (struct lesson){ .look = { .page_name = d->page_name, .paused = d->branch->paused } };
+        adopt_worlds(lesson, d->second);
     } else if (lesson->page != &player->line[player->page]) {
         /* What a key has opened for the lesson stays for one more page. */
-        if (!lesson->keyed && (lesson->look.page != &main_page || lesson->look.past)) {
-            lesson->look.page = &main_page;
+        if (!lesson->keyed &&
+            (!text_equal(lesson->look.page_name, HOME_PAGE_NAME) || lesson->look.past)) {
+            lesson->look.page_name = HOME_PAGE_NAME;
             lesson->look.past = false;
-            lesson_restore_look(d);
+            restore_look(d);
         }
         if (d->branch->paused && !lesson->look.paused && !lesson->holds) speed_set_paused(d, false);
     }

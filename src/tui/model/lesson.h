@@ -9,16 +9,12 @@
 
 #include "base/node.h"
 #include "base/text.h"
-#include "run/second_run.h"
-#include "scenario/player.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "trace/command.h"
 #include "trace/event.h"
 
 struct dashboard;
-
-struct page;
 
 struct lesson {
     const struct scenario_line *page; /* the first line of the page seen last; NULL */
@@ -27,7 +23,7 @@ struct lesson {
     bool differs;                     /* no detour was possible: its own ring was changed */
     struct node_set asked;            /* nodes that the reader still has to act on */
     struct {                          /* the screen that the lesson expects */
-        const struct page *page;
+        const char *page_name;
         bool past, paused, two_worlds;
         struct settings second;
         char label[EVENT_TEXT_BYTES]; /* second_label() */
@@ -48,9 +44,7 @@ bool lesson_before_act(struct dashboard *d, const struct command *commands, int 
 bool lesson_off_track(const struct dashboard *d, struct text *out);
 /* The second run has failed: a lesson that uses it goes on without. */
 void lesson_lose_world(struct dashboard *d);
-/* From now on the lesson expects this second world; NULL: one world. */
-void lesson_adopt_worlds(struct lesson *lesson, const struct second_run *second);
-/* Does the page wait for something that cannot happen while the clock is paused? */
-bool lesson_is_blocked(const struct dashboard *d, const struct player_page *page);
-/* Shows the screen that the lesson expects. */
-void lesson_restore_look(struct dashboard *d);
+/* Ends a detour, shows the screen that the lesson expects, and lets a waiting clock run. */
+void lesson_return(struct dashboard *d);
+/* From now on the lesson expects the screen as it is. */
+void lesson_adopt_look(struct dashboard *d);

@@ -16,7 +16,6 @@
 #include "scenario/statement.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/playlist.h"
 #include "tui/tui_options.h"
 
 static int notes_fd = -1;
@@ -77,7 +76,7 @@ int notes_open(const struct tui_options *options) {
                         "in another terminal");
 }
 
-void notes_write(struct dashboard *d, const struct player_page *shown) {
+void notes_write(struct dashboard *d, const char *place, const struct player_page *shown) {
     if (notes_fd < 0) return;
 
     const struct pages at = find_pages(d);
@@ -88,8 +87,8 @@ void notes_write(struct dashboard *d, const struct player_page *shown) {
 
     struct text text = text_local(NOTES_BYTES);
     text_add(&text, OUTPUT_NOTES_BEGIN);
-    playlist_say_place(d, &text);
-    text_addf(&text, "%s%s", playlist_place(d).count > 0 ? ", " : "", at.scenario->header.name);
+    text_add(&text, place);
+    text_addf(&text, "%s%s", *place != '\0' ? ", " : "", at.scenario->header.name);
     if (shown != NULL && at.current < at.scenario->count)
         text_addf(&text, ", page %d of %d", shown->step, shown->steps);
     text_add(&text, "\n");

@@ -96,7 +96,7 @@ bool playlist_begin_at(struct dashboard *d, int at) {
 
 bool playlist_enter(struct dashboard *d) {
     const struct playlist_place place = playlist_place(d);
-    if (d->on_top_count > 0 || !is_on_last_page(d)) return false;
+    if (!is_on_last_page(d)) return false;
     playlist_follow(d);
     if (place.at + 1 < place.count) return playlist_begin_at(d, place.at + 1);
     struct text answer = answer_begin(d, false);
@@ -110,7 +110,11 @@ void playlist_follow(struct dashboard *d) {
     struct player_page page;
     if (d->next->begins) return; /* d->next describes the next run already */
     const bool plays = player_page(player, d->present_us, &page);
-    if (!d->seek.active) notes_write(d, plays ? &page : NULL);
+    if (!d->seek.active) {
+        struct text place = text_local(ANSWER_BYTES);
+        playlist_say_place(d, &place);
+        notes_write(d, place.at, plays ? &page : NULL);
+    }
     if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps)) return;
 
     const bool own = d->branch->played.scenario == NULL;

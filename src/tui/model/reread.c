@@ -15,8 +15,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/folds.h"
 #include "tui/model/playhead.h"
-#include "tui/pages/pages.h"
-#include "tui/widgets/page.h"
 
 /* The history that is being replaced. */
 struct old {
@@ -54,9 +52,8 @@ static void restore_view(struct dashboard *d, const struct old *old) {
         named++;
     if (named < header->elect.nodes && d->selected < NODES_MAX) d->selected = named;
     else if (d->selected >= header->elect.nodes) d->selected = 0;
-    for (const struct page *const *page = pages_of_logs; *page != NULL; page++) {
-        if ((*page)->event != NULL) (void)find_event(d, old, (*page)->event);
-    }
+    (void)find_event(d, old, &d->picked_in_lanes);
+    (void)find_event(d, old, &d->picked_in_why);
     if (!was->past) return;
     playhead_to(is, was->t_us + shift_us);
     is->playing = was->playing;

@@ -12,7 +12,6 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
-#include "tui/pages/menu_worlds.h"
 
 static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */
 
@@ -64,7 +63,7 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
            over->quorum == first->elect.policy;
 }
 
-void worlds_toggle(struct dashboard *d) {
+bool worlds_toggle(struct dashboard *d) {
     const struct trace_header *first = &d->session->header;
     const struct subject_info *subject = &subject_info[first->subject];
     struct second_run *shown = d->second;
@@ -79,7 +78,7 @@ void worlds_toggle(struct dashboard *d) {
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         worlds_open(d, &d->next->second);
     } else if (first->subject == SUBJECT_SYSTEM) {
-        menu_worlds(d);
+        return false;
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
         settings_init(&over);
@@ -87,6 +86,7 @@ void worlds_toggle(struct dashboard *d) {
         over.quorum = first->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         worlds_open(d, &over);
     }
+    return true;
 }
 
 const char *worlds_name(int i) {

@@ -17,7 +17,8 @@ bool worlds_open(struct dashboard *d, const struct settings *over);
 bool worlds_choose(struct dashboard *d, const struct settings *over);
 /* Ends the second run, shown or hidden, if there is one. */
 void worlds_close(struct dashboard *d);
-/* Shows the second world, or returns to one world. */
-void worlds_toggle(struct dashboard *d);
+/* Shows the second world, or returns to one world.  False: nothing was done, because the user has
+ * to choose the second world first. */
+bool worlds_toggle(struct dashboard *d);
 /* The i-th election or real system; NULL: no more. */
 const char *worlds_name(int i);

@@ -9,8 +9,6 @@
 #include "view/story.h"
 #include "view/view.h"
 
-struct story_cursor story_cursor;
-
 /* Two worlds show their clients' writes, so refused writes to the shared resource are left out:
  * they would be mistaken for those. */
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
@@ -50,7 +48,7 @@ static struct story logs_story(const struct dashboard *d) {
 }
 
 struct story incident_story(const struct dashboard *d) {
-    if (story_cursor.picked) return story_cursor.story;
+    if (d->story_cursor.picked) return d->story_cursor.story;
     return subject_info[d->view->header.subject].has_log_events
                ? logs_story(d)
                : incident_story_of(d, d->view, d->now_us);
@@ -63,8 +61,8 @@ int incident_step_in_row(const struct story *story, int picked, int rows, int ro
 }
 
 void incident_pick(struct dashboard *d, int at) {
-    story_cursor.story = incident_story(d);
-    story_cursor.picked = story_cursor.story.count > 0;
-    if (story_cursor.picked) story_cursor.at = clamp(at, 0, story_cursor.story.count - 1);
+    d->story_cursor.story = incident_story(d);
+    d->story_cursor.picked = d->story_cursor.story.count > 0;
+    if (d->story_cursor.picked) d->story_cursor.at = clamp(at, 0, d->story_cursor.story.count - 1);
     else answer_refuse(d, "nothing has happened yet");
 }

@@ -1,18 +1,11 @@
 /* The story of the last incident, and the cursor in it. */
 #pragma once
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "tui/model/dashboard.h"
 #include "view/story.h"
 #include "view/view.h"
-
-extern struct story_cursor {
-    bool picked;
-    int at;
-    struct story story; /* as it was when picked: seen from the past, it would be shorter */
-} story_cursor;
 
 /* The story of a view up to this time, whatever the cursor has picked. */
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us);

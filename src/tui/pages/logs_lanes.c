@@ -19,7 +19,6 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
-#include "tui/pages/incident.h"
 #include "tui/pages/logs_draw.h"
 #include "tui/pages/page_events.h"
 #include "tui/pages/pages.h"
@@ -32,7 +31,6 @@ enum { PAUSE_US = 10000000, WORDS_BYTES = 320 };
 static struct {
     int zoom; /* -1, 0 or 1 */
     bool picked;
-    size_t pick; /* number in the history */
 } shown;
 
 /* Where things are. */
@@ -64,7 +62,7 @@ static size_t neighbour(const struct dashboard *d, size_t number, bool forward, 
 static size_t cursor_of(const struct dashboard *d) {
     static struct event event;
     const struct history *history = &d->playhead->history;
-    if (shown.picked && history_has(history, shown.pick)) return shown.pick;
+    if (shown.picked && history_has(history, d->picked_in_lanes)) return d->picked_in_lanes;
     const size_t last = neighbour(d, dashboard_shown_events(d), false, &event);
     return last < history->count ? last : neighbour(d, history->first, true, &event);
 }
@@ -81,9 +79,9 @@ size_t logs_pointed_at(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     size_t number = logs_last_event(d, dashboard_shown_events(d), &event);
     if (page_on_top(d) == &events_page) number = picked_in_list(d);
-    else if (d->page == &logs_lanes_page) number = cursor_of(d);
-    else if (d->page == &logs_main_page && story_cursor.picked)
-        number = story_cursor.story.step[story_cursor.at].first;
+    else if (page_full(d) == &logs_lanes_page) number = cursor_of(d);
+    else if (dashboard_is_home(d) && d->story_cursor.picked)
+        number = d->story_cursor.story.step[d->story_cursor.at].first;
     return history_has(history, number) ? number : history->count;
 }
 
@@ -290,7 +288,7 @@ static void key_lanes_move(struct dashboard *d) {
     }
     if (at == from) answer_refuse(d, lines > 0 ? "nothing later" : "nothing earlier");
     shown.picked = at < count;
-    shown.pick = at;
+    d->picked_in_lanes = at;
 }
 
 static void key_lanes_zoom(struct dashboard *d) {
@@ -303,12 +301,12 @@ static void key_lanes_zoom(struct dashboard *d) {
 static bool click(struct dashboard *d, struct click what) {
     if (what.on != CLICK_EVENT) return false;
     shown.picked = history_has(&d->playhead->history, what.number);
-    shown.pick = what.number;
+    d->picked_in_lanes = what.number;
     return true;
 }
 
 static bool is_picked(const struct dashboard *d) {
-    return shown.picked && history_has(&d->playhead->history, shown.pick);
+    return shown.picked && history_has(&d->playhead->history, d->picked_in_lanes);
 }
 
 static void key_follow(struct dashboard *d) {
@@ -319,8 +317,8 @@ static void key_follow(struct dashboard *d) {
 static void key_go_there(struct dashboard *d) {
     static struct event event;
     if (!is_picked(d)) return;
-    d->page = &logs_main_page;
-    past_go_to(d, history_get(&d->playhead->history, shown.pick, &event)->t_us);
+    page_open(d, &logs_main_page);
+    past_go_to(d, history_get(&d->playhead->history, d->picked_in_lanes, &event)->t_us);
 }
 
 static const struct key keys[] = {
@@ -342,7 +340,6 @@ const struct page logs_lanes_page = {
     .keys = keys,
     .draw = logs_lanes_draw,
     .click = click,
-    .event = &shown.pick,
     .state = &shown,
     .state_bytes = sizeof shown,
 };

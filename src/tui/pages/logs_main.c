@@ -196,7 +196,7 @@ static void draw_story(const struct show *show, struct rect rect) {
     static struct event event;
     const struct dashboard *d = show->d;
     const struct story story = incident_story(d);
-    const int picked = story_cursor.picked ? story_cursor.at : -1;
+    const int picked = d->story_cursor.picked ? d->story_cursor.at : -1;
     if (story.count > 0 && rect.rows > 1 &&
         !logs_same_day(&d->view->header.logs, story.began_us, d->now_us)) {
         struct text date = text_local(32);
@@ -303,13 +303,11 @@ static void logs_members_draw(struct dashboard *d, const struct layout *layout,
 }
 
 const struct page logs_main_page = {
-    .name = "dashboard",
+    .name = HOME_PAGE_NAME,
     .title = "Keys",
     .keys = main_keys,
     .draw = logs_main_draw,
     .click = main_click,
-    .state = &story_cursor,
-    .state_bytes = sizeof story_cursor,
 };
 
 static const struct key members_keys[] = {

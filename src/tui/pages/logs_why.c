@@ -17,7 +17,7 @@
 #include "tui/pages/logs_lanes.h"
 #include "tui/pages/page_why.h"
 #include "tui/pages/pages.h" /* logs_why_page */
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
@@ -25,7 +25,6 @@
 #include "why/why_node.h"
 
 static struct {
-    size_t number; /* of the event; SIZE_MAX: there is none */
     char member_heading[96], event_heading[96];
     struct why of_member, of_event;
 } state;
@@ -46,8 +45,8 @@ static void ask(struct dashboard *d, size_t number, uint8_t node) {
     }
 
     heading = text_in(state.event_heading, sizeof state.event_heading);
-    state.number = history_has(&d->playhead->history, number) ? number : SIZE_MAX;
-    if (state.number == SIZE_MAX) {
+    d->picked_in_why = history_has(&d->playhead->history, number) ? number : SIZE_MAX;
+    if (d->picked_in_why == SIZE_MAX) {
         text_add(&heading, playhead_none_before(d->playhead, none_yet));
         return;
     }
@@ -79,14 +78,14 @@ static void move(struct dashboard *d) {
     const bool forward = d->key == CODE_RIGHT || d->key == '.';
     const enum why_steps steps =
         d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
-    if (!history_has(history, state.number)) {
+    if (!history_has(history, d->picked_in_why)) {
         answer_none_earlier(d, none_yet);
     } else if (d->key == CODE_ENTER) {
         page_home(d);
-        past_go_to(d, dashboard_event(d, state.number).t_us);
+        past_go_to(d, dashboard_event(d, d->picked_in_why).t_us);
     } else {
-        const size_t found =
-            why_find(history, state.number + forward, history->count, NODE_NONE, forward, steps);
+        const size_t found = why_find(history, d->picked_in_why + forward, history->count,
+                                      NODE_NONE, forward, steps);
         if (found < history->count) ask(d, found, dashboard_event(d, found).node);
         else answer_refuse(d, forward ? "nothing later" : "nothing earlier");
     }
@@ -118,5 +117,4 @@ const struct page logs_why_page = {
     .keys = keys,
     .fill = fill,
     .open = open_why,
-    .event = &state.number,
 };

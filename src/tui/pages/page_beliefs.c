@@ -20,7 +20,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 #include "tui/pages/page_links.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "view/view.h"

@@ -17,7 +17,6 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
-#include "tui/pages/incident.h"
 #include "tui/pages/logs_event_list.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h" /* events_page */
@@ -70,9 +69,9 @@ const struct event_list *events_matching(const struct view *view, const char *fi
     return &list;
 }
 
-static bool is_in_picked_step(const struct view_line *line) {
-    if (!story_cursor.picked || line->event.seq == 0) return false;
-    const struct story_step *step = &story_cursor.story.step[story_cursor.at];
+static bool is_in_picked_step(const struct dashboard *d, const struct view_line *line) {
+    if (!d->story_cursor.picked || line->event.seq == 0) return false;
+    const struct story_step *step = &d->story_cursor.story.step[d->story_cursor.at];
     return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
 }
 
@@ -113,7 +112,7 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
     for (int i = back; i < list->count && row > 0; i++) {
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
         draw_entry(list->view, list->line[i], rect, row, cells);
-        if (list->view == d->view && is_in_picked_step(list->line[i]))
+        if (list->view == d->view && is_in_picked_step(d, list->line[i]))
             cells_mark(cells, rect, row, 0, TIME_COLS + 1, true);
     }
 }
@@ -174,7 +173,8 @@ static void speak(const struct dashboard *d, struct text *out) {
 static bool open_events(struct dashboard *d) {
     seen = d->view->notable_count;
     for (int i = view_log_count(d->view); i-- > 0;) {
-        if (is_in_picked_step(view_log_at(d->view, i))) page_sheet_state(d, &events_page)->top = i;
+        if (is_in_picked_step(d, view_log_at(d->view, i)))
+            page_sheet_state(d, &events_page)->top = i;
     }
     return true;
 }

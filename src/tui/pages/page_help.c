@@ -27,7 +27,7 @@
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/line.h"
@@ -102,7 +102,7 @@ static void add_syntax(struct help *help, const char *word, const char *syntax, 
 static void add_keys_of(const struct dashboard *d, struct help *help, const struct page *page) {
     const struct key *keys[KEYS_MAX];
     help->heading = page->title;
-    for (int i = 0, count = keymap_in_help(d, page, keys); i < count; i++)
+    for (int i = 0, count = keymap_in_help(d->page_set, page, keys); i < count; i++)
         add(help, keys[i]->label, STYLE_KEY, keys[i]->help, keys[i]->word ? keys[i]->word : "");
 }
 
@@ -172,12 +172,13 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
             "`ringleader list`; " PAGE_ADVICE,
             "");
     } else if (which == SHARED_KEYS) {
-        add_keys_of(d, help, pages_of(d)[0]);
+        add_keys_of(d, help, d->page_set->pages[0]);
     } else if (which == GLOSSARY) {
         if (!subject_info[header->subject].has_known_rules) add_properties(d, help);
         else add_prose(d, help, "glossary");
     } else if (which == PAGE_KEYS) {
-        for (int i = 1; pages_of(d)[i] != NULL; i++) add_keys_of(d, help, pages_of(d)[i]);
+        for (int i = 1; d->page_set->pages[i] != NULL; i++)
+            add_keys_of(d, help, d->page_set->pages[i]);
     } else if (which == PROMPT_WORDS) {
         help->heading = "After : the words of the dashboard";
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {

@@ -182,7 +182,8 @@ const struct page partition_page = {
 
 static bool open_cut(struct dashboard *d) {
     cut.direction = BOTH_WAYS;
-    cut.other = d->page == &beliefs_page ? beliefs_cursor : d->view->header.elect.next[d->selected];
+    cut.other =
+        page_full(d) == &beliefs_page ? beliefs_cursor : d->view->header.elect.next[d->selected];
     if (cut.other == d->selected) cut.other = (uint8_t)((d->selected + 1) % d->view->nodes);
     return true;
 }

@@ -31,6 +31,7 @@
 #include "tui/pages/scene.h"
 #include "tui/pages/status.h"
 #include "tui/pages/system_parts.h"
+#include "tui/terminal/codes.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -51,7 +52,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
     const bool first = self->view == self->d->view; /* only the first world can be gone back in */
     const struct story story =
         first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
-    const int picked = first && story_cursor.picked ? story_cursor.at : -1;
+    const int picked = first && self->d->story_cursor.picked ? self->d->story_cursor.at : -1;
     for (int row = 0; row < rect.rows && row < story.count; row++) {
         const int at = incident_step_in_row(&story, picked, rect.rows, row);
         const struct story_step *step = &story.step[at];
@@ -218,7 +219,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
 
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     /* In the present, a story goes on under the cursor, and may lose some of its early steps. */
-    struct story_cursor *cursor = &story_cursor;
+    struct story_cursor *cursor = &d->story_cursor;
     if (cursor->picked && !d->playhead->past) {
         const struct story now = incident_story_of(d, d->view, d->now_us);
         const uint64_t event = cursor->story.step[cursor->at].first;
@@ -237,19 +238,19 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
 }
 
 static void key_move(struct dashboard *d) {
-    const int from = story_cursor.picked ? story_cursor.at : incident_story(d).count;
+    const int from = d->story_cursor.picked ? d->story_cursor.at : incident_story(d).count;
     incident_pick(d, from + (d->key == CODE_UP ? -1 : 1));
 }
 
 static void key_go(struct dashboard *d) {
-    if (story_cursor.picked) past_go_to(d, story_cursor.story.step[story_cursor.at].t_us);
+    if (d->story_cursor.picked) past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
     else key_read_on(d);
 }
 
 /* Leaves what was begun last. */
 static void key_leave(struct dashboard *d) {
     if (d->playhead->past && d->live) past_leave(d);
-    else if (story_cursor.picked) story_cursor.picked = false;
+    else if (d->story_cursor.picked) d->story_cursor.picked = false;
     else if (dashboard_scenario_step(d, NULL)) library_stop(d);
     else answer_with(d, "nothing to go back from%s", IN_BROWSER ? "" : "; q quits");
 }
@@ -262,8 +263,7 @@ bool main_click(struct dashboard *d, struct click click) {
 }
 
 static bool step_is_picked(const struct dashboard *d) {
-    (void)d;
-    return story_cursor.picked;
+    return d->story_cursor.picked;
 }
 
 const struct key main_keys[] = {
@@ -276,11 +276,9 @@ const struct key main_keys[] = {
 };
 
 const struct page main_page = {
-    .name = "dashboard",
+    .name = HOME_PAGE_NAME,
     .title = "Keys",
     .keys = main_keys,
     .draw = main_draw,
     .click = main_click,
-    .state = &story_cursor,
-    .state_bytes = sizeof story_cursor,
 };

@@ -42,7 +42,7 @@
 #include "tui/pages/page_help.h"
 #include "tui/pages/pages.h" /* prompt_page */
 #include "tui/pages/save.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/themes.h"
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"

@@ -34,7 +34,7 @@
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
 #include "tui/pages/system_parts.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "view/story.h"

@@ -21,7 +21,7 @@
 #include "tui/model/past.h"
 #include "tui/model/playhead.h"
 #include "tui/pages/pages.h" /* why_page */
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"

@@ -39,7 +39,6 @@
  */
 #pragma once
 
-#include "tui/model/dashboard.h"
 #include "tui/widgets/page.h"
 
 /* The first page is home; the help lists the others in this order. */
@@ -62,9 +61,6 @@
 PAGES(X)
 #undef X
 
-/* The pages of PAGES, and those that replace them when log files are shown.  Both end with NULL. */
-extern const struct page *const pages_of_ring[], *const pages_of_logs[];
+/* The pages of PAGES, and those that replace them when log files are shown. */
+extern const struct page_set pages_of_ring, pages_of_logs;
 extern const struct page logs_main_page, logs_lanes_page, logs_members_page, logs_why_page;
-
-/* The pages of the list, or those for log files; ends with NULL. */
-const struct page *const *pages_of(const struct dashboard *d);

@@ -72,7 +72,7 @@ bool save_screen(struct dashboard *d, const char *path) {
     screen_draw(d); /* without the line that asked for it */
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
-    if (out != NULL) picture_write(&d->cells, format, d->theme, out);
+    if (out != NULL) picture_write(d->cells, format, d->theme, out);
     if (!output_close_new(out, file, &info)) return answer_refuse(d, "%s", info.text);
     answer_with(d, "saved the screen as %s", file);
     return true;

@@ -16,10 +16,9 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/logs_main.h"
-#include "tui/pages/pages.h"
 #include "tui/pages/status.h"
 #include "tui/pages/timeline.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
@@ -47,8 +46,8 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     enum { GAP = 2 };
     const struct key *keys[KEYS_MAX];
     int codes[KEYS_MAX], cols = 0;
-    const int count = keymap_of_page(d, page_on_top(d), keys);
-    const bool few = d->projector && page_on_top(d) == pages_of(d)[0];
+    const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
+    const bool few = d->projector && page_on_top(d) == d->page_set->pages[0];
     for (int pinned = 1; pinned >= 0; pinned--) {
         bool full = cols > rect.cols;
         for (int i = 0; i < count; i++) {
@@ -95,10 +94,12 @@ void screen_layout(const struct dashboard *d, struct layout *out) {
 
 void screen_draw(struct dashboard *d) {
     struct layout layout;
-    struct cells *cells = &d->cells;
+    struct cells *cells = d->cells;
     REQUIRE(d->selected < d->view->nodes);
     cells_clear(cells, d->rows, d->cols);
     screen_layout(d, &layout);
+    d->too_small = layout.too_small;
+
     if (layout.too_small) {
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
@@ -114,7 +115,7 @@ void screen_draw(struct dashboard *d) {
             status_draw(d, &layout, cells);
             lesson_pane_draw(d, &layout, cells);
         }
-        d->page->draw(d, &layout, cells);
+        page_full(d)->draw(d, &layout, cells);
         lesson_pane_draw_notes(d, &layout, cells);
         timeline_draw(d, &layout, cells);
         if (!IN_BROWSER) draw_footer(d, layout.footer, cells); /* a browser has buttons */

@@ -7,6 +7,7 @@
 #include "tui/keys/key_time.h"
 #include "tui/keys/press.h"
 #include "tui/keys/suspend.h"
+#include "tui/model/dashboard.h"
 #include "tui/model/past.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_branches.h"
@@ -14,6 +15,10 @@
 #include "tui/pages/menu_worlds.h"
 #include "tui/pages/save.h"
 #include "tui/widgets/key.h"
+
+static void toggle_worlds(struct dashboard *d) {
+    if (!worlds_toggle(d)) menu_worlds(d);
+}
 
 const struct key shared_keys_full[] = {
     /* what repairs the cluster or lets time go on comes even before a page's own keys */
@@ -58,10 +63,10 @@ const struct key shared_keys_full[] = {
     { "Right >", key_jump, "next mark", "forward to its next mark", .rank = 6, KEY_REPLAYS,
       IF_PAST },
     { "w", save_by_key, "save", "save what was done so far as a scenario (:save NAME)", .rank = 6,
-      KEY_TERMINAL, IF_PRESENT },
+      KEY_TERMINAL | KEY_WRITES, IF_PRESENT },
     { "w", save_by_key, "link", "copy a link to this very moment (:save NAME downloads a scenario)",
-      .rank = 6, KEY_BROWSER, IF_PRESENT },
-    { "W", worlds_toggle, "two worlds",
+      .rank = 6, KEY_BROWSER | KEY_WRITES, IF_PRESENT },
+    { "W", toggle_worlds, "two worlds",
       "a second world with the same faults (at first: no quorum), or back to one", .rank = 6,
       KEY_REPLAYS, IF_BUILTIN },
     { "V", menu_worlds, .help = "choose the second world: another quorum, algorithm or system",
@@ -117,7 +122,7 @@ const struct key shared_keys_logs[] = {
 
 const struct key shared_keys_global[] = {
     { "S", save_screen_by_key, .help = "write what is on the screen as a new .svg picture",
-      .rank = 8 },
+      .rank = 8, KEY_WRITES },
     { "click",
       .help = "select the node, pick the message, press the key, go to the time under the mouse",
       .rank = 8 },

@@ -34,7 +34,6 @@
 #include "tui/model/speed.h"
 #include "tui/pages/figure.h"
 #include "tui/pages/headline.h"
-#include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
 #include "tui/pages/system_parts.h"
 #include "view/view.h"
@@ -283,7 +282,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         return STYLE_WARN;
     struct summary summary, other;
     beliefs_summary(view->state, d->now_us, &summary);
-    if (d->second != NULL && d->page == &main_page) {
+    if (d->second != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
         const struct state *state = second_view(d->second, d->now_us)->state;
         beliefs_summary(state, second_time_us(d->second, d->now_us), &other);

@@ -1,8 +1,8 @@
 /* The names of keys. */
+#include "tui/terminal/codes.h"
+
 #include <stdio.h>
 #include <string.h>
-
-#include "tui/terminal/display.h"
 
 const struct code_name code_names[] = { { "Enter", CODE_ENTER },
                                         { "Esc", CODE_ESC },

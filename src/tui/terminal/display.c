@@ -25,13 +25,13 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
+#include "tui/terminal/codes.h"
 #include "tui/terminal/keyboard.h"
 #include "tui/terminal/output_queue.h"
 #include "tui/terminal/signal_pipe.h"
 #include "tui/terminal/terminfo.h"
 #include "tui/terminal/tty.h"
 #include "tui/themes.h"
-#include "tui/tui_main.h"
 
 #define NCURSES_WIDECHAR 1
 #include <curses.h>
@@ -243,7 +243,7 @@ void display_close(void) {
 }
 
 void display_suspend(void) {
-    tui_restore_terminal();
+    tty_restore();
     signal_pipe_stop_process();
 }
 

@@ -3,10 +3,11 @@
 
 #include <curses.h>
 #include <poll.h>
+#include <stdbool.h>
 #include <stdlib.h>
 
 #include "base/macros.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 
 enum {
     ESCAPE_DELAY_MS = 25, /* the default of 1000 is far too long for a lone Esc */

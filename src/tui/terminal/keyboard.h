@@ -1,7 +1,7 @@
 /* Keys and the mouse, as curses decodes them from stdin. */
 #pragma once
 
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 
 /* Call it once curses has a screen.  Curses then writes what switches keypad and mouse on. */
 void keyboard_open(void);

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
+#include <stddef.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -11,7 +12,7 @@
 #include "base/require.h"
 #include "threads/sys.h"
 #include "tui/terminal/display.h"
-#include "tui/tui_main.h"
+#include "tui/terminal/tty.h"
 
 static int signal_pipe[2] = { -1, -1 };
 static struct sigaction saved_actions[NSIG];
@@ -25,7 +26,7 @@ static void on_signal(int number) {
 
 /* SA_RESETHAND has restored the default action, so the shell and a core dump see the true cause. */
 static void on_fatal_signal(int number) {
-    tui_restore_terminal();
+    tty_restore();
     raise(number);
 }
 

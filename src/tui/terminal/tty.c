@@ -16,7 +16,6 @@
 
 #include "base/macros.h"
 #include "threads/sys.h"
-#include "tui/tui_main.h"
 
 enum { LEAVE_TIMEOUT_MS = 1000 };
 
@@ -48,7 +47,7 @@ bool tty_open(const char *leave_sequence) {
 }
 
 void tty_close(void) {
-    tui_restore_terminal();
+    tty_restore();
     sys_close(&output_fd);
 }
 
@@ -105,7 +104,7 @@ static void write_leave_sequence(void) {
 }
 
 /* Async-signal-safe, and returns within about two seconds. */
-void tui_restore_terminal(void) {
+void tty_restore(void) {
     if (!is_taken) return;
     is_taken = 0;
 

@@ -1,7 +1,5 @@
 /* The terminal as a device: its modes, and a descriptor that writes to it without blocking.  Curses
- * cannot see to these, because the file that it writes to is not the terminal (output_queue.h).
- *
- * tty.c also defines tui_restore_terminal(), which undoes tty_take(). */
+ * cannot see to these, because the file that it writes to is not the terminal (output_queue.h). */
 #pragma once
 
 #include <stdbool.h>
@@ -14,6 +12,8 @@ void tty_close(void);
 
 /* Switches to raw keys and raw output.  In the background, this stops the process until `fg`. */
 void tty_take(void);
+/* Undoes tty_take(), if the terminal is taken.  Async-signal-safe. */
+void tty_restore(void);
 /* True from tty_take() until the terminal is restored. */
 bool tty_is_taken(void);
 

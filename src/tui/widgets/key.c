@@ -6,7 +6,7 @@
 #include "base/require.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
     const char *const names[] = { key->label, key->also };

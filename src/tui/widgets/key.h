@@ -19,6 +19,7 @@ enum key_flags {
     KEY_TERMINAL = 1 << 3, /* exists only in a terminal */
     KEY_BROWSER = 1 << 4,  /* exists only in a browser */
     KEY_LOGS = 1 << 5,     /* exists only when log files are shown */
+    KEY_WRITES = 1 << 6,   /* may write a file: a scenario cannot make Enter press it */
 };
 
 /* When the footer shows a key. */

@@ -12,11 +12,8 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "tui/draw/cells.h"
-#include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
-#include "tui/pages/shared_keys.h"
-#include "tui/terminal/display.h"
+#include "tui/terminal/codes.h"
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -33,7 +30,7 @@ static const struct key scroll_keys[] = {
 };
 
 static const struct key dialog_keys[] = {
-    { "Esc", key_close, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { "Esc", page_close, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
     { 0 },
 };
 
@@ -47,20 +44,20 @@ static bool has_code(const struct key *key, int code) {
     return false;
 }
 
-/* The keys of a page in the order of precedence.  shared: with the tables of this file. */
-static int collect(const struct dashboard *d, const struct page *page, bool shared,
+/* The keys of a page in the order of precedence.  shared: with the keys that the pages of the set
+ * share. */
+static int collect(const struct page_set *set, const struct page *page, bool shared,
                    const struct key *out[KEYS_MAX]) {
-    const bool logs = d != NULL && d->view->header.subject == SUBJECT_LOGS;
+    const bool logs = set->is_for_logs;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
     const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
-    const struct key *const of_full_pages = logs ? shared_keys_logs : shared_keys_full;
     const struct key *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
         typing ? input_keys : NULL,
         page->kind == PAGE_DIALOG ? dialog_keys : NULL,
-        full ? of_full_pages : NULL,
-        shared ? shared_keys_global : NULL,
+        full ? set->full_keys : NULL,
+        shared ? set->global_keys : NULL,
     };
     int count = 0;
     for (size_t i = 0; i < COUNT_OF(tables); i++) {
@@ -70,16 +67,16 @@ static int collect(const struct dashboard *d, const struct page *page, bool shar
             out[count++] = key;
         }
     }
-    for (int i = 0; full && !logs && pages_of_ring[i] != NULL; i++) {
+    for (int i = 0; full && !logs && set->pages[i] != NULL; i++) {
         REQUIRE(count < KEYS_MAX);
-        if (pages_of_ring[i]->key.help != NULL) out[count++] = &pages_of_ring[i]->key;
+        if (set->pages[i]->key.help != NULL) out[count++] = &set->pages[i]->key;
     }
     return count;
 }
 
-int keymap_of_page(const struct dashboard *d, const struct page *page,
+int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
-    const int count = collect(d, page, true, out);
+    const int count = collect(set, page, true, out);
     for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
         const struct key *key = out[i];
         int at = i;
@@ -90,10 +87,10 @@ int keymap_of_page(const struct dashboard *d, const struct page *page,
 }
 
 /* Shared keys are listed once, for the first page. */
-int keymap_in_help(const struct dashboard *d, const struct page *page,
+int keymap_in_help(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
     const int all =
-        page == pages_of(d)[0] ? keymap_of_page(d, page, out) : collect(d, page, false, out);
+        page == set->pages[0] ? keymap_of_page(set, page, out) : collect(set, page, false, out);
     int count = 0;
     for (int i = 0; i < all; i++) {
         if (out[i]->help != NULL) out[count++] = out[i];
@@ -104,7 +101,7 @@ int keymap_in_help(const struct dashboard *d, const struct page *page,
 const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
                                  int code) {
     const struct key *keys[KEYS_MAX];
-    const int count = collect(d, page, shared, keys);
+    const int count = collect(d->page_set, page, shared, keys);
     for (int i = 0; i < count; i++) {
         if (has_code(keys[i], code)) return keys[i];
     }

@@ -12,11 +12,11 @@ const struct key *keymap_find(const struct dashboard *d, int code);
 /* What the key does on this page; NULL: nothing.  shared: the keys that pages share count, too. */
 const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
                                  int code);
-/* All keys of this page, by rank.  d NULL: in a terminal, of a ring.  Returns their number. */
-int keymap_of_page(const struct dashboard *d, const struct page *page,
+/* All keys of this page, by rank.  Returns their number. */
+int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]);
 /* The keys that the help lists under the page's title.  Returns their number. */
-int keymap_in_help(const struct dashboard *d, const struct page *page,
+int keymap_in_help(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]);
 /* A code that presses it on the page on top; CODE_NONE: it is of no use there now. */
 int keymap_if_useful(const struct dashboard *d, const struct key *key);

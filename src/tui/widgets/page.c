@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/require.h"
+#include "base/text.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/pages.h"
 
 static struct sheet_state sheets[ON_TOP_MAX + 1];
 
@@ -15,21 +15,30 @@ struct sheet_state *page_sheet_state(const struct dashboard *d, const struct pag
     return &sheets[level];
 }
 
-void page_reset_all(struct dashboard *d) {
+void page_reset_all(struct dashboard *d, const struct page_set *set) {
+    d->page_set = set;
     memset(sheets, 0, sizeof sheets);
-    for (const struct page *const *page = pages_of(d); *page != NULL; page++) {
+    for (const struct page *const *page = d->page_set->pages; *page != NULL; page++) {
         if ((*page)->state != NULL) memset((*page)->state, 0, (*page)->state_bytes);
     }
-    d->page = pages_of(d)[0];
+    d->page_name = HOME_PAGE_NAME;
+}
+
+const struct page *page_full(const struct dashboard *d) {
+    for (const struct page *const *page = d->page_set->pages; *page != NULL; page++) {
+        if ((*page)->kind == PAGE_FULL && text_equal((*page)->name, d->page_name)) return *page;
+    }
+    UNREACHABLE();
 }
 
 const struct page *page_on_top(const struct dashboard *d) {
-    return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : d->page;
+    return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : page_full(d);
 }
 
 void page_open(struct dashboard *d, const struct page *page) {
     if (page->kind == PAGE_FULL) {
-        d->page = page;
+        REQUIRE(page->name != NULL);
+        d->page_name = page->name;
         return;
     }
     REQUIRE(d->on_top_count < ON_TOP_MAX);
@@ -49,7 +58,7 @@ void page_home(struct dashboard *d) {
 }
 
 bool page_open_named(struct dashboard *d, const char *name) {
-    for (const struct page *const *at = pages_of(d); *at != NULL; at++) {
+    for (const struct page *const *at = d->page_set->pages; *at != NULL; at++) {
         const struct page *page = *at;
         if (page->name == NULL || strcmp(page->name, name) != 0) continue;
         if (page->kind != PAGE_FULL) page_home(d);

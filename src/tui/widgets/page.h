@@ -25,7 +25,7 @@ typedef void page_function(struct dashboard *d, const struct layout *layout, str
 
 /* Only the title, and `fill` or `draw`, are required. */
 struct page {
-    const char *name;  /* for --view and links */
+    const char *name;  /* for --view and links; a PAGE_FULL must have one */
     const char *title; /* of its keys in the help */
     enum page_kind kind;
     struct key key;         /* opens it from any full page; its function is key_page */
@@ -45,9 +45,16 @@ struct page {
     void (*write_link)(const struct dashboard *d, struct text *out);
     bool (*read_link)(struct dashboard *d, const char *word, struct reader *in);
     const char *const *link_words;
-    size_t *event; /* an event number in its state; corrected when log files are reread */
-    void *state;   /* private to its file; zeroed when a run begins */
+    void *state; /* private to its file; zeroed when a run begins */
     size_t state_bytes;
+};
+
+/* The pages of one kind of run, and the keys that they share. */
+struct page_set {
+    const struct page *const *pages; /* the first is home; ends with NULL */
+    const struct key *full_keys;     /* on every full page */
+    const struct key *global_keys;   /* on every page */
+    bool is_for_logs;
 };
 
 enum { NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */
@@ -59,8 +66,10 @@ struct sheet_state {
     struct line search;
 };
 
-/* Zeroes the state of every page and shows the first. */
-void page_reset_all(struct dashboard *d);
+/* Makes these the pages of the run, zeroes their state and shows the first. */
+void page_reset_all(struct dashboard *d, const struct page_set *set);
+/* The page that fills the body, below all sheets and dialogs. */
+const struct page *page_full(const struct dashboard *d);
 /* The page that gets the keys: the topmost sheet or dialog, or else the full page. */
 const struct page *page_on_top(const struct dashboard *d);
 /* Shows a full page, or lays another kind on top. */

@@ -41,7 +41,7 @@ void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self
     if (at_end || at->top > at->top_max) at->top = at->top_max;
     if (self->note.at[0] == '\0' && at->top_max > 0)
         self->note = short_format("%d–%d of %d", at->top + 1, at->top + rows, lines);
-    self->cells = &d->cells;
+    self->cells = d->cells;
     self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.at);
     self->row = -at->top;
     page->fill(d, self);
